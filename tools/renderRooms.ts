@@ -40,8 +40,14 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ),
   ],
   [
-    ['properties/mutation.ts', 'properties/soundness.ts', 'properties/explore/**', 'properties/**/*.test.ts'],
-    ban('faults are planted in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
+    [
+      'properties/mutation.ts',
+      'properties/soundness.ts',
+      'properties/campaign/coverageFirst.ts',
+      'properties/explore/**',
+      'properties/**/*.test.ts',
+    ],
+    ban('faults are planted, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
   ],
   [['fixtures/**']],
   [['reports/**']],

@@ -1,6 +1,7 @@
 /** What others may use of this folder; the rest is private. */
-export { runCampaign, wireLawSamples } from './campaign.ts';
+export { runCampaign } from './campaign.ts';
 export { changesBetween } from './changes/changes.ts';
+export { coverageFirst } from './coverageFirst.ts';
 export { campaignDefaults } from './defaults.ts';
 export {
   type Deviations,
@@ -17,18 +18,28 @@ export { drawCommand, drawPlan } from './generator/plan.ts';
 export type { Random } from './generator/random.ts';
 export { settling } from './generator/settling.ts';
 export { drawableSuites } from './generator/suites.ts';
+export { jobsOf } from './jobs.ts';
+export { inLanes } from './lanes.ts';
 export { judgeLaw } from './laws.ts';
 export { minimize } from './minimize.ts';
 export { type Gathered, nothingGathered, resultOf, unshrunk } from './result.ts';
 export { cutAfter } from './shrinker/scenarios.ts';
+export { findingKey, sumOf, tallyOf } from './tally.ts';
 export type {
+  Campaign,
   CampaignOptions,
   CampaignResult,
+  Checkpoint,
   Counterexample,
   Finding,
   Found,
+  Job,
+  Pool,
   Progress,
   PropertyResult,
   Repetition,
+  Shard,
+  Tally,
   TraceStep,
 } from './types.ts';
+export { runJob, wireLawSamples } from './work.ts';

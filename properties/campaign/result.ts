@@ -1,7 +1,7 @@
-import type { Adapter, Capability } from '../../adapters/adapter.ts';
+import type { Capability } from '../../adapters/adapter.ts';
 import { missingFor, type Property, type Verdict } from '../judging/index.ts';
 import { reasonOf } from './repetition.ts';
-import type { CampaignOptions, CampaignResult, Counterexample, Found, PropertyResult } from './types.ts';
+import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult } from './types.ts';
 
 /** Why a conversation with a target ended early. */
 export interface Interruption {
@@ -29,7 +29,7 @@ export function nothingGathered(): Gathered {
 }
 
 /** What the campaign says of the target. */
-export function resultOf(options: CampaignOptions, gathered: Gathered): CampaignResult {
+export function resultOf(options: Campaign, gathered: Gathered): CampaignResult {
   const properties = options.properties.map((property) => propertyResult(options, gathered, property));
   return {
     verdict: overall(properties),
@@ -58,14 +58,14 @@ export function unshrunk({ failure, scenario, run }: Found, properties: readonly
   };
 }
 
-function propertyResult(options: CampaignOptions, gathered: Gathered, property: Property): PropertyResult {
+function propertyResult(options: Campaign, gathered: Gathered, property: Property): PropertyResult {
   const exercised = gathered.exercised.get(property.id) ?? 0;
   const { id, title, clauses, level, suite } = property;
   return { id, title, clauses, level, suite, exercised, ...verdictOf(options.adapter, gathered, property, exercised) };
 }
 
 function verdictOf(
-  adapter: Adapter,
+  adapter: Campaign['adapter'],
   gathered: Gathered,
   property: Property,
   exercised: number,

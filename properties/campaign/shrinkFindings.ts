@@ -2,25 +2,27 @@ import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
 import { campaignDefaults } from './defaults.ts';
 import { interruption } from './execute.ts';
+import { inLanes } from './lanes.ts';
 import { minimize } from './minimize.ts';
 import { minimizeIfRepeated } from './repetition.ts';
 import { type Gathered, unshrunk } from './result.ts';
+import { findingKey } from './tally.ts';
 import { type EndMs, fairEnd, isOver } from './timeLimit.ts';
-import type { CampaignOptions, Counterexample, Found } from './types.ts';
+import type { CampaignOptions, Counterexample, Found, Tally } from './types.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;
 
 /** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
 export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
-  const key = `${found.failure.property}: ${found.failure.kind}`;
+  const key = findingKey(found.failure);
   if (gathered.found.has(key)) return;
   gathered.found.set(key, found);
   options.onCounterexample?.(unshrunk(found, options.properties));
 }
 
 /** Whether a failure is not on the list of what is known of the target; the others are not tried again. */
-export function isNew({ isKnown }: CampaignOptions, { failure: { property, kind } }: Found): boolean {
+export function isNew({ isKnown }: Pick<CampaignOptions, 'isKnown'>, { failure: { property, kind } }: Found): boolean {
   return isKnown?.(property, kind) !== true;
 }
 
@@ -30,27 +32,49 @@ export function isNew({ isKnown }: CampaignOptions, { failure: { property, kind 
  */
 export async function shrinkFindings(
   options: CampaignOptions,
-  able: readonly Property[],
+  judged: readonly Property[],
   gathered: Gathered,
   endMs: EndMs,
 ): Promise<void> {
-  const judged = able.filter((property) => property.form !== 'law');
-  let done = 0;
-  for (const found of gathered.found.values()) {
-    const { commands } = gathered;
-    const { size } = gathered.found;
-    const { property, kind } = found.failure;
-    const isTried = isNew(options, found);
-    const tried = isTried ? { finding: { property, kind } } : {};
-    options.onProgress?.({ phase: 'shrinking', done, of: size, commands, failures: size, ...tried });
-    const waiting = [...gathered.found.values()].slice(done).filter((other) => isNew(options, other));
-    done += 1;
-    const counterexample = isTried
-      ? await shrunk(options, judged, gathered, found, fairEnd(endMs, waiting.length))
-      : unshrunk(found, judged);
-    gathered.counterexamples.push(counterexample);
-    options.onCounterexample?.(counterexample);
+  // Shrinking meets further failures, which are the next wave.
+  for (let done = 0; done < gathered.found.size; ) {
+    const wave = [...gathered.found.values()].slice(done);
+    done += wave.length;
+    const outcomes: Shrunk[] = [];
+    await inLanes(options.pool?.size ?? 1, wave.entries(), async ([nth, found]) => {
+      const outcome = await shrinkOne(options, judged, gathered, found, endMs);
+      outcomes[nth] = outcome;
+      for (const counterexample of outcome.counterexamples) options.onCounterexample?.(counterexample);
+    });
+    for (const { counterexamples, found } of outcomes) {
+      gathered.counterexamples.push(...counterexamples);
+      for (const other of found) keep(options, gathered, other);
+    }
   }
+}
+
+/** The counterexample of a failure, and the other failures that another thread has met on the way. */
+type Shrunk = Pick<Tally, 'counterexamples' | 'found'>;
+
+async function shrinkOne(
+  options: CampaignOptions,
+  judged: readonly Property[],
+  gathered: Gathered,
+  found: Found,
+  endMs: EndMs,
+): Promise<Shrunk> {
+  const { pool } = options;
+  const all = [...gathered.found.values()];
+  const done = all.indexOf(found);
+  const { property, kind } = found.failure;
+  const isTried = isNew(options, found);
+  const counts = { done, of: all.length, commands: gathered.commands, failures: all.length };
+  options.onProgress?.({ phase: 'shrinking', ...counts, ...(isTried ? { finding: { property, kind } } : {}) });
+  if (!isTried) return { counterexamples: [unshrunk(found, judged)], found: [] };
+  const waiting = all.slice(done).filter((other) => isNew(options, other));
+  const untilMs = fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
+  if (pool !== undefined && gathered.interrupted === undefined) return pool.run({ do: 'shrink', found }, untilMs);
+  return { counterexamples: [await shrunk(options, judged, gathered, found, untilMs)], found: [] };
 }
 
 function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interrupted }: Gathered): number {
@@ -61,7 +85,7 @@ function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interru
 }
 
 /** A target that breaks the conversation while a failure is shrunk leaves the best that was known of it. */
-async function shrunk(
+export async function shrunk(
   options: CampaignOptions,
   judged: readonly Property[],
   gathered: Gathered,

@@ -35,6 +35,63 @@ export interface CampaignOptions {
   readonly onProgress?: (progress: Progress) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
   readonly onCounterexample?: (counterexample: Counterexample) => void;
+  /** Who does the jobs; this thread when absent. The result is the same. */
+  readonly pool?: Pool;
+  /** The part of the jobs to do; all of them when absent. */
+  readonly shard?: Shard;
+  /** How far an earlier process has come with the same campaign. */
+  readonly resumed?: Checkpoint;
+  /** Called after each job before shrinking. */
+  readonly onCheckpoint?: (checkpoint: Checkpoint) => void;
+}
+
+/** As much of a campaign as can be known without its target at hand: enough to cut it into jobs, and to give the verdict. */
+export interface Campaign extends Pick<CampaignOptions, 'profile' | 'suites' | 'properties' | 'seed' | 'runs'> {
+  readonly adapter: Pick<Adapter, 'target' | 'capabilities'>;
+}
+
+/**
+ * A piece of a campaign that any thread or machine can do. What comes of it must depend on nothing but the job and the options of
+ * the campaign. Jobs and tallies, with the failures and counterexamples in them, travel as JSON.
+ */
+export type Job =
+  | { readonly do: 'law'; readonly property: string }
+  | { readonly do: 'scenarios'; readonly first: number; readonly last: number }
+  | { readonly do: 'shrink'; readonly found: Found };
+
+/** What some jobs have shown. */
+export interface Tally {
+  readonly runs: number;
+  readonly commands: number;
+  /** How often each property had something to judge. */
+  readonly exercised: Readonly<Record<string, number>>;
+  /** Why laws could not be judged, by their properties. */
+  readonly unanswered: Readonly<Record<string, string>>;
+  /** The first failure of each property and kind, not shrunk yet. */
+  readonly found: readonly Found[];
+  readonly counterexamples: readonly Counterexample[];
+  readonly interrupted?: { readonly fault: string; readonly message: string };
+}
+
+/** Threads that do jobs, each on a target of its own. */
+export interface Pool {
+  /** How many jobs it does at a time. */
+  readonly size: number;
+  /** @param endMs when the job must end, as `performance.now()` counts in the calling thread. */
+  run(job: Job, endMs: number): Promise<Tally>;
+}
+
+/** One of several parts of a campaign; `index` counts from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+/** How far a campaign has come: the tally of all its jobs with numbers below `next`, except those that are `open`. */
+export interface Checkpoint {
+  readonly next: number;
+  readonly open: readonly number[];
+  readonly tally: Tally;
 }
 
 export interface Progress {

@@ -9,6 +9,6 @@ function needsOf(property: Property): readonly Capability[] {
 }
 
 /** What of it the target cannot do. */
-export function missingFor(property: Property, { capabilities }: Adapter): readonly Capability[] {
+export function missingFor(property: Property, { capabilities }: Pick<Adapter, 'capabilities'>): readonly Capability[] {
   return needsOf(property).filter((need) => !capabilities.has(need));
 }

@@ -27,3 +27,15 @@ export function seeded(seed: number): Random {
   if (random === undefined) throw new RangeError('fast-check gave no sample');
   return sourceOf(random);
 }
+
+/** The source of chance of one run. No two runs of a campaign share one, and none needs the runs before it. */
+export function seededForRun(seed: number, run: number): Random {
+  return seeded(scrambled(scrambled(seed) + run));
+}
+
+/** Maps 32 bits one to one, so that neighbours end far apart; the constants are those of MurmurHash3. */
+function scrambled(value: number): number {
+  const once = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
+  const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);
+  return twice ^ (twice >>> 16);
+}

@@ -1,0 +1,92 @@
+import { memoryAdapter } from '../../adapters/memory.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { type Judge, newJudge, type Property, type Suite, suites } from '../judging/index.ts';
+import { runSync } from './execute.ts';
+import type { Random } from './generator/random.ts';
+import { seededForRun } from './generator/seeded.ts';
+import { drawableSuites } from './generator/suites.ts';
+import { type WalkOptions, walk } from './generator/walk.ts';
+import { OPENING_RUNS } from './jobs.ts';
+
+/** So many candidates are compared for a run; more are drawn while none of them shows anything new. */
+const candidates = { fewest: 3, most: 30 };
+
+/** Among so many candidates a property is sought. Some never show on a target, and only a MUST forbids a certificate. */
+const patience = { must: 120, should: 20 };
+const worth = { must: 10, should: 1 };
+
+/** Chooses the scenarios of successive runs. */
+export interface Chooser {
+  /** The scenario of a run, counted from 1. */
+  scenarioOf(run: number): Scenario;
+  /** Learns what the latest run has exercised on the target. */
+  note(judge: Judge): void;
+}
+
+/**
+ * For each of the opening runs, tries some scenarios on the reference and takes the one that exercises most of what the target has
+ * not shown yet. Every later scenario follows from the seed and its number alone, so that anybody can run it.
+ *
+ * @param properties those that the judges of the runs are made of, in the same order.
+ */
+export function coverageFirst(options: WalkOptions, properties: readonly Property[], seed: number): Chooser {
+  const named = suites.filter((suite) => options.suite.split(',').includes(suite));
+  const drawable = drawableSuites(named, options.capabilities);
+  const sought: Sought = new Map(
+    properties.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
+  );
+  return {
+    scenarioOf: (run) => {
+      const random = seededForRun(seed, run);
+      return run > OPENING_RUNS || sought.size === 0 ? walk(options, random) : bestCandidate(options, sought, random);
+    },
+    note: (judge) => {
+      for (const property of exercisedBy(judge, properties)) sought.delete(property);
+    },
+  };
+}
+
+/** Properties that have not been exercised, each with the number of candidates that it is still sought in. */
+type Sought = Map<Property, number>;
+
+function bestCandidate(options: WalkOptions, sought: Sought, random: Random): Scenario {
+  const suite = neediestSuite(sought);
+  const wanted = [...sought.keys()];
+  const draw = () => previewed(walk({ ...options, suite }, random), wanted, options);
+  let best = draw();
+  let drawn = 1;
+  for (; drawn < (best.gain > 0 ? candidates.fewest : candidates.most); drawn += 1) {
+    const next = draw();
+    if (next.gain > best.gain) best = next;
+  }
+  losePatience(sought, suite, drawn);
+  return { ...best.scenario, suite: options.suite };
+}
+
+function previewed(scenario: Scenario, wanted: readonly Property[], { profile }: WalkOptions) {
+  const judge = newJudge(wanted, profile);
+  runSync(memoryAdapter(profile), scenario, judge);
+  return { scenario, gain: exercisedBy(judge, wanted).reduce((sum, { level }) => sum + worth[level], 0) };
+}
+
+/** What has been sought in vain for long counts for less, so that it does not keep the other suites waiting. */
+function neediestSuite(sought: Sought): Suite {
+  const needOf = (suite: Suite): number =>
+    [...sought].reduce(
+      (sum, [property, left]) => sum + (property.suite === suite ? worth[property.level] * left : 0),
+      0,
+    );
+  return suites.reduce((one, other) => (needOf(other) > needOf(one) ? other : one));
+}
+
+function losePatience(sought: Sought, suite: Suite, drawn: number): void {
+  for (const [property, left] of sought) {
+    if (property.suite !== suite) continue;
+    if (left > drawn) sought.set(property, left - drawn);
+    else sought.delete(property);
+  }
+}
+
+function exercisedBy({ exercised }: Judge, properties: readonly Property[]): readonly Property[] {
+  return properties.filter((_, nth) => exercised[nth] !== 0);
+}

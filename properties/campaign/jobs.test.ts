@@ -1,0 +1,61 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { profiles } from '../../model/profile.ts';
+import { propertiesOf } from '../catalog.ts';
+import { runCampaign } from './campaign.ts';
+import { jobsOf } from './jobs.ts';
+import type { CampaignOptions, Checkpoint, Pool } from './types.ts';
+import { runJob } from './work.ts';
+
+const profile = profiles['documented-3.4'];
+const options: CampaignOptions = {
+  adapter: memoryAdapter(profile, mutantNamed('any-failure-fails-the-load')),
+  profile,
+  suites: ['replication'],
+  properties: propertiesOf(['replication']).filter(({ id }) => id.startsWith('WQ-')),
+  seed: 3,
+  runs: 43,
+  length: 15,
+  timeLimitMs: undefined,
+  shrinkExecutions: 30,
+};
+
+const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value));
+
+/** Jobs and tallies go through JSON, and earlier jobs tend to end later. */
+function disorderlyPool(): Pool {
+  let begun = 0;
+  return {
+    size: 4,
+    run: async (job) => {
+      begun += 1;
+      for (let turns = 20 - 5 * (begun % 4); turns > 0; turns -= 1) await setImmediate();
+      return sent(await runJob(options, sent(job)));
+    },
+  };
+}
+
+test.each([1, 20, 21, 25, 43])('the jobs of %i runs hold each run once', (runs) => {
+  const jobs = jobsOf({ ...options, runs });
+  const numbers = Array.from({ length: jobs.count }, (_, number) => jobs.at(number)).flatMap((job) =>
+    job.do === 'scenarios' ? Array.from({ length: job.last - job.first + 1 }, (_, nth) => job.first + nth) : [],
+  );
+  expect(numbers).toEqual(Array.from({ length: runs }, (_, nth) => nth + 1));
+});
+
+test('a campaign gives the same bytes alone, in a pool, and resumed while jobs were under way', {
+  tags: 'long',
+}, async () => {
+  const alone = await runCampaign(options);
+  expect(alone.counterexamples.some(({ evidence }) => evidence.form === 'scenario')).toBe(true);
+  const checkpoints: Checkpoint[] = [];
+  const onCheckpoint = (checkpoint: Checkpoint): void => void checkpoints.push(sent(checkpoint));
+  const pooled = await runCampaign({ ...options, pool: disorderlyPool(), onCheckpoint });
+  expect(JSON.stringify(pooled)).toBe(JSON.stringify(alone));
+  const resumed = checkpoints.find(({ open, tally }) => open.length > 0 && tally.found.length > 0);
+  expect(JSON.stringify(await runCampaign({ ...options, resumed: resumed ?? expect.unreachable() }))).toBe(
+    JSON.stringify(alone),
+  );
+});

@@ -1,0 +1,74 @@
+import type { Scenario } from '../../model/scenario.ts';
+import { type Judge, newJudge, type Property } from '../judging/index.ts';
+import { runAsync, runSync } from './execute.ts';
+import type { WalkOptions } from './generator/walk.ts';
+import type { Gathered } from './result.ts';
+import { isNew, keep } from './shrinkFindings.ts';
+import { addExercised, addFound } from './tally.ts';
+import type { EndMs } from './timeLimit.ts';
+import type { CampaignOptions } from './types.ts';
+
+/** So much of a limited time is kept for running failures again and shortening them, once there are any; but not hours of a night. */
+const SHARE_FOR_SHRINKING = 1 / 3;
+const MOST_FOR_SHRINKING_MS = 1_200_000;
+
+/** A campaign, or one job of it, while it is under way. */
+export interface Underway {
+  readonly options: CampaignOptions;
+  /** The properties by which scenarios are judged. */
+  readonly judged: readonly Property[];
+  readonly gathered: Gathered;
+  readonly endMs: EndMs;
+}
+
+/** What the scenarios of a campaign are drawn from. */
+export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOptions): WalkOptions {
+  const { capabilities, topology } = adapter;
+  return { profile, suite: suites.join(','), length, capabilities, ...(topology === undefined ? {} : { topology }) };
+}
+
+/** When scenarios must end: what has failed needs time to be run again and shortened, unless it is known. */
+export function scenariosEnd({ options, gathered, endMs }: Underway): EndMs {
+  const isShrinking = [...gathered.found.values()].some((each) => isNew(options, each));
+  return isShrinking
+    ? endMs - Math.min(MOST_FOR_SHRINKING_MS, SHARE_FOR_SHRINKING * (options.timeLimitMs ?? 0))
+    : endMs;
+}
+
+/**
+ * Runs a scenario on the target and gathers what it shows.
+ *
+ * @param run its number in the campaign.
+ * @returns the judge, who knows what this run has exercised.
+ * @throws TargetError when the conversation breaks; what was seen until then is gathered.
+ */
+export async function judgeScenario(underway: Underway, scenario: Scenario, run: number): Promise<Judge> {
+  const { adapter, profile } = underway.options;
+  const judge = newJudge(underway.judged, profile);
+  try {
+    if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
+    else await runAsync(adapter, scenario, judge, undefined, scenariosEnd(underway));
+    return judge;
+  } finally {
+    gather(underway, scenario, run, judge);
+  }
+}
+
+function gather(underway: Underway, scenario: Scenario, run: number, judge: Judge): void {
+  const { options, judged, gathered } = underway;
+  gathered.runs += 1;
+  gathered.commands += scenario.commands.length;
+  for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
+  for (const failure of judge.failures) {
+    const found = { failure, scenario, run };
+    keep(options, gathered, found);
+    addFound(gathered, found);
+  }
+  tellProgress(underway);
+}
+
+/** Says how many scenarios have been judged. */
+export function tellProgress({ options, gathered: { runs, commands, found } }: Underway): void {
+  const of = Math.max(runs, Math.ceil(options.runs / (options.shard?.count ?? 1)));
+  options.onProgress?.({ phase: 'scenarios', done: runs, of, commands, failures: found.size });
+}

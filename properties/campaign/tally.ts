@@ -1,0 +1,67 @@
+import { type Gathered, nothingGathered } from './result.ts';
+import type { Finding, Found, Tally } from './types.ts';
+
+/** What tells a finding from all others. */
+export function findingKey({ property, kind }: Finding): string {
+  return `${property}: ${kind}`;
+}
+
+/** What was gathered, as plain data for another thread, a file or a queue. */
+export function tallyOf(gathered: Gathered): Tally {
+  const { runs, commands, interrupted } = gathered;
+  return {
+    runs,
+    commands,
+    exercised: Object.fromEntries(gathered.exercised),
+    unanswered: Object.fromEntries(gathered.unanswered),
+    found: [...gathered.found.values()],
+    counterexamples: [...gathered.counterexamples],
+    ...(interrupted === undefined ? {} : { interrupted }),
+  };
+}
+
+/** Adds a tally. The order in which tallies arrive does not matter. */
+export function addTally(gathered: Gathered, tally: Tally): void {
+  gathered.runs += tally.runs;
+  gathered.commands += tally.commands;
+  gathered.interrupted ??= tally.interrupted;
+  gathered.counterexamples.push(...tally.counterexamples);
+  for (const [id, times] of Object.entries(tally.exercised)) addExercised(gathered, id, times);
+  for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
+  for (const found of tally.found) addFound(gathered, found);
+}
+
+/** Of two failures of one kind, that of the earlier run stays, whichever is added first. */
+export function addFound(gathered: Gathered, found: Found): void {
+  const key = findingKey(found.failure);
+  if (found.run < (gathered.found.get(key)?.run ?? Number.POSITIVE_INFINITY)) gathered.found.set(key, found);
+}
+
+/** Notes that a property had something to judge so many more times. */
+export function addExercised({ exercised }: Gathered, id: string, times: number): void {
+  exercised.set(id, (exercised.get(id) ?? 0) + times);
+}
+
+/** The sum of some tallies, in order. */
+export function sumOf(tallies: readonly Tally[]): Gathered {
+  const gathered = nothingGathered();
+  for (const tally of tallies) addTally(gathered, tally);
+  putInOrder(gathered);
+  return gathered;
+}
+
+/** Sorts broken laws by id, and failures by where they happened, whichever job ended first. */
+export function putInOrder({ found, counterexamples }: Gathered): void {
+  counterexamples.sort(byKey);
+  const sorted = [...found.values()].sort(byPlace);
+  found.clear();
+  for (const each of sorted) found.set(findingKey(each.failure), each);
+}
+
+function byPlace(one: Found, other: Found): number {
+  return one.run - other.run || one.failure.index - other.failure.index || byKey(one.failure, other.failure);
+}
+
+function byKey(one: Finding, other: Finding): number {
+  return findingKey(one).localeCompare(findingKey(other), 'en', { numeric: true });
+}

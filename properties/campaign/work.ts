@@ -1,0 +1,65 @@
+import { coverageFirst } from './coverageFirst.ts';
+import { interruption } from './execute.ts';
+import { judgedOf, lawsOf } from './jobs.ts';
+import { judgeLaw } from './laws.ts';
+import { nothingGathered } from './result.ts';
+import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
+import { shrunk } from './shrinkFindings.ts';
+import { tallyOf } from './tally.ts';
+import { type EndMs, isOver, never } from './timeLimit.ts';
+import type { CampaignOptions, Job, Tally } from './types.ts';
+import { yielding } from './yielding.ts';
+
+/** As many questions are asked about a law as scenarios are run, within these bounds: whoever wants a short look gets one. */
+const lawSamples = { fewest: 20, most: 300 };
+
+/** Behind a wire a question costs a thousand times as much as in memory. */
+export const wireLawSamples = 60;
+
+const yieldNowAndThen = yielding();
+
+/** Does one job of a campaign apart from all others, as a thread or a worker of a queue does. Doing it again gives the same tally. */
+export async function runJob(options: CampaignOptions, job: Job, endMs: EndMs = never): Promise<Tally> {
+  const gathered = nothingGathered();
+  await work({ options, judged: judgedOf(options), gathered, endMs }, job);
+  return tallyOf(gathered);
+}
+
+/** Does a job, and adds what it shows to what was gathered. */
+export async function work(underway: Underway, job: Job): Promise<void> {
+  const { options, judged, gathered, endMs } = underway;
+  if (job.do === 'law') await askAbout(underway, job.property);
+  else if (job.do === 'shrink')
+    gathered.counterexamples.push(await shrunk(options, judged, gathered, job.found, endMs));
+  else gathered.interrupted ??= await interruption(() => judgeRuns(underway, job.first, job.last));
+}
+
+async function askAbout({ options, gathered, endMs }: Underway, id: string): Promise<void> {
+  const laws = lawsOf(options);
+  const law = laws.find((each) => each.id === id);
+  if (law === undefined) throw new RangeError(`the campaign has no law ${id}`);
+  const result = await judgeLaw(law, options.adapter, options.profile, options.seed, samplesOf(options), endMs);
+  gathered.exercised.set(id, result.exercised);
+  if (result.counterexample !== undefined) {
+    gathered.counterexamples.push(result.counterexample);
+    options.onCounterexample?.(result.counterexample);
+  }
+  gathered.interrupted ??= result.interrupted;
+  if (result.unanswered !== undefined) gathered.unanswered.set(id, result.unanswered);
+  const failures = gathered.counterexamples.length;
+  options.onProgress?.({ phase: 'laws', done: laws.indexOf(law) + 1, of: laws.length, commands: 0, failures });
+}
+
+function samplesOf({ adapter, runs }: CampaignOptions): number {
+  const { fewest, most } = lawSamples;
+  return adapter.mode === 'sync' ? Math.min(most, Math.max(fewest, runs)) : wireLawSamples;
+}
+
+async function judgeRuns(underway: Underway, first: number, last: number): Promise<void> {
+  const { options, judged } = underway;
+  const chooser = coverageFirst(walkOptionsOf(options), judged, options.seed);
+  for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
+    chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run));
+    await yieldNowAndThen();
+  }
+}
