@@ -1,5 +1,6 @@
 import { tabletRuns } from '../../../model/replication/recall.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
+import type { State } from '../../../model/replication/state.ts';
 import { initialState, step } from '../../../model/replication/step.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { type Drawn, follow } from './course.ts';
@@ -35,7 +36,19 @@ function walkTablets(suite: string, options: PlanOptions, random: Random): Drawn
     step: step.bind(undefined, referenceRules),
     runs: tabletRuns,
   };
-  return follow(plan, profile, machine, random, ({ state, take }) => {
-    for (const command of settling(state, plan.suite, capabilities)) take(command);
-  });
+  return follow(
+    plan,
+    profile,
+    machine,
+    random,
+    ({ state, take }) => {
+      for (const command of settling(state, plan.suite, capabilities)) take(command);
+    },
+    hasNoBackend,
+  );
+}
+
+/** The last backend may leave by itself once it is emptied; nothing is left to draw commands about. */
+function hasNoBackend({ backends }: State): boolean {
+  return backends.length === 0;
 }
