@@ -5,7 +5,6 @@ import type { CampaignOptions, CampaignResult, Finding } from '../../properties/
 import { propertiesOf } from '../../properties/catalog.ts';
 import { writeReport } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
-import type { Report } from '../../reports/report.ts';
 import { counted } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import { onInterrupt } from '../interrupt.ts';
@@ -35,15 +34,15 @@ export async function judge(
   options: JudgeOptions,
   { knowledge, recorder, named }: Circumstances,
   io: Context,
-): Promise<Report> {
+): Promise<CampaignResult> {
   const { stderr } = io;
   const target = recorder === undefined ? opened : recorded(opened, options, recorder);
   let found = 0;
-  const save = (result: CampaignResult, complete: boolean): Report => {
+  const save = (result: CampaignResult): void => {
     found = result.counterexamples.length;
     recorder?.flush();
-    const judged = knowledge.judge(withoutSecrets(result, target.redact), complete);
-    return writeReport(options.out, judged, complete, recorder?.path, named);
+    const judged = knowledge.judge(withoutSecrets(result, target.redact), false);
+    writeReport(options.out, judged, false, recorder?.path, named);
   };
   const calm = onInterrupt(async () => {
     const kept =
@@ -56,16 +55,16 @@ export async function judge(
   try {
     const watching = {
       progress: progressLine(stderr),
-      onFinding: (result: CampaignResult) => void save(result, false),
+      onFinding: save,
       onShrinking: (finding: Finding | undefined) => recorder?.startShrinking(finding),
       ...judgeOf(target),
     };
     const { isKnown } = knowledge;
     const result = await watchCampaign({ ...campaignOptions(options, target), isKnown }, watching);
     recorder?.end();
-    const report = save(result, true);
-    writeFound(withoutSecrets(result, target.redact), options, io);
-    return report;
+    const shown = withoutSecrets(result, target.redact);
+    writeFound(shown, options, io);
+    return knowledge.judge(shown, true);
   } finally {
     calm();
   }

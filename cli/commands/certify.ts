@@ -1,41 +1,27 @@
-import { join } from 'node:path';
 import type { Command } from 'commander';
 import { drawableSuites } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
-import { countEarlier } from '../../reports/earlier.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
-import type { Report } from '../../reports/report.ts';
-import { certificateText } from '../certifying/certificate.ts';
 import { expectWritable, givenDeviations, knowledgeOf, promisedBy, withDeviations } from '../certifying/deviations.ts';
 import { type JudgeOptions, judge } from '../certifying/judge.ts';
+import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
-import { type Context, print } from '../context.ts';
-import { exitOf } from '../exits.ts';
-import {
-  defaultReportFolder,
-  type OutputOptions,
-  withDrawing,
-  withFormat,
-  withProfile,
-  withTarget,
-  withTime,
-} from '../options.ts';
+import type { Context } from '../context.ts';
+import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 
-type CertifyOptions = OutputOptions & TargetOptions & JudgeOptions;
+type CertifyOptions = ReportingOptions & TargetOptions & JudgeOptions;
 
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
   withDeviations(withTime(withDrawing(withProfile(withTarget(command)))));
-  withFormat(command)
-    .option('--out <dir>', 'folder of the report', defaultReportFolder)
-    .action(async (options: CertifyOptions) => {
-      const isGiven = (option: string): boolean => command.getOptionValueSource(option) !== 'default';
-      context.exitWith(await certify(options, isGiven, context));
-    });
+  withReporting(command).action(async (options: CertifyOptions) => {
+    const isGiven = (option: string): boolean => command.getOptionValueSource(option) !== 'default';
+    context.exitWith(await certify(options, isGiven, context));
+  });
 }
 
 async function certify(given: CertifyOptions, isGiven: (option: string) => boolean, context: Context): Promise<number> {
@@ -57,9 +43,8 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         : { ...promised, suite: possibleSuites(given.suite, target, context) };
       const knowledge = knowledgeOf(deviations, target.adapter.capabilities, context.now?.() ?? new Date());
       const named = namedTarget(spec, target, options);
-      const report = await judge(target, options, { knowledge, recorder, named }, context);
-      tell(report, options, named, context);
-      return exitOf(report.verdict);
+      const result = await judge(target, options, { knowledge, recorder, named }, context);
+      return await publish({ result, named, recording: recorder?.path }, options, context);
     } finally {
       await target.close();
     }
@@ -100,10 +85,4 @@ function namedTarget(
     ...(tune === undefined ? {} : { tune }),
     ...(faults === undefined ? {} : { faults }),
   };
-}
-
-function tell(report: Report, { format, out }: CertifyOptions, named: NamedTarget, context: Context): void {
-  const counterexamples = report.counterexamples.map((each) => ({ ...each, path: join(out, each.path) }));
-  const document = { ...report, counterexamples };
-  print(context, format, document, () => certificateText(document, out, named, countEarlier(out)));
 }
