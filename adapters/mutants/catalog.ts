@@ -6,6 +6,7 @@ import type { Mutant } from './mutant.ts';
 import { operationMutants } from './operations.ts';
 import { operatorMutants } from './operators.ts';
 import { progressMutants } from './progress.ts';
+import { queueMutants } from './queue.ts';
 import { repairMutants } from './repair.ts';
 import { restoreMutants } from './restore.ts';
 import { restoreSectionMutants } from './restoreSections.ts';
@@ -32,6 +33,7 @@ export const mutants: readonly Mutant[] = [
   ...schedulingMutants,
   ...balanceMutants,
   ...operationMutants,
+  ...queueMutants,
   ...snapshotSwitchMutants,
   ...snapshotJobMutants,
   ...snapshotUploadMutants,

@@ -1,5 +1,6 @@
 import type { BalanceKind, State, Task } from '../replication/state.ts';
 import type { Medium } from '../scenario.ts';
+import type { Shown } from './answer.ts';
 import type { BalanceStatRow } from './views.ts';
 
 /** What releases tell apart in balance_stat, and the moves that belong to it (statements.md#show-proc-cluster_balance). */
@@ -14,11 +15,16 @@ const balanceTypes: readonly (readonly [string, readonly BalanceKind[]])[] = [
 ];
 
 /** The rows of SHOW PROC '/cluster_balance/balance_stat': what waits and runs, by medium and kind of move. */
-export function balanceStatistic(state: State, media: readonly Medium[]): BalanceStatRow[] {
-  return media.flatMap((medium) => balanceTypes.map(([name, kinds]) => balanceRow(state, medium, name, kinds)));
+export function balanceStatistic(shown: Shown, media: readonly Medium[]): BalanceStatRow[] {
+  return media.flatMap((medium) => balanceTypes.map(([name, kinds]) => balanceRow(shown, medium, name, kinds)));
 }
 
-function balanceRow(state: State, medium: Medium, name: string, kinds: readonly BalanceKind[]): BalanceStatRow {
+function balanceRow(
+  { state, rules }: Shown,
+  medium: Medium,
+  name: string,
+  kinds: readonly BalanceKind[],
+): BalanceStatRow {
   const isOf = (task: Task): boolean =>
     task.medium === medium && task.balance !== undefined && kinds.includes(task.balance);
   const pending = state.pending.filter(isOf).length;
@@ -26,7 +32,7 @@ function balanceRow(state: State, medium: Medium, name: string, kinds: readonly 
   return {
     StorageMedium: medium,
     BalanceType: name,
-    Balanced: String(pending + running === 0),
+    Balanced: String(rules.isCalledBalanced(pending + running)),
     PendingTablets: pending,
     RunningTablets: running,
   };

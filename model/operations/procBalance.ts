@@ -42,7 +42,7 @@ const inEveryProfile: readonly (readonly [string, BalanceItem])[] = [
 
 const balanceStat: BalanceItem = {
   count: () => 1,
-  show: (shown) => listing(shown, balanceStatView, balanceStatistic(shown.state, mediaOf(shown.state))),
+  show: (shown) => listing(shown, balanceStatView, balanceStatistic(shown, mediaOf(shown.state))),
 };
 
 const besideTypes: readonly (readonly [string, BalanceItem])[] = [['balance_stat', balanceStat]];

@@ -108,6 +108,7 @@ const faults: Readonly<Record<keyof OperationRules, Fault>> = {
   detailCommand: { rule: { detailCommand: (path) => `SHOW PROC ${path}` }, shows: tablet },
   listedTasks: { rule: { listedTasks: () => [] }, shows: proc('/cluster_balance/pending_tablets') },
   itemNumber: { rule: { itemNumber: () => 0 }, shows: proc('/cluster_balance') },
+  isCalledBalanced: { rule: { isCalledBalanced: () => false }, shows: proc('/cluster_balance/balance_stat') },
   listedHints: { rule: { listedHints: () => [] }, shows: proc('/cluster_balance/priority_repair') },
   remainingMs: { rule: { remainingMs: (untilMs) => untilMs }, shows: proc('/cluster_balance/priority_repair') },
 };
@@ -139,7 +140,7 @@ const state = stateAfter(
     { do: 'stallClones', backend: 'b5', on: true },
     { do: 'advance', seconds: 20 },
   ],
-  profiles['documented-3.4'],
+  { ...profiles['documented-3.4'], showsBalanceTypes: true },
   plainCluster(5),
 );
 

@@ -193,6 +193,8 @@ export interface Rules extends LoadRules, OperationRules {
   hintsAfterLeaderChange(hints: readonly RepairHint[]): readonly RepairHint[];
   /** Whether a new leader knows which replicas are bad. */
   keepsBadMarks(): boolean;
+  /** Whether running clones keep their slots when a waiting task is purged from the queue. */
+  purgeKeepsSlots(): boolean;
   /** Whether a new leader knows which backends are being decommissioned. */
   keepsDecommissions(): boolean;
   /** Whether the tablets are checked anew by a new leader. */
@@ -368,6 +370,7 @@ export const citedRules: Cited<Rules> = {
   cancelEndsTasks: cited(['R22'], () => false),
   isHintOver: cited(['R21', 'R22'], (nowMs, untilMs) => nowMs >= untilMs),
   hintsAfterLeaderChange: cited(['R22'], () => []),
+  purgeKeepsSlots: cited(['R29'], () => true),
   keepsBadMarks: cited(['R12', 'R22'], () => true),
   keepsDecommissions: cited(['R14', 'R22'], () => true),
   newLeaderChecks: cited(['R22'], () => true),

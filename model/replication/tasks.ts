@@ -1,5 +1,5 @@
 import { tabletWith, taskWith } from './change.ts';
-import { releaseSlots } from './cloneSlots.ts';
+import { freeAllSlots, releaseSlots } from './cloneSlots.ts';
 import type { Diagnosis } from './decisions/health.ts';
 import { backendById, type Draft, putTablet, suspect, tableById, tabletAt, takeId, withoutCopy } from './draft.ts';
 import { isHinted } from './facts.ts';
@@ -106,6 +106,7 @@ export function end(draft: Draft, task: Task, ended: TaskState, message: string)
   const { state, rules } = draft;
   draft.changes += 1;
   if (task.state === 'RUNNING' && rules.releasesSlots(ended)) releaseSlots(draft, task);
+  if (task.state === 'PENDING' && ended !== 'FINISHED' && !rules.purgeKeepsSlots()) freeAllSlots(draft);
   state.pending = state.pending.filter((other) => other.id !== task.id);
   state.running = state.running.filter((other) => other.id !== task.id);
   if (rules.freesTablet(ended)) {

@@ -9,6 +9,7 @@ import { listProperties } from './lists.ts';
 import { permissionProperties } from './permitted.ts';
 import { statisticProperties } from './statistic.ts';
 import { statusProperties } from './status.ts';
+import { summaryProperties } from './summaries.ts';
 import { tabletProperties } from './tables.ts';
 import { unknownProperties } from './unknown.ts';
 import { urgencyProperties } from './urgency.ts';
@@ -27,6 +28,7 @@ export const operationsProperties: readonly Property[] = [
   ...formProperties,
   ...unknownProperties,
   ...listProperties,
+  ...summaryProperties,
   ...statusProperties,
   ...distributionProperties,
   ...statisticProperties,

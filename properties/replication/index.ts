@@ -8,6 +8,7 @@ import { healthLaws } from './healthLaws.ts';
 import { lossProperties } from './loss.ts';
 import { progressProperties } from './progress.ts';
 import { publishingProperties } from './publishing.ts';
+import { purgeProperties } from './purges.ts';
 import { quorumValueProperties } from './quorumValues.ts';
 import { refusalProperties } from './refusals.ts';
 import { removalProperties } from './removal.ts';
@@ -37,6 +38,7 @@ export const replicationProperties: readonly Property[] = [
   ...copyProperties,
   ...reportProperties,
   ...slotProperties,
+  ...purgeProperties,
   ...durabilityProperties,
   ...lossProperties,
   ...refusalProperties,

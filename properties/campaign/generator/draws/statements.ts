@@ -30,8 +30,14 @@ export const statementLetters: readonly Letter[] = [
     draw: (state, random) => ({ do: 'showTablet', ...drawTablet(state, random).ref }),
   },
   { kind: 'showStatistic', isEnabled: always, draw: () => ({ do: 'showStatistic' }) },
-  { kind: 'showProc', isEnabled: always, draw: (_state, random) => ({ do: 'showProc', path: oneOf(random, paths) }) },
+  { kind: 'showProc', isEnabled: always, draw: (state, random) => ({ do: 'showProc', path: drawPath(state, random) }) },
 ];
+
+/** Only releases have balance_stat, and it is most telling in the few moments in which tablets move. */
+function drawPath({ profile, pending, running }: State, random: Random): string {
+  const isMoving = profile.showsBalanceTypes && [...pending, ...running].some(({ type }) => type === 'BALANCE');
+  return isMoving && oneIn(random, 2) ? '/cluster_balance/balance_stat' : oneOf(random, paths);
+}
 
 /** Paths that are there, with one detail or another, and paths that are not. */
 const paths: readonly string[] = [
