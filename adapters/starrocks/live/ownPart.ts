@@ -25,6 +25,11 @@ export class OwnPart {
     this.#isInOrder = isInOrder;
   }
 
+  /** The ids of all tablets that the scenario has had. */
+  get tablets(): ReadonlySet<string> {
+    return this.#tablets;
+  }
+
   /** The own part of a look, with all times counted from the scenario's start. */
   of(look: SqlLook): SqlLook {
     for (const { id, tablets } of look.tables.flatMap(({ partitions }) => partitions)) {

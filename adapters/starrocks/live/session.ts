@@ -20,14 +20,9 @@ import type { Leftovers } from './leftovers.ts';
 import { OwnPart } from './ownPart.ts';
 import { eventually, patiently } from './patience.ts';
 import type { Site } from './site.ts';
-import { isAtRest, isSameMoment } from './stillness.ts';
+import { SteadyLooks } from './steadyLooks.ts';
+import { isAtRest } from './stillness.ts';
 import { strangersOf } from './strangers.ts';
-
-/** How long what was seen counts as what there is, when nobody has done anything: much less than a round of the scheduler. */
-const MOMENT_MS = 100;
-
-/** How long the views may go on changing while they are read. */
-const UNREST_MS = 30_000;
 
 /** How long a frontend may block a backend that runs again. */
 const UNBLOCKED_MS = 20_000;
@@ -48,7 +43,7 @@ export async function openLiveSession(site: Site, topology: Topology): Promise<A
     await mustDo(wire, `CREATE DATABASE ${quoted(home)}`);
     const startMs = site.clock();
     const reader = new Reader(home, async () => site.clock() - startMs);
-    const look = await reader.look(wire);
+    const look = await reader.glance(wire);
     const names = new Names(completed(topology, look.backends.length), look, home);
     const zoneMs = zoneOfMoments(look.backends, site.clock() - EPOCH_MS);
     // Where others have tablets, the configuration and the slots are theirs as well.
@@ -109,8 +104,10 @@ class LiveSession implements AsyncSession {
   readonly #stopped = new Set<string>();
   #memory: Memory = newMemory();
   #backends: SqlLook['backends'] = [];
-  /** What was observed last, and when; nothing since a command was carried out. */
-  #moment: { readonly look: SqlLook; readonly atMs: number } | undefined;
+  readonly #looks = new SteadyLooks({
+    glance: () => patiently(() => this.#look()),
+    readCostly: () => patiently(() => this.#readCostly()),
+  });
   /** Something was sent since the names were last looked up. */
   #isStale = true;
 
@@ -124,50 +121,26 @@ class LiveSession implements AsyncSession {
 
   async apply(command: Command, _choices: readonly number[]): Promise<Outcome> {
     expectHarmless(command, this.#site.capabilities);
-    this.#moment = undefined;
+    const isReading = isShow(command) || command.do === 'query' || command.do === 'readReplica';
+    this.#looks.noteCommand(isReading ? 'reads' : 'changes');
     if (this.#isStale) await patiently(() => this.#look());
     this.#isStale = true;
-    this.#reader.forgetProperties();
+    if (!isReading && command.do !== 'advance') this.#reader.forgetProperties();
     if (command.do === 'advance') return this.#letPass(command.seconds);
     if (command.do === 'heal') return this.#heal();
     if (this.#site.faults?.commands.has(command.do) === true) return this.#inject(command);
     if (command.do === 'setConfig') return this.#connection.configure(command, () => this.#change(command));
-    return isShow(command) || command.do === 'query' || command.do === 'readReplica'
-      ? patiently(() => this.#ask(command))
-      : this.#change(command);
+    return isReading ? patiently(() => this.#ask(command)) : this.#change(command);
   }
 
   async observe(): Promise<Observation> {
-    const latest = this.#latestMoment();
-    const moment = latest ?? (await this.#steadyLook());
-    // It counts once, so that whoever looks again and again sees what changes.
-    this.#moment = latest === undefined ? { look: moment, atMs: performance.now() } : undefined;
+    const moment = await this.#looks.take();
     const known = this.#memory.observation.backends;
     this.#memory = remember(
       this.#memory,
       namedLook(moment, (id) => this.#names.nameOf(id), known),
     );
     return this.#memory.observation;
-  }
-
-  /** What was seen a moment ago, unless something was done since: most commands follow at once on the look after the one before. */
-  #latestMoment(): SqlLook | undefined {
-    const { look, atMs } = this.#moment ?? { look: undefined, atMs: 0 };
-    return performance.now() - atMs < MOMENT_MS ? look : undefined;
-  }
-
-  /** Reads until two readings agree, so that what was seen was so at one moment. */
-  async #steadyLook(): Promise<SqlLook> {
-    this.#reader.forgetDisks();
-    let before: SqlLook | undefined;
-    const moment = await eventually(UNREST_MS, async () => {
-      const first = before ?? (await patiently(() => this.#look()));
-      const after = await patiently(() => this.#look());
-      before = after;
-      return isSameMoment(first, after) ? after : undefined;
-    });
-    if (moment !== undefined) return moment;
-    throw new TargetError('timeout', `no two readings of the views agreed within ${UNREST_MS / 1000} s`);
   }
 
   async close(): Promise<void> {
@@ -178,11 +151,19 @@ class LiveSession implements AsyncSession {
   async #look(): Promise<SqlLook> {
     const { homes, clock } = this.#site;
     await homes.sign(await this.#connection.open(), clock() / 1000);
-    const look = await this.#reader.look(await this.#connection.openForReading());
+    const look = await this.#reader.glance(await this.#connection.openForReading());
     this.#names.update(look);
     this.#backends = look.backends;
     this.#isStale = false;
     return this.#ownPart.of(look);
+  }
+
+  async #readCostly(): Promise<void> {
+    const wire = await this.#connection.openForReading();
+    await Promise.all([
+      this.#reader.readDisks(wire, this.#backends),
+      this.#reader.readHistory(wire, this.#ownPart.tablets),
+    ]);
   }
 
   /** Waits until nothing will change any more by itself, and at most so long. */

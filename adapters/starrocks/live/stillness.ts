@@ -10,7 +10,6 @@ export function isSameMoment(left: SqlLook, right: SqlLook): boolean {
   return (
     left.tables === right.tables &&
     sameElements(left.pending, right.pending) &&
-    sameElements(left.history, right.history) &&
     sameElements(left.scheduled, right.scheduled) &&
     hasSame(left, right, ({ running }) => running.map(({ Rate: _, ...task }) => Object.values(task))) &&
     hasSame(left, right, ({ slots }) => slots.map(({ AvgRate: _, ...path }) => Object.values(path))) &&
@@ -32,9 +31,9 @@ function hasSame(left: SqlLook, right: SqlLook, part: (look: SqlLook) => readonl
  * @param isRunning whether the process of a backend runs, by its id
  */
 export function isAtRest(look: SqlLook, isRunning: (backendId: string) => boolean): boolean {
-  const { backends, tables, pending, running, scheduled, hints } = look;
+  const { backends, tables } = look;
   return (
-    pending.length + running.length + scheduled.length + hints.length === 0 &&
+    isIdle(look) &&
     backends.every(({ BackendId, Alive }) => Alive === isRunning(BackendId)) &&
     tables.every(
       ({ altering, partitions }) =>
@@ -49,6 +48,11 @@ export function isAtRest(look: SqlLook, isRunning: (backendId: string) => boolea
         ),
     )
   );
+}
+
+/** Whether the scheduler has no task and no hint. */
+export function isIdle({ pending, running, scheduled, hints }: SqlLook): boolean {
+  return pending.length + running.length + scheduled.length + hints.length === 0;
 }
 
 function isSound(row: ReplicaStatusRow, visibleVersion: number): boolean {

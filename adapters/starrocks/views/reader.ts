@@ -31,6 +31,7 @@ export class Reader {
   #databaseId: string | undefined;
   #tableReaders = new Map<string, TableReader>();
   #tables: readonly TableLook[] = [];
+  #ended: SqlLook['history'] = [];
   #scheduled: readonly string[] = [];
 
   /**
@@ -56,14 +57,39 @@ export class Reader {
    * Looks at everything, at once where the wire has several connections. Rejects with a TargetError when the conversation breaks or an
    * answer cannot be understood.
    */
-  async look(wire: Wire): Promise<SqlLook> {
+  look(wire: Wire): Promise<SqlLook> {
+    return this.#look(wire, () => balance(wire, 'history_tablets', this.#history));
+  }
+
+  /** The same with the history as {@link readHistory} last saw it. */
+  glance(wire: Wire): Promise<SqlLook> {
+    return this.#look(wire, async () => this.#ended);
+  }
+
+  /** Reads the history of these tablets. On a cluster that has run for a while most rows are of others, and are not decoded. */
+  async readHistory(wire: Wire, tablets: ReadonlySet<string>): Promise<void> {
+    if (tablets.size === 0) return;
+    const sql = "SHOW PROC '/cluster_balance/history_tablets'";
+    const answer = await askRows(wire, sql);
+    const at = answer.columns.indexOf('TabletId');
+    const rows = answer.rows.filter((row) => at < 0 || tablets.has(row[at] ?? ''));
+    this.#ended = this.#history(sql, { ...answer, rows });
+  }
+
+  /** Reads disks and load statistics now, for the looks that follow. */
+  async readDisks(wire: Wire, backends: SqlLook['backends']): Promise<void> {
+    this.#capacity.forget();
+    await this.#capacity.look(wire, backends);
+  }
+
+  async #look(wire: Wire, readHistory: () => Promise<SqlLook['history']>): Promise<SqlLook> {
     const read = readingsOn(wire);
     const [places, tables, pending, running, history, slots, hints, scheduled] = await Promise.all([
       read(() => this.#lookAtBackends(wire)),
       read(() => this.#lookAtTables(wire)),
       read(() => balance(wire, 'pending_tablets', this.#pending)),
       read(() => balance(wire, 'running_tablets', this.#running)),
-      read(() => balance(wire, 'history_tablets', this.#history)),
+      read(readHistory),
       read(() => balance(wire, 'working_slots', this.#slots)),
       read(() => rowsIfAny(wire, "SHOW PROC '/cluster_balance/priority_repair'", this.#hints)),
       read(() => askTexts(wire, "SHOW PROC '/cluster_balance/all_tablets'")),

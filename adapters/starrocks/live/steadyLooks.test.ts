@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import type { SqlLook } from '../views/look.ts';
+import { SteadyLooks } from './steadyLooks.ts';
+
+const lists = { backends: [], tables: [], pending: [], running: [], history: [], scheduled: [], slots: [], hints: [] };
+const idle: SqlLook = { ...lists, nowMs: 0, disks: new Map(), load: { HDD: [], SSD: [] } };
+const busy: SqlLook = { ...idle, scheduled: ['7'] };
+
+/** A cluster that shows these looks in turn, and then stays as the last one. */
+function showing(first: SqlLook, ...later: SqlLook[]) {
+  const shown = [first, ...later];
+  const read: string[] = [];
+  const clock = { ms: 0 };
+  const glance = async (): Promise<SqlLook> => {
+    read.push('glance');
+    return shown.shift() ?? later.at(-1) ?? first;
+  };
+  const looks = new SteadyLooks({ glance, readCostly: async () => void read.push('costly') }, () => clock.ms);
+  return { looks, read, clock };
+}
+
+test('history and disks are read again until the glances around them agree', async () => {
+  const { looks, read } = showing(idle, busy);
+  expect(await looks.take()).toBe(busy);
+  expect(read).toEqual(['glance', 'costly', 'glance', 'costly', 'glance']);
+});
+
+test.each([
+  ['a read on an idle cluster', idle, 'reads', 0, ['glance']],
+  ['a read while there are tasks', busy, 'reads', 0, ['glance', 'costly', 'glance']],
+  ['a slow read', idle, 'reads', 1_000, ['glance', 'costly', 'glance']],
+  ['a change', idle, 'changes', 0, ['glance', 'costly', 'glance']],
+] as const)('what is read after %s', async (_, look, effect, ms, expected) => {
+  const { looks, read, clock } = showing(look);
+  await looks.take();
+  read.length = 0;
+  looks.noteCommand(effect);
+  clock.ms = ms;
+  await looks.take();
+  expect(read).toEqual(expected);
+});

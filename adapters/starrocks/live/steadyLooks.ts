@@ -1,0 +1,76 @@
+import { TargetError } from '../../adapter.ts';
+import type { SqlLook } from '../views/look.ts';
+import { eventually } from './patience.ts';
+import { isIdle, isSameMoment } from './stillness.ts';
+
+/** How long a look counts as current when nobody has done anything: much less than a round of the scheduler. */
+const MOMENT_MS = 100;
+
+/** How long history and disks may go unread while nothing else changes: a round of the scheduler. */
+const IDLE_MS = 1_000;
+
+/** How long the views may go on changing while they are read. */
+const UNREST_MS = 30_000;
+
+/** The views of a running cluster, by what they cost. */
+export interface Views {
+  /** Reads tables, open tasks, slots and hints. History and disks are as they were last read. */
+  glance(): Promise<SqlLook>;
+  /** Reads the history, up to 1,000 wide rows, and the disks, one statement a backend. */
+  readCostly(): Promise<void>;
+}
+
+/** Takes consistent looks at a cluster that does not stand still, with as few statements as possible. */
+export class SteadyLooks {
+  readonly #views: Views;
+  readonly #now: () => number;
+  /** The last look that read everything, unless the scenario has changed something since. */
+  #full: { readonly look: SqlLook; readonly atMs: number } | undefined;
+  /** The last look, until it is used again or a command is sent. */
+  #fresh: { readonly look: SqlLook; readonly atMs: number } | undefined;
+
+  constructor(views: Views, now: () => number = () => performance.now()) {
+    this.#views = views;
+    this.#now = now;
+  }
+
+  /** Notes that a command is about to be sent. */
+  noteCommand(effect: 'reads' | 'changes'): void {
+    this.#fresh = undefined;
+    if (effect === 'changes') this.#full = undefined;
+  }
+
+  /**
+   * What there is now. The look after one command also serves as the look before the next, but only once, so that polling sees changes.
+   * @throws TargetError `timeout` when the views never stand still
+   */
+  async take(): Promise<SqlLook> {
+    const fresh = this.#fresh;
+    this.#fresh = undefined;
+    if (fresh !== undefined && this.#now() - fresh.atMs < MOMENT_MS) return fresh.look;
+    const first = await this.#views.glance();
+    const look = this.#isUnchanged(first) ? first : await this.#confirmed(first);
+    this.#fresh = { look, atMs: this.#now() };
+    return look;
+  }
+
+  #isUnchanged(look: SqlLook): boolean {
+    const full = this.#full;
+    return full !== undefined && this.#now() - full.atMs < IDLE_MS && isIdle(look) && isSameMoment(full.look, look);
+  }
+
+  /** What is read between two glances that agree belongs to the same moment. */
+  async #confirmed(first: SqlLook): Promise<SqlLook> {
+    let last = first;
+    const look = await eventually(UNREST_MS, async () => {
+      const before = last;
+      await this.#views.readCostly();
+      last = await this.#views.glance();
+      return isSameMoment(before, last) ? last : undefined;
+    });
+    if (look === undefined)
+      throw new TargetError('timeout', `no two readings of the views agreed within ${UNREST_MS / 1000} s`);
+    this.#full = { look, atMs: this.#now() };
+    return look;
+  }
+}
