@@ -1,4 +1,12 @@
-import type { CampaignResult, Counterexample, TraceStep } from '../properties/campaign/index.ts';
+import type { Outcome } from '../model/scenario.ts';
+import type {
+  CampaignResult,
+  Counterexample,
+  Row,
+  Timeline,
+  TraceStep,
+  Witness,
+} from '../properties/campaign/index.ts';
 
 /** Takes secrets out of a text. */
 export type Redact = (text: string) => string;
@@ -55,8 +63,31 @@ function counterexampleWithout(counterexample: Counterexample, redact: Redact): 
     const calls = evidence.calls.map((call) => ({ ...call, answer: answerWithout(call.answer, redact) }));
     return { ...counterexample, message, evidence: { form: 'law', calls } };
   }
-  const trace = evidence.trace.map((step) => stepWithout(step, redact));
-  return { ...counterexample, message, evidence: { ...evidence, trace } };
+  const worst = counterexample.worst === undefined ? {} : { worst: witnessWithout(counterexample.worst, redact) };
+  return { ...counterexample, message, evidence: witnessWithout(evidence, redact), ...worst };
+}
+
+function witnessWithout<Seen extends Witness>(seen: Seen, redact: Redact): Seen {
+  const timeline = seen.timeline === undefined ? {} : { timeline: timelineWithout(seen.timeline, redact) };
+  return { ...seen, trace: seen.trace.map((step) => stepWithout(step, redact)), ...timeline };
+}
+
+function timelineWithout({ moments, aliases, isFine }: Timeline, redact: Redact): Timeline {
+  const rowWithout = ({ subject, name, owners, cells }: Row): Row => ({
+    subject,
+    name: redact(name),
+    owners: owners.map(redact),
+    cells: Object.fromEntries(Object.entries(cells).map(([column, cell]) => [column, redact(cell)])),
+  });
+  return {
+    moments: moments.map((moment) => ({
+      ...moment,
+      changed: moment.changed.map(rowWithout),
+      gone: moment.gone.map(redact),
+    })),
+    aliases: aliases.map(({ noun, id, name }) => ({ noun, id: redact(id), name: redact(name) })),
+    isFine,
+  };
 }
 
 /** Answers are untrusted: a secret may stand anywhere in them. */
@@ -68,7 +99,15 @@ function answerWithout(answer: unknown, redact: Redact): unknown {
 }
 
 function stepWithout(step: TraceStep, redact: Redact): TraceStep {
-  const { outcome } = step;
-  const shown = 'message' in outcome ? { ...outcome, message: redact(outcome.message) } : outcome;
-  return { ...step, outcome: shown, changes: step.changes.map(redact) };
+  return { ...step, outcome: outcomeWithout(step.outcome, redact), changes: step.changes.map(redact) };
+}
+
+function outcomeWithout(outcome: Outcome, redact: Redact): Outcome {
+  if (outcome.kind !== 'listed')
+    return 'message' in outcome ? { ...outcome, message: redact(outcome.message) } : outcome;
+  const results = outcome.results.map(({ columns, rows }) => ({
+    columns,
+    rows: rows.map((row) => row.map((cell) => (cell === null ? null : redact(cell)))),
+  }));
+  return { ...outcome, results };
 }

@@ -22,9 +22,12 @@ export { jobsOf } from './jobs.ts';
 export { inLanes } from './lanes.ts';
 export { judgeLaw } from './laws.ts';
 export { minimize } from './minimize.ts';
-export { type Gathered, nothingGathered, resultOf, unshrunk } from './result.ts';
+export { type Gathered, nothingGathered, resultOf } from './result.ts';
 export { cutAfter } from './shrinker/scenarios.ts';
 export { findingKey, sumOf, tallyOf } from './tally.ts';
+export { rowsOf } from './timeline/timeline.ts';
+export type { Alias, Moment, Row, Subject, Timeline } from './timeline/types.ts';
+export { witness, witnessSync } from './timeline/witness.ts';
 export type {
   Campaign,
   CampaignOptions,
@@ -33,6 +36,7 @@ export type {
   Counterexample,
   Finding,
   Found,
+  Harm,
   Job,
   Pool,
   Progress,
@@ -41,5 +45,7 @@ export type {
   Shard,
   Tally,
   TraceStep,
+  Witness,
 } from './types.ts';
+export { unshrunk } from './unshrunk.ts';
 export { runJob, wireLawSamples } from './work.ts';

@@ -1,39 +1,34 @@
 import type { Scenario } from '../../model/scenario.ts';
 import { type Failure, newJudge } from '../judging/index.ts';
-import { type Execution, executeScenario, runAsync, runSync } from './execute.ts';
+import { runAsync, runSync } from './execute.ts';
 import { lookingAhead } from './shrinker/ahead.ts';
 import { cutAfter } from './shrinker/scenarios.ts';
 import { budgetFor } from './shrinkingBudget.ts';
 import { isOver, never } from './timeLimit.ts';
+import { witness } from './timeline/witness.ts';
 import type { Counterexample, Found, MinimizeOptions } from './types.ts';
+import { unshrunk } from './unshrunk.ts';
 import { yielding } from './yielding.ts';
 
 /** Shrinks what was found and tells it as a counterexample. */
 export async function minimize(found: Found, options: MinimizeOptions): Promise<Counterexample> {
   const start = cutAfter(found.scenario, found.failure.index);
   const { scenario, executions } = await shrunk(start, found, options);
-  const { failures, trace } = await told(scenario, options);
-  const { failure } = found;
-  const seen = failures.find((other) => isSame(other, failure)) ?? failure;
-  return {
-    property: failure.property,
-    clauses: options.properties.find((property) => property.id === failure.property)?.clauses ?? [],
-    kind: failure.kind,
-    message: seen.message,
-    evidence: { form: 'scenario', scenario, trace },
-    foundCommands: found.scenario.commands.length,
-    foundRun: found.run,
-    shrinkExecutions: executions,
-  };
+  return { ...(await witnessed(scenario, found, options)), shrinkExecutions: executions };
 }
 
-/** The scenario once more, to tell it step by step; behind a wire only while there is time for it. */
-async function told(
-  scenario: Scenario,
-  { adapter, properties, profile, endMs = never }: MinimizeOptions,
-): Promise<Pick<Execution, 'failures' | 'trace'>> {
-  if (adapter.mode === 'async' && isOver(endMs)) return { failures: [], trace: [] };
-  return executeScenario(adapter, scenario, properties, profile);
+/** Runs a failing scenario once more, to tell it step by step; behind a wire only while there is time for it. */
+export async function witnessed(scenario: Scenario, found: Found, options: MinimizeOptions): Promise<Counterexample> {
+  const { adapter, properties, profile, endMs = never } = options;
+  const judge = newJudge(properties, profile);
+  const seen =
+    adapter.mode === 'async' && isOver(endMs) ? { scenario, trace: [] } : await witness(adapter, scenario, judge);
+  const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;
+  return {
+    ...unshrunk({ ...found, failure }, properties),
+    evidence: { form: 'scenario', ...seen },
+    alsoShows: judge.failures.filter((other) => other !== failure).map(({ property, kind }) => ({ property, kind })),
+  };
 }
 
 async function shrunk(

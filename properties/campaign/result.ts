@@ -44,20 +44,6 @@ export function resultOf(options: Campaign, gathered: Gathered): CampaignResult 
   };
 }
 
-/** A failure as it was met, before it is shrunk. */
-export function unshrunk({ failure, scenario, run }: Found, properties: readonly Property[]): Counterexample {
-  return {
-    property: failure.property,
-    clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
-    kind: failure.kind,
-    message: failure.message,
-    evidence: { form: 'scenario', scenario, trace: [] },
-    foundCommands: scenario.commands.length,
-    foundRun: run,
-    shrinkExecutions: 0,
-  };
-}
-
 function propertyResult(options: Campaign, gathered: Gathered, property: Property): PropertyResult {
   const exercised = gathered.exercised.get(property.id) ?? 0;
   const { id, title, clauses, level, suite } = property;

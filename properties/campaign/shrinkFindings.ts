@@ -5,10 +5,11 @@ import { interruption } from './execute.ts';
 import { inLanes } from './lanes.ts';
 import { minimize } from './minimize.ts';
 import { minimizeIfRepeated } from './repetition.ts';
-import { type Gathered, unshrunk } from './result.ts';
+import type { Gathered } from './result.ts';
 import { findingKey } from './tally.ts';
 import { type EndMs, fairEnd, isOver } from './timeLimit.ts';
 import type { CampaignOptions, Counterexample, Found, Tally } from './types.ts';
+import { unshrunk } from './unshrunk.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;

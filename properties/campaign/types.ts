@@ -3,6 +3,7 @@ import type { Profile } from '../../model/profile.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import type { Failure, Level, Property, Suite, Verdict } from '../judging/index.ts';
 import type { JudgedDeviations } from './deviations/deviation.ts';
+import type { Timeline } from './timeline/types.ts';
 
 /** What a campaign is told to do. */
 export interface CampaignOptions {
@@ -137,7 +138,11 @@ export interface Counterexample {
   /** A law is broken by its questions, everything else by a scenario. */
   readonly evidence:
     | { readonly form: 'law'; readonly calls: readonly { law: string; args: readonly unknown[]; answer: unknown }[] }
-    | { readonly form: 'scenario'; readonly scenario: Scenario; readonly trace: readonly TraceStep[] };
+    | ({ readonly form: 'scenario' } & Witness);
+  /** The other failures that the same evidence shows. */
+  readonly alsoShows?: readonly Finding[];
+  /** A scenario with the same failure that does more harm than the shortest. */
+  readonly worst?: Witness & { readonly harm: Harm };
   /** Length of the scenario as it was found. */
   readonly foundCommands: number;
   /** In which run, from 1. */
@@ -147,6 +152,21 @@ export interface Counterexample {
   readonly repetition?: Repetition;
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
+}
+
+/** A scenario, and what a client saw of it. */
+export interface Witness {
+  readonly scenario: Scenario;
+  readonly trace: readonly TraceStep[];
+  readonly timeline?: Timeline;
+}
+
+/** What clients suffer in a scenario, beyond what they would on the reference. */
+export interface Harm {
+  /** Acknowledged loads that a query has missed. */
+  readonly lostLoads: number;
+  /** The longest time for which a table refused loads. */
+  readonly outageMs: number;
 }
 
 /** A failure as a campaign met it. */

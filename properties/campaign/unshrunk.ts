@@ -1,0 +1,16 @@
+import type { Property } from '../judging/index.ts';
+import type { Counterexample, Found } from './types.ts';
+
+/** A failure as it was met, before it is shrunk. */
+export function unshrunk({ failure, scenario, run }: Found, properties: readonly Property[]): Counterexample {
+  return {
+    property: failure.property,
+    clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
+    kind: failure.kind,
+    message: failure.message,
+    evidence: { form: 'scenario', scenario, trace: [] },
+    foundCommands: scenario.commands.length,
+    foundRun: run,
+    shrinkExecutions: 0,
+  };
+}
