@@ -126,8 +126,8 @@ export const replicationVariants: readonly SoundVariant[] = [
   {
     name: 'lost-replica-waits-for-loads',
     clauses: ['R08', 'R14'],
-    story: 'a lost replica makes room for its successor only when the loads that wrote to it have ended',
-    rules: { forcesAtOnce: () => false },
+    story: 'a lost replica makes room for its successor only when the loads that wrote to it are committed or aborted',
+    rules: { forcesAtOnce: (isCommitted = true) => isCommitted },
   },
   {
     name: 'one-load-longer',

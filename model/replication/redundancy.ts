@@ -17,7 +17,10 @@ export function removeRedundant(draft: Draft, task: Task, tablet: Tablet, wanted
     const current = tabletAt(draft, tablet.ordinal);
     const replica = current && pick(draft, redundantReplicas(draft, current, wanted, forced).replicas);
     if (current === undefined || replica === undefined) break;
-    if (!(forced && draft.rules.forcesAtOnce()) && waitsForLoads(draft, current, replica)) {
+    if (
+      !(forced && draft.rules.forcesAtOnce(draft.state.loads.some(({ versions }) => versions.length > 0))) &&
+      waitsForLoads(draft, current, replica)
+    ) {
       wait(draft, task, 'wait for earlier loads to be finished');
       return;
     }

@@ -136,7 +136,7 @@ export interface Rules extends LoadRules, OperationRules {
   /** Whether a replica may go without taking the last complete copy along. */
   mayRemove(candidate: RedundancyCandidate, completeCopies: number): boolean;
   /** Whether a lost replica makes room for its successor although a load that wrote to it is unfinished. */
-  forcesAtOnce(): boolean;
+  forcesAtOnce(isCommitted?: boolean): boolean;
   /** How many replicas one task removes. */
   removals(records: number, replicationNum: number): number;
   /** How many replicas a tablet of this partition has, whose table has another number. */

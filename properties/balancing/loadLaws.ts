@@ -29,9 +29,9 @@ const averages: fc.Arbitrary<LoadAverages> = fc.record({
 });
 
 /** The coefficient of a share under the documented high water mark (R26; balancing.md#capacity-coefficient). */
-export function documentedCoefficient(share: number): number {
+export function documentedCoefficient(share: number, highWater = RAMP_END): number {
   if (share < RAMP_START) return 0.5;
-  return share > RAMP_END ? 1 : 2 * share - 0.5;
+  return share > highWater ? 1 : 2 * share - 0.5;
 }
 
 /** What a target says of the load of a backend; a part that is no number is NaN. */

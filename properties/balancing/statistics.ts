@@ -44,9 +44,8 @@ export const loadStatistics: readonly Property[] = [
     title: 'the coefficients that are shown sum to 1 and follow the documented curve',
     clauses: ['R26'],
     level: 'must',
-    form: 'step',
-    of: 'all',
-    judge: (step, say) => eachMedium(step, (rows, medium) => judgeCoefficients(step, say, rows, medium)),
+    form: 'eventually',
+    start: watchCoefficients,
   },
 ];
 
@@ -77,8 +76,48 @@ function isClose(one: number, other: number, by: number): boolean {
   return Math.abs(one - other) <= by;
 }
 
-/** The documents speak of the disks of a backend as a whole, so one with several media says nothing (notes 9.54). */
-function judgeCoefficients({ after }: Step, say: Say, rows: readonly LoadRow[], medium: Medium): void {
+/** Statistics may go by every high water mark that was in force during the last minute. */
+function watchCoefficients(): Watcher {
+  const inForceUntilMs = new Map<number, number>();
+  return (step, say) => {
+    const { command, outcome, after, profile } = step;
+    if (inForceUntilMs.size === 0) inForceUntilMs.set(profile.capacityHighWater, Number.POSITIVE_INFINITY);
+    if (command.do === 'setConfig' && command.name === 'capacity_used_percent_high_water' && outcome.kind === 'done') {
+      for (const [mark, untilMs] of inForceUntilMs) inForceUntilMs.set(mark, Math.min(untilMs, after.nowMs));
+      inForceUntilMs.set(Number(command.value), Number.POSITIVE_INFINITY);
+    }
+    eachMedium(step, (rows, medium) => {
+      const marks = [...inForceUntilMs].filter(([, untilMs]) => after.nowMs - untilMs <= oldestMs(step));
+      judgeCoefficients(
+        step,
+        say,
+        rows,
+        medium,
+        marks.map(([mark]) => mark),
+      );
+    });
+  };
+}
+
+/** How old the statistics that are shown may be. */
+function oldestMs({ profile }: Step): number {
+  return MINUTE_MS + 2 * profile.schedulerIntervalMs;
+}
+
+/** With a mark above 75 % the documented line rises above 1; a system may cut it off there. */
+function coefficientsAt(share: number, highWater: number): readonly number[] {
+  const coefficient = documentedCoefficient(share, highWater);
+  return [coefficient, Math.min(1, coefficient)];
+}
+
+/** The documents speak of the disks of a backend as a whole, so one with several media says nothing. */
+function judgeCoefficients(
+  { after }: Step,
+  say: Say,
+  rows: readonly LoadRow[],
+  medium: Medium,
+  marks: readonly number[],
+): void {
   for (const row of rows) {
     const { BeId, CapCoeff, ReplCoeff, Capacity } = row;
     const backend = Cluster.backendWithId(after, BeId);
@@ -86,11 +125,11 @@ function judgeCoefficients({ after }: Step, say: Say, rows: readonly LoadRow[], 
     say.exercised();
     if (!isClose(CapCoeff + ReplCoeff, 1, PRINTED))
       say.violated('coefficients do not sum to 1', `backend ${BeId} has the coefficients ${CapCoeff} and ${ReplCoeff}`);
-    const expected = documentedCoefficient(shareOf(row));
-    if (!isClose(CapCoeff, expected, 2 * PRINTED))
+    const expected = marks.flatMap((mark) => coefficientsAt(shareOf(row), mark));
+    if (!expected.some((each) => isClose(CapCoeff, each, 2 * PRINTED)))
       say.violated(
         'off the curve',
-        `backend ${BeId} uses ${shareOf(row)} with coefficient ${CapCoeff}, expected ${expected}`,
+        `backend ${BeId} uses ${shareOf(row)} with coefficient ${CapCoeff}, expected ${expected[0]}`,
       );
   }
 }
@@ -113,7 +152,7 @@ function watchCounts(): Watcher {
     const { nowMs } = step.after;
     // A running system is hardly ever left alone for a minute, so statistics that are right sooner count as well.
     if (!counts.judged && step.before.load !== step.after.load && areCounted(step.after, counts)) say.exercised();
-    if (counts.judged || nowMs - counts.changedMs < MINUTE_MS + 2 * step.profile.schedulerIntervalMs) return;
+    if (counts.judged || nowMs - counts.changedMs < oldestMs(step)) return;
     counts.judged = true;
     for (const medium of mediums) {
       for (const row of step.after.load[medium]) judgeCount(step.after, say, counts, medium, row);

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
@@ -12,7 +13,11 @@ import * as Tablets from './tablets.ts';
  * each replica takes a round of the checker and its clone, on whatever slots there are.
  */
 export function settleBoundMs({ profile, ledger, before }: Step): number {
-  const timeoutMs = Limits.longestTimeoutMs(ledger, profile, before);
+  return settleMs(profile, Limits.longestTimeoutMs(ledger, profile, before));
+}
+
+/** The same for clones with this timeout. */
+export function settleMs(profile: Profile, timeoutMs: number): number {
   const rounds = 12 * profile.checkerIntervalMs;
   return profile.backendDownToleranceMs + 3 * profile.repairDelayMs + timeoutMs + rounds;
 }

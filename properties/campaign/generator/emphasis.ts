@@ -1,3 +1,4 @@
+import { showKinds } from '../../../adapters/adapter.ts';
 import type { CommandKind, Topology } from '../../../model/scenario.ts';
 import { type Emphasis, kindsIn, type Start, type Weights, weighed } from './alphabet.ts';
 import { backendLetters } from './draws/backends.ts';
@@ -109,6 +110,8 @@ const balancing: Shape = {
     ['tablet_sched_min_clone_task_timeout_sec', '180'],
     ['tablet_sched_max_clone_task_timeout_sec', '300'],
     ['tablet_sched_max_clone_task_timeout_sec', '7200'],
+    ['capacity_used_percent_high_water', '0.55'],
+    ['capacity_used_percent_high_water', '0.7'],
     ['max_balancing_tablets', '500'],
     ['schedule_slot_num_per_path', '2'],
     [SLOTS, 'many'],
@@ -127,6 +130,14 @@ export const emphases: Readonly<Record<TabletSuite, Emphasis>> = {
 
 /** Every kind of command that is drawn on tablets, and how often in all emphases together. */
 export const alphabet = kindsIn(emphases);
+
+const showLetters = statementLetters.filter(({ kind }) => showKinds.includes(kind));
+
+/** The emphasis with an occasional statement that shows something. These change nothing, so the scenario stays about its suite. */
+export function withShows(emphasis: Emphasis): Emphasis {
+  const { letters, calmLetters } = emphasis;
+  return { ...emphasis, letters: [...letters, ...showLetters], calmLetters: [...calmLetters, ...showLetters] };
+}
 
 function emphasisOf(suite: TabletSuite, shape: Shape): Emphasis {
   const createTable = createTableLetter(shape.tables);

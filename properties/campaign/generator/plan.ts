@@ -3,8 +3,9 @@ import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
-import type { Emphasis, Letter } from './alphabet.ts';
-import { emphases } from './emphasis.ts';
+import type { Emphasis, Letter, Start } from './alphabet.ts';
+import { emphases, type TabletSuite, withShows } from './emphasis.ts';
+import { drawEpisode } from './episodes.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
 import { inRealTime, onCluster } from './realTime.ts';
 import { drawSuite, isSharedDataSuite } from './suites.ts';
@@ -26,9 +27,14 @@ export interface Plan<S = State> {
 /** After so many letters that were drawn in vain it is looked which of them are enabled at all. */
 const DRAWS_IN_VAIN = 50;
 
+/** One in so many scenarios opens with a rare event. */
+const EPISODE_ONE_IN = 3;
+
 /** What a plan is drawn for. */
 export interface PlanOptions {
   readonly profile: Profile;
+  /** The suites that are judged, with commas between. */
+  readonly suite?: string;
   /** The most commands before the scenario settles. */
   readonly length: number;
   /** What the target can do. */
@@ -47,8 +53,21 @@ export function drawPlan(suite: string, options: PlanOptions, random: Random): P
   const { length, capabilities, topology, profile } = options;
   const drawn = drawSuite(suite, capabilities, random);
   if (isSharedDataSuite(drawn)) throw new RangeError(`the suite '${drawn}' is not about tablets`);
-  const emphasis = capabilities.has('virtualTime') ? emphases[drawn] : inRealTime(emphases[drawn], profile);
+  const emphasis = capabilities.has('virtualTime')
+    ? inVirtualTime(drawn, options)
+    : inRealTime(emphases[drawn], profile);
   return planOf(topology === undefined ? emphasis : onCluster(emphasis, topology), length, capabilities, random);
+}
+
+/** Where time costs nothing, scenarios also play rare events, and show their states to the properties of statements. */
+function inVirtualTime(suite: TabletSuite, { profile, capabilities, topology, suite: judged }: PlanOptions): Emphasis {
+  const isShown = suite !== 'operations' && judged?.split(',').includes('operations') === true;
+  const emphasis = isShown ? withShows(emphases[suite]) : emphases[suite];
+  if (topology !== undefined) return emphasis;
+  const start = (random: Random): Start =>
+    (oneIn(random, EPISODE_ONE_IN) ? drawEpisode(suite, profile, capabilities, random) : undefined) ??
+    emphasis.start(random);
+  return { ...emphasis, start };
 }
 
 /** Draws a plan for a scenario of at most `most` commands before it settles, with this emphasis. */

@@ -1,0 +1,256 @@
+import type { Capability } from '../../../adapters/adapter.ts';
+import { plainDisk } from '../../../model/plainCluster.ts';
+import type { Profile } from '../../../model/profile.ts';
+import type { FaultSwitch } from '../../../model/replication/state.ts';
+import type { Command, CreateTable } from '../../../model/scenario.ts';
+import { settleMs } from '../../judging/index.ts';
+import type { Letter, Start } from './alphabet.ts';
+import { always } from './draws/places.ts';
+import type { TabletSuite } from './emphasis.ts';
+import { oneIn, oneOf, type Random } from './random.ts';
+
+/**
+ * The first commands of a scenario, which bring about an event that independent draws hardly ever do. It plays on the backends
+ * b1 to b3, so that a table with three replicas has one on each of them, wherever a target likes to put replicas.
+ */
+type Episode = (random: Random, profile: Profile) => readonly Command[];
+
+const episodes: Readonly<Record<TabletSuite, readonly Episode[]>> = {
+  replication: [strandedLoad, strandedLoad, overlappingLoads, lateReport, twoLagging, silentLoss],
+  operations: [decommission, decommission, restartDuringRepair],
+  balancing: [disturbedMove, disturbedMove, leaderAfterMove, decommission],
+};
+
+const backends = ['b1', 'b2', 'b3'];
+const SPARE = 'b4';
+
+/** The start of a scenario that opens with a rare event; undefined when the target cannot play the one that was drawn. */
+export function drawEpisode(
+  suite: TabletSuite,
+  profile: Profile,
+  capabilities: ReadonlySet<Capability>,
+  random: Random,
+): Start | undefined {
+  const commands = oneOf(random, episodes[suite])(random, profile);
+  if (!commands.every((command) => capabilities.has(command.do))) return undefined;
+  const topology = { backends: backends.map((name) => ({ name, disks: [plainDisk] })) };
+  return { topology, opening: commands.map(letterOf) };
+}
+
+function letterOf(command: Command): Letter {
+  return {
+    kind: command.do,
+    isEnabled: always,
+    draw: (_state, _random, serial) => (command.do === 'load' ? { ...command, load: `l${serial}` } : command),
+  };
+}
+
+/** A replica that a load needs for its quorum is lost between commit and publication. */
+function strandedLoad(random: Random, profile: Profile): readonly Command[] {
+  const needsAll = !oneIn(random, 4);
+  const loss = oneOf<readonly Command[]>(random, [
+    [{ do: 'loseReplica', ...replicaOn('b1') }],
+    [markBad('b1')],
+    [addSpare, markBad('b1')],
+    [addSpare, { do: 'dropBackend', backend: 'b1' }],
+  ]);
+  return [
+    table({ writeQuorum: needsAll ? 'ALL' : 'MAJORITY' }),
+    ...(needsAll ? [] : [fault('failWrites', 'b2')]),
+    fault('stallPublish', 'b1'),
+    load(),
+    ...perhaps(random, load()),
+    ...perhaps(random, changeLeader),
+    ...loss,
+    heal,
+    untilSettled(profile),
+    load(),
+    query,
+  ];
+}
+
+/** Loads share some of their partitions, and not all of the partitions can publish. */
+function overlappingLoads(random: Random, profile: Profile): readonly Command[] {
+  const partitions = ['p1', 'p2', 'p3'];
+  const loads = Array.from({ length: 4 }, () => {
+    const spared = oneOf(random, partitions);
+    return load(partitions.filter((name) => name !== spared));
+  });
+  return [
+    table({ replicationNum: oneOf(random, [1, 1, 2]), partitions }),
+    fault('stallPublish', oneOf(random, backends)),
+    ...loads,
+    query,
+    heal,
+    untilSettled(profile),
+    query,
+  ];
+}
+
+/** A clone times out, and reports when the next task of its tablet is running already. */
+function lateReport(random: Random, profile: Profile): readonly Command[] {
+  const isFull = oneIn(random, 2);
+  const destination = isFull ? SPARE : 'b1';
+  return [
+    noBalancing,
+    table(),
+    ...(isFull ? [load(), addSpare, markBad('b1')] : missedLoad('b1')),
+    fault('stallClones', destination),
+    untilRepair(profile),
+    load(),
+    wait(profile.cloneTimeoutMinMs + profile.checkerIntervalMs),
+    heal,
+    ...rounds(4, profile),
+    { do: 'readReplica', ...replicaOn(destination) },
+  ];
+}
+
+/** Two replicas are behind, and one of them misses every further load. */
+function twoLagging(random: Random, profile: Profile): readonly Command[] {
+  const [failing, other] = oneIn(random, 2) ? ['b1', 'b2'] : ['b2', 'b1'];
+  return [
+    table({ writeQuorum: 'ONE' }),
+    fault('failWrites', failing),
+    ...missedLoad(other),
+    untilCloned(profile),
+    ...Array.from({ length: 8 }, () => [untilRepair(profile), load()]).flat(),
+  ];
+}
+
+/** Data vanishes, and no load or query runs into the gap. */
+function silentLoss(random: Random, profile: Profile): readonly Command[] {
+  return [
+    table({ replicationNum: oneOf(random, [1, 3, 3]), buckets: 3 }),
+    load(),
+    oneIn(random, 2) ? { do: 'loseReplica', ...replicaOn('b1') } : { do: 'failDisk', backend: 'b1', disk: 0 },
+    ...oneOf(random, [[], [changeLeader], restart('b1')]),
+    untilSettled(profile),
+    query,
+  ];
+}
+
+/** A backend, dead or alive, is emptied to the end. */
+function decommission(random: Random, profile: Profile): readonly Command[] {
+  const leave: Command = { do: 'decommissionBackend', backend: 'b1' };
+  const meanwhile = oneOf<readonly Command[]>(random, [
+    [table({ table: 't2', buckets: 4 })],
+    [changeLeader],
+    [{ do: 'dropTable', table: 't1' }],
+    [untilRepair(profile), { do: 'cancelDecommission', backend: 'b1' }, untilRepair(profile), leave],
+  ]);
+  return [
+    { do: 'setConfig', name: 'drop_backend_after_decommission', value: oneOf(random, ['true', 'false']) },
+    table({ replicationNum: 1 + random.below(3), buckets: 3 }),
+    load(),
+    addSpare,
+    ...(oneIn(random, 3) ? [crash('b1'), untilRepair(profile), leave, heal] : [leave]),
+    ...meanwhile,
+    untilSettled(profile),
+  ];
+}
+
+/** The leader changes, or a backend restarts, before, during and after a clone. */
+function restartDuringRepair(random: Random, profile: Profile): readonly Command[] {
+  const interruption = (): readonly Command[] =>
+    oneIn(random, 2) ? [changeLeader] : restart(oneOf(random, ['b1', 'b2', SPARE]));
+  return [
+    table({ writeQuorum: 'ONE', buckets: 2 }),
+    addSpare,
+    ...missedLoad('b2'),
+    markBad('b1'),
+    ...interruption(),
+    untilRepair(profile),
+    ...interruption(),
+    untilRepair(profile),
+    untilCloned(profile),
+    ...interruption(),
+  ];
+}
+
+/** Moves to a new backend are cancelled or fail; then balancing has time to try again. */
+function disturbedMove(random: Random, profile: Profile): readonly Command[] {
+  const pause = wait(profile.checkerIntervalMs);
+  const disturbance = oneOf<readonly Command[]>(random, [
+    [fault('failClones', SPARE), pause],
+    [fault('stallClones', SPARE), wait(profile.cloneTimeoutMinMs), pause],
+    [{ do: 'decommissionBackend', backend: SPARE }, pause, { do: 'cancelDecommission', backend: SPARE }],
+    [{ do: 'dropBackend', backend: SPARE }, pause, addSpare],
+    [...missedLoad('b1'), pause],
+    [crash('b1'), pause],
+  ]);
+  const minutes = Array.from({ length: 5 }, () => wait(70_000));
+  return [...untilMoves(profile), ...rounds(random.below(2), profile), ...disturbance, heal, ...minutes];
+}
+
+/** The leader changes when moves have made their copies, and the old replicas are still there. */
+function leaderAfterMove(_random: Random, profile: Profile): readonly Command[] {
+  return [...untilMoves(profile), untilCloned(profile), changeLeader, untilRepair(profile), untilRepair(profile)];
+}
+
+const addSpare: Command = { do: 'addBackend', backend: SPARE };
+const changeLeader: Command = { do: 'changeLeader' };
+const heal: Command = { do: 'heal' };
+const query: Command = { do: 'query', table: 't1' };
+const noBalancing: Command = { do: 'setConfig', name: 'tablet_sched_disable_balance', value: 'true' };
+
+function table(differences: Partial<CreateTable> = {}): Command {
+  return { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1, ...differences };
+}
+
+/** It gets its label from its place in the scenario. */
+function load(partitions: readonly string[] = ['p1']): Command {
+  return { do: 'load', load: '', table: 't1', partitions };
+}
+
+function missedLoad(backend: string): readonly Command[] {
+  return [fault('failWrites', backend), load(), fault('failWrites', backend, false)];
+}
+
+function fault(kind: FaultSwitch, backend: string, on = true): Command {
+  return { do: kind, backend, on };
+}
+
+function replicaOn(backend: string) {
+  return { table: 't1', partition: 'p1', bucket: 0, backend };
+}
+
+function markBad(backend: string): Command {
+  return { do: 'setReplicaStatus', ...replicaOn(backend), status: 'bad' };
+}
+
+function crash(backend: string): Command {
+  return { do: 'crashBackend', backend };
+}
+
+function restart(backend: string): readonly Command[] {
+  return [crash(backend), { do: 'restartBackend', backend }];
+}
+
+function perhaps(random: Random, command: Command): readonly Command[] {
+  return oneIn(random, 2) ? [command] : [];
+}
+
+function wait(ms: number): Command {
+  return { do: 'advance', seconds: Math.ceil(ms / 1000) };
+}
+
+function rounds(count: number, { schedulerIntervalMs }: Profile): readonly Command[] {
+  return Array.from({ length: count }, () => wait(schedulerIntervalMs));
+}
+
+function untilCloned({ cloneDurationMs, schedulerIntervalMs }: Profile): Command {
+  return wait(cloneDurationMs + 2 * schedulerIntervalMs);
+}
+
+function untilRepair({ checkerIntervalMs, repairDelayMs }: Profile): Command {
+  return wait(checkerIntervalMs + 2 * repairDelayMs);
+}
+
+/** A round of the checker longer than properties give a cluster to come to rest. */
+function untilSettled(profile: Profile): Command {
+  return wait(settleMs(profile, profile.cloneTimeoutMinMs) + profile.checkerIntervalMs);
+}
+
+function untilMoves({ statisticsIntervalMs }: Profile): readonly Command[] {
+  return [table({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs)];
+}
