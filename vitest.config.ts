@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { compilerFlags } from './cli/compiling.ts';
 
 function source(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
@@ -29,6 +30,7 @@ export default defineConfig({
     hookTimeout: 240_000,
     globalSetup: ['tools/testBuild.ts'],
     setupFiles: ['tools/testSetup.ts'],
+    execArgv: [...compilerFlags],
     retry: 0,
     // Tests share no state but the modules, which hold none; loading these anew for each file took a fifth of the time.
     isolate: false,

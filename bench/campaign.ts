@@ -27,6 +27,8 @@ async function run(setting: Setting, seed: number, limit: Limit): Promise<Done> 
     length: setting.length,
     timeLimitMs: limit.timeMs,
     shrinkExecutions: 0,
+    // A turn is too short to get past the opening runs, whose price a campaign pays once.
+    coverageFirst: false,
   });
   const failures = result.counterexamples.map(({ property, message }) => `${property}: ${message}`);
   return { commands: result.commands, failures };

@@ -26,6 +26,16 @@ export const commands: readonly CommandEntry[] = [
     load: async () => (await import('./commands/replay.ts')).defineReplay,
   },
   {
+    name: 'merge',
+    description: 'join the reports of `certify --shard` into one, and give the verdict',
+    load: async () => (await import('./commands/merge.ts')).defineMerge,
+  },
+  {
+    name: 'campaign',
+    description: 'share the runs of a large campaign among many machines, through a queue on Redis or Valkey',
+    load: async () => (await import('./commands/campaign.ts')).defineCampaign,
+  },
+  {
     name: 'doctor',
     description:
       'check that a system is ready to be certified: connection, privileges, clocks, bucket, and every operation it claims',

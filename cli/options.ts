@@ -35,6 +35,8 @@ export type ProfileOptions = { readonly profile: Profile };
 export const defaultReportFolder = 'tabletproof-report';
 
 const MOST = 10_000_000;
+/** The most runs that can be asked for by their number. */
+export const MOST_RUNS = MOST;
 const MOST_COMMANDS = 100_000;
 
 /** Adds `--format`. */
@@ -76,7 +78,7 @@ export function withDrawing(command: Command, runs: number = campaignDefaults.ru
         .argParser(suitesValue)
         .default(suites, 'all'),
     )
-    .option('--runs <n>', 'number of scenarios', integerValue('--runs', 1, MOST), runs)
+    .option('--runs <n>', 'number of scenarios, or `unlimited` to go on for all of --time', runsValue, runs)
     .option(
       '--length <n>',
       'maximum number of commands in a scenario',
@@ -95,6 +97,11 @@ export function withDrawing(command: Command, runs: number = campaignDefaults.ru
       integerValue('--shrink', 0, MOST),
       campaignDefaults.shrinkExecutions,
     );
+}
+
+function runsValue(text: string): number {
+  // No machine gets through so many, and each of them still has a seed of its own.
+  return text === 'unlimited' ? 2 ** 32 - 1 : integerValue('--runs', 1, MOST_RUNS)(text);
 }
 
 /** Adds `--time`; `text` says what it ends. */

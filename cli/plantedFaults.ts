@@ -1,12 +1,14 @@
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import { shortestInCorpus } from '../fixtures/corpus.ts';
-import { properties, propertiesOf } from '../properties/catalog.ts';
+import { properties } from '../properties/catalog.ts';
 import type { Suite } from '../properties/judging/index.ts';
-import { type MutantReport, runMutants } from '../properties/mutation.ts';
+import type { MutantReport } from '../properties/mutation.ts';
 import type { Io } from './context.ts';
 import { namedAmong } from './names.ts';
 import type { DrawOptions, ProfileOptions } from './options.ts';
 import { progressLine } from './progress.ts';
+import { plantAsOrdered } from './threads/mutantOrders.ts';
+import { type JobsOptions, mapInThreads, threadCount } from './threads/threads.ts';
 
 /**
  * The mutants of these names, or when none is named all that a property of these suites must notice.
@@ -33,28 +35,26 @@ function suitesOf({ expected }: Mutant): readonly Suite[] {
 }
 
 /** Options of commands that plant faults. */
-export type PlantOptions = DrawOptions & ProfileOptions & { readonly shortest?: true };
+export type PlantOptions = DrawOptions & ProfileOptions & JobsOptions & { readonly shortest?: true };
 
 /** States of a scope that a search for one shortest counterexample may visit: a few seconds. */
 const SHORTEST_STATES = 30_000;
 
-/** Plants faults in turn and shows how far that has come. */
+/** So many faults are worth starting a thread for. */
+const FAULTS_OF_A_THREAD = 10;
+
+/** Plants faults, each by itself, and shows how far that has come. */
 export async function plant(chosen: readonly Mutant[], options: PlantOptions, { stderr }: Io): Promise<MutantReport> {
+  const { profile, seed, runs, length, shrink: shrinkExecutions } = options;
+  const search = options.shortest === true ? { shortestStates: SHORTEST_STATES } : {};
+  const suites = suitesFor(chosen, options.suite);
+  const planting = { suites, profile, seed, runs, length, shrinkExecutions, shortestKnown: shortestInCorpus() };
   const progress = progressLine(stderr);
-  try {
-    return await runMutants({
-      mutants: chosen,
-      properties: propertiesOf(suitesFor(chosen, options.suite)),
-      profile: options.profile,
-      seed: options.seed,
-      runs: options.runs,
-      length: options.length,
-      shrinkExecutions: options.shrink,
-      shortestKnown: shortestInCorpus(),
-      ...(options.shortest === true ? { shortestStates: SHORTEST_STATES } : {}),
-      onMutant: (done, of) => progress.show(`${done}/${of} faults planted`),
-    });
-  } finally {
-    progress.clear();
-  }
+  const results = await mapInThreads(
+    threadCount(options, chosen.length / FAULTS_OF_A_THREAD),
+    ['plantAsOrdered', plantAsOrdered],
+    chosen.map(({ name }) => ({ ...planting, ...search, mutant: name })),
+    (done) => progress.show(`${done}/${chosen.length} faults planted`),
+  ).finally(() => progress.clear());
+  return { total: results.length, caught: results.filter(({ caught }) => caught).length, mutants: results };
 }

@@ -3,6 +3,7 @@ import type {
   CampaignResult,
   Counterexample,
   Row,
+  Tally,
   Timeline,
   TraceStep,
   Witness,
@@ -52,6 +53,21 @@ export function withoutSecrets(result: CampaignResult, redact: Redact): Campaign
       property.reason === undefined ? property : { ...property, reason: redact(property.reason) },
     ),
     counterexamples: result.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
+    ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
+  };
+}
+
+/** The same for a tally, before it goes into a file or a queue. */
+export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
+  const { interrupted } = tally;
+  return {
+    ...tally,
+    unanswered: Object.fromEntries(Object.entries(tally.unanswered).map(([id, why]) => [id, redact(why)])),
+    found: tally.found.map((found) => ({
+      ...found,
+      failure: { ...found.failure, message: redact(found.failure.message) },
+    })),
+    counterexamples: tally.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
     ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
   };
 }

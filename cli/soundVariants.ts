@@ -1,6 +1,5 @@
 import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.ts';
-import { propertiesOf } from '../properties/catalog.ts';
-import { runVariants, type SoundnessResult } from '../properties/soundness.ts';
+import { groupsOf, type SoundnessResult } from '../properties/soundness.ts';
 import { plain } from '../reports/text.ts';
 import { type Context, print } from './context.ts';
 import { exits } from './exits.ts';
@@ -8,6 +7,8 @@ import { namedAmong } from './names.ts';
 import type { DrawOptions, OutputOptions, ProfileOptions } from './options.ts';
 import { progressLine } from './progress.ts';
 import { alignedTable } from './table.ts';
+import { judgeAsOrdered } from './threads/mutantOrders.ts';
+import { type JobsOptions, mapInThreads, threadCount } from './threads/threads.ts';
 
 /** So many combinations are judged after the variants. */
 const COMBINATIONS = 20;
@@ -20,22 +21,18 @@ const COMBINATIONS = 20;
  */
 export async function judgeVariants(
   names: readonly string[],
-  options: DrawOptions & ProfileOptions & OutputOptions,
+  options: DrawOptions & ProfileOptions & OutputOptions & JobsOptions,
   context: Context,
 ): Promise<number> {
   const progress = progressLine(context.stderr);
-  const results = await runVariants({
-    variants: chosenVariants(names),
-    combinations: COMBINATIONS,
-    properties: propertiesOf(options.suite),
-    suites: options.suite,
-    profile: options.profile,
-    seed: options.seed,
-    runs: options.runs,
-    length: options.length,
-    shrinkExecutions: options.shrink,
-    onJudged: (done, of) => progress.show(`${done}/${of} variants judged`),
-  }).finally(() => progress.clear());
+  const { suite: suites, profile, seed, runs, length, shrink: shrinkExecutions } = options;
+  const groups = groupsOf(chosenVariants(names), COMBINATIONS, seed).map((group) => group.map(({ name }) => name));
+  const results = await mapInThreads(
+    threadCount(options, groups.length),
+    ['judgeAsOrdered', judgeAsOrdered],
+    groups.map((group) => ({ names: group, suites, profile, seed, runs, length, shrinkExecutions })),
+    (done) => progress.show(`${done}/${groups.length} variants judged`),
+  ).finally(() => progress.clear());
   print(context, options.format, { variants: results.map(shown) }, () => textOf(results));
   return results.every(({ accusations }) => accusations.length === 0) ? exits.conforms : exits.violates;
 }

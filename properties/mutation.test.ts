@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { mutants } from '../adapters/mutants/catalog.ts';
 import { profiles } from '../model/profile.ts';
 import { properties } from './catalog.ts';
-import { runMutants } from './mutation.ts';
+import { runMutant } from './mutation.ts';
 
 const profile = profiles['documented-3.4'];
 describe('every mutant', () => {
@@ -25,17 +25,19 @@ describe('every mutant', () => {
     '$name is caught by scenarios drawn at random',
     { tags: 'long' },
     async (mutant) => {
-      const report = await runMutants({
-        mutants: [mutant],
-        properties: properties.filter(({ id }) => mutant.expected.includes(id)),
-        profile,
-        seed: 1,
-        runs: 300,
-        length: 150,
-        shrinkExecutions: 0,
-        shortestKnown: new Map(),
-      });
-      expect(report.caught).toBe(1);
+      const report = await runMutant(
+        {
+          properties: properties.filter(({ id }) => mutant.expected.includes(id)),
+          profile,
+          seed: 1,
+          runs: 300,
+          length: 150,
+          shrinkExecutions: 0,
+          shortestKnown: new Map(),
+        },
+        mutant,
+      );
+      expect(report.caught).toBe(true);
     },
   );
 });

@@ -1,15 +1,21 @@
-import * as fc from 'fast-check';
 import { memoryAdapter } from '../adapters/memory.ts';
 import type { Mutant } from '../adapters/mutants/mutant.ts';
 import { type Profile, profileNamed } from '../model/profile.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { type Counterexample, type Found, judgeLaw, minimize, runSync, ScenarioArbitrary } from './campaign/index.ts';
+import {
+  type Counterexample,
+  coverageFirst,
+  type Found,
+  judgeLaw,
+  minimize,
+  OPENING_RUNS,
+  runSync,
+} from './campaign/index.ts';
 import { shortestOf } from './explore/index.ts';
-import { type Failure, newJudge, type Property } from './judging/index.ts';
+import { newJudge, type Property } from './judging/index.ts';
 
-/** What a run over mutants is told to do. */
-export interface MutationOptions {
-  readonly mutants: readonly Mutant[];
+/** How a planted fault is hunted. */
+export interface Planting {
   readonly properties: readonly Property[];
   readonly profile: Profile;
   readonly seed: number;
@@ -21,7 +27,6 @@ export interface MutationOptions {
   readonly shortestKnown: ReadonlyMap<string, number>;
   /** The most states of a scope that a search for the shortest counterexample may visit; no search when absent. */
   readonly shortestStates?: number;
-  readonly onMutant?: (done: number, of: number) => void;
 }
 
 /** How one mutant fared. */
@@ -49,17 +54,8 @@ export interface MutantReport {
   readonly mutants: readonly MutantResult[];
 }
 
-/** Plants every fault in turn and tells which property noticed it. */
-export async function runMutants(options: MutationOptions): Promise<MutantReport> {
-  const results: MutantResult[] = [];
-  for (const mutant of options.mutants) {
-    results.push(await runMutant(options, mutant));
-    options.onMutant?.(results.length, options.mutants.length);
-  }
-  return { total: results.length, caught: results.filter((result) => result.caught).length, mutants: results };
-}
-
-async function runMutant(given: MutationOptions, mutant: Mutant): Promise<MutantResult> {
+/** Plants a fault and tells which property noticed it. */
+export async function runMutant(given: Planting, mutant: Mutant): Promise<MutantResult> {
   const options = { ...given, profile: profileOf(given, mutant) };
   const adapter = memoryAdapter(options.profile, mutant, `memory:${mutant.name}`);
   const laws = await brokenLaws(options, mutant, adapter);
@@ -77,13 +73,13 @@ async function runMutant(given: MutationOptions, mutant: Mutant): Promise<Mutant
 }
 
 /** A fault that does not show in the profile that was asked for is planted in the one where it does. */
-function profileOf({ profile }: MutationOptions, mutant: Mutant): Profile {
+function profileOf({ profile }: Planting, mutant: Mutant): Profile {
   return (mutant.profile === undefined ? undefined : profileNamed(mutant.profile)) ?? profile;
 }
 
 /** The laws that speak for this fault and that it breaks. */
 async function brokenLaws(
-  options: MutationOptions,
+  options: Planting,
   mutant: Mutant,
   adapter: ReturnType<typeof memoryAdapter>,
 ): Promise<Counterexample[]> {
@@ -103,39 +99,64 @@ interface Hunt {
 }
 
 /** Draws scenarios until an expected property fails. */
-function hunt(options: MutationOptions, mutant: Mutant, adapter: ReturnType<typeof memoryAdapter>): Hunt {
+function hunt(options: Planting, mutant: Mutant, adapter: ReturnType<typeof memoryAdapter>): Hunt {
   const judged = options.properties.filter((property) => property.form !== 'law');
-  const { profile, length, seed } = options;
-  const arbitrary = new ScenarioArbitrary({
-    profile,
-    suite: suitesOf(options, mutant),
-    length,
-    capabilities: adapter.capabilities,
-  });
+  const scenarioOf = scenariosFor(options, suitesOf(options, mutant), judged);
   const by = new Set<string>();
-  let found: Found | undefined;
-  let runs = 0;
-  const property = fc.property(arbitrary, (scenario: Scenario) => {
-    runs += 1;
-    const judge = newJudge(judged, profile);
+  for (let run = 1; run <= options.runs; run += 1) {
+    const scenario = scenarioOf(run);
+    const judge = newJudge(judged, options.profile);
     runSync(adapter, scenario, judge);
     for (const failure of judge.failures) by.add(failure.property);
-    const failure = judge.failures.find((other: Failure) => mutant.expected.includes(other.property));
-    if (failure !== undefined) found = { failure, scenario, run: runs };
-    return failure === undefined;
-  });
-  fc.check(property, { seed, numRuns: options.runs, endOnFailure: true });
-  return { found, by: [...by], runs };
+    const failure = judge.failures.find(({ property }) => mutant.expected.includes(property));
+    if (failure !== undefined) return { found: { failure, scenario, run }, by: [...by], runs: run };
+  }
+  return { found: undefined, by: [...by], runs: options.runs };
+}
+
+/** Gives the scenario of a run, counted from 1. */
+type Scenarios = (run: number) => Scenario;
+
+/** Drawing a scenario costs as much as judging it, so the faults of a suite share the first ones. */
+const shared = new Map<string, Scenarios>();
+const SHARED_RUNS = 300;
+
+function scenariosFor(options: Planting, suite: string, judged: readonly Property[]): Scenarios {
+  const key = JSON.stringify([options.profile, options.length, options.seed, suite, judged.map(({ id }) => id)]);
+  const scenarios = shared.get(key) ?? scenariosOnReference(options, suite, judged);
+  shared.set(key, scenarios);
+  return scenarios;
+}
+
+/** The scenarios that a campaign runs on the reference: they know nothing of the fault. */
+function scenariosOnReference(
+  { profile, length, seed }: Planting,
+  suite: string,
+  judged: readonly Property[],
+): Scenarios {
+  const reference = memoryAdapter(profile);
+  const chooser = coverageFirst({ profile, suite, length, capabilities: reference.capabilities }, judged, seed);
+  const kept: Scenario[] = [];
+  const draw: Scenarios = (run) => {
+    const scenario = chooser.scenarioOf(run);
+    const judge = newJudge(judged, profile);
+    if (run < OPENING_RUNS) runSync(reference, scenario, judge);
+    chooser.note(judge);
+    // With another topology, the states that were passed while it was drawn can be forgotten.
+    if (run <= SHARED_RUNS) kept[run] = { ...scenario, topology: { ...scenario.topology } };
+    return scenario;
+  };
+  return (run) => kept[run] ?? draw(run);
 }
 
 /** The suites of the properties that must notice the fault: what they speak of has to happen. */
-function suitesOf({ properties }: MutationOptions, { expected }: Mutant): string {
+function suitesOf({ properties }: Planting, { expected }: Mutant): string {
   const suites = properties.filter(({ id }) => expected.includes(id)).map(({ suite }) => suite);
   return suites.length === 0 ? 'replication' : [...new Set(suites)].sort().join();
 }
 
 function resultOf(
-  options: MutationOptions,
+  options: Planting,
   mutant: Mutant,
   by: readonly string[],
   runs: number,
@@ -159,7 +180,7 @@ function resultOf(
 }
 
 /** What a search proves to be the shortest; nothing is shorter than a question to a law. */
-function provenShortest(options: MutationOptions, mutant: Mutant, commands: number | null): number | null {
+function provenShortest(options: Planting, mutant: Mutant, commands: number | null): number | null {
   const { properties, profile, shortestStates: maxStates, shortestKnown } = options;
   // The scopes are clusters that keep replicated tablets.
   if (maxStates === undefined || commands === null || mutant.snapshotRules !== undefined) return null;

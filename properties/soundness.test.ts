@@ -3,7 +3,7 @@ import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.t
 import { profiles } from '../model/profile.ts';
 import { propertiesOf } from './catalog.ts';
 import { suites } from './judging/index.ts';
-import { runVariants } from './soundness.ts';
+import { groupsOf, judgeGroup } from './soundness.ts';
 
 const common = {
   properties: propertiesOf(suites),
@@ -16,7 +16,9 @@ const common = {
 
 /** Who is accused of what. */
 async function accusations(variants: readonly SoundVariant[], runs: number, combinations: number): Promise<string[]> {
-  const results = await runVariants({ ...common, variants, runs, combinations });
+  const results = await Promise.all(
+    groupsOf(variants, combinations, common.seed).map((group) => judgeGroup({ ...common, runs }, group)),
+  );
   return results.flatMap(({ names, accusations: all }) =>
     all.map(({ property, kind, message }) => `${names.join(' + ')}: ${property} (${kind}) ${message}`),
   );

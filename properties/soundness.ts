@@ -4,11 +4,8 @@ import type { Profile } from '../model/profile.ts';
 import { type Counterexample, runCampaign } from './campaign/index.ts';
 import type { Property, Suite } from './judging/index.ts';
 
-/** What a run over sound variants is told to do. */
-export interface SoundnessOptions {
-  readonly variants: readonly SoundVariant[];
-  /** How many combinations are judged after each variant alone. */
-  readonly combinations: number;
+/** How sound variants are judged. */
+export interface Varying {
   readonly properties: readonly Property[];
   readonly suites: readonly Suite[];
   readonly profile: Profile;
@@ -17,7 +14,6 @@ export interface SoundnessOptions {
   readonly runs: number;
   readonly length: number;
   readonly shrinkExecutions: number;
-  readonly onJudged?: (done: number, of: number) => void;
 }
 
 /** A variant, or several at once, and the properties that accuse it: there must be none. */
@@ -26,32 +22,27 @@ export interface SoundnessResult {
   readonly accusations: readonly Counterexample[];
 }
 
-/** Judges every variant by itself, and then random combinations of them. */
-export async function runVariants(options: SoundnessOptions): Promise<readonly SoundnessResult[]> {
-  const { variants, onJudged } = options;
-  const groups = [...variants.map((variant) => [variant]), ...combinationsOf(options)];
-  const results: SoundnessResult[] = [];
-  for (const group of groups) {
-    results.push(await judgeGroup(options, group));
-    onJudged?.(results.length, groups.length);
-  }
-  return results;
-}
-
-function combinationsOf({ variants, combinations, seed }: SoundnessOptions): readonly (readonly SoundVariant[])[] {
-  if (variants.length < 2 || combinations === 0) return [];
+/** Every variant by itself, and then so many random combinations of them. */
+export function groupsOf(
+  variants: readonly SoundVariant[],
+  combinations: number,
+  seed: number,
+): readonly (readonly SoundVariant[])[] {
+  const alone = variants.map((variant) => [variant]);
+  if (variants.length < 2 || combinations === 0) return alone;
   const several = fc.subarray([...variants], { minLength: 2, maxLength: Math.min(12, variants.length) });
-  return fc.sample(several, { seed, numRuns: combinations });
+  return [...alone, ...fc.sample(several, { seed, numRuns: combinations })];
 }
 
-async function judgeGroup(options: SoundnessOptions, group: readonly SoundVariant[]): Promise<SoundnessResult> {
+/** Judges the reference with all of these variants at once. */
+export async function judgeGroup(options: Varying, group: readonly SoundVariant[]): Promise<SoundnessResult> {
   const { profile, seed, runs, length, shrinkExecutions } = options;
   const suites = suitesFor(group, options.suites);
   // Laws ask for the documents' own numbers, which a variant may have others of.
   const properties = options.properties.filter(({ form, suite }) => form !== 'law' && suites.includes(suite));
   const adapter = variedAdapter(profile, group);
   const campaign = { adapter, profile, seed, runs, length, shrinkExecutions, suites, properties };
-  const { counterexamples } = await runCampaign({ ...campaign, timeLimitMs: undefined });
+  const { counterexamples } = await runCampaign({ ...campaign, timeLimitMs: undefined, coverageFirst: false });
   return { names: group.map(({ name }) => name), accusations: counterexamples };
 }
 

@@ -83,5 +83,5 @@ export function expectReportFolder(folder: string): void {
 
 /** Whether a file of that path within a folder belongs to a report, and may be replaced by the next one. */
 function isReportFile(path: string): boolean {
-  return ownFile.test(path);
+  return path === 'shard.json' || ownFile.test(path);
 }

@@ -2,6 +2,7 @@ import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks
 import { renderContainers } from './renderContainers.ts';
 import { renderCoverage } from './renderCoverage.ts';
 import { renderMutants } from './renderMutants.ts';
+import { renderPartSchema } from './renderPartSchema.ts';
 import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
 import { renderRecordingSchema } from './renderRecordingSchema.ts';
@@ -30,6 +31,7 @@ export const generatedPages: readonly GeneratedPage[] = [
     path: 'docs/examples/containers/starrocks-shared-data.yaml',
     render: () => renderContainers('starrocks-shared-data', starrocksSharedData),
   },
+  { path: 'fixtures/schemas/part.schema.json', render: renderPartSchema },
   { path: 'fixtures/schemas/recording.schema.json', render: renderRecordingSchema },
   { path: 'tools/rooms.json', render: renderRooms },
 ];

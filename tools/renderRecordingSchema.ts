@@ -5,21 +5,11 @@ import { hintsView, loadView, replicaStatusView, slotsView, tasksView } from '..
 import { clusterSnapshotJobsView, clusterSnapshotsView } from '../model/views/snapshot.ts';
 import type { View } from '../model/views/view.ts';
 import { suites } from '../properties/judging/index.ts';
-
-type Schema = object | true;
-type Fields = Readonly<Record<string, Schema>>;
+import { arrayOf, type Fields, flag, number, record, type Schema, text, texts } from './schemaParts.ts';
 
 const scenario = 'urn:tabletproof:schema:scenario:1';
-const text = { type: 'string' };
-const number = { type: 'number' };
-const flag = { type: 'boolean' };
-const texts = arrayOf(text);
 const index = { type: 'integer', minimum: 0, maximum: 10_000_000 };
 const medium = { enum: ['HDD', 'SSD'] };
-
-function arrayOf(items: Schema): Schema {
-  return { type: 'array', items };
-}
 
 function pairOf(...prefixItems: readonly Schema[]): Schema {
   return { type: 'array', prefixItems, minItems: prefixItems.length, maxItems: prefixItems.length };
@@ -28,12 +18,6 @@ function pairOf(...prefixItems: readonly Schema[]): Schema {
 /** A number stands for what was at that place before. */
 function changedOf(items: Schema): Schema {
   return arrayOf({ anyOf: [index, items] });
-}
-
-/** All `fields` must be there, those of `optional` may; whatever else a newer kit adds is let through. */
-function record(fields: Fields, optional: Fields = {}, description?: string): Schema {
-  const about = description === undefined ? {} : { description };
-  return { ...about, type: 'object', properties: { ...fields, ...optional }, required: Object.keys(fields) };
 }
 
 /** The typed rows of a view. */

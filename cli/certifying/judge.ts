@@ -7,6 +7,7 @@ import { writeReport } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { counted } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
+import type { Division } from '../fleet/division.ts';
 import { onInterrupt } from '../interrupt.ts';
 import type { DrawOptions, ProfileOptions } from '../options.ts';
 import { progressLine } from '../progress.ts';
@@ -23,6 +24,7 @@ export type JudgeOptions = ProfileOptions &
 
 /** What is known before the campaign begins. */
 export interface Circumstances {
+  readonly division: Division;
   readonly knowledge: Knowledge;
   readonly recorder: Recorder | undefined;
   readonly named: NamedTarget;
@@ -32,7 +34,7 @@ export interface Circumstances {
 export async function judge(
   opened: OpenTarget,
   options: JudgeOptions,
-  { knowledge, recorder, named }: Circumstances,
+  { division, knowledge, recorder, named }: Circumstances,
   io: Context,
 ): Promise<CampaignResult> {
   const { stderr } = io;
@@ -57,6 +59,7 @@ export async function judge(
       progress: progressLine(stderr),
       onFinding: save,
       onShrinking: (finding: Finding | undefined) => recorder?.startShrinking(finding),
+      judge: division.run,
       ...judgeOf(target),
     };
     const { isKnown } = knowledge;
@@ -64,7 +67,7 @@ export async function judge(
     recorder?.end();
     const shown = withoutSecrets(result, target.redact);
     writeFound(shown, options, io);
-    return knowledge.judge(shown, true);
+    return knowledge.judge(shown, !division.isPart);
   } finally {
     calm();
   }

@@ -8,16 +8,17 @@ import { type JudgeOptions, judge } from '../certifying/judge.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import type { Context } from '../context.ts';
+import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 
-type CertifyOptions = ReportingOptions & TargetOptions & JudgeOptions;
+type CertifyOptions = ReportingOptions & TargetOptions & JudgeOptions & DivisionOptions;
 
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
-  withDeviations(withTime(withDrawing(withProfile(withTarget(command)))));
+  withDeviations(withDivision(withTime(withDrawing(withProfile(withTarget(command))))));
   withReporting(command).action(async (options: CertifyOptions) => {
     const isGiven = (option: string): boolean => command.getOptionValueSource(option) !== 'default';
     context.exitWith(await certify(options, isGiven, context));
@@ -43,8 +44,9 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         : { ...promised, suite: possibleSuites(given.suite, target, context) };
       const knowledge = knowledgeOf(deviations, target.adapter.capabilities, context.now?.() ?? new Date());
       const named = namedTarget(spec, target, options);
-      const result = await judge(target, options, { knowledge, recorder, named }, context);
-      return await publish({ result, named, recording: recorder?.path }, options, context);
+      const division = divisionOf(spec, target, options, context);
+      const result = await judge(target, options, { division, knowledge, recorder, named }, context);
+      return division.finish(await publish({ result, named, recording: recorder?.path }, options, context));
     } finally {
       await target.close();
     }

@@ -12,6 +12,7 @@ import { progressLine } from '../progress.ts';
 import { searchAll, threadsFor } from '../searching/jobs.ts';
 import { allPins, allScopes } from '../searching/order.ts';
 import { alignedTable, type Column } from '../table.ts';
+import { withJobs } from '../threads/threads.ts';
 import { integerValue, profileValue } from '../values.ts';
 
 type ExploreOptions = OutputOptions &
@@ -22,7 +23,7 @@ type ExploreOptions = OutputOptions &
     readonly behaviour?: Profile;
     readonly maxStates: number;
     /** The most threads that search. */
-    readonly jobs: number;
+    readonly jobs?: number;
     readonly list?: true;
   };
 
@@ -49,7 +50,6 @@ interface ScopeReport {
 /** So many states of the named scopes fit into the memory of a small machine. */
 const DEFAULT_MAX_STATES = 500_000;
 const MOST_STATES = 50_000_000;
-const MOST_JOBS = 256;
 
 const columns: readonly Column[] = [
   { head: 'scope' },
@@ -74,14 +74,8 @@ export function defineExplore(command: Command, context: Context): void {
       integerValue('--max-states', 1, MOST_STATES),
       DEFAULT_MAX_STATES,
     )
-    .option(
-      '--jobs <n>',
-      'how many scopes are searched at the same time; as many as there are processors when absent',
-      integerValue('--jobs', 1, MOST_JOBS),
-      availableParallelism(),
-    )
     .option('--list', 'name the scopes instead of searching them');
-  withFormat(withProfile(command)).action(async (options: ExploreOptions) => {
+  withFormat(withJobs(withProfile(command))).action(async (options: ExploreOptions) => {
     context.exitWith(options.list === true ? list(options, context) : await explore(options, context));
   });
 }
@@ -106,7 +100,7 @@ function list({ format }: ExploreOptions, context: Context): number {
 }
 
 async function explore(options: ExploreOptions, context: Context): Promise<number> {
-  const { profile, behaviour = profile, mutant, maxStates, jobs } = options;
+  const { profile, behaviour = profile, mutant, maxStates, jobs = availableParallelism() } = options;
   const progress = progressLine(context.stderr);
   const orders = (options.scope ?? scopesFor(mutant)).map(({ name }) => {
     return { scope: name, profile, behaviour, mutant: mutant?.name, maxStates };

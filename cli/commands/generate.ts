@@ -22,6 +22,7 @@ import {
 } from '../options.ts';
 import { chosenMutants, plant, suitesFor } from '../plantedFaults.ts';
 import { alignedTable, type Column } from '../table.ts';
+import { withJobs } from '../threads/threads.ts';
 
 type GenerateOptions = OutputOptions & ProfileOptions & DrawOptions & { readonly out: string };
 
@@ -52,8 +53,9 @@ export function defineGenerate(command: Command, context: Context): void {
   command
     .argument('[mutant...]', 'faults to write fixtures for (default: all)')
     .option('--out <dir>', 'folder of the fixtures', 'tabletproof-fixtures');
-  withFormat(withProfile(withDrawing(command))).action(async (names: readonly string[], options: GenerateOptions) =>
-    context.exitWith(await generate(chosenMutants(names, options.suite), options, context)),
+  withFormat(withProfile(withJobs(withDrawing(command)))).action(
+    async (names: readonly string[], options: GenerateOptions) =>
+      context.exitWith(await generate(chosenMutants(names, options.suite), options, context)),
   );
 }
 

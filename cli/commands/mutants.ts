@@ -7,6 +7,7 @@ import { type OutputOptions, withDrawing, withFormat, withProfile } from '../opt
 import { chosenMutants, type PlantOptions, plant } from '../plantedFaults.ts';
 import { judgeVariants, listVariants } from '../soundVariants.ts';
 import { alignedTable, type Column } from '../table.ts';
+import { withJobs } from '../threads/threads.ts';
 
 type MutantsOptions = OutputOptions & PlantOptions & { readonly list?: true; readonly sound?: true };
 
@@ -31,17 +32,19 @@ export function defineMutants(command: Command, context: Context): void {
     .option('--list', 'list the faults without planting them')
     .option('--sound', 'judge variants that do other things the documents allow: no property may object')
     .option('--shortest', 'search exhaustively for the shortest counterexample of each fault');
-  withFormat(withProfile(withDrawing(command))).action(async (names: readonly string[], options: MutantsOptions) => {
-    if (options.sound === true) {
-      const runs = command.getOptionValueSource('runs') === 'default' ? VARIANT_RUNS : options.runs;
-      if (options.list === true) listVariants(names, options, context);
-      else context.exitWith(await judgeVariants(names, { ...options, runs }, context));
-      return;
-    }
-    const chosen = chosenMutants(names, options.suite);
-    if (options.list === true) listMutants(chosen, options, context);
-    else context.exitWith(await tellMutants(chosen, options, context));
-  });
+  withFormat(withProfile(withJobs(withDrawing(command)))).action(
+    async (names: readonly string[], options: MutantsOptions) => {
+      if (options.sound === true) {
+        const runs = command.getOptionValueSource('runs') === 'default' ? VARIANT_RUNS : options.runs;
+        if (options.list === true) listVariants(names, options, context);
+        else context.exitWith(await judgeVariants(names, { ...options, runs }, context));
+        return;
+      }
+      const chosen = chosenMutants(names, options.suite);
+      if (options.list === true) listMutants(chosen, options, context);
+      else context.exitWith(await tellMutants(chosen, options, context));
+    },
+  );
 }
 
 function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, context: Context): void {

@@ -9,6 +9,7 @@ import { deviationsFile } from '../../fixtures/deviations/read.ts';
 import { faultsFile } from '../../fixtures/faultHooks.ts';
 import type { FileForm } from '../../fixtures/fileForm.ts';
 import { bytesOf } from '../../fixtures/input.ts';
+import { checkCheckpoint, checkShard } from '../../fixtures/parts/checks.ts';
 import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { readRecording } from '../../fixtures/runs/read.ts';
 import { checkReportForm } from '../../fixtures/schemas.ts';
@@ -44,6 +45,9 @@ function checkJson(path: string, text: string, options: ReadOptions): CheckedFil
   const { value } = parsed;
   const kind = kindOf(value);
   if (kind === 'tabletproof-faults' || kind === 'tabletproof-deviations') return checkYaml(path, text, options);
+  if (kind === 'tabletproof-shard') return checkedAs({ parse: parseJson, check: checkShard }, text, 'shard');
+  if (kind === 'tabletproof-checkpoint')
+    return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
   const checked =
     kind === 'tabletproof-report'
       ? refined(checkReportForm(value), noFlaws, () => 'report')

@@ -1,8 +1,8 @@
-import { Worker } from 'node:worker_threads';
+import { MessageChannel } from 'node:worker_threads';
+import { inLanes } from '../../properties/campaign/index.ts';
 import type { SearchResult } from '../../properties/explore/index.ts';
-import { compileLate } from './compiling.ts';
+import { type Threads, withThreads } from '../threads/threads.ts';
 import { allPins, type OnDepth, type SearchOrder, searchAsOrdered } from './order.ts';
-import type { Report } from './worker.ts';
 
 /** A thread has to be started and to get up to speed, which takes as long as to search about so many states. */
 const FEW_STATES = 50_000;
@@ -25,12 +25,13 @@ export async function searchAll(
   threads: number,
   onDepth: OnDepth,
 ): Promise<readonly SearchResult[]> {
-  compileLate();
   if (threads < 2) return orders.map((order) => searchAsOrdered(order, onDepth));
   const results = new Map<SearchOrder, SearchResult>();
   // The largest come first, so that no thread is left with one of them when the others have ended.
   const open = [...orders].sort((one, other) => mostStatesOf(other) - mostStatesOf(one));
-  await Promise.all(Array.from({ length: threads }, () => workOff(open, results, onDepth)));
+  await withThreads(threads, (pool) =>
+    inLanes(threads, open, async (order) => void results.set(order, await searchIn(pool, order, onDepth))),
+  );
   return orders.flatMap((order) => results.get(order) ?? []);
 }
 
@@ -38,37 +39,8 @@ function mostStatesOf({ scope, maxStates }: SearchOrder): number {
   return Math.min(maxStates, allPins.get(scope)?.states ?? maxStates);
 }
 
-/** One thread takes open orders until there are none. */
-async function workOff(open: SearchOrder[], results: Map<SearchOrder, SearchResult>, onDepth: OnDepth): Promise<void> {
-  const worker = newWorker();
-  try {
-    for (let order = open.shift(); order !== undefined; order = open.shift()) {
-      results.set(order, await resultOf(worker, order, onDepth));
-    }
-  } finally {
-    await worker.terminate();
-  }
-}
-
-/** A thread runs what is built: it does not get the loader that sources need. */
-function newWorker(): Worker {
-  const { url } = import.meta;
-  return new Worker(new URL(url.endsWith('.ts') ? '../../dist/cli/searching/worker.js' : './worker.js', url));
-}
-
-function resultOf(worker: Worker, order: SearchOrder, onDepth: OnDepth): Promise<SearchResult> {
-  return new Promise((resolve, reject) => {
-    const listen = (report: Report): void => {
-      if ('result' in report) settle(() => resolve(report.result));
-      else onDepth(report.scope, report.depth, report.states);
-    };
-    const fail = (error: Error): void => settle(() => reject(error));
-    const leave = (code: number): void => fail(new Error(`the search of ${order.scope} ended with code ${code}`));
-    const settle = (end: () => void): void => {
-      worker.off('message', listen).off('error', fail).off('exit', leave);
-      end();
-    };
-    worker.on('message', listen).on('error', fail).on('exit', leave);
-    worker.postMessage(order);
-  });
+function searchIn(threads: Threads, order: SearchOrder, onDepth: OnDepth): Promise<SearchResult> {
+  const { port1: own, port2: port } = new MessageChannel();
+  own.on('message', (depth: Parameters<OnDepth>) => onDepth(...depth)).unref();
+  return threads.run('searchAndTell', { order, port }, [port]);
 }

@@ -1,3 +1,4 @@
+import type { MessagePort } from 'node:worker_threads';
 import { mutants } from '../../adapters/mutants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
@@ -53,4 +54,9 @@ export function searchAsOrdered(order: SearchOrder, onDepth: OnDepth): SearchRes
   };
   if (scope.topology.sharedData === undefined) return search({ ...options, rules: mutant?.rules ?? referenceRules });
   return searchSharedData({ ...options, rules: mutant?.snapshotRules ?? referenceSnapshotRules });
+}
+
+/** The same for another thread, which learns through the port how far the search has come. */
+export function searchAndTell({ order, port }: { order: SearchOrder; port: MessagePort }): SearchResult {
+  return searchAsOrdered(order, (...depth) => port.postMessage(depth));
 }

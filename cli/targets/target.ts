@@ -46,6 +46,8 @@ export interface TargetSpec {
   readonly harm?: string;
   /** Whether a run is recorded: what it saw cannot be had again. */
   readonly isRecorded?: true;
+  /** Whether each thread can open a copy of its own, and whether that needs `--jobs`. Absent where there is only one. */
+  readonly copies?: 'freely' | 'onRequest';
   /**
    * Connects to the target.
    *

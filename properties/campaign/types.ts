@@ -36,6 +36,8 @@ export interface CampaignOptions {
   readonly onProgress?: (progress: Progress) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
   readonly onCounterexample?: (counterexample: Counterexample) => void;
+  /** With false, the first runs are drawn like all others instead of being chosen by what they exercise, which takes seconds. */
+  readonly coverageFirst?: boolean;
   /** Who does the jobs; this thread when absent. The result is the same. */
   readonly pool?: Pool;
   /** The part of the jobs to do; all of them when absent. */

@@ -57,7 +57,7 @@ function samplesOf({ adapter, runs }: CampaignOptions): number {
 
 async function judgeRuns(underway: Underway, first: number, last: number): Promise<void> {
   const { options, judged } = underway;
-  const chooser = coverageFirst(walkOptionsOf(options), judged, options.seed);
+  const chooser = coverageFirst(walkOptionsOf(options), options.coverageFirst === false ? [] : judged, options.seed);
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run));
     await yieldNowAndThen();

@@ -1,0 +1,133 @@
+import type { Command } from 'commander';
+import type { Profile } from '../../model/profile.ts';
+import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../properties/campaign/index.ts';
+import { counted, plain } from '../../reports/text.ts';
+import { type Context, print } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../fleet/manifest.ts';
+import { queueJobs, withQueue } from '../fleet/queue.ts';
+import { REDIS_VARIABLE, withRedis } from '../fleet/redis.ts';
+import { CampaignStore } from '../fleet/store.ts';
+import { giveVerdict, type VerdictOptions, withVerdict } from '../fleet/verdict.ts';
+import { CampaignWorker } from '../fleet/worker.ts';
+import {
+  type DrawOptions,
+  MOST_RUNS,
+  type OutputOptions,
+  type ProfileOptions,
+  withDrawing,
+  withFormat,
+  withProfile,
+  withTarget,
+} from '../options.ts';
+import { openTarget, parseTarget } from '../targets/registry.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
+import { profileValue } from '../values.ts';
+
+type Action<Options> = (store: CampaignStore, options: Options, context: Context, command: Command) => Promise<void>;
+
+/** `campaign submit | work | status | report | remove`: a campaign that any number of workers take from a queue. */
+export function defineCampaign(command: Command, context: Context): void {
+  const define = <Options>(name: string, description: string, action: Action<Options>): Command =>
+    command
+      .command(name)
+      .description(description)
+      .argument('[name]', 'name of the campaign', nameValue, 'default')
+      .option('--redis <url>', `the Redis or Valkey server that holds the queue (default: ${REDIS_VARIABLE})`)
+      .action((campaign: string, options: Options & { redis?: string }, self: Command) =>
+        withRedis(options.redis ?? context.env[REDIS_VARIABLE], (redis) =>
+          action(new CampaignStore(redis, campaign), options, context, self),
+        ),
+      );
+  withDrawing(withProfile(withTarget(define('submit', 'put the runs of a campaign into the queue', submit))));
+  withTarget(define('work', 'do jobs until the campaign is finished; start one worker for each core', work));
+  withFormat(define('status', 'show how far the campaign has come, and what it has found', status));
+  withVerdict(define('report', 'write the report and give the verdict', report));
+  define('remove', 'delete the campaign and its findings from the server; stop its workers first', remove);
+}
+
+function nameValue(text: string): string {
+  if (/^[\w.-]{1,100}$/.test(text)) return text;
+  throw new UsageError('the name of a campaign must be at most 100 letters, digits, dots, dashes and underscores');
+}
+
+/** Opens the target, and closes it again when `check` objects to it. */
+async function opened(options: TargetOptions, profile: Profile, { env }: Context, check: (target: OpenTarget) => void) {
+  const wishes = await wishesOf(options, env);
+  const target = await openTarget(parseTarget(options.target, env), profile, options.allowDestructive === true, wishes);
+  try {
+    check(target);
+    return target;
+  } catch (error) {
+    await target.close();
+    throw error;
+  }
+}
+
+const submit: Action<TargetOptions & DrawOptions & ProfileOptions> = async (store, options, context, command) => {
+  if (options.runs > MOST_RUNS) throw new UsageError(`a queued campaign can have at most ${MOST_RUNS} runs`);
+  const target = await opened(options, options.profile, context, (each) => expectDivisible('a queue', each));
+  await target.close();
+  const isChosen = command.getOptionValueSource('suite') !== 'default';
+  const suite = isChosen ? options.suite : drawableSuites(options.suite, target.adapter.capabilities);
+  const manifest = manifestOf(parseTarget(options.target, context.env).name, target, { ...options, suite });
+  await store.create(manifest);
+  await withQueue(store, (queue) => queueJobs(queue, jobsOf(campaignOf(manifest)).count));
+  context.stdout.write(`${store.name}: ${counted(manifest.runs, 'run')} submitted, about ${suite.join(', ')}\n`);
+};
+
+const work: Action<TargetOptions> = async (store, options, context, command) => {
+  const manifest = await store.manifest();
+  const target = command.getOptionValueSource('target') === 'default' ? builtIn(manifest.target) : options.target;
+  const { name } = parseTarget(target, context.env);
+  const check = (own: OpenTarget): void =>
+    expectSameCampaign('this worker', { ...manifest, ...judgedWith(name, own) }, manifest);
+  const open = () => opened({ ...options, target }, profileValue(manifest.profile), context, check);
+  const runs = await new CampaignWorker(store, manifest, open).work();
+  context.stdout.write(`${store.name} is finished; this worker made ${counted(runs, 'run')}\n`);
+};
+
+/** Whoever can write to the server must not be able to start programs on the workers. */
+function builtIn(target: string): string {
+  if (/^memory(?::|$)/.test(target)) return target;
+  throw new UsageError(
+    `a worker never starts what the queue names: pass --target yourself. The campaign is about ${target}`,
+  );
+}
+
+const status: Action<OutputOptions> = async (store, { format }, context) => {
+  const { manifest, gathered, isFinished, waiting } = await resultsOf(store);
+  const { runs, commands } = gathered;
+  const findings = gathered.counterexamples.map(({ property, kind, message }) => ({ property, kind, message }));
+  const workers = await withQueue(store, (queue) => queue.getActiveCount());
+  const counts = { runs, of: manifest.runs, commands, workers, shrinking: waiting.length };
+  print(context, format, { name: store.name, finished: isFinished, ...counts, findings }, () =>
+    [
+      `${store.name}: ${isFinished ? 'finished' : `${counted(workers, 'worker')} busy`}, ${runs} of ${manifest.runs} runs`,
+      `${counted(findings.length, 'finding')}, ${waiting.length} still to be shrunk`,
+      ...findings.map((finding) => `  ${plain(findingKey(finding))}`),
+    ].join('\n'),
+  );
+};
+
+const report: Action<VerdictOptions> = async (store, options, context) => {
+  const { manifest, gathered, isFinished } = await resultsOf(store);
+  const message = `the campaign is not finished: ${gathered.runs} of ${manifest.runs} runs are done`;
+  if (!isFinished) gathered.interrupted ??= { fault: 'unfinished', message };
+  context.exitWith(await giveVerdict(manifest, gathered, options, context));
+};
+
+/** What has not been shrunk yet is shown as it was met. */
+async function resultsOf(store: CampaignStore) {
+  const manifest = await store.manifest();
+  const campaign = campaignOf(manifest);
+  const { done, gathered, waiting } = await store.standing();
+  gathered.counterexamples.push(...waiting.map((found) => unshrunk(found, campaign.properties)));
+  return { manifest, gathered, waiting, isFinished: done >= jobsOf(campaign).count && waiting.length === 0 };
+}
+
+const remove: Action<object> = async (store, _options, { stdout }) => {
+  await withQueue(store, (queue) => queue.obliterate({ force: true }));
+  stdout.write((await store.remove()) ? `${store.name} was removed\n` : `there is no campaign ${store.name}\n`);
+};

@@ -1,0 +1,11 @@
+/**
+ * Flags that make the engine optimize later and inline less. A run spreads its time over a thousand small functions, and with the
+ * engine's defaults, compiling them takes almost half of the processor time of the first minute: time that other threads then lack.
+ * From Node.js 22 on, the engine counts calls instead of byte code, and no longer knows the flag for the budget.
+ */
+export const compilerFlags: readonly string[] = [
+  '--max-inlined-bytecode-size-cumulative=100',
+  '--no-turbo-loop-peeling',
+  '--no-turbo-escape',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
+];

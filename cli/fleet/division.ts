@@ -1,0 +1,113 @@
+import type { Command } from 'commander';
+import {
+  type CampaignOptions,
+  type CampaignResult,
+  type Checkpoint,
+  nothingGathered,
+  type Pool,
+  runCampaign,
+  type Shard,
+  tallyOf,
+} from '../../properties/campaign/index.ts';
+import type { Io } from '../context.ts';
+import { exits } from '../exits.ts';
+import type { DrawOptions, ProfileOptions } from '../options.ts';
+import { tallyWithoutSecrets } from '../secrets.ts';
+import type { OpenTarget, TargetSpec } from '../targets/target.ts';
+import type { TargetOptions } from '../targets/wishes.ts';
+import type { JobOrder } from '../threads/campaignOrders.ts';
+import { type JobsOptions, threadCount, withJobs, withThreads } from '../threads/threads.ts';
+import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
+import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
+import { shardValue, writeShard } from './shards.ts';
+
+/** Options of `certify` that divide a campaign among cores, machines and successive processes. */
+export type DivisionOptions = JobsOptions & { readonly shard?: Shard; readonly resume?: true };
+
+type Options = DivisionOptions & DrawOptions & ProfileOptions & TargetOptions & { readonly out: string };
+
+/** With fewer commands to run, a thread takes longer to get up to speed than it saves. */
+const COMMANDS_OF_A_THREAD = 10_000;
+
+/** Adds `--jobs`, `--shard` and `--resume`. */
+export function withDivision(command: Command): Command {
+  return withJobs(command)
+    .option('--shard <part/parts>', 'do one part of the runs, such as 1/8; `merge` joins the reports', shardValue)
+    .option('--resume', 'continue from the checkpoint of a run that was killed, if there is one');
+}
+
+/** How one run of `certify` does its campaign. */
+export interface Division {
+  /** Whether it is only a shard, which cannot tell that anything never happens. */
+  readonly isPart: boolean;
+  run(campaign: CampaignOptions): Promise<CampaignResult>;
+  /** To be called when the report is written, with the exit code of its verdict. Gives the exit code of the command. */
+  finish(code: number): number;
+}
+
+/** @throws UsageError when the options ask for something that the target does not allow. */
+export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Options, io: Io): Division {
+  if (options.shard !== undefined) expectDivisible('--shard', target);
+  if (options.resume === true) expectDivisible('--resume', target);
+  const threads = threadsFor(spec, target, options, io);
+  if (isDivisible(target)) return divided(spec, target, threads, options, io);
+  return { isPart: false, run: runCampaign, finish: (code) => code };
+}
+
+/** Code of the user's own is started several times only on request: two copies might want the same port or file. */
+function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options, { stderr }: Io): number {
+  const { jobs = 1, runs, length, shard } = options;
+  if (copies === 'freely') return threadCount(options, (runs * length) / (shard?.count ?? 1) / COMMANDS_OF_A_THREAD);
+  if (copies === 'onRequest' && isDivisible(target)) return jobs;
+  if (jobs > 1) stderr.write('--jobs has no effect: there is only one of this target\n');
+  return 1;
+}
+
+function divided(spec: TargetSpec, target: OpenTarget, threads: number, options: Options, io: Io): Division {
+  const { out, without = [], shard = { index: 1, count: 1 } } = options;
+  const owner = { manifest: manifestOf(spec.name, target, options), shard };
+  const order = { manifest: owner.manifest, target: options.target, without, env: { ...io.env } };
+  const resumed = checkpointToResume(out, owner, options.resume === true, io);
+  const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);
+  let tally = resumed?.tally ?? tallyOf(nothingGathered());
+  const onCheckpoint = (checkpoint: Checkpoint): void => {
+    tally = checkpoint.tally;
+    save(checkpoint);
+  };
+  return {
+    isPart: options.shard !== undefined,
+    run: async (campaign) => {
+      const result = await runInThreads({ ...continued(campaign, resumed), shard, onCheckpoint }, threads, order);
+      tally = { ...tally, counterexamples: result.counterexamples };
+      return result;
+    },
+    finish: (code) => {
+      const isWhole = tally.interrupted === undefined;
+      if (isWhole) removeCheckpoint(out);
+      if (options.shard === undefined) return code;
+      writeShard(out, { ...owner, tally: tallyWithoutSecrets(tally, target.redact) });
+      io.stderr.write(`this was shard ${shard.index}/${shard.count}; \`tabletproof merge\` gives the verdict of all\n`);
+      // What this shard has not exercised may be the work of another.
+      return code === exits.unknown && isWhole ? exits.conforms : code;
+    },
+  };
+}
+
+function continued(campaign: CampaignOptions, resumed?: Checkpoint & { elapsedMs: number }): CampaignOptions {
+  if (resumed === undefined) return campaign;
+  const { timeLimitMs: limitMs } = campaign;
+  return { ...campaign, resumed, timeLimitMs: limitMs && Math.max(0, limitMs - resumed.elapsedMs) };
+}
+
+function runInThreads(
+  campaign: CampaignOptions,
+  size: number,
+  order: Omit<JobOrder, 'job' | 'endsAtMs'>,
+): Promise<CampaignResult> {
+  if (size === 1) return runCampaign(campaign);
+  return withThreads(size, (threads) => {
+    const run: Pool['run'] = (job, endMs) =>
+      threads.run('workAsOrdered', { ...order, job, endsAtMs: Date.now() + endMs - performance.now() });
+    return runCampaign({ ...campaign, pool: { size, run } });
+  });
+}

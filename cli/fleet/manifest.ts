@@ -1,0 +1,88 @@
+import { createHash } from 'node:crypto';
+import type { Adapter } from '../../adapters/adapter.ts';
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import type { Campaign, CampaignOptions } from '../../properties/campaign/index.ts';
+import { properties, propertiesOf } from '../../properties/catalog.ts';
+import { UsageError } from '../errors.ts';
+import type { DrawOptions, ProfileOptions } from '../options.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import { profileValue } from '../values.ts';
+import { version } from '../version.ts';
+
+const digest = createHash('sha256').update(properties.map(({ id }) => id).join());
+
+/** This kit, as manifests name it. Builds from git share a version, but number their jobs differently if their properties differ. */
+export const thisKit = `${version}+${digest.digest('hex').slice(0, 8)}`;
+
+/**
+ * Which campaign these options mean.
+ *
+ * @param name the value of `--target`, without a password.
+ */
+export function manifestOf(name: string, target: OpenTarget, options: DrawOptions & ProfileOptions): Manifest {
+  const { profile, suite: suites, seed, runs, length, shrink } = options;
+  return { ...judgedWith(name, target), profile: profile.name, suites, seed, runs, length, shrink };
+}
+
+/** The part of a manifest that the kit and the target decide. */
+export function judgedWith(
+  name: string,
+  { adapter, redact }: OpenTarget,
+): Pick<Manifest, 'kit' | 'target' | 'title' | 'capabilities'> {
+  const capabilities = [...adapter.capabilities].sort();
+  return { kit: thisKit, target: redact(name), title: redact(adapter.target), capabilities };
+}
+
+/** The campaign of a manifest, as far as it can be known without its target. */
+export function campaignOf({ title, capabilities, profile, suites, seed, runs }: Manifest): Campaign {
+  const adapter = { target: title, capabilities: new Set(capabilities) };
+  return { adapter, profile: profileValue(profile), suites, properties: propertiesOf(suites), seed, runs };
+}
+
+/** The campaign of a manifest on an open target. */
+export function campaignOn(adapter: Adapter, manifest: Manifest): CampaignOptions {
+  const campaign = campaignOf(manifest);
+  const { length, shrink: shrinkExecutions } = manifest;
+  const profile = adapter.inForce ?? campaign.profile;
+  return { ...campaign, adapter, profile, length, shrinkExecutions, timeLimitMs: undefined };
+}
+
+const compared = ['kit', 'target', 'profile', 'suites', 'seed', 'runs', 'length', 'shrink'] as const;
+
+/**
+ * Makes sure that some work belongs to a campaign.
+ *
+ * @param what names the work in the message.
+ * @throws UsageError with the first difference.
+ */
+export function expectSameCampaign(what: string, found: Manifest, expected: Manifest): void {
+  const name = compared.find((each) => comparable(found[each]) !== comparable(expected[each]));
+  if (name !== undefined) {
+    throw new UsageError(`${what} belongs to another campaign: it has ${name} ${found[name]}, not ${expected[name]}`);
+  }
+  const [one, other] = [found.capabilities, expected.capabilities];
+  const uneven = [...one, ...other].filter((each) => one.includes(each) !== other.includes(each));
+  if (uneven.length > 0) {
+    throw new UsageError(
+      `${what} belongs to another campaign: only one of the two targets can do ${uneven.join(', ')}`,
+    );
+  }
+}
+
+/** Each machine may run its own copy of a server, at an address of its own. */
+function comparable(value: Manifest[keyof Manifest]): string {
+  return String(value).replace(/^mysql:.*/, 'mysql:');
+}
+
+/** Whether a campaign on the target can be cut into jobs: the same scenario always goes the same way there. */
+export function isDivisible({ adapter, recording }: OpenTarget): boolean {
+  return recording === undefined && adapter.capabilities.has('virtualTime');
+}
+
+/** @throws UsageError when a campaign on the target cannot be cut into jobs; `what` needs that. */
+export function expectDivisible(what: string, target: OpenTarget): void {
+  if (isDivisible(target)) return;
+  throw new UsageError(
+    `${what} needs a target with a virtual clock. To test running clusters for longer, run certify on each with another --seed`,
+  );
+}

@@ -1,0 +1,102 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { sumOf, tallyOf } from '../../properties/campaign/index.ts';
+import { tabletproof } from '../testing/judging.ts';
+import { withRedis } from './redis.ts';
+import { CampaignStore } from './store.ts';
+import { started } from './testing/processes.ts';
+import { redisProgram, startRedis } from './testing/redisServer.ts';
+
+const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? 4_000);
+const password = 'a-secret-of-the-test';
+
+describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-server)', () => {
+  let folder: string;
+  let server: Awaited<ReturnType<typeof startRedis>>;
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'tabletproof-queue-'));
+    server = await startRedis(password);
+  });
+  afterAll(async () => {
+    await server.stop();
+    rmSync(folder, { recursive: true });
+  });
+
+  const campaign = (...args: string[]) => tabletproof(['campaign', ...args], { TABLETPROOF_REDIS_URL: server.url });
+  const statusOf = async (name: string) => JSON.parse((await campaign('status', name, '--format', 'json')).out);
+  const out = (name: string): string[] => ['--out', join(folder, name)];
+  const reportIn = (name: string): string => readFileSync(join(folder, name, 'report.json'), 'utf8');
+
+  /** Keeps four workers going. One is killed every few seconds, as long as they get on in between. */
+  async function workAndKill(name: string): Promise<number> {
+    const start = () => started(['campaign', 'work', name, '--redis', server.url]);
+    const workers = Array.from({ length: 4 }, start);
+    let [kills, killedAt] = [0, 0];
+    try {
+      for (let status = await statusOf(name); !status.finished; status = await statusOf(name)) {
+        if (status.runs > killedAt) {
+          await workers.shift()?.kill();
+          workers.push(start());
+          [kills, killedAt] = [kills + 1, status.runs];
+        }
+        await setTimeout(kills === 0 ? 100 : 8_000);
+      }
+      for (const { ended } of workers) expect(await ended).toEqual([0, null]);
+      return kills;
+    } finally {
+      await Promise.all(workers.map(({ kill }) => kill()));
+    }
+  }
+
+  test('gives the report of one process although workers are killed', { timeout: 240_000 + 20 * runs }, async () => {
+    const drawing = `--target memory:any-failure-fails-the-load --suite replication --length 4 --runs ${runs}`.split(
+      ' ',
+    );
+    await campaign('submit', 'killing', ...drawing);
+    expect(await campaign('submit', 'killing', ...drawing)).toMatchObject({ code: 0 });
+    expect(await workAndKill('killing')).toBeGreaterThan(0);
+    expect(await campaign('report', 'killing', ...out('queued'))).toMatchObject({ code: 1 });
+    await tabletproof(['certify', ...drawing, '--jobs', '1', ...out('alone')]);
+    expect(JSON.parse(reportIn('queued'))).toMatchObject({ runs });
+    expect(reportIn('queued')).toContain('fixture.json');
+    expect(reportIn('queued')).toBe(reportIn('alone'));
+  });
+
+  test('counts a job once that two workers have done', () =>
+    withRedis(server.url, async (redis) => {
+      const store = new CampaignStore(redis, 'twice');
+      const tally = { ...tallyOf(sumOf([])), runs: 5, exercised: { 'WQ-3': 2 } };
+      await Promise.all([7, 7, 8].map((job) => store.add(job, tally)));
+      expect(await store.standing()).toMatchObject({
+        done: 2,
+        gathered: { runs: 10, exercised: new Map([['WQ-3', 4]]) },
+      });
+    }));
+
+  test('certifies nothing before it is finished, keeps its name, and can be removed', async () => {
+    await campaign('submit', 'idle');
+    const report = await campaign('report', 'idle', ...out('idle'));
+    expect(report).toMatchObject({ code: 2, out: expect.stringContaining('not finished') });
+    expect((await campaign('submit', 'idle', '--seed', '2')).err).toContain('belongs to another campaign');
+    await campaign('remove', 'idle');
+    expect(await withRedis(server.url, (redis) => redis.keys('*:idle:*'))).toEqual([]);
+    expect((await campaign('status', 'idle')).err).toContain('there is no campaign idle');
+  });
+
+  test('is worked on only with a target that the worker names, and only with the right one', async () => {
+    const target = ['--target', 'stdio:python3 examples/python/main.py'];
+    await campaign('submit', 'program', ...target, '--suite', 'snapshot', '--runs', '2', '--length', '5');
+    expect((await campaign('work', 'program')).err).toContain('pass --target yourself');
+    expect((await campaign('work', 'program', '--target', 'memory')).err).toContain('belongs to another campaign');
+    expect((await campaign('work', 'program', ...target)).out).toContain('this worker made 2 runs');
+  });
+
+  test('says why the server cannot be used, and shows no password', async () => {
+    const { code, err } = await campaign('status', '--redis', server.url.replace(password, 'a-wrong-secret'));
+    expect({ code, err }).toMatchObject({ code: 78, err: expect.stringContaining('WRONGPASS') });
+    expect(err).not.toContain('secret');
+  });
+});

@@ -1,0 +1,144 @@
+import { createHash } from 'node:crypto';
+import type { Redis } from 'ioredis';
+import { parseJson } from '../../adapters/documents/json.ts';
+import { checkAs, expectValue } from '../../fixtures/fileForm.ts';
+import { checkManifest, checkTally } from '../../fixtures/parts/checks.ts';
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import type { Check } from '../../fixtures/schemas.ts';
+import {
+  addShrunk,
+  type Found,
+  findingKey,
+  type Gathered,
+  sumOf,
+  type Tally,
+  tallyOf,
+} from '../../properties/campaign/index.ts';
+import { UsageError } from '../errors.ts';
+import { expectSameCampaign, thisKit } from './manifest.ts';
+
+/** Adds the counts of a job unless its bit is set. A script is atomic, so a job counts once however often it is done. */
+const COUNT_ONCE = `
+if redis.call('SETBIT', KEYS[1], ARGV[1], 1) == 1 then return end
+for nth = 2, #ARGV, 2 do redis.call('HINCRBY', KEYS[2], ARGV[nth], ARGV[nth + 1]) end`;
+
+/** Stores a value unless one of a lower or equal rank is there under its name. */
+const KEEP_LOWEST = `
+local rank = redis.call('HGET', KEYS[1], ARGV[1])
+if rank and tonumber(rank) <= tonumber(ARGV[2]) then return end
+redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
+redis.call('HSET', KEYS[2], ARGV[1], ARGV[3])
+redis.call('INCR', KEYS[3])`;
+
+const parts = ['manifest', 'done', 'counts', 'ranks', 'findings', 'shrunk', 'revision'] as const;
+const nothing: Tally = tallyOf(sumOf([]));
+
+/** How far a queued campaign has come. */
+export interface Standing {
+  /** How many of its numbered jobs are done. */
+  readonly done: number;
+  readonly gathered: Gathered;
+  /** Failures that nobody has shrunk yet. */
+  readonly waiting: readonly Found[];
+}
+
+/** The name of the job that shrinks a failure. */
+export function shrinkingId(found: Found): string {
+  return `shrink-${createHash('sha256').update(JSON.stringify(found)).digest('hex')}`;
+}
+
+/** The results of a queued campaign in Redis: a bit for each job, sums, and one failure for each property and kind. */
+export class CampaignStore {
+  readonly redis: Redis;
+  readonly name: string;
+  /** Findings are large and seldom change, so they are read again only when their revision has. */
+  #read: { revision: string | null; findings: Map<string, Tally>; shrunk: Map<string, Tally> } | undefined;
+
+  constructor(redis: Redis, name: string) {
+    this.redis = redis;
+    this.name = name;
+  }
+
+  /** Starts the campaign, unless it is there. Throws a UsageError when another one has its name. */
+  async create(manifest: Manifest): Promise<void> {
+    await this.redis.set(this.#key('manifest'), JSON.stringify(manifest), 'NX');
+    expectSameCampaign(`the name ${this.name}`, await this.manifest(), manifest);
+  }
+
+  /** Throws a UsageError when there is no such campaign, or another version of the kit has submitted it. */
+  async manifest(): Promise<Manifest> {
+    const text = await this.redis.get(this.#key('manifest'));
+    if (text === null) throw new UsageError(`there is no campaign ${this.name}; \`campaign submit\` starts one`);
+    const manifest = this.#parsed(checkManifest, text);
+    if (manifest.kit === thisKit) return manifest;
+    throw new UsageError(`${this.name} was submitted by tabletproof ${manifest.kit}, but this is ${thisKit}`);
+  }
+
+  async isDone(job: number): Promise<boolean> {
+    return (await this.redis.getbit(this.#key('done'), job)) === 1;
+  }
+
+  /** Enters a job. Its findings go first: it must not count as done while a kill could still lose them. */
+  async add(job: number, tally: Tally): Promise<void> {
+    const { runs, commands, exercised, counterexamples, unanswered, interrupted } = tally;
+    await this.addFailures(tally.found);
+    if (counterexamples.length + Object.keys(unanswered).length > 0) {
+      await this.#keep('findings', `law ${job}`, job, { counterexamples, unanswered });
+    }
+    if (interrupted !== undefined) await this.#keep('findings', 'interrupted', job, { interrupted });
+    const counts = Object.entries({ ...exercised, runs, commands }).filter(([, count]) => count > 0);
+    await this.redis.eval(COUNT_ONCE, 2, this.#key('done'), this.#key('counts'), job, ...counts.flat());
+  }
+
+  /** Of each property and kind, the failure of the earliest run stays. */
+  async addFailures(failures: readonly Found[]): Promise<void> {
+    await Promise.all(
+      failures.map((each) => this.#keep('findings', findingKey(each.failure), each.run, { found: [each] })),
+    );
+  }
+
+  async addShrunk(found: Found, tally: Tally): Promise<void> {
+    await this.#keep('shrunk', shrinkingId(found), 0, tally);
+  }
+
+  async standing(): Promise<Standing> {
+    // First, so that everything is read that the jobs counted here have found.
+    const done = await this.redis.bitcount(this.#key('done'));
+    const revision = await this.redis.get(this.#key('revision'));
+    if (this.#read?.revision !== revision) {
+      this.#read = { revision, findings: await this.#tallies('findings'), shrunk: await this.#tallies('shrunk') };
+    }
+    const { findings, shrunk } = this.#read;
+    const gathered = sumOf([await this.#counts(), ...findings.values()]);
+    return { done, gathered, waiting: addShrunk(gathered, (found) => shrunk.get(shrinkingId(found))) };
+  }
+
+  /** @returns whether there was anything to remove. */
+  async remove(): Promise<boolean> {
+    return (await this.redis.del(parts.map((part) => this.#key(part)))) > 0;
+  }
+
+  async #keep(part: 'findings' | 'shrunk', name: string, rank: number, tally: Partial<Tally>): Promise<void> {
+    const keys = [this.#key('ranks'), this.#key(part), this.#key('revision')];
+    await this.redis.eval(KEEP_LOWEST, keys.length, ...keys, name, rank, JSON.stringify({ ...nothing, ...tally }));
+  }
+
+  async #counts(): Promise<Tally> {
+    const texts = Object.entries(await this.redis.hgetall(this.#key('counts')));
+    const { runs = 0, commands = 0, ...exercised } = Object.fromEntries(texts.map(([id, text]) => [id, Number(text)]));
+    return expectValue(this.#key('counts'), checkTally({ ...nothing, runs, commands, exercised }));
+  }
+
+  async #tallies(part: 'findings' | 'shrunk'): Promise<Map<string, Tally>> {
+    const texts = Object.entries(await this.redis.hgetall(this.#key(part)));
+    return new Map(texts.map(([name, text]) => [name, this.#parsed(checkTally, text)]));
+  }
+
+  #parsed<T>(check: Check<T>, text: string): T {
+    return expectValue(`campaign ${this.name} in Redis`, checkAs({ parse: parseJson, check }, Buffer.from(text)));
+  }
+
+  #key(part: (typeof parts)[number]): string {
+    return `tabletproof:results:${this.name}:${part}`;
+  }
+}

@@ -1,0 +1,46 @@
+import type { Command } from 'commander';
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import { type Gathered, resultOf } from '../../properties/campaign/index.ts';
+import { expectReportFolder } from '../../reports/folder.ts';
+import {
+  type DeviationOptions,
+  expectWritable,
+  givenDeviations,
+  knowledgeOf,
+  promisedBy,
+  withDeviations,
+  writeFound,
+} from '../certifying/deviations.ts';
+import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
+import type { Context } from '../context.ts';
+import { campaignOf } from './manifest.ts';
+
+/** Options of the commands that give the verdict on work done elsewhere. */
+export type VerdictOptions = ReportingOptions & DeviationOptions;
+
+/** Adds them. */
+export function withVerdict(command: Command): Command {
+  return withReporting(withDeviations(command));
+}
+
+/**
+ * Writes the report of what others have gathered, and prints the certificate as `certify` does.
+ *
+ * @returns the exit code.
+ */
+export function giveVerdict(
+  manifest: Manifest,
+  gathered: Gathered,
+  options: VerdictOptions,
+  context: Context,
+): Promise<number> {
+  expectReportFolder(options.out);
+  expectWritable(options);
+  const deviations = givenDeviations(options);
+  const campaign = promisedBy(deviations, campaignOf(manifest), true);
+  const result = resultOf(campaign, gathered);
+  writeFound(result, options, context);
+  const knowledge = knowledgeOf(deviations, campaign.adapter.capabilities, context.now?.() ?? new Date());
+  const named = { target: manifest.target, profile: manifest.profile };
+  return publish({ result: knowledge.judge(result, result.interrupted === undefined), named }, options, context);
+}

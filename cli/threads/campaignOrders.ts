@@ -1,0 +1,44 @@
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import type { CommandKind } from '../../model/scenario.ts';
+import {
+  interruption,
+  type Job,
+  nothingGathered,
+  runJob,
+  type Tally,
+  tallyOf,
+} from '../../properties/campaign/index.ts';
+import type { Io } from '../context.ts';
+import { campaignOn } from '../fleet/manifest.ts';
+import { openTarget, parseTarget } from '../targets/registry.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import { profileValue } from '../values.ts';
+
+/** A job of a campaign, with all that a thread needs to open a target of its own. */
+export interface JobOrder {
+  readonly manifest: Manifest;
+  /** The value of `--target`. */
+  readonly target: string;
+  readonly without: readonly CommandKind[];
+  readonly env: Io['env'];
+  readonly job: Job;
+  /** When it must end, as `Date.now()` counts, on which all threads agree. */
+  readonly endsAtMs: number;
+}
+
+/** A thread serves one campaign, and keeps its target from job to job. */
+let opened: OpenTarget | undefined;
+
+/** Does a job in this thread. */
+export async function workAsOrdered({ manifest, target, without, env, job, endsAtMs }: JobOrder): Promise<Tally> {
+  const interrupted = await interruption(async () => {
+    opened ??= await openTarget(parseTarget(target, env), profileValue(manifest.profile), false, { without });
+  });
+  if (opened === undefined) return tallyOf({ ...nothingGathered(), interrupted });
+  return runJob(campaignOn(opened.adapter, manifest), job, performance.now() + endsAtMs - Date.now());
+}
+
+/** Closes the target of this thread, if it has one. */
+export async function closeTarget(): Promise<void> {
+  await opened?.close();
+}

@@ -1,0 +1,29 @@
+import { mutants } from '../../adapters/mutants/catalog.ts';
+import { soundVariants } from '../../adapters/variants/catalog.ts';
+import { propertiesOf } from '../../properties/catalog.ts';
+import type { Suite } from '../../properties/judging/index.ts';
+import { type MutantResult, type Planting, runMutant } from '../../properties/mutation.ts';
+import { judgeGroup, type SoundnessResult, type Varying } from '../../properties/soundness.ts';
+import { namedAmong } from '../names.ts';
+
+/** A fault to plant, in values that can be handed to another thread. */
+export interface PlantOrder extends Omit<Planting, 'properties'> {
+  readonly mutant: string;
+  readonly suites: readonly Suite[];
+}
+
+/** Plants a fault in this thread. */
+export function plantAsOrdered({ mutant, suites, ...planting }: PlantOrder): Promise<MutantResult> {
+  return runMutant({ ...planting, properties: propertiesOf(suites) }, namedAmong('mutant', mutant, mutants));
+}
+
+/** Sound variants to judge together, in values that can be handed to another thread. */
+export interface VariantOrder extends Omit<Varying, 'properties'> {
+  readonly names: readonly string[];
+}
+
+/** Judges a combination of variants in this thread. */
+export function judgeAsOrdered({ names, ...varying }: VariantOrder): Promise<SoundnessResult> {
+  const group = names.map((name) => namedAmong('variant', name, soundVariants));
+  return judgeGroup({ ...varying, properties: propertiesOf(varying.suites) }, group);
+}

@@ -1,0 +1,5 @@
+/** What a thread can be asked to do. Each function takes plain data and gives plain data. */
+
+export { searchAndTell } from '../searching/order.ts';
+export { closeTarget, workAsOrdered } from './campaignOrders.ts';
+export { judgeAsOrdered, plantAsOrdered } from './mutantOrders.ts';

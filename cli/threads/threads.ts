@@ -1,0 +1,78 @@
+import { availableParallelism } from 'node:os';
+import type { MessagePort } from 'node:worker_threads';
+import type { Command } from 'commander';
+import { inLanes } from '../../properties/campaign/index.ts';
+import { integerValue } from '../values.ts';
+import type * as tasks from './tasks.ts';
+
+type Tasks = typeof tasks;
+type Order<Name extends keyof Tasks> = Parameters<Tasks[Name]>[0];
+type Result<Name extends keyof Tasks> = Awaited<ReturnType<Tasks[Name]>>;
+
+/** Options of every command that can use several cores. */
+export type JobsOptions = { readonly jobs?: number };
+
+const MOST_JOBS = 256;
+
+/** Adds `--jobs`. */
+export function withJobs(command: Command): Command {
+  const text = 'number of threads; the result is the same for any number (default: one for each core)';
+  return command.option('--jobs <n>', text, integerValue('--jobs', 1, MOST_JOBS));
+}
+
+/**
+ * How many threads to use: as many as were asked for, or else one for each core.
+ *
+ * @param worthwhile how many the work can keep busy for long enough: each takes seconds to start and to get up to speed.
+ */
+export function threadCount({ jobs }: JobsOptions, worthwhile: number): number {
+  return jobs ?? Math.max(1, Math.min(availableParallelism(), Math.floor(worthwhile)));
+}
+
+/** Threads that call the functions of `tasks.ts`. */
+export interface Threads {
+  /** @param ports those that are part of the order. */
+  run<Name extends keyof Tasks>(name: Name, order: Order<Name>, ports?: MessagePort[]): Promise<Result<Name>>;
+}
+
+/** Lends so many threads to some work, and ends them after it. */
+export async function withThreads<T>(count: number, work: (threads: Threads) => Promise<T>): Promise<T> {
+  const { Tinypool } = await import('tinypool');
+  const pool = new Tinypool({ filename: tasksFile(), minThreads: count, maxThreads: count, teardown: 'closeTarget' });
+  try {
+    return await work({ run: (name, order, transferList = []) => pool.run(order, { name, transferList }) });
+  } finally {
+    await pool.destroy();
+  }
+}
+
+/** A thread runs what is built: it does not get the loader that sources need. */
+function tasksFile(): string {
+  const { url } = import.meta;
+  return new URL(url.endsWith('.ts') ? '../../dist/cli/threads/tasks.js' : './tasks.js', url).href;
+}
+
+/**
+ * Does one task for each order: in this thread by calling `task`, or in several by its name.
+ *
+ * @param onDone told how many are done.
+ * @returns the results in the order of the orders.
+ */
+export async function mapInThreads<Name extends keyof Tasks>(
+  count: number,
+  [name, task]: readonly [Name, (order: Order<Name>) => Promise<Result<Name>>],
+  orders: readonly Order<Name>[],
+  onDone: (done: number) => void,
+): Promise<readonly Result<Name>[]> {
+  const results: Result<Name>[] = [];
+  let done = 0;
+  const workOff = (run: typeof task): Promise<void> =>
+    inLanes(count, orders.entries(), async ([nth, order]) => {
+      results[nth] = await run(order);
+      done += 1;
+      onDone(done);
+    });
+  if (count === 1) await workOff(task);
+  else await withThreads(count, (threads) => workOff((order) => threads.run(name, order)));
+  return results;
+}

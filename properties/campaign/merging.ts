@@ -1,0 +1,40 @@
+import type { Gathered } from './result.ts';
+import { findingKey, sumOf } from './tally.ts';
+import type { Found, Tally } from './types.ts';
+
+/**
+ * What the shards of a campaign have gathered together. Each has shrunk its own failures; for each property and kind the
+ * counterexample stays that comes from the earliest run.
+ */
+export function mergeShards(shards: readonly Tally[]): Gathered {
+  const gathered = sumOf(shards);
+  const all = gathered.counterexamples;
+  const laws = all.filter(({ evidence }) => evidence.form === 'law');
+  const earliest = [...gathered.found].flatMap(([key, { run }]) =>
+    all.filter((each) => findingKey(each) === key && each.foundRun === run),
+  );
+  // Failures that were only met while others were shrunk come last.
+  const ranked = [...laws, ...earliest, ...all.toSorted((one, other) => one.foundRun - other.foundRun)];
+  const keys = ranked.map(findingKey);
+  return { ...gathered, counterexamples: ranked.filter((each, nth) => keys.indexOf(findingKey(each)) === nth) };
+}
+
+/**
+ * Adds the counterexamples of failures that were shrunk elsewhere, in the order in which one process would have.
+ *
+ * @param shrunkOf the tally of the job that has shrunk a failure, if there was one.
+ * @returns the failures that nobody has shrunk yet.
+ */
+export function addShrunk(gathered: Gathered, shrunkOf: (found: Found) => Tally | undefined): readonly Found[] {
+  const waiting: Found[] = [];
+  // The loop also visits what it adds.
+  for (const found of gathered.found.values()) {
+    const tally = shrunkOf(found);
+    if (tally === undefined) waiting.push(found);
+    gathered.counterexamples.push(...(tally?.counterexamples ?? []));
+    for (const other of tally?.found ?? []) {
+      if (!gathered.found.has(findingKey(other.failure))) gathered.found.set(findingKey(other.failure), other);
+    }
+  }
+  return waiting;
+}
