@@ -35,6 +35,7 @@ export default defineConfig({
     // Tests share no state but the modules, which hold none; loading these anew for each file took a fifth of the time.
     isolate: false,
     // Some tests wait for real time to pass, during which others can work.
-    maxWorkers: availableParallelism() + 1,
+    // Projects inherit this number, and theirs would overrule the command line.
+    ...(process.argv.some((word) => /^--max-?workers/i.test(word)) ? {} : { maxWorkers: availableParallelism() + 1 }),
   },
 });
