@@ -90,7 +90,11 @@ export type WireShown = WireObservation | WireSharedDataObservation;
 
 /** What a program answers, by the definition of `stdio-answer.schema.json` that the answer must fit. */
 export interface Answers {
-  readonly hello: { readonly name: string; readonly capabilities: readonly Capability[] };
+  readonly hello: {
+    readonly name: string;
+    readonly capabilities: readonly Capability[];
+    readonly config?: Readonly<Record<string, number>>;
+  };
   readonly done: { readonly observation?: WireShown };
   readonly applied: { readonly outcome: Outcome; readonly observation?: WireShown };
   readonly observed: { readonly observation: WireShown };

@@ -104,9 +104,17 @@ const faults: readonly Fault[] = [
 const keepsSnapshots: Fault = {
   what: 'keeps the snapshots that newer ones replace',
   file: 'snapshots.py',
-  right: 'self.delete(older)',
+  right: 'self.delete_all_but(job)',
   wrong: 'pass',
   caughtBy: ['SN-4', 'SN-5'],
+};
+
+const keepsComputeNodes: Fault = {
+  what: 'ignores the compute nodes in the file of a restore',
+  file: 'restores.py',
+  right: 'catalog.compute_nodes = compute_nodes',
+  wrong: 'pass',
+  caughtBy: ['RS-11'],
 };
 
 /** The properties that fail when the example has this fault. */
@@ -147,6 +155,23 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect(await failuresWith(keepsSnapshots, args)).toEqual(expect.arrayContaining(['SN-4']));
   });
 
+  it('restores as it must, and is caught when it ignores a section of the file', async () => {
+    const args = ['--suite', 'restore', ...common];
+    const { out } = await certify(`stdio:python3 ${example}/main.py`, args);
+    const verdicts = new Map<string, string>(
+      JSON.parse(out).properties.map(({ id, verdict }: Record<string, string>) => [id, verdict]),
+    );
+    expect([...verdicts.values()]).not.toContain('fail');
+    expect(['RS-1', 'RS-2', 'RS-10', 'RS-11', 'YM-1'].map((id) => verdicts.get(id))).toEqual([
+      'pass',
+      'pass',
+      'pass',
+      'pass',
+      'unknown',
+    ]);
+    expect(await failuresWith(keepsComputeNodes, args)).toContain('RS-11');
+  });
+
   it('answers what docs/programs.md shows', () => {
     const page = readFileSync(fileURLToPath(new URL('../../docs/programs.md', import.meta.url)), 'utf8');
     const [, conversation = ''] = /```text\n(> {"id":1,"ask":"hello".*?)```/s.exec(page) ?? [];
@@ -165,7 +190,7 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
   });
 
   it('has each text that a fault replaces once', () => {
-    for (const { file, right } of [...faults, keepsSnapshots])
+    for (const { file, right } of [...faults, keepsSnapshots, keepsComputeNodes])
       expect(readFileSync(join(example, file), 'utf8').split(right).length, right).toBe(2);
   });
 

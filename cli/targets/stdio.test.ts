@@ -247,6 +247,21 @@ describe('a program that', () => {
     expect(code).toBe(exits.violates);
   });
 
+  it('states numbers of its configuration is judged by them', async () => {
+    const stating = (config: object): Promise<AsyncAdapter> => {
+      const hello = JSON.stringify({ id: 1, protocol: 1, name: 'a test', capabilities: [], config });
+      const code = `process.stdin.once('data', () => console.log('${hello}'))`;
+      return connectProgram([process.execPath, '-e', code], { profile, target: 'stdio:', timeoutMs: patient });
+    };
+    const program = await stating({ storage_usage_soft_limit_percent: 80, tablet_sched_checker_interval_seconds: 45 });
+    await program.close();
+    expect(program.inForce).toMatchObject({ diskLimit: { share: 0.8 }, checkerIntervalMs: 45_000 });
+    await expect(stating({ disk_limit: 80 })).rejects.toThrow(
+      /unknown item disk_limit; there are: .*soft_limit_percent/,
+    );
+    await expect(stating({ tablet_sched_checker_interval_seconds: 0 })).rejects.toThrow(/int from 1 on/);
+  });
+
   it.each(broken)('%s gets what it deserves', async (_does, target, code, says) => {
     const said = await certify(target, replication, {
       TABLETPROOF_STDIO_TIMEOUT_MS: /no answer/.test(says.source) ? '4000' : '60000',

@@ -24,6 +24,7 @@ class Cluster:
     def __init__(self, topology):
         self.ids = count(10_001)
         self.now_ms = 0
+        self.slots = SLOTS
         self.backends = {}
         self.tables = {}
         self.loads = {}  # begun, or committed and not visible yet
@@ -31,6 +32,18 @@ class Cluster:
         self.scheduler = Scheduler(self)
         for backend in topology["backends"]:
             self._add(backend["name"], backend["disks"])
+
+    def carry_out(self, name, arguments):
+        return self.COMMANDS[name](self, **arguments)
+
+    def set_config(self, name, value):
+        is_slots = name in ("tablet_sched_slot_num_per_path", "schedule_slot_num_per_path")
+        self._check(is_slots and value.isdigit() and int(value) > 0, f"{name} cannot be set to {value}")
+        self.slots = int(value)
+        for disk in [disk for backend in self.backends.values() for disk in backend.disks]:
+            disk.free_slots += self.slots - disk.slots  # Running clones keep theirs.
+            disk.slots = self.slots
+        return DONE
 
     # Tables
 
@@ -213,7 +226,7 @@ class Cluster:
         backend = self.backends[name] = Backend(name, next(self.ids), [])
         for disk in disks:
             used = disk.get("usedBytes", 0)
-            backend.disks.append(Disk(str(next(self.ids)), disk["medium"], disk["totalBytes"], used, used, SLOTS, SLOTS))
+            backend.disks.append(Disk(str(next(self.ids)), disk["medium"], disk["totalBytes"], used, used, self.slots, self.slots))
 
     # Misfortune
 
@@ -333,6 +346,7 @@ class Cluster:
         "stallPublish": switch_fault("stallPublish"),
         "repeatReports": switch_fault("repeatReports"),
         "compact": compact,
+        "setConfig": set_config,
         "heal": heal,
         "advance": advance,
     }

@@ -33,11 +33,18 @@ def hello(request):
     return {"protocol": 1, "name": "Python example", "capabilities": capabilities}
 
 
+def decide(law, arguments):
+    """A law that is not answered leaves its properties unknown, and the run goes on."""
+    if law not in LAWS:
+        return {"error": f"{law} is not implemented"}
+    return {"answer": LAWS[law](*arguments)}
+
+
 def apply(cluster, command):
     """Carries out a command; what it was refused for is an answer like any other."""
     arguments = {name: value for name, value in command.items() if name != "do"}
     try:
-        return cluster.COMMANDS[command["do"]](cluster, **arguments)
+        return cluster.carry_out(command["do"], arguments)
     except Refused as refusal:
         return {"kind": "refused", "message": str(refusal)}
 
@@ -50,7 +57,7 @@ def main():
         if ask == "hello":
             answer = hello(request)
         elif ask == "law":
-            answer = {"answer": LAWS[request["law"]](*request["args"])}
+            answer = decide(request["law"], request["args"])
         elif ask == "open":
             topology = request["topology"]
             cluster = SnapshotCluster(topology) if "sharedData" in topology else Cluster(topology)

@@ -1,154 +1,204 @@
-"""A cluster that keeps its data in an object store and makes snapshots of its metadata there by itself."""
+"""A cluster that keeps its data in an object store, makes snapshots of its metadata there, and is restored from them."""
 
+from copy import deepcopy
+from itertools import count
+
+import restores
+import snapshot_views
+from catalog import Catalog
 from cluster import Refused
 
 EPOCH_MS = 1_704_067_200_000  # Time 0 of every cluster is the beginning of 2024 in UTC: names hold the real time.
 STEP_MS = 1_000
-INTERVAL_MS = 1_800_000
-SERVICE_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
+UNFINISHED = ("INITIALIZING", "SNAPSHOTING")
 
 
 class SnapshotCluster:
     def __init__(self, topology):
         shared = topology["sharedData"]
         self.now_ms = 0
-        self.volumes = {volume["name"]: volume["location"] for volume in shared["volumes"]}
-        self.frontends = shared["frontends"]
-        self.compute_nodes = shared["computeNodes"]
-        self.volume = None  # that of ON, and None while snapshots are off
-        self.next_ms = 0
-        self.journal_id = 10
-        self.jobs = []  # rows of the view, with what else must be known of a job
-        self.folders = {}  # what lies in the object store, by the name of the snapshot
+        self.interval_ms = 1_800_000
+        self.started_ms = 0  # of the latest job
+        self.is_up = True
+        self.ids = count(10_001)
+        self.catalog = Catalog(shared["volumes"], shared["computeNodes"])
+        self.leader, *others = shared["frontends"]
+        self.frontends = [{"host": host} for host in others]
+        self.launched = []  # name and volume of every job, by which commands count them; no restore changes it
+        self.image = None  # what the job under way has captured
+        self.snapshots = {}  # in the object store: by location and name
+        self.data = {}  # in the object store: the rows of loads, by key
+
+    def carry_out(self, name, arguments):
+        if not self.is_up and name not in ("advance", "heal", "restartFrontend", "restore"):
+            raise Refused("the leader is down")
+        return self.COMMANDS[name](self, **arguments) or {"kind": "done"}
+
+    def observation(self):
+        return snapshot_views.observation(self)
+
+    # Statements
 
     def enable(self, volume=None):
-        if self.volume is not None:
+        if self.catalog.snapshot_volume is not None:
             raise Refused("automated snapshots are on already")
-        volume = volume or next(iter(self.volumes))
-        if volume not in self.volumes:
-            raise Refused(f"unknown storage volume {volume}")
-        self.volume = volume
-        self.journal_id += 1
-        return {"kind": "done"}
+        volume = volume or self.catalog.default_volume
+        self.catalog.root(volume)
+        self.catalog.snapshot_volume = volume
 
     def disable(self):
-        if self.volume is None:
+        if self.catalog.snapshot_volume is None:
             raise Refused("automated snapshots are off")
-        self.volume = None
-        for job in self.jobs:
-            if job["STATE"] == "FINISHED":
-                self.delete(job)
-            elif job["STATE"] in ("INITIALIZING", "SNAPSHOTING"):
-                job.update(STATE="ERROR", ERROR_MESSAGE="snapshots were switched off")
-        return {"kind": "done"}
+        self.catalog.snapshot_volume = None
+        self.fail_job("snapshots were switched off")
+        self.delete_all_but(None)
 
-    def create(self):
+    def create_snapshot(self):
         raise Refused("only the cluster itself makes snapshots")
 
-    def heal(self):
-        return {"kind": "done"}  # Nothing here breaks.
+    def set_config(self, name, value):
+        if name != "automated_cluster_snapshot_interval_seconds" or not value.isdigit() or int(value) < 1:
+            raise Refused(f"{name} cannot be set to {value}")
+        self.interval_ms = int(value) * 1000
+
+    def create_object(self, object):
+        self.catalog.create(object, next(self.ids))
+
+    def write_table(self, load, table):
+        found = self.catalog.find("table", table)
+        self.data[f"{self.catalog.path(found)}/{load}"] = load
+        found["loads"].append(load)
+        return {"kind": "loaded", "status": "VISIBLE"}
+
+    # Jobs
 
     def advance(self, seconds):
         for _ in range(seconds):
             self.now_ms += STEP_MS
-            self.tick()
-        return {"kind": "done"}
+            if self.is_up:
+                self.tick()
 
     def tick(self):
         """One job at a time: it takes three seconds, and then the snapshot before it goes."""
-        job = self.jobs[-1] if self.jobs else None
+        job = self.catalog.jobs[-1] if self.catalog.jobs else None
         if job and job["STATE"] == "INITIALIZING":
+            self.image = deepcopy(self.catalog)
             job["STATE"] = "SNAPSHOTING"
         elif job and job["STATE"] == "SNAPSHOTING":
             self.finish(job)
-        elif self.volume is not None and self.now_ms >= self.next_ms:
+        elif self.catalog.snapshot_volume is not None and self.now_ms >= self.started_ms + self.interval_ms:
             self.start()
 
     def start(self):
-        self.journal_id += 1
-        self.next_ms = self.now_ms + INTERVAL_MS
-        self.jobs.append(
+        name = f"automated_cluster_snapshot_{EPOCH_MS + self.now_ms}"
+        self.started_ms = self.now_ms
+        self.catalog.journal_id += 1
+        self.launched.append((name, self.catalog.snapshot_volume))
+        self.catalog.jobs.append(
             {
-                "SNAPSHOT_NAME": f"automated_cluster_snapshot_{EPOCH_MS + self.now_ms}",
-                "JOB_ID": str(10_001 + len(self.jobs)),
+                "SNAPSHOT_NAME": name,
+                "JOB_ID": str(next(self.ids)),
                 "CREATED_TIME": self.now_ms,
                 "FINISHED_TIME": None,
                 "STATE": "INITIALIZING",
                 "DETAIL_INFO": "",
                 "ERROR_MESSAGE": "",
-                "volume": self.volume,
-                "journal_id": self.journal_id,
+                "volume": self.catalog.snapshot_volume,
+                "journal_id": self.catalog.journal_id,
             }
         )
+        if len(self.catalog.jobs) > 100:
+            self.catalog.jobs.remove(next(job for job in self.catalog.jobs if job["STATE"] != "FINISHED"))
 
     def finish(self, job):
         """The new snapshot is complete before the old one goes, so that there always is one."""
         number = job["journal_id"]
         paths = ["VERSION", "ROLE", f"v2/image.{number}", f"v2/checksum.{number}", f"starmgr/image.{number}"]
-        self.folders[job["SNAPSHOT_NAME"]] = [
-            {"path": path, "bytes": 128, "etag": f"{job['SNAPSHOT_NAME']}/{path}"} for path in paths
-        ]
+        snapshot = {"image": self.image, "files": dict(zip(restores.PARTS, paths)), "damaged": set()}
+        self.snapshots_on(job["volume"])[job["SNAPSHOT_NAME"]] = snapshot
         job.update(STATE="FINISHED", FINISHED_TIME=self.now_ms)
-        for older in self.jobs:
-            if older is not job and older["STATE"] == "FINISHED":
-                self.delete(older)
+        self.delete_all_but(job)
 
-    def delete(self, job):
-        del self.folders[job["SNAPSHOT_NAME"]]
-        job["STATE"] = "DELETED"
+    def fail_job(self, reason):
+        for job in self.catalog.jobs:
+            if job["STATE"] in UNFINISHED:
+                job.update(STATE="ERROR", ERROR_MESSAGE=reason)
+
+    def delete_all_but(self, kept):
+        for job in self.catalog.jobs:
+            if job is not kept and job["STATE"] == "FINISHED":
+                self.snapshots_on(job["volume"]).pop(job["SNAPSHOT_NAME"], None)
+                job["STATE"] = "DELETED"
+
+    def snapshots_on(self, volume):
+        return self.snapshots.setdefault(self.catalog.volumes[volume].rstrip("/"), {})
+
+    def launched_job(self, number):
+        """Name and volume of a job, counted from 1; without a number, of the last one that has a folder."""
+        if number is None:
+            found = [(name, volume) for name, volume in self.launched if name in self.snapshots_on(volume)]
+        else:
+            found = self.launched[number - 1 : number]
+        if not found:
+            raise Refused("there is no such snapshot")
+        return found[-1]
+
+    # Faults and restores
+
+    def crash(self):
+        self.is_up = False
+
+    def restart(self):
+        if self.is_up:
+            raise Refused("the leader is running")
+        self.heal()
+
+    def heal(self):
+        if not self.is_up:
+            self.fail_job("the leader was restarted")
+        self.is_up = True
+
+    def damage(self, job, part, how):
+        name, volume = self.launched_job(job)
+        snapshot = self.snapshots_on(volume).get(name)
+        if snapshot is None or part not in snapshot["files"]:
+            raise Refused(f"{name} has no {part}")
+        snapshot["damaged"].add(part)
+        if how == "remove":
+            del snapshot["files"][part]
+
+    def copy_volume(self, volume, location):
+        self.catalog.root(volume)
+        old, new = self.catalog.volumes[volume].rstrip("/"), location.rstrip("/")
+        self.snapshots.setdefault(new, {}).update(deepcopy(self.snapshots_on(volume)))
+        self.data.update({new + key[len(old) :]: rows for key, rows in self.data.items() if key.startswith(f"{old}/")})
+
+    def restore(self, source, frontends=(), computeNodes=None, volumes=(), flaw=None, killedAfter=None):
+        """Everything is checked first. The catalog is then replaced in one step, which a killed leader never reaches."""
+        moved = {volume["name"]: volume["location"] for volume in volumes}
+        if flaw is not None or not moved.keys() <= self.catalog.volumes.keys():
+            raise Refused(f"cluster_snapshot.yaml is wrong: {flaw or 'unknownVolume'}")
+        snapshot = restores.choose(self, source, moved)
+        self.is_up = killedAfter is None
+        if self.is_up:
+            volume = source.get("volume", self.launched_job(source.get("job"))[1])
+            moved.setdefault(volume, self.catalog.volumes[volume])
+            self.catalog = restores.restored_catalog(snapshot, moved, computeNodes, self.now_ms)
+            self.frontends = frontends
+            self.delete_all_but(self.catalog.jobs[-1])
 
     COMMANDS = {
         "enableSnapshots": enable,
         "disableSnapshots": disable,
-        "createSnapshot": create,
-        "heal": heal,
+        "createSnapshot": create_snapshot,
+        "setConfig": set_config,
+        "createObject": create_object,
+        "writeTable": write_table,
         "advance": advance,
+        "crashFrontend": crash,
+        "restartFrontend": restart,
+        "heal": heal,
+        "damageSnapshot": damage,
+        "copyVolume": copy_volume,
+        "restore": restore,
     }
-
-    def observation(self):
-        """What a client sees of the views and of the object store."""
-        finished = [job for job in self.jobs if job["STATE"] == "FINISHED"]
-        folders = [job for job in self.jobs if job["SNAPSHOT_NAME"] in self.folders]
-        first = next(iter(self.volumes))
-        volumes = [
-            {"name": name, "location": location, "isDefault": name == first, "comment": ""}
-            for name, location in self.volumes.items()
-        ]
-        return {
-            "nowMs": self.now_ms,
-            "sharedData": {
-                "intervalMs": INTERVAL_MS,
-                "snapshots": [self.snapshot_row(job) for job in finished],
-                "jobs": [{name: value for name, value in job.items() if name.isupper()} for job in self.jobs],
-                "catalog": {"volumes": volumes},
-                "frontends": [
-                    {"host": host, "role": "follower" if nth else "leader"} for nth, host in enumerate(self.frontends)
-                ],
-                "computeNodes": self.compute_nodes,
-                "bucket": {"folders": [self.folder(job) for job in folders]},
-            },
-        }
-
-    def snapshot_row(self, job):
-        location = self.volumes[job["volume"]].rstrip("/")
-        return {
-            "SNAPSHOT_NAME": job["SNAPSHOT_NAME"],
-            "SNAPSHOT_TYPE": "automated",
-            "CREATED_TIME": job["CREATED_TIME"],
-            "FE_JOURNAL_ID": job["journal_id"],
-            "STARMGR_JOURNAL_ID": job["journal_id"],
-            "PROPERTIES": "",
-            "STORAGE_VOLUME": job["volume"],
-            "STORAGE_PATH": f"{location}/{SERVICE_ID}/meta/image/{job['SNAPSHOT_NAME']}",
-        }
-
-    def folder(self, job):
-        return {
-            "volume": job["volume"],
-            "serviceId": SERVICE_ID,
-            "name": job["SNAPSHOT_NAME"],
-            "files": self.folders[job["SNAPSHOT_NAME"]],
-            "feJournalId": job["journal_id"],
-            "starmgrJournalId": job["journal_id"],
-            "isIntact": True,
-        }
