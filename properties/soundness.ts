@@ -41,9 +41,23 @@ export async function judgeGroup(options: Varying, group: readonly SoundVariant[
   // Laws ask for the documents' own numbers, which a variant may have others of.
   const properties = options.properties.filter(({ form, suite }) => form !== 'law' && suites.includes(suite));
   const adapter = variedAdapter(profile, group);
-  const campaign = { adapter, profile, seed, runs, length, shrinkExecutions, suites, properties };
+  const campaign = {
+    adapter,
+    profile: adapter.inForce ?? profile,
+    seed: seedOf(group, seed),
+    runs,
+    length,
+    shrinkExecutions,
+    suites,
+    properties,
+  };
   const { counterexamples } = await runCampaign({ ...campaign, timeLimitMs: undefined, coverageFirst: false });
   return { names: group.map(({ name }) => name), accusations: counterexamples };
+}
+
+/** Each group gets scenarios of its own, and the same ones when it is asked for alone. */
+function seedOf(group: readonly SoundVariant[], seed: number): number {
+  return fc.hash(`${seed} ${group.map(({ name }) => name).join()}`) >>> 1;
 }
 
 /** A variant of snapshots shows in clusters with shared data only, and others only in those without. */

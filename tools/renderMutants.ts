@@ -26,12 +26,13 @@ export function renderMutants(): string {
 const sound = `## Sound variants
 
 The opposite of a planted fault: the reference with something done in another way that the documents allow. No property may object
-to any of them, alone or together. \`npx tabletproof mutants --sound\` judges them all, and random combinations.`;
+to any of them, alone or together. \`npx tabletproof mutants --sound\` judges them all, and random combinations.
+A variant that states a number tells it to the kit, [as a program can](programs.md#numbers-of-your-own); of all others the kit knows nothing.`;
 
 const soundHead = ['variant', 'clauses', 'what it does otherwise'];
 
-function soundRow({ name, clauses, story }: SoundVariant): readonly string[] {
-  return [`\`${name}\``, clauses.join(', '), markdown(story)];
+function soundRow({ name, clauses, story, stated }: SoundVariant): readonly string[] {
+  return [`\`${name}\``, clauses.join(', '), markdown(stated === undefined ? story : `${story} (stated)`)];
 }
 
 function row({ name, clauses, expected, story, source }: Mutant): readonly string[] {

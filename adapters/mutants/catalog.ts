@@ -7,7 +7,10 @@ import { operationMutants } from './operations.ts';
 import { operatorMutants } from './operators.ts';
 import { progressMutants } from './progress.ts';
 import { queueMutants } from './queue.ts';
+import { rareEventMutants } from './rareEvents.ts';
+import { refusalMutants } from './refusals.ts';
 import { repairMutants } from './repair.ts';
+import { restartMutants } from './restarts.ts';
 import { restoreMutants } from './restore.ts';
 import { restoreSectionMutants } from './restoreSections.ts';
 import { schedulingMutants } from './scheduling.ts';
@@ -18,6 +21,7 @@ import { snapshotRetentionMutants } from './snapshotRetention.ts';
 import { snapshotSwitchMutants } from './snapshotSwitch.ts';
 import { snapshotUploadMutants } from './snapshotUploads.ts';
 import { snapshotViewMutants } from './snapshotViews.ts';
+import { statisticsMutants } from './statistics.ts';
 import { writeQuorumMutants } from './writeQuorum.ts';
 
 export type { Mutant } from './mutant.ts';
@@ -30,6 +34,10 @@ export const mutants: readonly Mutant[] = [
   ...repairMutants,
   ...progressMutants,
   ...operatorMutants,
+  ...refusalMutants,
+  ...restartMutants,
+  ...rareEventMutants,
+  ...statisticsMutants,
   ...schedulingMutants,
   ...balanceMutants,
   ...operationMutants,

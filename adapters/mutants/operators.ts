@@ -1,3 +1,4 @@
+import { referenceRules as reference } from '../../model/replication/rules.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { type Mutant, withFault } from './mutant.ts';
 
@@ -100,5 +101,66 @@ export const operatorMutants: readonly Mutant[] = [
     expected: ['CK-13'],
     story: 'Another leader does not know that a backend is being decommissioned.',
     rules: withFault({ keepsDecommissions: () => false }),
+  },
+  {
+    name: 'hopeless-decommission-accepted',
+    clauses: ['R01'],
+    expected: ['DC-6'],
+    story:
+      'The backend that is to leave is counted among those that stay, so a decommission starts that can never end.',
+    rules: withFault({ backendsLeft: (available) => available }),
+  },
+  {
+    name: 'leaving-backend-is-no-source',
+    clauses: ['R10', 'R14'],
+    expected: ['SC-24'],
+    story: 'Nothing is copied from a backend that is being emptied, so tablets with one replica never leave it.',
+    rules: withFault({
+      isSource: (replica, backend, version) =>
+        backend?.decommissioned === false && reference.isSource(replica, backend, version),
+    }),
+  },
+  {
+    name: 'leaving-backend-never-emptied',
+    clauses: ['R06', 'R14'],
+    expected: ['SC-24'],
+    story: 'The checker makes no task for replicas that only have to leave their backend.',
+    rules: withFault({ needsTask: ({ status }) => status !== 'HEALTHY' && status !== 'REPLICA_RELOCATING' }),
+  },
+  {
+    name: 'leaving-backend-not-written',
+    clauses: ['R13'],
+    expected: ['WQ-12'],
+    story: 'Loads are refused while a backend is being emptied, although it lives.',
+    source: 'https://github.com/apache/doris/pull/1138',
+    rules: withFault({
+      turnsAway: (command, _serial, state) =>
+        command.do === 'load' && state?.backends.some(({ decommissioned }) => decommissioned)
+          ? 'a backend is not available'
+          : undefined,
+    }),
+  },
+  {
+    name: 'broken-disk-never-noticed',
+    clauses: ['R06', 'R14'],
+    expected: ['DU-2'],
+    story: 'The replicas of a broken disk go on to be shown as OK.',
+    rules: withFault({ noticesLoss: (backend) => backend?.disks.every(({ online }) => online) === true }),
+  },
+  {
+    name: 'only-replica-never-marked-lost',
+    clauses: ['R06'],
+    expected: ['DU-2'],
+    story: 'The only replica of a tablet stays OK when its data is gone, because nothing could repair it.',
+    rules: withFault({ noticesLoss: (_backend, tablet) => tablet?.replicas.length !== 1 }),
+  },
+  {
+    name: 'loss-forgotten-by-restart',
+    clauses: ['R06', 'R14'],
+    expected: ['DU-2'],
+    story: 'A backend that restarts before it has reported lost data never reports it.',
+    rules: withFault({
+      changesWithRestart: ({ lost }, { id }) => ({ lost: lost.filter(({ backendId }) => backendId !== id) }),
+    }),
   },
 ];

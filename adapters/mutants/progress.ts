@@ -1,3 +1,4 @@
+import { referenceRules as reference } from '../../model/replication/rules.ts';
 import { type Mutant, withFault } from './mutant.ts';
 
 /** Faults by which a cluster gets stuck, or is busy with nothing (R02, R07, R13, R14). */
@@ -36,6 +37,43 @@ export const progressMutants: readonly Mutant[] = [
     rules: withFault({
       versionToCopy: (visibleVersion) => visibleVersion,
       clonesUpTo: ({ visibleVersion }) => visibleVersion,
+    }),
+  },
+  {
+    name: 'same-replica-always-repaired',
+    clauses: ['R07', 'R14'],
+    expected: ['SC-28'],
+    story: 'Of two lagging replicas the one with the higher version is repaired every time, and the other one never.',
+    source: 'https://github.com/StarRocks/starrocks/pull/50561',
+    rules: withFault({
+      repairsFirst: (lagging) => lagging.toSorted((left, right) => right.version - left.version).slice(0, 1),
+    }),
+  },
+  {
+    name: 'failed-version-survives-repair',
+    clauses: ['R07', 'R14'],
+    expected: ['SC-24', 'SC-26', 'SC-20'],
+    story: 'A clone brings all that a replica lacks, but its failed version is never cleared.',
+    source: 'https://github.com/apache/doris/pull/25898',
+    rules: withFault({
+      updateVersions: (current, ...reported) => ({
+        ...reference.updateVersions(current, ...reported),
+        lastFailedVersion: current.lastFailedVersion,
+      }),
+    }),
+  },
+  {
+    name: 'only-the-last-copy-guarded',
+    clauses: ['R11', 'R12'],
+    expected: ['SC-27'],
+    story:
+      'A tablet with too many records loses a complete replica before a lagging one, as long as one complete copy is left.',
+    rules: withFault({
+      diagnose: (facts, rules) =>
+        facts.replicas.length > facts.replicationNum
+          ? { status: 'REDUNDANT', priority: 'VERY_HIGH' }
+          : reference.diagnose(facts, rules),
+      redundancyRank: (candidate, reasons) => reference.redundancyRank({ ...candidate, complete: true }, reasons),
     }),
   },
 ];

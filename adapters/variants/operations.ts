@@ -1,3 +1,5 @@
+import { clampSlotsPerPath } from '../../model/replication/decisions/slots.ts';
+import { isAvailable } from '../../model/replication/state.ts';
 import type { SoundVariant } from './variant.ts';
 
 /** Other ways to serve operators and to even out load. */
@@ -18,7 +20,7 @@ export const operationVariants: readonly SoundVariant[] = [
     name: 'clones-given-5-minutes',
     clauses: ['R28'],
     story: 'the shortest time that a clone is given is 5 minutes',
-    profile: { cloneTimeoutMinMs: 300_000 },
+    stated: { cloneTimeoutMinMs: 300_000 },
   },
   {
     name: 'hint-holds-to-the-end',
@@ -58,7 +60,7 @@ export const operationVariants: readonly SoundVariant[] = [
   {
     name: 'statistics-every-20-seconds',
     clauses: ['R25'],
-    story: 'load statistics are made anew every 20 seconds, and destinations chosen by them',
+    story: 'load statistics are made anew every 20 seconds',
     profile: { statisticsIntervalMs: 20_000 },
   },
   {
@@ -96,5 +98,50 @@ export const operationVariants: readonly SoundVariant[] = [
     clauses: ['R23'],
     story: 'a copy that a move has made is repaired before all else for a minute only',
     profile: { furtherRepairMs: 60_000 },
+  },
+  {
+    name: 'replicas-counted-where-they-lie',
+    clauses: ['R24', 'R25'],
+    story: 'a replica is counted and moved under the medium of its disk, not under the one that its table asks for',
+    rules: { countsUnder: () => 'disk' },
+  },
+  {
+    name: 'high-water-at-55-percent',
+    clauses: ['R26'],
+    story: 'capacity_used_percent_high_water is 0.55 until it is changed',
+    stated: { capacityHighWater: 0.55 },
+  },
+  {
+    name: 'statistics-of-available-backends',
+    clauses: ['R25'],
+    story: 'load statistics leave out backends that are dead or leaving',
+    rules: { backendsCounted: (backends) => backends.filter(isAvailable) },
+  },
+  {
+    name: 'moves-to-average-backends',
+    clauses: ['R23', 'R25'],
+    story: 'replicas also move from HIGH to MID and from MID to LOW backends',
+    rules: {
+      balancesBetween: (source, destination) => source !== destination && source !== 'LOW' && destination !== 'HIGH',
+    },
+  },
+  {
+    name: 'moves-outlive-the-leader',
+    clauses: ['R22', 'R23'],
+    story: 'a new leader knows which replicas finished moves have left over',
+    rules: { changesWithLeader: (_state, { moved }) => ({ moved }) },
+  },
+  {
+    name: 'odd-slot-numbers-refused',
+    clauses: ['R30'],
+    story: 'a number of slots outside 2 to 64 is refused',
+    rules: {
+      turnsAway: (command) =>
+        command.do === 'setConfig' &&
+        command.name.endsWith('slot_num_per_path') &&
+        clampSlotsPerPath(Number(command.value)) !== Number(command.value)
+          ? 'expected 2 to 64 slots'
+          : undefined,
+    },
   },
 ];

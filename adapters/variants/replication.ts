@@ -2,10 +2,16 @@ import { documentedReasons, type RedundancyReason } from '../../model/replicatio
 import { referenceRules as reference } from '../../model/replication/rules.ts';
 import type { SoundVariant } from './variant.ts';
 
+/** Where replicas go by rank, the last reason must single out one of those that nothing is wrong with. */
+const reasons: readonly RedundancyReason[] = [...documentedReasons, 'high load'];
+
 /** The order in which redundant replicas go, with two of the reasons in each other's place. */
 function orderWith(one: RedundancyReason, other: RedundancyReason): readonly RedundancyReason[] {
-  return documentedReasons.map((reason) => (reason === one ? other : reason === other ? one : reason));
+  return reasons.map((reason) => (reason === one ? other : reason === other ? one : reason));
 }
+
+/** A reserve that no disk has left. */
+const BY_SHARE_ALONE = Number.MAX_SAFE_INTEGER;
 
 /** Other ways to keep replicated tablets. */
 export const replicationVariants: readonly SoundVariant[] = [
@@ -40,7 +46,7 @@ export const replicationVariants: readonly SoundVariant[] = [
     name: 'silence-tolerated-for-10-seconds',
     clauses: ['R08'],
     story: 'the replicas of a dead backend are replaced only when it has been silent for 10 seconds',
-    profile: { backendDownToleranceMs: 10_000 },
+    stated: { backendDownToleranceMs: 10_000 },
   },
   {
     name: 'one-missed-heartbeat-tolerated',
@@ -64,7 +70,7 @@ export const replicationVariants: readonly SoundVariant[] = [
     name: 'checked-every-30-seconds',
     clauses: ['R06'],
     story: 'the checker looks at all tablets every 30 seconds',
-    profile: { checkerIntervalMs: 30_000 },
+    stated: { checkerIntervalMs: 30_000 },
   },
   {
     name: 'scheduled-twice-a-second',
@@ -76,7 +82,7 @@ export const replicationVariants: readonly SoundVariant[] = [
     name: 'repairs-wait-5-seconds',
     clauses: ['R09'],
     story: 'a repair begins 5 seconds after the tablet was found unhealthy',
-    profile: { repairDelayMs: 5_000 },
+    stated: { repairDelayMs: 5_000 },
   },
   {
     name: 'last-come-first-served',
@@ -109,7 +115,7 @@ export const replicationVariants: readonly SoundVariant[] = [
     name: 'replicas-by-rank',
     clauses: ['R10', 'R11'],
     story: 'of several replicas that will do the one that ranks first is copied from, repaired or removed',
-    profile: { replicaBy: 'rank', redundancyReasons: [...documentedReasons, 'high load'] },
+    profile: { replicaBy: 'rank', redundancyReasons: reasons },
   },
   {
     name: 'outdated-replica-copied-in-place',
@@ -120,8 +126,8 @@ export const replicationVariants: readonly SoundVariant[] = [
   {
     name: 'two-sources-tried',
     clauses: ['R29'],
-    story: 'only two of the possible sources are asked for a free slot in each round',
-    rules: { sourcesTried: (sources) => Math.min(sources, 2) },
+    story: 'a clone copies from one of the first two sources that have a free slot',
+    rules: { preferredSources: (free) => free.slice(0, 2) },
   },
   {
     name: 'lost-replica-waits-for-loads',
@@ -157,13 +163,13 @@ export const replicationVariants: readonly SoundVariant[] = [
     name: 'disks-full-at-95-percent',
     clauses: ['R08'],
     story: 'a disk takes no tablet that would fill it to more than 95 %',
-    profile: { diskLimit: { share: 0.95, reserveBytes: 0 } },
+    profile: { diskLimit: { share: 0.95, reserveBytes: BY_SHARE_ALONE } },
   },
   {
     name: 'disks-full-at-85-percent',
     clauses: ['R08'],
     story: 'a disk takes no tablet that would fill it to more than 85 %',
-    profile: { diskLimit: { share: 0.85, reserveBytes: 0 } },
+    stated: { diskLimit: { share: 0.85, reserveBytes: BY_SHARE_ALONE } },
   },
   {
     name: 'disks-keep-a-reserve',
@@ -195,5 +201,67 @@ export const replicationVariants: readonly SoundVariant[] = [
     clauses: ['R14'],
     story: 'a decommissioned backend stays in the cluster when nothing is left on it',
     profile: { dropsDecommissioned: false },
+  },
+  {
+    name: 'disks-full-at-90-percent',
+    clauses: ['R08'],
+    story: 'a disk takes no tablet that would fill it to more than 90 %',
+    profile: { diskLimit: { share: 0.9, reserveBytes: BY_SHARE_ALONE } },
+  },
+  {
+    name: 'disks-full-at-70-percent',
+    clauses: ['R08'],
+    story: 'a disk takes no tablet that would fill it to more than 70 %',
+    stated: { diskLimit: { share: 0.7, reserveBytes: BY_SHARE_ALONE } },
+  },
+  {
+    name: 'destination-by-old-statistics',
+    clauses: ['R08', 'R25'],
+    story:
+      'destinations are chosen by statistics that are up to 20 seconds old, so that one may just have died or begun to leave',
+    profile: { statisticsIntervalMs: 20_000, destinationBy: 'loadScore' },
+    rules: { trustsStatistics: () => true },
+  },
+  {
+    name: 'quorum-in-capitals-only',
+    clauses: ['R04'],
+    story: 'a write_quorum in small letters is refused',
+    rules: { parseWriteQuorum: (text) => (text === text.toUpperCase() ? reference.parseWriteQuorum(text) : undefined) },
+  },
+  {
+    name: 'youngest-source',
+    clauses: ['R10'],
+    story: 'a clone copies from the youngest replica that has a free slot',
+    rules: { preferredSources: (free) => free.slice(-1) },
+  },
+  {
+    name: 'leaving-sources-spared',
+    clauses: ['R10', 'R11'],
+    story: 'a replica that is about to go is copied from only when no other source has a free slot',
+    rules: {
+      preferredSources: (free) =>
+        free.some(({ state }) => state === 'NORMAL') ? free.filter(({ state }) => state === 'NORMAL') : free,
+    },
+  },
+  {
+    name: 'lagging-replica-copied-whole',
+    clauses: ['R07'],
+    story: 'a lagging replica gets a complete copy in its place, not only what it lacks',
+    rules: { cloneKind: () => 'full' },
+  },
+  {
+    name: 'removal-mark-lost-with-leader',
+    clauses: ['R11', 'R22'],
+    story: 'a new leader does not know that a replica was about to go, and decides anew',
+    rules: {
+      replicaOfNewLeader: (replica) =>
+        replica.state === 'DECOMMISSION' ? { ...replica, state: 'NORMAL', watermark: -1 } : replica,
+    },
+  },
+  {
+    name: 'open-loads-end-with-leader',
+    clauses: ['R02', 'R22'],
+    story: 'loads that are not committed yet fail when the leader changes',
+    rules: { changesWithLeader: ({ loads }) => ({ loads: loads.filter(({ versions }) => versions.length > 0) }) },
   },
 ];

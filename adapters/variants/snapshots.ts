@@ -37,13 +37,13 @@ export const snapshotVariants: readonly SoundVariant[] = [
     name: 'history-of-20-jobs',
     clauses: ['S09'],
     story: 'the history keeps 20 jobs',
-    profile: { jobHistoryLimit: 20 },
+    stated: { jobHistoryLimit: 20 },
   },
   {
     name: 'history-of-500-jobs',
     clauses: ['S09'],
     story: 'the history keeps 500 jobs',
-    profile: { jobHistoryLimit: 500 },
+    stated: { jobHistoryLimit: 500 },
   },
   {
     name: 'deletion-tried-every-5-seconds',
@@ -99,5 +99,35 @@ export const snapshotVariants: readonly SoundVariant[] = [
     clauses: ['S11'],
     story: 'no version is ever collected',
     snapshotRules: { mayVacuum: () => false },
+  },
+  {
+    name: 'empty-tables-without-objects',
+    clauses: ['S05', 'S11'],
+    story: 'a table has no object in the bucket before its first load',
+    snapshotRules: { storesEmptyTables: () => false },
+  },
+  {
+    name: 'job-steps-take-a-tenth-of-a-second',
+    clauses: ['S03'],
+    story: 'each step of a job takes 100 milliseconds',
+    profile: { snapshotStepMs: 100 },
+  },
+  {
+    name: 'snapshots-every-10-minutes',
+    clauses: ['S03'],
+    story: 'the interval is 10 minutes when nothing is configured',
+    profile: { snapshotIntervalMs: 600_000 },
+  },
+  {
+    name: 'second-off-accepted',
+    clauses: ['S07'],
+    story: 'OFF is accepted while snapshots are off already',
+    snapshotRules: { offRefusal: () => undefined },
+  },
+  {
+    name: 'files-deleted-in-another-order',
+    clauses: ['S06'],
+    story: 'the files of an old snapshot are deleted in the opposite order',
+    snapshotRules: { keysToDelete: (keys) => keys.toReversed() },
   },
 ];

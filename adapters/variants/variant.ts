@@ -11,18 +11,22 @@ export interface SoundVariant {
   /** What it does otherwise, in one sentence. */
   readonly story: string;
   readonly profile?: Partial<Profile>;
+  /** Numbers of its configuration that it tells the kit, and is judged by. Of `profile` the kit knows nothing. */
+  readonly stated?: Partial<Profile>;
   readonly rules?: Partial<Rules>;
   readonly snapshotRules?: Partial<SnapshotRules>;
 }
 
 /** The reference with all of these variations at once; of two that concern the same decision the last one counts. */
 export function variedAdapter(profile: Profile, variants: readonly SoundVariant[]): SyncAdapter {
-  const varied: Profile = Object.assign({ ...profile }, ...variants.map((variant) => variant.profile));
+  const stated = variants.map((variant) => variant.stated);
+  const varied: Profile = Object.assign({ ...profile }, ...variants.map((variant) => variant.profile), ...stated);
   const rules: Rules = Object.assign({ ...referenceRules }, ...variants.map((variant) => variant.rules));
   const snapshotRules: SnapshotRules = Object.assign(
     { ...referenceSnapshotRules },
     ...variants.map((variant) => variant.snapshotRules),
   );
   const names = variants.map(({ name }) => name).join('+');
-  return memoryAdapter(varied, { rules, snapshotRules }, `memory:${names}`);
+  const inForce: Profile = Object.assign({ ...profile }, ...stated);
+  return { ...memoryAdapter(varied, { rules, snapshotRules }, `memory:${names}`), inForce };
 }

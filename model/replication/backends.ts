@@ -21,6 +21,7 @@ import { homeOf } from './facts.ts';
 import { giveHints } from './hints.ts';
 import { ordinalAt } from './names.ts';
 import { done, refused } from './outcomes.ts';
+import { revise, reviseReplicas } from './restarts.ts';
 import {
   type Backend,
   type BackendFaults,
@@ -180,6 +181,8 @@ export function restartBackend(draft: Draft, name: string): Outcome {
     draft.state.avoided = new Map([...draft.state.avoided].filter(([id]) => id !== backend.id));
   }
   clearGarbage(draft, backend.id);
+  reviseReplicas(draft, backend.id, draft.rules.replicaAfterRestart);
+  revise(draft, draft.rules.changesWithRestart(draft.state, backend));
   return done;
 }
 
@@ -272,8 +275,10 @@ function reportLost(draft: Draft, ordinal: number, backendId: number): void {
 
 /** A replica whose data is gone, whose backend can say so, and of which the FE still thinks well. */
 function unreported(draft: Draft, ordinal: number, backendId: number): Replica | undefined {
-  if (backendById(draft.state, backendId)?.running !== true || !draft.rules.noticesLoss()) return undefined;
-  return tabletAt(draft, ordinal)?.replicas.find((other) => other.backendId === backendId && !other.bad);
+  const backend = backendById(draft.state, backendId);
+  const tablet = tabletAt(draft, ordinal);
+  if (backend?.running !== true || !draft.rules.noticesLoss(backend, tablet)) return undefined;
+  return tablet?.replicas.find((other) => other.backendId === backendId && !other.bad);
 }
 
 function clearGarbage(draft: Draft, backendId: number): void {

@@ -1,5 +1,5 @@
 import { replicaWith, tabletWith, taskWith } from './change.ts';
-import { takeSlots } from './cloneSlots.ts';
+import { releaseSlots, takeSlots } from './cloneSlots.ts';
 import { blankCopy, cloned, hasSingly, missingVersions } from './copies.ts';
 import { backendById, copyOn, type Draft, putReplica, putTablet, tabletAt, takeId, withCopy } from './draft.ts';
 import { homeOf } from './facts.ts';
@@ -74,11 +74,28 @@ function reportLate(draft: Draft, task: Task): void {
     if (draft.rules.takesRepeatedReport()) addAgain(draft, task);
     return;
   }
+  const next = draft.state.running.find(({ ordinal }) => ordinal === task.ordinal);
+  if (next !== undefined) meetNextTask(draft, next);
   if (!draft.rules.revivesTask()) return;
   draft.state.running = [...draft.state.running, task];
   if (task.source !== undefined && task.destination !== undefined) {
     takeSlots(draft, task.type, task.source, task.destination);
   }
+}
+
+function meetNextTask(draft: Draft, next: Task): void {
+  const { state, rules } = draft;
+  const effect = rules.lateReportEffect();
+  if (effect === 'freesSlots') releaseSlots(draft, next);
+  if (effect === 'freesTablet') state.scheduled = new Set([...state.scheduled].filter((each) => each !== next.ordinal));
+  if (effect === 'finishes') finishWithoutData(draft, next);
+}
+
+function finishWithoutData(draft: Draft, task: Task): void {
+  const tablet = tabletAt(draft, task.ordinal);
+  const replica = tablet?.replicas.find((other) => other.id === task.replicaId);
+  if (tablet !== undefined && replica !== undefined) accept(draft, task, tablet, replica, task.visibleVersion);
+  end(draft, task, 'FINISHED', '');
 }
 
 function addAgain(draft: Draft, task: Task): void {

@@ -41,6 +41,7 @@ const usual = { isMutable: true, least: Number.NEGATIVE_INFINITY, isOurs: false 
 export const configItems: readonly ConfigItem[] = [
   gives('automated_cluster_snapshot_interval_seconds', 'long', times('snapshotIntervalMs', SECOND_MS)),
   gives('capacity_used_percent_high_water', 'double', times('capacityHighWater')),
+  kept('catalog_trash_expire_second', 'long', 86_400),
   gives('default_replication_num', 'short', times('defaultReplicationNum'), { least: 1 }),
   switches('drop_backend_after_decommission', 'dropsDecommissioned'),
   kept('enable_new_publish_mechanism', 'boolean', false),

@@ -2,10 +2,12 @@ import { noOrdinals } from '../ordinals.ts';
 import type { Outcome } from '../scenario.ts';
 import { cancelDecommission } from './backends.ts';
 import { makeStatistics } from './balancing/statistics.ts';
-import { replicaWith, tabletWith } from './change.ts';
+import { openState, replicaWith } from './change.ts';
 import { freeAllSlots } from './cloneSlots.ts';
-import { type Draft, putTablet, tabletAt } from './draft.ts';
+import type { Draft } from './draft.ts';
 import { done } from './outcomes.ts';
+import { revise, reviseReplicas } from './restarts.ts';
+import type { Replica, State } from './state.ts';
 import { removeUnfinishedCopy } from './tasks.ts';
 
 /**
@@ -14,17 +16,19 @@ import { removeUnfinishedCopy } from './tasks.ts';
  */
 export function changeLeader(draft: Draft): Outcome {
   const { state, rules } = draft;
+  const former = openState(state);
   const { running } = state;
   state.pending = [];
   state.running = [];
   state.history = [];
   state.scheduled = new Set();
-  for (const task of running) removeUnfinishedCopy(draft, task);
+  if (rules.dropsOrphans()) for (const task of running) removeUnfinishedCopy(draft, task);
   state.abandoned = [...state.abandoned, ...running.filter((task) => !task.forgotten)];
   freeAllSlots(draft);
   state.hints = rules.hintsAfterLeaderChange(state.hints);
   state.moved = new Map();
-  if (!rules.keepsBadMarks()) forgetBadMarks(draft);
+  for (const { id } of state.backends) reviseReplicas(draft, id, (replica) => inherited(draft, replica, former));
+  revise(draft, rules.changesWithLeader(state, former));
   if (!rules.keepsDecommissions()) {
     for (const { name, decommissioned } of state.backends) if (decommissioned) cancelDecommission(draft, name);
   }
@@ -34,12 +38,7 @@ export function changeLeader(draft: Draft): Outcome {
   return done;
 }
 
-/** Bad marks are written down with the tablets; only a faulty leader forgets them. */
-function forgetBadMarks(draft: Draft): void {
-  for (let ordinal = 0; ordinal < draft.state.tablets.size; ordinal += 1) {
-    const tablet = tabletAt(draft, ordinal);
-    if (tablet?.replicas.some(({ bad }) => bad) !== true) continue;
-    const replicas = tablet.replicas.map((replica) => (replica.bad ? replicaWith(replica, { bad: false }) : replica));
-    putTablet(draft, tabletWith(tablet, { replicas }));
-  }
+function inherited({ rules }: Draft, replica: Replica, former: State): Replica | undefined {
+  const isForgiven = replica.bad && !rules.keepsBadMarks();
+  return rules.replicaOfNewLeader(isForgiven ? replicaWith(replica, { bad: false }) : replica, former);
 }

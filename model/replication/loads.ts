@@ -209,15 +209,20 @@ function publish(draft: Draft, transaction: LoadTransaction): boolean {
   if (table === undefined || !isNext(draft, table, transaction)) return false;
   for (const write of transaction.writes) publishWhereStored(draft, transaction, write);
   const ready = holders(draft, table, transaction);
-  if (!draft.rules.loadSucceeds(ready.map((success) => success.counts))) return false;
+  const counted = ready.filter(({ tablet }) =>
+    draft.rules.publicationCovers('quorum', transaction.partitions.indexOf(tablet.partition)),
+  );
+  if (!draft.rules.loadSucceeds(counted.map((success) => success.counts))) return false;
   makeVisible(draft, table, transaction, ready);
   forget(draft, transaction);
   return true;
 }
 
 function isNext(draft: Draft, table: Table, transaction: LoadTransaction): boolean {
-  return transaction.partitions.every((index, nth) =>
-    draft.rules.mayPublish(table.partitions[index]?.visibleVersion ?? 0, transaction.versions[nth] ?? 0),
+  return transaction.partitions.every(
+    (index, nth) =>
+      !draft.rules.publicationCovers('order', nth) ||
+      draft.rules.mayPublish(table.partitions[index]?.visibleVersion ?? 0, transaction.versions[nth] ?? 0),
   );
 }
 
@@ -278,7 +283,7 @@ function makeVisible(draft: Draft, table: Table, transaction: LoadTransaction, r
   transaction.partitions.forEach((index, nth) => {
     const partition = current.partitions[index];
     const version = transaction.versions[nth];
-    if (partition === undefined || version === undefined) return;
+    if (partition === undefined || version === undefined || !draft.rules.publicationCovers('version', nth)) return;
     current = putPartition(draft, current, index, { ...partition, visibleVersion: version });
   });
   for (const success of ready) markLate(draft, success, versionIn(transaction, success.tablet));

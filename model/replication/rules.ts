@@ -12,7 +12,8 @@ import { documentedReasons, type RedundancyReason } from './decisions/redundancy
 import { isDead } from './decisions/replicaCounts.ts';
 import { clampSlotsPerPath, type Slot, type SlotPool, setSlotsPerPath } from './decisions/slots.ts';
 import { type ReplicaVersions, updateLastFailedVersion, updateVersion, updateVersions } from './decisions/versions.ts';
-import type { Backend, CloneKind, RepairHint, Replica, Rowset, Task, TaskState } from './state.ts';
+import { type RestartRules, referenceRestartRules } from './restartRules.ts';
+import type { Backend, CloneKind, RepairHint, Replica, Rowset, State, Tablet, Task, TaskState } from './state.ts';
 import { isAvailable, isHealthy } from './state.ts';
 
 /** How many replicas of a tablet reported success, of how many that had to. */
@@ -44,9 +45,11 @@ export interface MoveEnd {
  * Every decision of the replica document that a system can get wrong, one function each. A mutant is this record with
  * one function replaced.
  */
-export interface Rules extends LoadRules, OperationRules {
+export interface Rules extends LoadRules, OperationRules, RestartRules {
   /** Why a statement is not even looked at; undefined when it is. `serial` is another number for each state. */
-  turnsAway(command: Command, serial: number): string | undefined;
+  turnsAway(command: Command, serial: number, state?: State): string | undefined;
+  /** Whether a statement is answered with success without being carried out. */
+  ignores(command: Command): boolean;
   /** What a client is told of the reason for a refusal. */
   reasonTold(reason: string): string;
   /** How many replicas must report success. */
@@ -110,19 +113,31 @@ export interface Rules extends LoadRules, OperationRules {
   /** Which ends of a clone occupy a slot. */
   occupiesSlot(end: 'source' | 'destination'): boolean;
   /** Whether a clone that ends like this gives its slots back. */
-  releasesSlots(ended: TaskState): boolean;
+  releasesSlots(ended: TaskState, type?: Task['type']): boolean;
   /** Whether a running clone has to be given up. */
   timesOut(nowMs: number, startedMs: number, timeoutMs: number): boolean;
   /** Whether the FE believes a clone's report. */
   acceptsReport(reportedVersion: number, taskVersion: number): boolean;
   /** Whether a report brings back a task that has ended. */
   revivesTask(): boolean;
+  /** What the report of a task that has ended does to the next task of its tablet, which is running. */
+  lateReportEffect(): 'none' | 'finishes' | 'freesSlots' | 'freesTablet';
+  /** Whether a part of the publication of a load covers the nth of its partitions. */
+  publicationCovers(part: 'order' | 'quorum' | 'version', nth: number): boolean;
+  /** Those of the sources with a free slot that a clone chooses between. */
+  preferredSources(free: readonly Replica[]): readonly Replica[];
+  /** Whether destinations are chosen by what the load statistics knew of a backend, rather than by what holds now. */
+  trustsStatistics(): boolean;
+  /** The medium under which a replica is counted and moved: the one that its table asks for, or that of its disk. */
+  countsUnder(): 'table' | 'disk';
+  /** The backends that new load statistics describe, given those of the cluster and those of the statistics before. */
+  backendsCounted(backends: readonly Backend[], before: readonly Backend[]): readonly Backend[];
   /** Whether an ended task frees its tablet for the next one. */
-  freesTablet(ended: TaskState): boolean;
+  freesTablet(ended: TaskState, type?: Task['type']): boolean;
   /** Whether the FE learns that the data of a replica has vanished from its disk. */
-  noticesLoss(): boolean;
+  noticesLoss(backend?: Backend, tablet?: Tablet): boolean;
   /** Whether a clone that ends like this takes its unfinished copy away. */
-  removesUnfinishedCopy(ended: TaskState): boolean;
+  removesUnfinishedCopy(ended: TaskState, type?: Task['type']): boolean;
   /** Whether an incremental clone that found versions missing asks for a full one. */
   asksForFullClone(): boolean;
   /** Whether the repaired replica is still the same replica. */
@@ -135,7 +150,7 @@ export interface Rules extends LoadRules, OperationRules {
   redundancyRank(candidate: RedundancyCandidate, reasons?: readonly RedundancyReason[]): number;
   /** Whether a replica may go without taking the last complete copy along. */
   mayRemove(candidate: RedundancyCandidate, completeCopies: number): boolean;
-  /** Whether a lost replica makes room for its successor although a load that wrote to it is unfinished. */
+  /** Whether a lost replica makes room for its successor although a load that wrote to it is unfinished, and perhaps committed. */
   forcesAtOnce(isCommitted?: boolean): boolean;
   /** How many replicas one task removes. */
   removals(records: number, replicationNum: number): number;
@@ -283,6 +298,7 @@ const ROUNDING = 1e-6;
 /** The documents' own decisions, each with the clauses that it carries out. */
 export const citedRules: Cited<Rules> = {
   turnsAway: cited(['R04', 'R13', 'R21'], () => undefined),
+  ignores: cited(['R01', 'R04'], () => false),
   reasonTold: cited(['R03', 'R04'], (reason) => reason),
   quorumSize: cited(['R03'], quorumSize),
   parseWriteQuorum: cited(['R04'], parseWriteQuorum),
@@ -329,6 +345,12 @@ export const citedRules: Cited<Rules> = {
   timesOut: cited(['R11', 'R14'], (nowMs, startedMs, timeoutMs) => nowMs - startedMs > timeoutMs),
   acceptsReport: cited(['R10', 'R11'], (reportedVersion, taskVersion) => reportedVersion >= taskVersion),
   revivesTask: cited(['R09', 'R11'], () => false),
+  lateReportEffect: cited(['R10', 'R11'], () => 'none'),
+  publicationCovers: cited(['R02'], () => true),
+  preferredSources: cited(['R10'], (free) => free),
+  trustsStatistics: cited(['R08', 'R25'], () => false),
+  countsUnder: cited(['R24', 'R25'], () => 'table'),
+  backendsCounted: cited(['R25'], (backends) => backends),
   freesTablet: cited(['R09', 'R14'], () => true),
   noticesLoss: cited(['R06', 'R14'], () => true),
   removesUnfinishedCopy: cited(['R10', 'R11'], () => true),
@@ -403,6 +425,7 @@ export const citedRules: Cited<Rules> = {
   leaves: cited(['R14'], (tablets, isConfigured) => isConfigured && tablets === 0),
   endOfClone: cited(['R28'], () => 'CANCELLED'),
   ...referenceOperationRules,
+  ...referenceRestartRules,
   isReadable: cited(
     ['R12'],
     (replica, backendAlive, visibleVersion) =>

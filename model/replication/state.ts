@@ -78,6 +78,8 @@ export interface Config extends Profile {
 export interface Statistics {
   readonly madeMs: number;
   readonly load: ClusterLoad;
+  /** The backends that they describe, as those were then. */
+  readonly backends?: readonly Backend[];
   /** Bytes that replicas took then, by path hash: what disks are known to hold. */
   readonly usedBytes: ReadonlyMap<string, number>;
   /** What moves were looked for in; while all of it is the same, looking again is in vain. */

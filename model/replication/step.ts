@@ -100,10 +100,16 @@ export function initialState(profile: Profile, topology: Topology, startMs = 0):
  */
 export function step(rules: Rules, state: State, command: Command, choose: Choose): StepResult {
   const draft = open(rules, state, choose);
-  const turnedAway = rules.turnsAway(command, state.nextId);
-  const outcome = turnedAway === undefined ? apply(draft, command) : refused(turnedAway);
+  const outcome = earlyAnswer(draft, command) ?? apply(draft, command);
   const told = outcome.kind === 'refused' ? refused(rules.reasonTold(outcome.message)) : outcome;
   return { state: draft.state, outcome: told, touched: draft.touched };
+}
+
+/** The answer to a command that is turned away or ignored; undefined when it is to be carried out. */
+export function earlyAnswer({ rules, state }: Draft, command: Command): Outcome | undefined {
+  const reason = rules.turnsAway(command, state.nextId, state);
+  if (reason !== undefined) return refused(reason);
+  return rules.ignores(command) ? done : undefined;
 }
 
 function apply(draft: Draft, command: Command): Outcome {

@@ -105,16 +105,16 @@ function isMarked({ furtherRepairUntilMs }: Replica): boolean {
 export function end(draft: Draft, task: Task, ended: TaskState, message: string): void {
   const { state, rules } = draft;
   draft.changes += 1;
-  if (task.state === 'RUNNING' && rules.releasesSlots(ended)) releaseSlots(draft, task);
+  if (task.state === 'RUNNING' && rules.releasesSlots(ended, task.type)) releaseSlots(draft, task);
   if (task.state === 'PENDING' && ended !== 'FINISHED' && !rules.purgeKeepsSlots()) freeAllSlots(draft);
   state.pending = state.pending.filter((other) => other.id !== task.id);
   state.running = state.running.filter((other) => other.id !== task.id);
-  if (rules.freesTablet(ended)) {
+  if (rules.freesTablet(ended, task.type)) {
     const scheduled = new Set(state.scheduled);
     scheduled.delete(task.ordinal);
     state.scheduled = scheduled;
   }
-  if (ended !== 'FINISHED' && rules.removesUnfinishedCopy(ended)) removeUnfinishedCopy(draft, task);
+  if (ended !== 'FINISHED' && rules.removesUnfinishedCopy(ended, task.type)) removeUnfinishedCopy(draft, task);
   const row = taskWith(task, { state: ended, finishedMs: state.nowMs, message: rules.reasonFor(ended, message) });
   const { history } = state;
   const most = rules.historyLength(state.config.historyLimit);

@@ -50,7 +50,14 @@ function enter(draft: Draft, replica: Replica, medium: Medium, sign: 1 | -1, row
   addBytes(draft, replica.pathHash, sign * bytesAt(replica.version, rowBytes));
   draft.own.replicaCounts ??= new Map(draft.state.replicaCounts);
   draft.state.replicaCounts = draft.own.replicaCounts;
-  add(draft.own.replicaCounts, countKey(replica.backendId, medium), sign);
+  add(draft.own.replicaCounts, countKey(replica.backendId, mediumCounted(draft, replica, medium)), sign);
+}
+
+/** The medium under which a replica is counted and moved, given the one that its table asks for. */
+export function mediumCounted({ rules, state }: Draft, { backendId, pathHash }: Replica, asked: Medium): Medium {
+  if (rules.countsUnder() === 'table') return asked;
+  const disks = state.backends.find(({ id }) => id === backendId)?.disks;
+  return disks?.find((disk) => disk.pathHash === pathHash)?.medium ?? asked;
 }
 
 function addBytes(draft: Draft, pathHash: string, bytes: number): void {

@@ -12,7 +12,7 @@ import {
   takeSerial,
 } from './draft.ts';
 import type { LoadJob, SharedDataState, Table, Txn } from './state.ts';
-import { dataKey, loadsOf, logKey, rowsOf, storedVersion } from './tableRows.ts';
+import { dataKey, loadsOf, logKey, rowsAt, rowsOf, storedVersion } from './tableRows.ts';
 
 type Command<Name> = Extract<SnapshotCommand, { do: Name }>;
 
@@ -85,8 +85,8 @@ function publish(draft: SharedDataDraft, table: Table, txn: Txn): void {
 }
 
 /** Answers whether what the version consists of is still there. */
-function writeVersion({ state }: SharedDataDraft, table: Table, { load, version, gtid }: Txn): boolean {
-  const base = storedVersion(state, table, table.visibleVersion);
+function writeVersion({ rules, state }: SharedDataDraft, table: Table, { load, version, gtid }: Txn): boolean {
+  const base = rowsAt(rules, state, table, table.visibleVersion);
   if (base === undefined || objectAt(state.bucket, logKey(table, gtid)) === undefined) return false;
   const rows = { load, older: base.rows };
   const content = { kind: 'data', version, gtid, committedMs: measureOf(state), rows } as const;

@@ -46,6 +46,7 @@ function elected({ host, role }: Frontend, leader: string): Frontend {
 export function lead(draft: SharedDataDraft): void {
   const { rules, state } = draft;
   becomeLeader(draft);
+  state.meta = rules.metaOfNewLeader(state.meta, state.images.meta);
   const { manager } = state.meta;
   const known: SnapshotManager = { ...manager, jobs: manager.jobs.map(asJournaled) };
   const found = rules.managerOfNewLeader(known);

@@ -112,7 +112,7 @@ function createTable(draft: SharedDataDraft, object: Created<'table'>): Outcome 
     partitions: 1,
     visibleVersion: 1,
   };
-  putFirstVersion(draft, table);
+  if (draft.rules.storesEmptyTables()) putFirstVersion(draft, table);
   journalShards(draft, new Map(state.star.shards).set(id, 1));
   return record(draft, { tables: [...state.meta.tables, table] });
 }

@@ -1,4 +1,5 @@
 import type { Cited } from '../clauses.ts';
+import { type CatalogRules, referenceCatalogRules } from './catalogRules.ts';
 import { type DataRules, referenceDataRules } from './dataRules.ts';
 import { type JobRules, referenceJobRules } from './jobRules.ts';
 import { type RestoreRules, referenceRestoreRules } from './restore/rules.ts';
@@ -10,7 +11,14 @@ import { referenceSwitchRules, type SwitchRules } from './switchRules.ts';
  * Every decision of the snapshot document that a system can get wrong, one function each. A mutant is this record with one
  * function replaced.
  */
-export interface SnapshotRules extends SwitchRules, JobRules, RetentionRules, ShownRules, DataRules, RestoreRules {}
+export interface SnapshotRules
+  extends SwitchRules,
+    JobRules,
+    RetentionRules,
+    ShownRules,
+    DataRules,
+    CatalogRules,
+    RestoreRules {}
 
 /** The documents' own decisions, and where the profile says so those of a release. */
 export const referenceSnapshotRules: Cited<SnapshotRules> = {
@@ -19,5 +27,6 @@ export const referenceSnapshotRules: Cited<SnapshotRules> = {
   ...referenceRetentionRules,
   ...referenceShownRules,
   ...referenceDataRules,
+  ...referenceCatalogRules,
   ...referenceRestoreRules,
 };

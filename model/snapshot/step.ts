@@ -104,6 +104,9 @@ const whileDown: ReadonlySet<Command['do']> = new Set<Command['do']>(['restartFr
 
 function apply(draft: SharedDataDraft, command: Command): Outcome {
   if (!draft.state.isUp && !whileDown.has(command.do)) return refused('the leader FE is down');
+  const rejection = draft.rules.rejection(command, draft.state.nextSerial);
+  if (rejection !== undefined) return refused(rejection);
+  if (draft.rules.skips(command)) return done;
   if (isSnapshotCommand(command)) return applySnapshot(draft, command);
   switch (command.do) {
     case 'advance':

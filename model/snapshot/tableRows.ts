@@ -42,7 +42,17 @@ export function rowsOf(
 ): { readonly rows: Rows | undefined } | undefined {
   if (!rules.hasShards(state.star.shards.get(table.id) ?? 0, table.partitions)) return undefined;
   const newest = storedVersions(state, table).at(-1)?.content.version ?? 0;
-  return storedVersion(state, table, rules.versionRead(table.visibleVersion, newest));
+  return rowsAt(rules, state, table, rules.versionRead(table.visibleVersion, newest));
+}
+
+/** The rows of one version of a table, or undefined when what they need is not in the bucket. */
+export function rowsAt(
+  rules: SnapshotRules,
+  state: SharedDataState,
+  table: Table,
+  version: number,
+): { readonly rows: Rows | undefined } | undefined {
+  return version === 1 && !rules.storesEmptyTables() ? { rows: undefined } : storedVersion(state, table, version);
 }
 
 const sorted = new WeakMap<Rows, readonly string[]>();

@@ -12,4 +12,18 @@ export interface Overview {
   readonly neglected: ReadonlyMap<string, number>;
   /** All tasks that the scheduler remembers; absent when nobody has read them. */
   readonly history?: readonly TaskRow[];
+  /** Since when partitions have waited for a committed version although nothing stood in its way, by their ids. */
+  readonly unpublished?: ReadonlyMap<string, { readonly row: PartitionsMetaRow; readonly sinceMs: number }>;
+  /** The latest repairs of tablets, by the ids of those. */
+  readonly streaks?: ReadonlyMap<string, Streak>;
+}
+
+/** Repairs of a tablet in a row that all went to one replica. */
+export interface Streak {
+  readonly backendId: string;
+  readonly repairs: number;
+  /** The visible version at the first of them. */
+  readonly version: number;
+  /** The backend of another replica that has been behind all the while. */
+  readonly passedOver?: string;
 }

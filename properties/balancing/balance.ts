@@ -13,7 +13,7 @@ import {
   isDisabled,
   isFresh,
   judgeMoves,
-  mediumOf,
+  mediumBalanced,
   newMoves,
   offers,
   partitionsIn,
@@ -91,7 +91,7 @@ function judgeNeedlessMoves(step: Step, say: Say): void {
 /** Whether nothing needed to move on the medium of the tablet when this move was picked. */
 function isEven(step: Step, task: TaskRow): boolean {
   const tablet = tabletOf(step)(task);
-  const medium = tablet === undefined ? undefined : mediumOf(step, tablet);
+  const medium = tablet === undefined ? undefined : mediumBalanced(step, task, tablet);
   if (medium === undefined) return false;
   if (!isRelease(step.profile)) return isFresh(step, task) && isAllMid(step.after, medium);
   return isCalm(step) && [step.before, step.after].every((seen) => isEvenlyUsed(step, seen, medium));

@@ -1,6 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
-import type { LoadRow } from '../../model/views/replication.ts';
+import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Step, Watcher } from '../judging/index.ts';
 import { Cluster, Faults, isRelease, Limits, Tablets } from '../judging/index.ts';
 import { countedOn, isDisabled, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
@@ -34,11 +34,11 @@ function watchGaps(): Watcher {
       return;
     }
     const isNew = before.load !== after.load;
-    if (movesIn(step).length > 0) {
+    if (movesIn(step).some((move) => isProgress(step, move))) {
       if (sinceMs !== undefined || (isNew && hasGap(step, before))) say.exercised();
       sinceMs = undefined;
     } else if (isRepairing(step)) sinceMs = undefined;
-    else if (sinceMs === undefined) sinceMs = isNew && hasGap(step, after) ? after.nowMs : undefined;
+    else if (sinceMs === undefined) sinceMs = gapSinceMs(step);
     else if (after.nowMs - sinceMs >= balanceBoundMs(step)) {
       sinceMs = undefined;
       if (!hasGap(step, after)) return;
@@ -49,6 +49,18 @@ function watchGaps(): Watcher {
       );
     }
   };
+}
+
+/** Moves that are picked and never run even nothing out. But releases pick some that they then have to cancel. */
+function isProgress({ profile }: Step, { State }: TaskRow): boolean {
+  return isRelease(profile) || (State !== 'PENDING' && State !== 'CANCELLED');
+}
+
+/** After a failed move the statistics say what they said before; they are known to be current a minute later. */
+function gapSinceMs(step: Step): number | undefined {
+  const { command, before, after } = step;
+  if (command.do !== 'advance' || !hasGap(step, after)) return undefined;
+  return before.load === after.load ? after.nowMs + 60_000 : after.nowMs;
 }
 
 function mayBalance({ ledger }: Step): boolean {

@@ -84,13 +84,21 @@ export interface Ends {
 
 /** The ends of a fresh move in the statistics that it may be based on: those before the step and those after it. */
 export function endsOf(step: Step, task: TaskRow, tablet: TabletView): Ends[] {
-  const medium = mediumOf(step, tablet);
+  const medium = mediumBalanced(step, task, tablet);
   return [step.before, step.after].flatMap(({ load }) => {
     const all = medium === undefined ? [] : load[medium];
     const source = all.find((row) => row.BeId === task.SrcBe);
     const destination = all.find((row) => row.BeId === task.DestBe);
     return source === undefined || destination === undefined ? [] : [{ source, destination, all }];
   });
+}
+
+/** The medium whose load a move evens out: that of its two paths where they agree, otherwise that of the table. */
+export function mediumBalanced(step: Step, task: TaskRow, tablet: TabletView): Medium | undefined {
+  const from = pathIn(step, task.SrcBe, task.SrcPath)?.medium;
+  return from !== undefined && from === pathIn(step, task.DestBe, task.DestPath)?.medium
+    ? from
+    : mediumOf(step, tablet);
 }
 
 /** The medium that the tablet's table asks for. */
@@ -182,4 +190,14 @@ export function movesAllowed(ledger: Ledger): number | undefined {
 /** The tablet that a task is about. */
 export function tabletOf(step: Step): (task: TaskRow) => TabletView | undefined {
   return ({ TabletId }) => Cluster.tabletWithId(step.after, TabletId) ?? Cluster.tabletWithId(step.before, TabletId);
+}
+
+/** One end of a move. */
+export function pathIn(
+  { before, after }: Step,
+  backendId: string,
+  pathHash: string,
+): BackendView['disks'][number] | undefined {
+  const backend = Cluster.backendWithId(after, backendId) ?? Cluster.backendWithId(before, backendId);
+  return backend?.disks.find((disk) => disk.pathHash === pathHash);
 }

@@ -1,10 +1,10 @@
-import type { BackendView, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Ledger, Property, Say, Step, Watcher } from '../judging/index.ts';
 import { Cluster, Faults, Tablets, Tasks } from '../judging/index.ts';
-import { isMoved } from './moves.ts';
+import { described, endsOf, isMoved } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -37,6 +37,16 @@ export const moveOutcomes: readonly Property[] = [
     level: 'must',
     form: 'eventually',
     start: watchLeftovers,
+  },
+  {
+    ...common,
+    id: 'LB-21',
+    title: 'a leader that comes after a move has made its copy does not remove that copy',
+    clauses: ['R11', 'R22', 'R23'],
+    level: 'should',
+    needs: ['advance', 'changeLeader'],
+    form: 'eventually',
+    start: watchInheritedMoves,
   },
 ];
 
@@ -175,6 +185,43 @@ function watchLeftovers(): Watcher {
     }
     for (const [tabletId, task] of moved) if (judgeLeftover(step, say, task)) moved.delete(tabletId);
   };
+}
+
+/** A new leader remembers no moves, but the load statistics tell it which of the two backends has less to carry. */
+function watchInheritedMoves(): Watcher {
+  let finished: readonly TaskRow[] = [];
+  let inherited: readonly TaskRow[] = [];
+  return (step, say) => {
+    const { command, after } = step;
+    if (command.do === 'changeLeader') [finished, inherited] = [[], finished];
+    else if (!Faults.areAbsent(step)) [finished, inherited] = [[], []];
+    else if (after.ended.length > 0) {
+      for (const move of inherited) judgeInherited(step, say, move);
+      const isOpen = (move: TaskRow): boolean => move.State === 'FINISHED' && hasBothCopies(step, after, move);
+      [finished, inherited] = [
+        [...finished, ...after.ended.filter(Tasks.isMove)].filter(isOpen),
+        inherited.filter(isOpen),
+      ];
+    }
+  };
+}
+
+function hasBothCopies({ ledger }: Step, seen: Observation, { TabletId, SrcBe, DestBe }: TaskRow): boolean {
+  const tablet = Cluster.tabletWithId(seen, TabletId);
+  if (tablet === undefined || ledger.waiting.size + ledger.inFlight.size > 0) return false;
+  return [SrcBe, DestBe].every(
+    (id) => Tablets.rowOn(tablet, id)?.Status === 'OK' && isSteady(ledger, Cluster.backendWithId(seen, id), tablet),
+  );
+}
+
+function judgeInherited(step: Step, say: Say, move: TaskRow): void {
+  const tablet = Cluster.tabletWithId(step.after, move.TabletId);
+  if (tablet === undefined || isMoved(step, tablet) || tablet.replicas.length > tablet.replicationNum) return;
+  const ends = endsOf(step, move, tablet);
+  if (ends.length === 0 || ends.some(({ source, destination }) => source.Score <= destination.Score)) return;
+  say.exercised();
+  if (Tablets.rowOn(tablet, move.DestBe) === undefined && Tablets.rowOn(tablet, move.SrcBe) !== undefined)
+    say.violated('new copy removed', `${described(move)} had made its copy, and the next leader removed that one`);
 }
 
 /** A load that is being written decides itself which copies are complete, and a new leader remembers no moves. */

@@ -2,7 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import type { Medium } from '../../model/scenario.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import { Cluster, isRelease, type Property, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
-import { described, isShort, mediumOf, mediums, movesAllowed, movesIn, newMoves, tabletOf } from './moves.ts';
+import { described, isShort, mediumOf, mediums, movesAllowed, movesIn, newMoves, pathIn, tabletOf } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'], form: 'step', of: 'all' } as const;
 
@@ -108,19 +108,14 @@ function judgeMedium(step: Step, say: Say): void {
     const to = pathIn(step, task.DestBe, task.DestPath)?.medium;
     if (tablet === undefined || wanted === undefined || to === undefined) continue;
     say.exercised();
-    const other = to === wanted ? undefined : otherPlace(step, tablet, wanted);
+    // A replica that lies on another medium than its table asks for may be moved within that one.
+    const other =
+      to === wanted || to === pathIn(step, task.SrcBe, task.SrcPath)?.medium
+        ? undefined
+        : otherPlace(step, tablet, wanted);
     if (other !== undefined)
       say.violated('medium changed', `${described(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
   }
-}
-
-function pathIn(
-  { before, after }: Step,
-  backendId: string,
-  pathHash: string,
-): BackendView['disks'][number] | undefined {
-  const backend = Cluster.backendWithId(after, backendId) ?? Cluster.backendWithId(before, backendId);
-  return backend?.disks.find((disk) => disk.pathHash === pathHash);
 }
 
 /** A backend without the tablet that has half of a disk of the medium left, before and after the step. */

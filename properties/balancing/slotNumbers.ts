@@ -74,8 +74,8 @@ function judgeConfigured(step: Step, say: Say): void {
         'slots not raised',
         `${Slots.pathName(path)} has ${path.TotalSlots} slots, but ${configured} are configured`,
       );
-    // A path may keep slots that running clones still occupy after the number was lowered.
-    if (path.TotalSlots > Math.max(configured, usedSlots(step, path)))
+    // A path on which more clones still run shows the new total too, with fewer than no free slots.
+    if (path.TotalSlots > configured)
       say.violated(
         'more slots than configured',
         `${Slots.pathName(path)} has ${path.TotalSlots} slots, but only ${configured} are configured`,

@@ -2,9 +2,9 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import type { Medium } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
-import { Cluster, type Property, type Say, type Step, type Watcher } from '../judging/index.ts';
+import { Cluster, type Property, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
 import { documentedCoefficient } from './loadLaws.ts';
-import { mediums, shareOf } from './moves.ts';
+import { mediums, offers, shareOf } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -156,6 +156,7 @@ function watchCounts(): Watcher {
     counts.judged = true;
     for (const medium of mediums) {
       for (const row of step.after.load[medium]) judgeCount(step.after, say, counts, medium, row);
+      judgeListed(step.after, say, medium);
     }
   };
 }
@@ -176,8 +177,45 @@ function areCounted({ backends, load }: Observation, { of }: Counts): boolean {
   );
 }
 
-function judgeCount({ backends }: Observation, say: Say, { of, dropped }: Counts, medium: Medium, row: LoadRow): void {
-  const backend = backends.find(({ id }) => id === row.BeId);
+/** Statistics may leave out a backend that takes no replicas, but must not offer it. */
+function judgeListed({ backends, load }: Observation, say: Say, medium: Medium): void {
+  if (load[medium].length === 0) return;
+  for (const backend of backends) {
+    const row = load[medium].find(({ BeId }) => BeId === backend.id);
+    if (row === undefined && offers(backend, medium))
+      say.violated(
+        'backend not counted',
+        `${backend.name} has been there for a minute, but the statistics of ${medium} lack it`,
+      );
+    if (row?.Available === true && !backend.alive)
+      say.violated(
+        'dead backend offered',
+        `${backend.name} has been dead for a minute, but the statistics call it available`,
+      );
+  }
+}
+
+/**
+ * Replicas may be counted where they lie rather than under the medium of their table. No view tells their disks, so only the sum
+ * of a backend is known then. Copies that are unfinished, or on a broken disk, may be left out.
+ */
+function addsUp(
+  { load, running }: Observation,
+  { of }: Counts,
+  { id, disks, foreignReplicas = 0 }: BackendView,
+): boolean {
+  const shown = mediums.reduce(
+    (sum, medium) => sum + (load[medium].find(({ BeId }) => BeId === id)?.ReplicaNum ?? 0),
+    0,
+  );
+  const held = mediums.reduce((sum, medium) => sum + (of.get(mediumOnBackend(id, medium)) ?? 0), foreignReplicas);
+  const unfinished = running.filter((task) => task.DestBe === id && Tasks.addsReplica(task)).length;
+  return shown === held || shown === held - unfinished || (shown < held && disks.some(({ online }) => !online));
+}
+
+function judgeCount(seen: Observation, say: Say, counts: Counts, medium: Medium, row: LoadRow): void {
+  const { of, dropped } = counts;
+  const backend = Cluster.backendWithId(seen, row.BeId);
   if (backend === undefined) {
     say.exercised();
     say.violated(
@@ -192,7 +230,7 @@ function judgeCount({ backends }: Observation, say: Say, { of, dropped }: Counts
   if (foreignReplicas > 0 && disks.some((disk) => disk.medium !== medium)) return;
   say.exercised();
   const count = foreignReplicas + (of.get(mediumOnBackend(row.BeId, medium)) ?? 0);
-  if (row.ReplicaNum === count || (dropped && row.ReplicaNum > count)) return;
+  if (row.ReplicaNum === count || (dropped && row.ReplicaNum > count) || addsUp(seen, counts, backend)) return;
   say.violated(
     'old statistics',
     `the statistics count ${row.ReplicaNum} replicas of ${medium} on backend ${row.BeId}, which has had ${count} for a minute`,
@@ -240,9 +278,9 @@ function mediumOnBackend(backendId: string, medium: Medium): string {
 /** Which paths there are, and what others have there: how full they are does not matter here. */
 function placesOf(backends: readonly BackendView[]): string {
   return backends
-    .map(({ id, disks, foreignReplicas = 0 }) => {
+    .map(({ id, alive, decommissioned, disks, foreignReplicas = 0 }) => {
       const paths = disks.map(({ pathHash, online }) => `${pathHash}${online ? '' : '!'}`);
-      return `${id}+${foreignReplicas}:${paths.join()}`;
+      return `${id} ${alive} ${decommissioned} +${foreignReplicas}:${paths.join()}`;
     })
     .join(';');
 }

@@ -177,10 +177,17 @@ function limitsQueue({ ledger, profile, after }: Step): boolean {
 function hasRoom({ ledger, before, profile }: Step, backend: BackendView): boolean {
   const needed = Limits.mostBytes(ledger, before);
   return backend.disks.some(
-    ({ online, freeBytes, totalBytes }) =>
-      online &&
-      freeBytes - needed > Math.min(profile.diskLimit.reserveBytes, totalBytes * (1 - profile.diskLimit.share)),
+    ({ online, freeBytes, totalBytes }) => online && freeBytes - needed > keptFree(profile, totalBytes),
   );
+}
+
+/** The documents name no limit, so any system may take a disk for full at the share at which StarRocks does. */
+const FULL_SHARE = 0.9;
+
+/** How many bytes of a disk a system may keep free. A lower share counts where it is stated, up to the reserve if there is one. */
+function keptFree({ diskLimit: { share, reserveBytes } }: Profile, totalBytes: number): number {
+  const byShare = totalBytes * (1 - Math.min(share, FULL_SHARE));
+  return reserveBytes > 0 ? Math.min(reserveBytes, byShare) : byShare;
 }
 
 function busyTables({ ledger }: Step): ReadonlySet<string> {

@@ -66,6 +66,17 @@ export const decommissionProperties: readonly Property[] = [
     form: 'eventually',
     start: watchEmptied,
   },
+  {
+    ...described,
+    id: 'DC-6',
+    title: 'a decommission that would leave too few backends for some table is refused',
+    clauses: ['R01'],
+    level: 'should',
+    needs: ['decommissionBackend'],
+    form: 'outcome',
+    on: ['decommissionBackend'],
+    judge: judgeHopeless,
+  },
 ];
 
 function judgeStart(step: Step, say: Say): void {
@@ -74,10 +85,7 @@ function judgeStart(step: Step, say: Say): void {
   const backend = Cluster.backendNamed(before, command.backend);
   if (backend === undefined || backend.decommissioned || outcome.kind === 'indefinite') return;
   const left = roomsIn(step).filter(({ id, alive }) => alive && id !== backend.id).length;
-  const needed = Math.max(
-    1,
-    ...before.tables.flatMap(({ partitions }) => partitions.map((each) => each.replicationNum)),
-  );
+  const needed = Math.max(1, mostReplicas(before));
   if (left < needed) return;
   say.exercised();
   if (outcome.kind !== 'refused') return;
@@ -85,6 +93,25 @@ function judgeStart(step: Step, say: Say): void {
     backend.alive ? 'refused' : 'refused for a dead backend',
     `${backend.name} cannot be decommissioned although ${left} others are left and no tablet needs more than ${needed}: ${outcome.message}`,
   );
+}
+
+/** Dead backends count here: a system may expect them back. */
+function judgeHopeless({ command, outcome, before }: Step, say: Say): void {
+  if (command.do !== 'decommissionBackend' || Cluster.backendNamed(before, command.backend)?.decommissioned !== false)
+    return;
+  const left = before.backends.filter(({ decommissioned }) => !decommissioned).length - 1;
+  const needed = mostReplicas(before);
+  if (left >= needed) return;
+  say.exercised();
+  if (outcome.kind === 'done')
+    say.violated(
+      'can never end',
+      `${command.backend} is being decommissioned, but ${left} backends are left for ${needed} replicas`,
+    );
+}
+
+function mostReplicas({ tables }: Observation): number {
+  return Math.max(0, ...tables.flatMap(({ partitions }) => partitions.map((each) => each.replicationNum)));
 }
 
 function judgeNewTable({ command, outcome, before, after }: Step, say: Say): void {

@@ -14,8 +14,9 @@ import { tabletProperties } from './tables.ts';
 import { unknownProperties } from './unknown.ts';
 import { urgencyProperties } from './urgency.ts';
 
+export { judgePermitted } from './permitted.ts';
 export type { Answer, Condition } from './sessions/index.ts';
-export { sessionChecks } from './sessions/index.ts';
+export { judgeRepeatedRepairs, sessionChecks } from './sessions/index.ts';
 
 /** The suite `operations`: what operators are shown, and what their hints do. */
 export const operationsProperties: readonly Property[] = [

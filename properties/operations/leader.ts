@@ -1,5 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import { Cluster, Limits, type Property, type Say, type Step, Tablets } from '../judging/index.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import { Cluster, Limits, type Property, type Say, Slots, type Step, Tablets } from '../judging/index.ts';
 
 /** What an ordinary restart or another leader leaves as it was (R22). */
 export const leaderProperties: readonly Property[] = [
@@ -18,31 +19,58 @@ export const leaderProperties: readonly Property[] = [
 ];
 
 function judgeKept(step: Step, say: Say): void {
-  const { command, outcome, before, after } = step;
-  if (outcome.kind !== 'done') return;
+  if (step.outcome.kind !== 'done') return;
   say.exercised();
-  const what = command.do === 'changeLeader' ? 'the leader changed' : 'a backend was restarted';
-  const tell = (kind: string, name: string): void =>
-    say.violated(`${kind} changed`, `${name} is not what it was before ${what}`);
-  const table = before.tables.find(({ name }) => definition(before, name) !== definition(after, name));
-  if (table !== undefined) tell('table', `the table ${table.name}`);
-  const backend = before.backends.find(({ id }) => standing(before, id) !== standing(after, id));
-  if (backend !== undefined) tell('backend', backend.name);
-  for (const tablet of Cluster.allTablets(before)) {
-    const now = Cluster.tabletWithId(after, tablet.tabletId);
-    const isRepaired = after.ended.some((task) => task.TabletId === tablet.tabletId);
-    const changed = tablet.replicas.find((row) => {
-      const is = Tablets.rowWithId(now, row.ReplicaId);
-      const isForgiven = is !== undefined && Tablets.isBad(row) && !Tablets.isBad(is) && !isRepaired;
-      return is !== undefined && (isForgiven || is.Version < row.Version);
-    });
-    if (changed !== undefined) tell('replica', `the replica of ${Tablets.describe(tablet)} on ${changed.BackendId}`);
+  const event = step.command.do === 'changeLeader' ? 'the leader changed' : 'a backend was restarted';
+  const changes = {
+    table: changedTable(step),
+    backend: changedBackend(step),
+    replica: changedReplica(step),
+    slots: changedSlots(step),
+  };
+  for (const [kind, name] of Object.entries(changes))
+    if (name !== undefined) say.violated(`${kind} changed`, `${name} is not what it was before ${event}`);
+}
+
+function changedTable({ before, after }: Step): string | undefined {
+  const table = [...before.tables, ...after.tables].find(
+    ({ name }) => definition(before, name) !== definition(after, name),
+  );
+  return table && `the table ${table.name}`;
+}
+
+function changedBackend({ before, after }: Step): string | undefined {
+  return [...before.backends, ...after.backends].find(({ id }) => standing(before, id) !== standing(after, id))?.name;
+}
+
+function changedReplica(step: Step): string | undefined {
+  for (const tablet of Cluster.allTablets(step.before)) {
+    const now = Cluster.tabletWithId(step.after, tablet.tabletId);
+    if (now === undefined || now === tablet) continue;
+    const changed = tablet.replicas.find((row) => !isKept(step, row, Tablets.rowWithId(now, row.ReplicaId)));
+    if (changed !== undefined)
+      return `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(step.before, changed.BackendId)}`;
   }
-  if (Limits.slots(step.ledger) !== undefined) return;
+  return undefined;
+}
+
+/** An unfinished copy may go or stay. Where time passes by itself, the old leader may have ended a task that nobody has seen. */
+function isKept({ after, isRunning }: Step, was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolean {
+  if (is !== undefined && is.Version < was.Version) return false;
+  if (after.ended.some((task) => task.TabletId === was.TabletId)) return true;
+  if (is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is)) return false;
+  if (isRunning === true) return true;
+  if (is === undefined) return was.State !== 'NORMAL' || was.Status !== 'OK';
+  return (was.State === 'CLONE') === (is.State === 'CLONE');
+}
+
+/** A number that was configured may take a round to show, which SL-7 judges. */
+function changedSlots({ before, after, ledger }: Step): string | undefined {
+  if (Limits.slots(ledger) !== undefined) return undefined;
   const path = before.slots.find(({ BeId, PathHash, TotalSlots }) =>
     after.slots.some((now) => now.BeId === BeId && now.PathHash === PathHash && now.TotalSlots !== TotalSlots),
   );
-  if (path !== undefined) tell('slots', `the number of slots of ${path.BeId} ${path.PathHash}`);
+  return path && `the number of slots of ${Slots.pathName(path)}`;
 }
 
 /** What a client has decided about a table. Loads go on meanwhile, so that its versions may be higher. */

@@ -78,9 +78,20 @@ export const permissionProperties: readonly Property[] = [
   },
 ];
 
-function judgePermitted(step: Step, say: Say): void {
+/** The frontend carries these out alone, whatever is wrong with backends. */
+const needNoBackend: readonly CommandKind[] = [
+  'setConfig',
+  'repairTable',
+  'cancelRepair',
+  'setReplicaStatus',
+  'addBackend',
+];
+
+/** Judges that a statement which nothing forbids is accepted. */
+export function judgePermitted(step: Step, say: Say): void {
   const { command, outcome, ledger } = step;
-  if (outcome.kind === 'indefinite' || !Faults.areNone(ledger) || permitted[command.do]?.(step) !== true) return;
+  const isHindered = !Faults.areNone(ledger) && !needNoBackend.includes(command.do);
+  if (outcome.kind === 'indefinite' || isHindered || permitted[command.do]?.(step) !== true) return;
   say.exercised();
   if (outcome.kind === 'refused')
     say.violated(`${command.do} refused`, `nothing forbids ${JSON.stringify(command)}, but: ${outcome.message}`);
@@ -92,8 +103,9 @@ function judgeReason({ command, outcome }: Step, say: Say): void {
   if (outcome.message.trim() === '') say.violated('no reason', `${command.do} was refused without a word`);
 }
 
+/** Other letters may be refused (WQ-15). */
 function isQuorum(text: string): boolean {
-  return ['MAJORITY', 'ONE', 'ALL'].includes(text.toUpperCase());
+  return ['MAJORITY', 'ONE', 'ALL'].includes(text);
 }
 
 function tableOf({ command, before }: Step): TableView | undefined {

@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, type Say, type Step, Tablets, type Watcher } from '../judging/index.ts';
+import { Cluster, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 
 /**
  * Watches where new replicas are put (SC-11). What a disk holds is only told when load statistics are made, so a backend
@@ -9,14 +9,18 @@ import { Cluster, type Say, type Step, Tablets, type Watcher } from '../judging/
  */
 export function watchDestinations(): Watcher {
   const fullSinceMs = new Map<string, number>();
+  const availableUntilMs = new Map<string, number>();
   return (step, say) => {
+    for (const { id, alive, decommissioned } of step.before.backends)
+      if (alive && !decommissioned) availableUntilMs.set(id, step.after.nowMs);
     // Removals come first, because they may have made room for the new replicas of the same step.
     for (const index of step.after.touched) {
       noteRemovals(step, at(step.before.tablets, index), at(step.after.tablets, index), fullSinceMs);
     }
     for (const index of step.after.touched) {
       const [before, after] = [at(step.before.tablets, index), at(step.after.tablets, index)];
-      if (before !== undefined && after !== undefined) judgeTablet(step, say, before, after, fullSinceMs);
+      if (before !== undefined && after !== undefined)
+        judgeTablet(step, say, before, after, fullSinceMs, availableUntilMs);
     }
     noteFullness(step, fullSinceMs);
   };
@@ -47,6 +51,7 @@ function judgeTablet(
   before: TabletView,
   after: TabletView,
   fullSinceMs: ReadonlyMap<string, number>,
+  availableUntilMs: ReadonlyMap<string, number>,
 ): void {
   const twice = after.replicas.find((row) => Tablets.rowOn(after, row.BackendId) !== row);
   if (twice !== undefined)
@@ -57,7 +62,7 @@ function judgeTablet(
   for (const row of after.replicas) {
     if (Tablets.has(before, row.ReplicaId)) continue;
     say.exercised();
-    judgeBackend(step, say, after, row);
+    if (!maySeemAvailable(step, row, availableUntilMs.get(row.BackendId))) judgeBackend(step, say, after, row);
     const fullMs = step.before.nowMs - (fullSinceMs.get(row.BackendId) ?? step.before.nowMs);
     const isFull =
       Cluster.backendWithId(step.after, row.BackendId)?.freeBytes === 0 && fullMs > step.profile.statisticsIntervalMs;
@@ -66,6 +71,22 @@ function judgeTablet(
       say.violated('full destination', `a new replica of ${Tablets.describe(after)} is on ${name}, which has no room`);
     }
   }
+}
+
+/** A destination may be chosen by load statistics, which take a while to learn that a backend has died or is leaving. */
+function maySeemAvailable(
+  { before, after, profile }: Step,
+  { TabletId, BackendId }: ReplicaStatusRow,
+  availableUntilMs = 0,
+): boolean {
+  if ([...before.load.HDD, ...before.load.SSD].some((row) => row.BeId === BackendId && !row.Available)) return false;
+  const clone = [...after.ended, ...after.running].findLast(
+    (task) => task.TabletId === TabletId && task.DestBe === BackendId && Tasks.addsReplica(task),
+  );
+  return (
+    (clone?.LstSched ?? before.nowMs) - availableUntilMs <=
+    profile.statisticsIntervalMs + 2 * profile.schedulerIntervalMs
+  );
 }
 
 function judgeBackend(step: Step, say: Say, after: TabletView, row: ReplicaStatusRow): void {

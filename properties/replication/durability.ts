@@ -57,6 +57,12 @@ function judgeRefusal(step: Step, say: Say): void {
 function isReadable(step: Step, tablet: TabletView): boolean {
   return Tablets.completeRows(tablet).some((row) => {
     const name = Cluster.backendName(step.before, row.BackendId);
-    return row.Status === 'OK' && !step.ledger.crashed.has(name) && !Faults.mayBeLost(step.ledger, tablet, name);
+    // Queries may already avoid a replica that is about to go.
+    return (
+      row.Status === 'OK' &&
+      row.State !== 'DECOMMISSION' &&
+      !step.ledger.crashed.has(name) &&
+      !Faults.mayBeLost(step.ledger, tablet, name)
+    );
   });
 }

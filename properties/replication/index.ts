@@ -3,6 +3,7 @@ import { checkerProperties } from './checker.ts';
 import { cloneProperties } from './clones.ts';
 import { copyProperties } from './copies.ts';
 import { durabilityProperties } from './durability.ts';
+import { effectProperties } from './effects.ts';
 import { healthProperties } from './health.ts';
 import { healthLaws } from './healthLaws.ts';
 import { lossProperties } from './loss.ts';
@@ -42,4 +43,5 @@ export const replicationProperties: readonly Property[] = [
   ...durabilityProperties,
   ...lossProperties,
   ...refusalProperties,
+  ...effectProperties,
 ];

@@ -1,5 +1,6 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { Outcome } from '../../model/scenario.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, Faults, isRelease, Limits, type Say, type Step, Tablets } from '../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
@@ -143,8 +144,9 @@ export function lostFrom(
 
 /** Replicas that held every earlier version and may have stored the load. */
 export function withoutGap(step: Step, tablet: TabletView): number {
-  return Tablets.completeRows(tablet).filter((row) => couldStore(step, Cluster.backendName(step.before, row.BackendId)))
-    .length;
+  return [...Tablets.completeRows(tablet), ...markedSinceWritten(step, tablet)].filter((row) =>
+    couldStore(step, Cluster.backendName(step.before, row.BackendId)),
+  ).length;
 }
 /** Replicas that the kit has left writable, whatever the target thinks of them. */
 export function writableReplicas(step: Step, tablet: TabletView): number {
@@ -154,4 +156,16 @@ export function writableReplicas(step: Step, tablet: TabletView): number {
       !Tablets.isBad(row) &&
       Faults.takesWrites(step.ledger, Cluster.backendName(step.before, row.BackendId)),
   ).length;
+}
+
+/** Bad replicas that may have reported success before they were marked. Whether these still count the documents leave open. */
+export function markedSinceWritten(step: Step, tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
+  if (step.command.do !== 'commitLoad' || tablet === undefined) return [];
+  return tablet.replicas.filter(
+    (row) =>
+      Tablets.isBad(row) &&
+      wasThere(step, row.ReplicaId) &&
+      row.LastFailedVersion < 0 &&
+      row.Version >= tablet.visibleVersion,
+  );
 }

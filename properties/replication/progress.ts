@@ -1,5 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import type { TaskRow } from '../../model/views/replication.ts';
+import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import { Cluster, Faults, type Property, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 
 /** So many repairs of one replica for one version are no accident any more. */
@@ -16,6 +16,16 @@ export const progressProperties: readonly Property[] = [
     needs: ['advance'],
     form: 'eventually',
     start: watchRepairs,
+  },
+  {
+    id: 'SC-28',
+    title: 'a lagging replica gets its turn while another one of its tablet needs repair after repair',
+    clauses: ['R07', 'R14'],
+    level: 'should',
+    suite: 'replication',
+    needs: ['advance'],
+    form: 'eventually',
+    start: watchTurns,
   },
 ];
 
@@ -52,4 +62,49 @@ function tellVain({ after }: Step, say: Say, tablet: TabletView, { DestBe, Visib
     const other = Cluster.backendName(after, neglected.BackendId);
     say.violated('another one neglected', `${repeated}, while the one on ${other} stays behind`);
   }
+}
+
+/** By replica how often it was passed over since a clone last went to it. Loads go on meanwhile, so each repair has its effect. */
+function watchTurns(): Watcher {
+  const passedOver = new Map<string, number>();
+  return (step, say) => {
+    for (const task of step.after.ended) {
+      const tablet = Cluster.tabletWithId(step.before, task.TabletId);
+      if (tablet === undefined || task.Status !== 'VERSION_INCOMPLETE') continue;
+      passedOver.delete(Tablets.rowOn(tablet, task.DestBe)?.ReplicaId ?? '');
+      for (const row of isFinishedRepair(task) ? waitingBeside(step, tablet, task) : []) {
+        const times = (passedOver.get(row.ReplicaId) ?? 0) + 1;
+        passedOver.set(row.ReplicaId, times);
+        judgeTurns(step, say, tablet, row, times);
+      }
+    }
+  };
+}
+
+/** The other lagging replicas that could have been repaired: their backends live and have a slot to spare. */
+function waitingBeside({ before, after }: Step, tablet: TabletView, { DestBe }: TaskRow): readonly ReplicaStatusRow[] {
+  const isBusy = (id: string): boolean =>
+    [...before.slots, ...after.slots].some((path) => path.BeId === id && path.AvailSlots <= 0);
+  const stays = (id: string): boolean => Cluster.backendWithId(after, id)?.decommissioned === false;
+  return tablet.replicas.filter(
+    ({ BackendId: id, Status, Version }) =>
+      id !== DestBe && Status === 'VERSION_ERROR' && Version < tablet.visibleVersion && stays(id) && !isBusy(id),
+  );
+}
+
+/** Releases take the replica that ranks first, however long another has waited (scheduler.md#repair-in-place). */
+function judgeTurns(
+  { after, profile }: Step,
+  say: Say,
+  tablet: TabletView,
+  row: ReplicaStatusRow,
+  times: number,
+): void {
+  say.exercised();
+  if (times <= VAIN_REPAIRS || profile.replicaBy === 'rank') return;
+  const name = Cluster.backendName(after, row.BackendId);
+  say.violated(
+    'never its turn',
+    `${Tablets.describe(tablet)} was repaired ${times} times, but never its replica on ${name}, which stays at version ${row.Version}`,
+  );
 }

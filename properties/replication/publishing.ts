@@ -12,11 +12,14 @@ export const publishingProperties: readonly Property[] = [
   {
     ...described,
     id: 'WQ-9',
-    title: 'the loads of a partition become visible in the order in which they were committed',
+    title: 'the loads of a partition become visible as a whole, in the order in which they were committed',
     clauses: ['R02'],
     form: 'outcome',
     on: ['query', 'readReplica'],
-    judge: judgeOrder,
+    judge: (step: Step, say: Say) => {
+      judgeOrder(step, say);
+      judgeWhole(step, say);
+    },
   },
   {
     ...described,
@@ -64,6 +67,22 @@ function judgeOrder(step: Step, say: Say): void {
         `bucket ${bucket} of ${table}.${partition} shows ${committed[last]}, but not ${skipped}, which was committed before`,
       );
     }
+  }
+}
+
+/** A query that finds a waiting load in one tablet finds it in all that it wrote, whichever partition they belong to. */
+function judgeWhole({ outcome, ledger }: Step, say: Say): void {
+  if (outcome.kind !== 'answered') return;
+  for (const label of ledger.waiting.keys()) {
+    const written = outcome.contents.filter(({ table, partition }) =>
+      ledger.committed.get(Cluster.partitionKey(table, partition))?.includes(label),
+    );
+    const without = written.find(({ loads }) => !loads.includes(label));
+    if (without !== undefined && written.some(({ loads }) => loads.includes(label)))
+      say.violated(
+        'visible in part',
+        `a query shows ${label}, but not in bucket ${without.bucket} of ${without.table}.${without.partition}`,
+      );
   }
 }
 

@@ -1,7 +1,17 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Property, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import {
+  Cluster,
+  Faults,
+  type Property,
+  roomsIn,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+  type Watcher,
+} from '../judging/index.ts';
 import { couldStore, isVisible, loadingOf } from './loading.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
@@ -12,7 +22,7 @@ export const removalProperties: readonly Property[] = [
     ...described,
     id: 'SC-17',
     title:
-      'of redundant replicas the least useful goes first: dropped, bad, dead or decommissioned, lagging, then the others',
+      'of redundant replicas the least useful goes first: dropped, bad, dead, lagging or decommissioned, then the others',
     clauses: ['R11'],
     form: 'step',
     of: 'tablet',
@@ -58,6 +68,9 @@ export const removalProperties: readonly Property[] = [
   },
 ];
 
+/** Less than a rank away from dead and from lagging replicas: the documents put it neither before nor after those. */
+const LEAVING = 2.5;
+
 /** How useless a replica is, least useful first; undefined where readings differ. */
 function uselessness(
   row: ReplicaStatusRow,
@@ -67,8 +80,8 @@ function uselessness(
   if (row.State !== 'NORMAL') return undefined;
   if (backend === undefined) return 0;
   if (Tablets.isBad(row)) return 1;
-  // Which of these two goes first the documents leave open.
-  if (!backend.alive || backend.decommissioned) return 2;
+  if (!backend.alive) return 2;
+  if (backend.decommissioned) return LEAVING;
   return Tablets.isComplete(row, visibleVersion) ? 4 : 3;
 }
 
@@ -110,7 +123,7 @@ function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView
     const is = uselessness(now, after.visibleVersion, Cluster.backendWithId(step.after, now.BackendId));
     if (was === undefined || was !== is) continue;
     say.exercised();
-    if (was < rank)
+    if (was + 1 <= rank)
       say.violated(
         'better replica removed',
         `of ${Tablets.describe(after)} the replica on ${name} went, while the one on ${Cluster.backendName(step.after, other.BackendId)} is less useful`,
@@ -125,7 +138,9 @@ function judgeLoads(step: Step, say: Say, before: TabletView, after: TabletView)
   for (const row of before.replicas) {
     if (!isSound(step, before, row)) continue;
     const load = [...step.ledger.inFlight].find(
-      ([, { replicas, leaving, unreachable }]) =>
+      ([, { replicas, leaving, unreachable, disturbed }]) =>
+        // A load may have ended with the leader under which it began.
+        !(disturbed && step.ledger.leaderChanges > 0) &&
         replicas.has(row.ReplicaId) &&
         !leaving.has(row.ReplicaId) &&
         !unreachable.has(Cluster.backendName(step.before, row.BackendId)),
@@ -206,7 +221,6 @@ function judgeStored(step: Step, say: Say, before: TabletView, after: TabletView
     );
 }
 
-/** Finished clones of each tablet since anything but time has happened to the system. */
 /**
  * Removals by force are for tablets that have a replica on every backend (R08). Profiles of releases say that they compare numbers instead
  * (health.md#removal-before-repair).
@@ -250,6 +264,7 @@ function freeBackend(step: Step, tablet: TabletView, removal: TaskRow): BackendV
     (backend) =>
       Faults.takesWrites(ledger, backend.name) &&
       isKnown(backend) &&
+      roomsIn(step).some(({ id }) => id === backend.id) &&
       hasRoom(backend) &&
       hasRoom(Cluster.backendWithId(before, backend.id)) &&
       Tablets.rowOn(tablet, backend.id) === undefined &&
@@ -270,6 +285,7 @@ function wasFreeUntil({ before, after }: Step, removal: TaskRow, backendId: stri
   return others.length > 0 || Tablets.rowOn(Cluster.tabletWithId(after, removal.TabletId), backendId) === undefined;
 }
 
+/** Finished clones of each tablet since anything but time has happened to the system. */
 function watchRepetition(): Watcher {
   const clones = new Map<string, Set<string>>();
   return (step, say) => {

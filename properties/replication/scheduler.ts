@@ -94,6 +94,16 @@ export const schedulerProperties: readonly Property[] = [
     form: 'eventually',
     start: () => repairWatcher('still unhealthy', () => true),
   },
+  {
+    ...described,
+    id: 'SC-27',
+    title: 'the scheduler removes no complete replica of a tablet that is then short of complete ones',
+    clauses: ['R11', 'R12'],
+    level: 'should',
+    form: 'step',
+    of: 'tablet',
+    judge: judgeNeededCopies,
+  },
 ];
 
 function clonesIn(step: Step): TaskRow[] {
@@ -243,6 +253,30 @@ function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletVi
       'last copy removed',
       `${Tablets.describe(after)} had ${sound.length} complete replicas and has none now`,
     );
+}
+
+/** A load that becomes visible meanwhile, or a loss that is noticed, may leave fewer complete replicas than the scheduler counted. */
+function judgeNeededCopies(step: Step, say: Say, before: TabletView, after: TabletView): void {
+  if (step.command.do !== 'advance' || before.visibleVersion !== after.visibleVersion) return;
+  const complete = Tablets.completeRows(before);
+  const gone = complete.find((row) => !Tablets.has(after, row.ReplicaId) && isSettledOn(step, row));
+  if (gone === undefined || mayForceOut(step, after)) return;
+  const isLost = (row: ReplicaStatusRow): boolean =>
+    Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.before, row.BackendId));
+  if (before.replicas.some((row) => !Tablets.isBad(row) && isLost(row))) return;
+  say.exercised();
+  const left = Tablets.completeRows(after).length;
+  if (left < after.replicationNum && left < complete.filter((row) => isSettledOn(step, row)).length)
+    say.violated(
+      'needed copy removed',
+      `the complete replica of ${Tablets.describe(after)} on ${Cluster.backendName(step.before, gone.BackendId)} was removed, and ${left} of ${after.replicationNum} are left`,
+    );
+}
+
+/** Whether the backend of the replica lives and stays. */
+function isSettledOn({ before, ledger }: Step, { BackendId }: ReplicaStatusRow): boolean {
+  const backend = Cluster.backendWithId(before, BackendId);
+  return backend?.alive === true && !backend.decommissioned && !ledger.crashed.has(backend.name);
 }
 
 /** A release that removes a replica by force looks for no other complete one (scheduler.md#forced-removal). */

@@ -7,6 +7,7 @@ import {
   isWellFormed,
   judgeSuccess,
   loadingOf,
+  markedSinceWritten,
   mayFailWithPrimary,
   targetOf,
   withoutGap,
@@ -27,8 +28,11 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     form: 'outcome',
     on: loadKinds,
     judge: (step, say) =>
-      judgeSuccess(step, say, ({ quorumOf, after }) => {
-        const short = after.find((tablet) => Tablets.completeRows(tablet).length < quorumOf(tablet));
+      judgeSuccess(step, say, ({ quorumOf, before, after }) => {
+        const short = after.find(
+          (tablet, nth) =>
+            Tablets.completeRows(tablet).length + markedSinceWritten(step, before[nth]).length < quorumOf(tablet),
+        );
         if (short === undefined) return;
         const holding = Tablets.completeRows(short).length;
         say.violated(

@@ -53,7 +53,8 @@ function differencesBetween(
   return [...objects, ...catalog.tables.flatMap((table) => rowDifferences(table, from, to, comparing))];
 }
 
-const plainLists = [
+/** The lists of a catalog that hold nothing but names. */
+export const plainLists = [
   'catalogs',
   'databases',
   'views',

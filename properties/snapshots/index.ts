@@ -9,6 +9,8 @@ import { scheduleProperties } from './jobSchedule.ts';
 import { nameProperties } from './names.ts';
 import { neededDataProperties } from './neededData.ts';
 import { objectProperties } from './objects.ts';
+import { restartProperties } from './restarts.ts';
+import { statementProperties } from './statements.ts';
 import { switchingProperties } from './switching.ts';
 import { volumeProperties } from './volumes.ts';
 
@@ -26,6 +28,8 @@ export const snapshotProperties: readonly Property[] = [
   ...objectProperties,
   ...faultProperties,
   ...neededDataProperties,
+  ...restartProperties,
+  ...statementProperties,
 ];
 
 export { restoreProperties } from './restore/index.ts';

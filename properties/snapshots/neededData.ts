@@ -61,7 +61,9 @@ function judgeTable(
   const isInAll = moments.every(({ catalog }) =>
     catalog.tables.some((other) => other.path === table.path && other.loads !== undefined),
   );
-  if (!isInAll) return;
+  // A table that was still empty may have had no object, and then needs none of those that came later.
+  const mayNeedNothing = table.loads?.length === 0 && objectsOf(moments.slice(0, 1), table).length === 0;
+  if (!isInAll || mayNeedNothing) return;
   const needed = objectsOf(moments, table);
   const isLost = needed.length > 0 && needed.every((key) => !after.bucket.data.has(key));
   // If a restore has moved the volume, its data and its snapshots are elsewhere.

@@ -6,6 +6,7 @@ import { allCapabilities, type Observation, type SyncSession } from '../../adapt
 import { type Behaviour, memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { idsIn, neglectedAfter } from '../../adapters/observing/neglect.ts';
+import { streaksAfter } from '../../adapters/observing/progress.ts';
 import { unlistedAfter } from '../../adapters/observing/unlisted.ts';
 import { unseenSharedData, withoutTablets } from '../../adapters/withoutTablets.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
@@ -70,7 +71,14 @@ function overviewOf(session: SyncSession, now: Observation, ended: Observation['
     backends.every((each) => each.alive && !each.decommissioned);
   const unhealthy = tables.some(({ altering }) => altering) ? [] : idsIn(detail?.rows[0]?.[0] ?? '');
   const history = [...(known?.history ?? []), ...ended].slice(-1000);
-  return { statistic, partitions, nowMs, neglected: neglectedAfter(known, { nowMs, isQuiet, unhealthy }), history };
+  return {
+    statistic,
+    partitions,
+    nowMs,
+    neglected: neglectedAfter(known, { nowMs, isQuiet, unhealthy }),
+    history,
+    streaks: streaksAfter(known, { ...now, ended }),
+  };
 }
 
 interface Seen {

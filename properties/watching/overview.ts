@@ -1,7 +1,8 @@
 import type { Profile } from '../../model/profile.ts';
 import type { Overview } from '../../model/views/overview.ts';
 import type { PartitionsMetaRow, StatisticRow } from '../../model/views/replication.ts';
-import type { Say } from '../judging/index.ts';
+import { type Say, settleMs } from '../judging/index.ts';
+import { judgeRepeatedRepairs } from '../operations/index.ts';
 
 /** Judges two successive overviews of a system that others use; there is none before the first. */
 type OverviewJudge = (before: Overview | undefined, after: Overview, say: Say, profile: Profile) => void;
@@ -12,6 +13,8 @@ export const overviewJudges: ReadonlyMap<string, OverviewJudge> = new Map([
   ['SQL-9', judgeSums],
   ['CK-1', judgeNeglect],
   ['SC-26', judgeVainRepairs],
+  ['SC-28', judgeTurns],
+  ['WQ-21', judgePublication],
 ]);
 
 /** A partition that is truncated, overwritten or swapped is another one with another id. */
@@ -79,18 +82,34 @@ function judgeNeglect(_before: Overview | undefined, { nowMs, neglected }: Overv
   }
 }
 
-/** More than what loads and faults that nobody here knows of can explain. */
-const VAIN_REPAIRS = 10;
-
-/** What is left in the history is enough: a repair in place that has finished needs no other for the same version. */
 function judgeVainRepairs(_before: Overview | undefined, { history = [] }: Overview, say: Say): void {
-  const repairs = new Map<string, number>();
-  for (const { Type, State, Status, TabletId, DestBe, VisibleVer } of history) {
-    if (Type !== 'REPAIR' || State !== 'FINISHED' || Status !== 'VERSION_INCOMPLETE') continue;
-    say.exercised();
-    const key = `tablet ${TabletId} on backend ${DestBe} was repaired for version ${VisibleVer}`;
-    repairs.set(key, (repairs.get(key) ?? 0) + 1);
+  judgeRepeatedRepairs(history, say);
+}
+
+function judgePublication(
+  _before: Overview | undefined,
+  { nowMs, partitions, unpublished }: Overview,
+  say: Say,
+  profile: Profile,
+): void {
+  if (partitions.length > 0) say.exercised();
+  for (const { row, sinceMs } of unpublished?.values() ?? []) {
+    if (nowMs - sinceMs <= settleMs(profile, profile.cloneTimeoutMinMs)) continue;
+    const seconds = Math.round((nowMs - sinceMs) / 1000);
+    say.violated(
+      'never visible',
+      `version ${row.VISIBLE_VERSION + 1} of ${row.DB_NAME}.${row.TABLE_NAME}.${row.PARTITION_NAME} has been committed for ${seconds} s and is not visible, although every backend lives`,
+    );
   }
-  for (const [repair, times] of repairs)
-    if (times > VAIN_REPAIRS) say.violated('repaired in vain', `the replica of ${repair} ${times} times`);
+}
+
+function judgeTurns(_before: Overview | undefined, { streaks }: Overview, say: Say): void {
+  for (const [tabletId, { backendId, repairs, passedOver }] of streaks ?? []) {
+    say.exercised();
+    if (passedOver !== undefined)
+      say.violated(
+        'never its turn',
+        `tablet ${tabletId} was repaired ${repairs} times in a row on backend ${backendId}, while its replica on ${passedOver} stayed behind`,
+      );
+  }
 }

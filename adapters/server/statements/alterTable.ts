@@ -1,6 +1,7 @@
 import type { Draft } from '../../../model/replication/draft.ts';
 import { putTable } from '../../../model/replication/draft.ts';
 import { done } from '../../../model/replication/outcomes.ts';
+import { earlyAnswer } from '../../../model/replication/step.ts';
 import { alterReplicationNum } from '../../../model/replication/tables.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import type { KnownTable } from '../data/definition.ts';
@@ -51,7 +52,7 @@ function alterPartitions(
     partitions === 'all'
       ? alterReplicationNum(draft, command)
       : eachOf(partitions, (partition) => alterReplicationNum(draft, { ...command, partition }));
-  carryOutChange(session, alter, replicationRefusal);
+  carryOutChange(session, (draft) => earlyAnswer(draft, command) ?? alter(draft), replicationRefusal);
   return ok;
 }
 

@@ -10,6 +10,7 @@ import {
 import type { Draft } from '../../../model/replication/draft.ts';
 import { done } from '../../../model/replication/outcomes.ts';
 import type { Backend, State } from '../../../model/replication/state.ts';
+import { earlyAnswer } from '../../../model/replication/step.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import { type Cluster, change } from '../clusters/cluster.ts';
 import type { Reply } from '../protocol/index.ts';
@@ -20,6 +21,13 @@ import type { StatementOf } from '../sql/index.ts';
 type MembershipStatement = StatementOf<
   'addBackends' | 'dropBackends' | 'decommissionBackends' | 'cancelDecommissionBackends'
 >;
+
+const commandKinds = {
+  addBackends: 'addBackend',
+  dropBackends: 'dropBackend',
+  decommissionBackends: 'decommissionBackend',
+  cancelDecommissionBackends: 'cancelDecommission',
+} as const;
 
 interface Address {
   readonly host: string;
@@ -65,7 +73,9 @@ function changeEach(
   running: boolean,
 ): Outcome {
   for (const address of addresses) {
-    const outcome = changeOne(draft, kind, address, running);
+    const outcome =
+      earlyAnswer(draft, { do: commandKinds[kind], backend: nameFor(address) }) ??
+      changeOne(draft, kind, address, running);
     if (outcome.kind === 'refused') return outcome;
   }
   return done;

@@ -49,13 +49,18 @@ async function readUnhealthy(wire: Wire, statistic: readonly StatisticRow[]): Pr
 
 /** Whether one replica is sound and another one is not; when all are, they only lie in the wrong places. */
 async function couldBeRepaired(wire: Wire, tabletId: string): Promise<boolean> {
+  const own = await replicasOf(wire, tabletId);
+  return own.some(isSound) && !own.every(isSound);
+}
+
+/** The replicas of one tablet, in two statements; none when it is gone. */
+export async function replicasOf(wire: Wire, tabletId: string): Promise<readonly ReplicaStatusRow[]> {
   const tablet = await wire.ask(`SHOW TABLET ${tabletId}`);
   const [database, table, partition] = ['DbName', 'TableName', 'PartitionName'].map((name) => cellsOf(tablet, name)[0]);
-  if (database == null || table == null || partition == null) return false;
+  if (database == null || table == null || partition == null) return [];
   const home = database.split(':').at(-1) ?? database;
   const sql = `ADMIN SHOW REPLICA STATUS FROM ${quoted(home)}.${quoted(table)} ${partitionList([partition])}`;
-  const own = (await statusRows(wire, sql)).filter(({ TabletId }) => TabletId === tabletId);
-  return own.some(isSound) && !own.every(isSound);
+  return (await statusRows(wire, sql)).filter(({ TabletId }) => TabletId === tabletId);
 }
 
 function isSound({ Status, State, IsBad }: ReplicaStatusRow): boolean {

@@ -46,10 +46,15 @@ function createPartitionReader(wire: Wire): (known: Overview['partitions']) => P
       const restored = await restoredAmong(wire, loweredSince(known, partitions));
       return partitions.filter(({ DB_NAME: database }) => !restored.has(database));
     } catch (error) {
-      if (error instanceof TargetError && error.fault === 'unable') return known;
+      if (error instanceof TargetError && error.fault === 'unable') return known.map(withoutCommits);
       throw error;
     }
   };
+}
+
+/** What was waiting at the look before may be visible by now. */
+function withoutCommits(row: PartitionsMetaRow): PartitionsMetaRow {
+  return { ...row, NEXT_VERSION: row.VISIBLE_VERSION + 1 };
 }
 
 /** Databases with a partition whose version is lower than before. */

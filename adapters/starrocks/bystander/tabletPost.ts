@@ -11,11 +11,13 @@ import {
   statisticView,
 } from '../../../model/views/replication.ts';
 import { type BackendView, type Observation, TargetError } from '../../adapter.ts';
+import { streaksAfter, unpublishedAfter, withPassedOver } from '../../observing/progress.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
 import { askRows } from '../connection/ask.ts';
 import type { Wire } from '../connection/wire.ts';
 import { neededOfBackends } from '../views/needed.ts';
 import { createRowReader, createSpareReader, type RowReader } from '../views/rowCache.ts';
+import { replicasOf } from './neglectReader.ts';
 import { createOverviewReader } from './overviewReader.ts';
 import { createRowClock } from './rowClock.ts';
 import type { Post, TabletHealth } from './sight.ts';
@@ -62,7 +64,9 @@ export function tabletPost(wire: Wire, profile: Profile, databases: readonly str
       now = remember(before, { ...lists, nowMs, backends, tables: [], hints: [], load });
       const isQuiet = hasNothingToDo(now.observation);
       const read = await readOverview(overviewBefore, { statistic, nowMs: performance.now(), isQuiet, again });
-      overview = { ...read, history: lists.history };
+      const unpublished = unpublishedAfter(overviewBefore, read, before.observation, now.observation);
+      const streaks = await withPassedOver(streaksAfter(overviewBefore, now.observation), (id) => replicasOf(wire, id));
+      overview = { ...read, history: lists.history, unpublished, streaks };
       const health = healthOf(countedIn(statistic, databases), rows, lists);
       const overviews = { after: overview, ...(overviewBefore === undefined ? {} : { before: overviewBefore }) };
       return { before: before.observation, after: now.observation, overview: overviews, health, profile };

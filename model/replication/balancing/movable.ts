@@ -4,7 +4,7 @@ import { type Draft, tableById, tabletAt } from '../draft.ts';
 import { diagnosisOf, homeOf } from '../facts.ts';
 import { type Backend, type CloneEnd, isAvailable, type Tablet } from '../state.ts';
 import type { Move } from '../tasks.ts';
-import { bytesToPlace } from '../usage.ts';
+import { bytesToPlace, mediumCounted } from '../usage.ts';
 
 /** A tablet and where one of its replicas is to go. */
 export interface ChosenMove extends Move {
@@ -21,7 +21,10 @@ export function* movableOn(
   const holding = draft.state.holdings.get(backend.id);
   for (const ordinal of holding === undefined ? [] : ordinalsIn(holding)) {
     const tablet = tabletAt(draft, ordinal);
-    if (tablet?.medium === medium && isWorth(tablet) && isMovable(draft, tablet)) yield tablet;
+    const replica = tablet?.replicas.find(({ backendId }) => backendId === backend.id);
+    if (tablet === undefined || replica === undefined) continue;
+    if (mediumCounted(draft, replica, tablet.medium) === medium && isWorth(tablet) && isMovable(draft, tablet))
+      yield tablet;
   }
 }
 
@@ -34,10 +37,15 @@ export function isMovable(draft: Draft, tablet: Tablet): boolean {
 }
 
 /** The path of a backend to which a tablet may be moved. */
-export function destinationOn(draft: Draft, backend: Backend, tablet: Tablet): CloneEnd | undefined {
+export function destinationOn(
+  draft: Draft,
+  backend: Backend,
+  tablet: Tablet,
+  medium = tablet.medium,
+): CloneEnd | undefined {
   const partition = homeOf(draft.state, tablet)?.partition;
   if (partition === undefined || !isAvailable(backend) || !isDestination(draft, tablet, backend)) return undefined;
-  const path = pathOn(draft, backend, tablet.medium, bytesToPlace(tablet, partition), false);
+  const path = pathOn(draft, backend, medium, bytesToPlace(tablet, partition), false);
   return path === undefined ? undefined : { backendId: path.backendId, pathHash: path.pathHash };
 }
 

@@ -104,7 +104,7 @@ function* candidatesOf(
 ): Generator<ChosenMove> {
   const isWorth = (tablet: Tablet): boolean => improves(draft, pair, bytesOn(tablet, pair.from.id));
   for (const tablet of movableOn(draft, pair.from, medium, isWorth)) {
-    const path = taken.has(tablet) ? undefined : destinationOn(draft, pair.to, tablet);
+    const path = taken.has(tablet) ? undefined : destinationOn(draft, pair.to, tablet, medium);
     const moved = tablet.replicas.find(({ backendId }) => backendId === pair.from.id);
     if (path === undefined || moved === undefined) continue;
     const source = { backendId: pair.from.id, pathHash: moved.pathHash };

@@ -19,12 +19,13 @@ export const noStatistics: Statistics = {
 /** Makes load statistics of the cluster as it is (R25). */
 export function makeStatistics(draft: Draft): void {
   const { state, rules } = draft;
+  const backends = rules.backendsCounted(state.backends, state.statistics.backends ?? state.backends);
   const load = clusterLoad(
-    state.backends.map((backend) => loadFacts(state, backend)),
+    backends.map((backend) => loadFacts(state, backend)),
     rules,
     state.config,
   );
-  state.statistics = { madeMs: state.nowMs, load, usedBytes: state.usedBytes, seen: inputsOf(draft) };
+  state.statistics = { madeMs: state.nowMs, load, backends, usedBytes: state.usedBytes, seen: inputsOf(draft) };
 }
 
 /** What of a backend goes into load statistics. */

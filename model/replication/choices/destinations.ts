@@ -60,7 +60,7 @@ export function destinationsFor(
   const isAny = state.config.destinationBy === 'any';
   const anyMedium = replacesLostReplica(status) || !state.config.strictMedium;
   const paths = state.backends
-    .filter((backend) => isDestination(draft, tablet, backend))
+    .filter((backend) => isDestination(draft, tablet, asKnown(draft, backend)))
     .filter((backend) => status !== 'LOCATION_MISMATCH' || addsLocation(draft, tablet, backend))
     .flatMap((backend) =>
       isAny ? pathsFor(draft, backend, bytes) : (pathOn(draft, backend, tablet.medium, bytes, anyMedium) ?? []),
@@ -79,6 +79,12 @@ export function destinationsFor(
  */
 function replacesLostReplica(status: TabletStatus): boolean {
   return status !== 'REPLICA_RELOCATING' && status !== 'LOCATION_MISMATCH';
+}
+
+/** A backend that the statistics do not know yet is taken as it is, and so is one that has come back since. */
+function asKnown({ rules, state }: Draft, backend: Backend): Backend {
+  if (!rules.trustsStatistics() || isAvailable(backend)) return backend;
+  return state.statistics.backends?.find(({ id }) => id === backend.id) ?? backend;
 }
 
 /** A backend whose load is not known comes last. */

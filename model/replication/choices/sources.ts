@@ -32,7 +32,7 @@ export function sourcesFor(
   const tried = sources.slice(0, rules.sourcesTried(sources.length));
   const free = tried.filter((replica) => isFree(draft, endOf(replica), 'REPAIR'));
   if (free.length === 0) return PATH_BUSY;
-  if (!isRanked) return free;
+  if (!isRanked) return rules.preferredSources(free);
   const newest = Math.max(...free.map((replica) => replica.version));
   return free.filter((replica) => replica.version === newest);
 }

@@ -1,5 +1,5 @@
 import type { Capability } from '../../../adapters/adapter.ts';
-import { plainDisk } from '../../../model/plainCluster.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { FaultSwitch } from '../../../model/replication/state.ts';
 import type { Command, CreateTable } from '../../../model/scenario.ts';
@@ -33,8 +33,7 @@ export function drawEpisode(
 ): Start | undefined {
   const commands = oneOf(random, episodes[suite])(random, profile);
   if (!commands.every((command) => capabilities.has(command.do))) return undefined;
-  const topology = { backends: backends.map((name) => ({ name, disks: [plainDisk] })) };
-  return { topology, opening: commands.map(letterOf) };
+  return { topology: plainCluster(backends.length), opening: commands.map(letterOf) };
 }
 
 function letterOf(command: Command): Letter {
@@ -71,11 +70,9 @@ function strandedLoad(random: Random, profile: Profile): readonly Command[] {
 
 /** Loads share some of their partitions, and not all of the partitions can publish. */
 function overlappingLoads(random: Random, profile: Profile): readonly Command[] {
-  const partitions = ['p1', 'p2', 'p3'];
-  const loads = Array.from({ length: 4 }, () => {
-    const spared = oneOf(random, partitions);
-    return load(partitions.filter((name) => name !== spared));
-  });
+  const others = ['p2', 'p3', 'p4'];
+  const partitions = ['p1', ...others];
+  const loads = [load(others), ...others.map((other) => load(['p1', other]))];
   return [
     table({ replicationNum: oneOf(random, [1, 1, 2]), partitions }),
     fault('stallPublish', oneOf(random, backends)),

@@ -1,0 +1,71 @@
+import { referenceRules as reference } from '../../model/replication/rules.ts';
+import { type Mutant, withFault } from './mutant.ts';
+
+/** Load statistics and slots that do not follow the cluster (R25, R26, R30). */
+export const statisticsMutants: readonly Mutant[] = [
+  {
+    name: 'dropped-backend-stays-in-statistics',
+    clauses: ['R25'],
+    expected: ['LB-17'],
+    story: 'The load statistics keep the row of a backend that was dropped.',
+    rules: withFault({
+      backendsCounted: (backends, before) => [
+        ...backends,
+        ...before.filter(({ id }) => !backends.some((backend) => backend.id === id)),
+      ],
+    }),
+  },
+  {
+    name: 'added-backend-not-in-statistics',
+    clauses: ['R23', 'R25'],
+    expected: ['LB-17'],
+    story: 'A backend that is added never enters the load statistics, so nothing moves to it.',
+    rules: withFault({
+      backendsCounted: (backends, before) => backends.filter(({ id }) => before.some((backend) => backend.id === id)),
+    }),
+  },
+  {
+    name: 'dead-backend-available-in-statistics',
+    clauses: ['R25'],
+    expected: ['LB-17'],
+    story: 'The load statistics call a dead backend available.',
+    rules: withFault({ backendsCounted: (backends) => backends.map((backend) => ({ ...backend, alive: true })) }),
+  },
+  {
+    name: 'high-water-change-ignored',
+    clauses: ['R26'],
+    expected: ['LB-20'],
+    story: 'Load scores go by a high water mark of 75 %, whatever is configured.',
+    rules: withFault({ loadScore: (facts, averages) => reference.loadScore(facts, averages, 0.75) }),
+  },
+  {
+    name: 'busy-path-keeps-old-total',
+    clauses: ['R30'],
+    expected: ['SL-7'],
+    story: 'A new number of slots reaches only the paths on which no clone runs.',
+    rules: withFault({
+      setSlots: (pool, previous, next) =>
+        new Map([
+          ...reference.setSlots(pool, previous, next),
+          ...[...pool].filter(([, { total, available }]) => available < total),
+        ]),
+    }),
+  },
+  {
+    name: 'slot-change-forgets-running-clones',
+    clauses: ['R29', 'R30'],
+    expected: ['SL-2', 'SL-3'],
+    story: 'A new number of slots makes all of them free, although clones run.',
+    rules: withFault({
+      setSlots: (pool, _previous, next) =>
+        new Map([...pool.keys()].map((path) => [path, { total: next, available: next }])),
+    }),
+  },
+  {
+    name: 'new-path-gets-default-slots',
+    clauses: ['R30'],
+    expected: ['SL-7'],
+    story: 'The paths of a new backend get two slots, whatever is configured.',
+    rules: withFault({ slotsOfNewPath: () => ({ total: 2, available: 2 }) }),
+  },
+];

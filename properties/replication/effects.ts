@@ -1,0 +1,76 @@
+import type { Observation } from '../../adapters/adapter.ts';
+import type { Command, CreateTable } from '../../model/scenario.ts';
+import { Cluster, type Property, type Say, type Step } from '../judging/index.ts';
+import { judgePermitted } from '../operations/index.ts';
+
+/** Everything else in this suite is judged on tables and backends as they are shown, so these must be as the client asked (R01, R04). */
+export const effectProperties: readonly Property[] = [
+  {
+    id: 'RF-5',
+    title: 'tables and backends can be created, changed and dropped, and are then as the statement said',
+    clauses: ['R01', 'R04'],
+    level: 'should',
+    suite: 'replication',
+    needs: [],
+    form: 'outcome',
+    on: [
+      'createTable',
+      'dropTable',
+      'alterWriteQuorum',
+      'alterReplicationNum',
+      'addBackend',
+      'dropBackend',
+      'decommissionBackend',
+    ],
+    judge: (step: Step, say: Say) => {
+      judgePermitted(step, say);
+      judgeEffect(step, say);
+    },
+  },
+];
+
+function judgeEffect({ command, outcome, after }: Step, say: Say): void {
+  if (outcome.kind !== 'done') return;
+  say.exercised();
+  if (!isShown(command, after))
+    say.violated(
+      `${command.do} without effect`,
+      `${JSON.stringify(command)} was accepted, but the cluster does not show it`,
+    );
+}
+
+function isShown(command: Command, after: Observation): boolean {
+  const table = 'table' in command ? Cluster.table(after, command.table) : undefined;
+  const backend = 'backend' in command ? Cluster.backendNamed(after, command.backend) : undefined;
+  switch (command.do) {
+    case 'createTable':
+      return isCreated(command, after);
+    case 'dropTable':
+      return table === undefined;
+    case 'alterWriteQuorum':
+      return table?.writeQuorum.toUpperCase() === command.writeQuorum.toUpperCase();
+    case 'alterReplicationNum':
+      return (table?.partitions ?? []).every(
+        ({ name, replicationNum }) => name !== (command.partition ?? name) || replicationNum === command.replicationNum,
+      );
+    case 'addBackend':
+      return backend !== undefined;
+    case 'dropBackend':
+      return backend === undefined;
+    default:
+      // An empty backend may leave as soon as it is decommissioned.
+      return backend?.decommissioned !== false;
+  }
+}
+
+function isCreated(
+  { table, partitions, buckets, replicationNum, writeQuorum = 'MAJORITY' }: CreateTable,
+  after: Observation,
+): boolean {
+  const tablets = Cluster.tabletsIn(after, table, partitions);
+  return (
+    Cluster.table(after, table)?.writeQuorum.toUpperCase() === writeQuorum.toUpperCase() &&
+    tablets?.length === partitions.length * buckets &&
+    tablets.every(({ replicas }) => new Set(replicas.map((row) => row.BackendId)).size === replicationNum)
+  );
+}

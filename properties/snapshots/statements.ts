@@ -1,0 +1,147 @@
+import type { Command, CommandKind } from '../../model/scenario.ts';
+import type { ClusterObject } from '../../model/snapshot/commands.ts';
+import type { CatalogView } from '../../model/views/sharedData.ts';
+import type { Say, SharedDataProperty, SharedDataStep } from '../judging/index.ts';
+import { isPoisoned, isStoreSound } from './conditions.ts';
+import { tableNamed } from './differences.ts';
+
+const statements: readonly CommandKind[] = [
+  'enableSnapshots',
+  'disableSnapshots',
+  'setConfig',
+  'createVolume',
+  'alterVolume',
+  'dropVolume',
+  'setDefaultVolume',
+  'describeVolume',
+  'createObject',
+  'dropObject',
+  'recoverTable',
+  'writeTable',
+  'readTable',
+];
+
+/** A cluster that refuses or ignores statements would have nothing to take snapshots of (S02, S03, S07, S10). */
+export const statementProperties: readonly SharedDataProperty[] = [
+  {
+    id: 'RF-6',
+    title: 'with shared data, too, a statement that the documents allow is carried out, and a refusal says why',
+    clauses: ['S02', 'S03', 'S07', 'S10'],
+    level: 'should',
+    of: 'sharedData',
+    suite: 'snapshot',
+    needs: [],
+    form: 'outcome',
+    on: statements,
+    judge: judgeStatement,
+  },
+];
+
+function judgeStatement(step: SharedDataStep, say: Say): void {
+  const { command, outcome, before, after, story } = step;
+  if (!before.isUp || !after.isUp || story.unsettled || outcome.kind === 'indefinite') return;
+  if (outcome.kind === 'refused' && outcome.message.trim() === '')
+    say.violated('no reason', `${command.do} was refused without a word`);
+  if (!isStoreSound(step) || !isPermitted(step)) return;
+  say.exercised();
+  if (outcome.kind === 'refused')
+    say.violated(`${command.do} refused`, `nothing forbids ${JSON.stringify(command)}, but: ${outcome.message}`);
+  else if (!isShown(step))
+    say.violated(
+      `${command.do} without effect`,
+      `${JSON.stringify(command)} was accepted, but the cluster does not show it`,
+    );
+}
+
+/** SN-11 judges ON. */
+function isPermitted(step: SharedDataStep): boolean {
+  const { command, before, story } = step;
+  const { catalog } = before;
+  switch (command.do) {
+    case 'disableSnapshots':
+      return story.automation.state === 'on' && !isPoisoned(step);
+    case 'setConfig':
+      return intervalMsSetBy(command) > 0;
+    case 'createVolume':
+      return !hasVolume(catalog, command.volume);
+    case 'alterVolume':
+    case 'setDefaultVolume':
+    case 'describeVolume':
+      return hasVolume(catalog, command.volume);
+    case 'dropVolume':
+      return isUnused(step, command.volume);
+    case 'createObject':
+      return !has(catalog, command.object) && canCreate(catalog, command.object);
+    case 'dropObject':
+      return has(catalog, command.object);
+    case 'writeTable':
+    case 'readTable':
+      return tableNamed(catalog, command.table)?.loads !== undefined;
+    default:
+      return false;
+  }
+}
+
+function isShown({ command, outcome, after }: SharedDataStep): boolean {
+  const { catalog } = after;
+  switch (command.do) {
+    case 'setConfig':
+      return after.intervalMs === intervalMsSetBy(command);
+    case 'createVolume':
+    case 'dropVolume':
+      return hasVolume(catalog, command.volume) === (command.do === 'createVolume');
+    case 'setDefaultVolume':
+      return catalog.volumes.every(({ name, isDefault }) => isDefault === (name === command.volume));
+    case 'createObject':
+    case 'dropObject':
+      return has(catalog, command.object) === (command.do === 'createObject');
+    case 'writeTable':
+      return (
+        (outcome.kind === 'loaded' && outcome.status === 'COMMITTED') ||
+        tableNamed(catalog, command.table)?.loads?.includes(command.load) !== false
+      );
+    default:
+      return true;
+  }
+}
+
+function intervalMsSetBy({ name, value }: Extract<Command, { do: 'setConfig' }>): number {
+  return name === 'automated_cluster_snapshot_interval_seconds' && /^\d{1,9}$/.test(value) ? Number(value) * 1000 : 0;
+}
+
+function hasVolume({ volumes }: CatalogView, volume: string): boolean {
+  return volumes.some(({ name }) => name === volume);
+}
+
+/** A database is bound to the volume that was the default when it was made, and no view tells which that was. */
+function isUnused({ before: { catalog, jobs }, story }: SharedDataStep, volume: string): boolean {
+  const isEmpty = catalog.databases.length + catalog.recycled.length + jobs.length === 0;
+  return (
+    isEmpty &&
+    story.automation.state === 'off' &&
+    catalog.volumes.some(({ name, isDefault }) => name === volume && !isDefault)
+  );
+}
+
+function has(catalog: CatalogView, object: ClusterObject): boolean {
+  if (object.kind === 'grant') return catalog.grants.includes(`${object.user} -> ${object.table}`);
+  if (object.kind === 'table') return tableNamed(catalog, object.name) !== undefined;
+  return catalog[`${object.kind}s`].includes(object.name);
+}
+
+/** Catalogs, functions and continuous loads need something outside the cluster, which may be missing. */
+function canCreate(catalog: CatalogView, object: ClusterObject): boolean {
+  switch (object.kind) {
+    case 'table':
+      return (
+        catalog.databases.includes(object.database) &&
+        (object.volume === undefined || hasVolume(catalog, object.volume))
+      );
+    case 'view':
+      return catalog.databases.includes(object.database);
+    case 'grant':
+      return catalog.users.includes(object.user) && tableNamed(catalog, object.table) !== undefined;
+    default:
+      return object.kind !== 'catalog' && object.kind !== 'function' && object.kind !== 'loadJob';
+  }
+}
