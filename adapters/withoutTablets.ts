@@ -21,7 +21,7 @@ export const noTablets: Omit<Observation, 'nowMs' | 'sharedData'> = {
 
 /** The observation of a shared-data cluster. */
 export function withoutTablets(nowMs: number, sharedData: SharedDataView): Observation {
-  return { ...noTablets, nowMs, sharedData };
+  return { ...sharedDataOnly, nowMs, sharedData };
 }
 
 /** A shared-data cluster of which nothing is known. */
@@ -39,3 +39,6 @@ export const unseenSharedData: SharedDataView = {
   bucket: { folders: [], strays: [], data: new Map() },
   restoreState: 'finished',
 };
+
+/** Replacing the fields of a copy is many times faster than adding some. */
+const sharedDataOnly: Observation = { nowMs: 0, sharedData: unseenSharedData, ...noTablets };

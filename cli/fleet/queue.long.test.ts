@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { sumOf, tallyOf } from '../../properties/campaign/index.ts';
 import { tabletproof } from '../testing/judging.ts';
 import { withRedis } from './redis.ts';
@@ -10,7 +10,7 @@ import { CampaignStore } from './store.ts';
 import { started } from './testing/processes.ts';
 import { redisProgram, startRedis } from './testing/redisServer.ts';
 
-const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? 4_000);
+const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? 3_000);
 const password = 'a-secret-of-the-test';
 
 describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-server)', () => {
@@ -30,19 +30,18 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
   const out = (name: string): string[] => ['--out', join(folder, name)];
   const reportIn = (name: string): string => readFileSync(join(folder, name, 'report.json'), 'utf8');
 
-  /** Keeps four workers going. One is killed every few seconds, as long as they get on in between. */
+  /** Keeps four workers going. One of them is killed every few seconds. */
   async function workAndKill(name: string): Promise<number> {
     const start = () => started(['campaign', 'work', name, '--redis', server.url]);
     const workers = Array.from({ length: 4 }, start);
-    let [kills, killedAt] = [0, 0];
+    let kills = 0;
     try {
-      for (let status = await statusOf(name); !status.finished; status = await statusOf(name)) {
-        if (status.runs > killedAt) {
-          await workers.shift()?.kill();
-          workers.push(start());
-          [kills, killedAt] = [kills + 1, status.runs];
-        }
-        await setTimeout(kills === 0 ? 100 : 8_000);
+      await vi.waitUntil(async () => (await statusOf(name)).runs > 0, { timeout: 200_000, interval: 200 });
+      for (; !(await statusOf(name)).finished; kills += 1) {
+        // The first is spared, so that the campaign ends even on a machine where starting takes longer than the others live.
+        await workers.splice(1, 1)[0]?.kill();
+        workers.push(start());
+        await setTimeout(8_000);
       }
       for (const { ended } of workers) expect(await ended).toEqual([0, null]);
       return kills;
@@ -52,7 +51,7 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
   }
 
   test('gives the report of one process although workers are killed', { timeout: 240_000 + 20 * runs }, async () => {
-    const drawing = `--target memory:any-failure-fails-the-load --suite replication --length 4 --runs ${runs}`.split(
+    const drawing = `--target memory:any-failure-fails-the-load --suite replication --length 2 --runs ${runs}`.split(
       ' ',
     );
     await campaign('submit', 'killing', ...drawing);

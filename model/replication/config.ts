@@ -1,3 +1,4 @@
+import { memoized } from '../memo.ts';
 import type { Profile } from '../profile.ts';
 import type { Outcome, SetConfig } from '../scenario.ts';
 import { takeOverSlots } from './cloneSlots.ts';
@@ -7,9 +8,9 @@ import { done, refused } from './outcomes.ts';
 import type { Config } from './state.ts';
 
 /** The configuration of a cluster that nobody has changed. */
-export function configOf(profile: Profile): Config {
-  return { ...profile, disableBalance: false, strictMedium: false, others: new Map() };
-}
+export const configOf = memoized(
+  (profile: Profile): Config => ({ ...profile, disableBalance: false, strictMedium: false, others: new Map() }),
+);
 
 /** What an item is set to. */
 export type Setting = Pick<SetConfig, 'name' | 'value'>;

@@ -20,7 +20,7 @@ export function factsOf(state: State, tablet: Tablet): TabletFacts | undefined {
   return {
     replicationNum: home.partition.replicationNum,
     visibleVersion: home.partition.visibleVersion,
-    replicas: tablet.replicas.map((replica) => replicaFacts(replica, backends, state.nowMs)),
+    replicas: tablet.replicas.map((replica) => replicaFacts(replica, backends, state)),
     backends,
     requiredLocation: home.table.requiredLocation,
     recoverWithEmptyTablet: false,
@@ -64,10 +64,9 @@ function backendFacts(nowMs: number, backend: Backend): BackendFacts {
   };
 }
 
-function replicaFacts(replica: Replica, backends: readonly BackendFacts[], nowMs: number): ReplicaFacts {
-  const id = String(replica.backendId);
+function replicaFacts(replica: Replica, facts: readonly BackendFacts[], { backends, nowMs }: State): ReplicaFacts {
   return {
-    backend: backends.find((backend) => backend.id === id),
+    backend: facts.find((_, nth) => backends[nth]?.id === replica.backendId),
     version: replica.version,
     lastFailedVersion: replica.lastFailedVersion,
     lastSuccessVersion: replica.lastSuccessVersion,

@@ -87,7 +87,7 @@ export function initialState(profile: Profile, topology: Topology, startMs = 0):
   };
   const draft = open(referenceRules, empty, () => 0);
   topology.backends.forEach((backend, nth) => {
-    joinBackend(draft, { ...backend, host: `10.0.0.${nth + 1}`, heartbeatPort: 9050 });
+    joinBackend(draft, { host: `10.0.0.${nth + 1}`, heartbeatPort: 9050, ...backend });
   });
   createDatabase(draft, SCENARIO_DATABASE);
   makeStatistics(draft);

@@ -169,7 +169,7 @@ function createPartition(draft: Draft, tableId: number, name: string, index: num
       hosts.filter((host) => host !== undefined),
     );
   }
-  return { ...partition, visibleVersion: 1, committedVersion: 1 };
+  return { visibleVersion: 1, committedVersion: 1, ...partition };
 }
 
 type NewTablet = Pick<Tablet, 'tableId' | 'partition' | 'bucket' | 'medium' | 'rowBytes'>;

@@ -42,6 +42,9 @@ export function withoutObjects(bucket: Bucket, folder: string, keys: readonly st
 export function keysUnder(bucket: Bucket, prefix: string): readonly string[] {
   const keys: string[] = [];
   for (const [folder, objects] of bucket) {
+    // Folders share long beginnings, so their last common place tells most of them apart at once.
+    const last = Math.min(folder.length, prefix.length - 1) - 1;
+    if (folder[last] !== prefix[last]) continue;
     const start = `${folder}/`;
     if (start.startsWith(prefix)) keys.push(...objects.keys());
     else if (prefix.startsWith(start)) keys.push(...[...objects.keys()].filter((key) => key.startsWith(prefix)));

@@ -35,10 +35,12 @@ export function tabletsIn(
 
 /** All tablets of all tables. */
 export function allTablets(observation: Observation): TabletView[] {
-  return observation.tables.flatMap(({ name, partitions }) => {
+  const all: TabletView[] = [];
+  for (const { name, partitions } of observation.tables) {
     const names = partitions.map((each) => each.name);
-    return tabletsIn(observation, name, names) ?? [];
-  });
+    for (const tablet of tabletsIn(observation, name, names) ?? []) all.push(tablet);
+  }
+  return all;
 }
 
 /** The tablet of that id, or undefined when it is not there. */

@@ -3,8 +3,8 @@ import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { enter } from './bookkeeping.ts';
 import { newLedger } from './ledger.ts';
-import { sharedDataPlan, tabletPlan } from './plan.ts';
-import type { Property, Say } from './property.ts';
+import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
+import type { Property, Say, SharedDataStep, Step } from './property.ts';
 import { enterStory } from './sharedData/bookkeeping.ts';
 import { newStory } from './sharedData/story.ts';
 
@@ -46,8 +46,9 @@ export function newJudge(properties: readonly Property[], profile: Profile): Jud
       if (!known) failures.push({ property: property.id, kind, message, index });
     },
   });
-  const tablets = tabletPlan(properties, sayOf);
-  const sharedData = sharedDataPlan(properties, sayOf);
+  // A run is about one kind of cluster, and shrinking makes thousands of short ones.
+  let tablets: Plan<Step> | undefined;
+  let sharedData: Plan<SharedDataStep> | undefined;
   const take = (
     how: 'judge' | 'judgeSeen',
     command: Command,
@@ -57,12 +58,23 @@ export function newJudge(properties: readonly Property[], profile: Profile): Jud
   ): void => {
     if (before.sharedData === undefined || after.sharedData === undefined) {
       const step = { index, command, outcome, before, after, ledger, profile };
+      tablets ??= tabletPlan(properties, sayOf);
       tablets[how](isRunning ? { ...step, isRunning } : step);
       enter(ledger, command, outcome, after, profile);
       return;
     }
-    const seen = { before: before.sharedData, after: after.sharedData, beforeMs: before.nowMs, afterMs: after.nowMs };
-    const step = { index, command, outcome, ...seen, story, profile };
+    const step = {
+      index,
+      command,
+      outcome,
+      before: before.sharedData,
+      after: after.sharedData,
+      beforeMs: before.nowMs,
+      afterMs: after.nowMs,
+      story,
+      profile,
+    };
+    sharedData ??= sharedDataPlan(properties, sayOf);
     sharedData[how](step);
     enterStory(story, step);
   };

@@ -1,4 +1,5 @@
 import type { Observation, TableView } from '../../adapters/adapter.ts';
+import { memoized, memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { Ledger } from './ledger.ts';
@@ -50,27 +51,16 @@ function numberOf(ledger: Ledger, names: readonly string[]): number | undefined 
 
 /** More bytes than all tablets together can take on any backend, as far as their tables say what a row weighs. */
 export function mostBytes({ rowBytes }: Ledger, { tables, tablets }: Observation): number {
-  return Math.max(1024, ...rowBytes.values()) * (highestVersionOf(tables) + 1) * tablets.size;
+  let heaviest = 1024;
+  for (const bytes of rowBytes.values()) heaviest = Math.max(heaviest, bytes);
+  return heaviest * (highestVersionOf(tables) + 1) * tablets.size;
 }
 
 // Kept, because many properties ask for it in each step, and most tables are the same objects as in the step before.
-const highestOfAll = new WeakMap<readonly TableView[], number>();
-const highestOfOne = new WeakMap<TableView, number>();
+const highestVersionOf = memoizedLatest((tables: readonly TableView[]) =>
+  tables.reduce((highest, table) => Math.max(highest, highestVersionIn(table)), 1),
+);
 
-function highestVersionOf(tables: readonly TableView[]): number {
-  return remembered(highestOfAll, tables, () => {
-    let highest = 1;
-    for (const table of tables) highest = Math.max(highest, remembered(highestOfOne, table, highestVersionIn));
-    return highest;
-  });
-}
-
-function highestVersionIn({ partitions }: TableView): number {
-  return partitions.reduce((highest, { visibleVersion }) => Math.max(highest, visibleVersion), 1);
-}
-
-function remembered<Key extends object>(known: WeakMap<Key, number>, key: Key, find: (key: Key) => number): number {
-  const value = known.get(key) ?? find(key);
-  known.set(key, value);
-  return value;
-}
+const highestVersionIn = memoized(({ partitions }: TableView) =>
+  partitions.reduce((highest, { visibleVersion }) => Math.max(highest, visibleVersion), 1),
+);

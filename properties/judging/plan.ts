@@ -19,12 +19,13 @@ type SayOf = (property: Property, nth: number) => Say;
 
 /** A property, or a watcher in its place, and how it speaks. */
 interface Entry<S> {
-  readonly property: { judge(step: S, say: Say): void };
+  /** Bound, because looking a method up in a hundred differently shaped properties costs more than many of them do. */
+  readonly judge: (step: S, say: Say, before: undefined, after: undefined) => void;
   readonly say: Say;
 }
 
 interface TabletEntry {
-  readonly property: { judge(step: Step, say: Say, before: TabletView, after: TabletView): void };
+  readonly judge: (step: Step, say: Say, before: TabletView, after: TabletView) => void;
   readonly say: Say;
 }
 
@@ -46,13 +47,13 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf): Plan<
     if (property.form === 'law' || property.of === 'sharedData') return;
     const say = sayOf(property, nth);
     if (property.form === 'outcome') outcomes.add(property, say);
-    else if (property.form === 'eventually') seen.all.push({ property: { judge: property.start() }, say });
+    else if (property.form === 'eventually') seen.all.push({ judge: property.start(), say });
     else if (property.form === 'always') {
       if (property.of === 'tablet')
-        seen.tablet.push({ property: { judge: (step, to, _, after) => property.judge(step, to, after) }, say });
-      else seen.tasks.push({ property: { judge: (step, to) => property.judge(step, to, undefined) }, say });
-    } else if (property.of === 'tablet') caused.tablet.push({ property, say });
-    else caused.all.push({ property: { judge: (step, to) => property.judge(step, to, undefined, undefined) }, say });
+        seen.tablet.push({ judge: (step, to, _, after) => property.judge(step, to, after), say });
+      else seen.tasks.push({ judge: property.judge.bind(property), say });
+    } else if (property.of === 'tablet') caused.tablet.push({ judge: property.judge.bind(property), say });
+    else caused.all.push({ judge: property.judge.bind(property), say });
   });
   const both: Duties = {
     tablet: [...seen.tablet, ...caused.tablet],
@@ -75,7 +76,7 @@ function judgeDuties({ tablet, tasks, all }: Duties, step: Step): void {
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
     if (was === undefined || is === undefined) continue;
-    for (const { property, say } of tablet) property.judge(step, say, was, is);
+    for (const { judge, say } of tablet) judge(step, say, was, is);
   }
   if (concernsTasks(step)) judgeEach(tasks, step);
   judgeEach(all, step);
@@ -106,7 +107,7 @@ export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf): P
     if (property.form === 'law' || property.of !== 'sharedData') return;
     const say = sayOf(property, nth);
     if (property.form === 'outcome') outcomes.add(property, say);
-    else all.push({ property: { judge: pausing(property) }, say });
+    else all.push({ judge: pausing(property), say });
   });
   return {
     judge: (step) => {
@@ -121,7 +122,7 @@ export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf): P
 /** What is said of snapshots goes by their names: it pauses while these are shared, and its watchers begin anew. */
 function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Watcher<SharedDataStep> {
   const start = (): Watcher<SharedDataStep> =>
-    property.form === 'eventually' ? property.start() : (step, say) => property.judge(step, say);
+    property.form === 'eventually' ? property.start() : property.judge.bind(property);
   let judge = start();
   if (property.suite !== 'snapshot') return judge;
   return (step, say) => {
@@ -134,8 +135,9 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
 class Outcomes<S extends { readonly command: Command }> {
   readonly #byKind = new Map<CommandKind, Entry<S>[]>();
 
-  add(property: Entry<S>['property'] & { readonly on: readonly CommandKind[] }, say: Say): void {
-    for (const kind of property.on) this.#byKind.set(kind, [...(this.#byKind.get(kind) ?? []), { property, say }]);
+  add(property: { readonly judge: Watcher<S>; readonly on: readonly CommandKind[] }, say: Say): void {
+    const entry = { judge: property.judge.bind(property), say };
+    for (const kind of property.on) this.#byKind.set(kind, [...(this.#byKind.get(kind) ?? []), entry]);
   }
 
   judge(step: S): void {
@@ -144,5 +146,5 @@ class Outcomes<S extends { readonly command: Command }> {
 }
 
 function judgeEach<S>(entries: readonly Entry<S>[], step: S): void {
-  for (const { property, say } of entries) property.judge(step, say);
+  for (const { judge, say } of entries) judge(step, say, undefined, undefined);
 }

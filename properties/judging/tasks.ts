@@ -1,16 +1,15 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { memoized } from '../../model/memo.ts';
 import { priorities } from '../../model/replication/decisions/priority.ts';
 import type { HintRow, TaskRow } from '../../model/views/replication.ts';
 import type { Step } from './property.ts';
 
 /** One task over its whole life: a tablet has at most one at a time. */
-export function identity({ TabletId, Create }: TaskRow): string {
-  return `${TabletId}@${Create}`;
-}
+export const identity = memoized(({ TabletId, Create }: TaskRow): string => `${TabletId}@${Create}`);
 
 /** The same task in another list. */
 export function sameIn(tasks: readonly TaskRow[], task: TaskRow): TaskRow | undefined {
-  return tasks.find((other) => identity(other) === identity(task));
+  return tasks.find((other) => other.Create === task.Create && other.TabletId === task.TabletId);
 }
 
 /** Tasks that wait or run. */

@@ -45,7 +45,8 @@ export const tabletFacts: fc.Arbitrary<TabletFacts> = fc
   })
   .map(({ replicationNum, backends: drawn, replicas }) => {
     const backends = drawn.map((facts, nth) => ({
-      ...facts,
+      alive: facts.alive,
+      decommissioned: facts.decommissioned,
       id: String(10_001 + nth),
       host: `10.0.0.${nth + 1}`,
       downMs: facts.alive ? 0 : facts.downMs,

@@ -61,7 +61,7 @@ export function lossOf(facts: TabletFacts, profile: Profile): Loss {
   const counts = countsOf(facts, profile);
   const table = profile.forceRedundantBy === 'backend' ? documented : released;
   const status = table.find(([, holds]) => holds(counts))?.[0] ?? 'HEALTHY';
-  return { ...counts, status };
+  return { status, ...counts };
 }
 
 function countsOf(facts: TabletFacts, profile: Profile): Counts {

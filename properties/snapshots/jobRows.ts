@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import type { Say, SharedDataProperty, SharedDataStep, Watcher } from '../judging/index.ts';
 import { Jobs, Restores } from '../judging/index.ts';
@@ -124,7 +125,7 @@ function watchFinishTimes(): Watcher<SharedDataStep> {
     const { before, after, profile, afterMs } = step;
     if (!after.isUp) return;
     for (const row of after.jobs) judgeFinishTime(step, say, row);
-    const isStill = isSeen(step) && before.isUp && JSON.stringify(before.jobs) === JSON.stringify(after.jobs);
+    const isStill = isSeen(step) && before.isUp && isDeepStrictEqual(before.jobs, after.jobs);
     if (!isStill) followersSinceMs = afterMs;
     if (profile.stampsFinishTwice || after.frontends.length < 2 || afterMs - followersSinceMs <= followerBoundMs)
       return;

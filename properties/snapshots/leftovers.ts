@@ -87,7 +87,7 @@ function leftoversIn(step: SharedDataStep): Leftover[] {
 /** Folders that nobody needs since this step, and that went within it: a store may delete faster than anybody looks. */
 function goneAtOnce(step: SharedDataStep): Leftover[] {
   const { before, after, afterMs, story } = step;
-  if (!canDelete(step)) return [];
+  if (before.jobs === after.jobs || !canDelete(step)) return [];
   return before.bucket.folders.flatMap((folder) => {
     const key = Folders.identity(before, folder);
     const row = Jobs.named(after, folder.name);

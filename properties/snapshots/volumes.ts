@@ -1,3 +1,4 @@
+import { memoized } from '../../model/memo.ts';
 import type { Say, SharedDataProperty, SharedDataStep, Watcher } from '../judging/index.ts';
 import { Folders, Jobs } from '../judging/index.ts';
 import { followerBoundMs, isPoisoned, isSeen, isStoreUsable, staysOn } from './conditions.ts';
@@ -135,9 +136,16 @@ function followerShows({ followerSnapshots, followerJobs }: View, ignoresFinish:
 }
 
 function shown([snapshots, jobs]: Rows, ignoresFinish: boolean): string {
-  const shownJobs = jobs.map((row) => JSON.stringify(ignoresFinish ? { ...row, FINISHED_TIME: null } : row));
-  return JSON.stringify([snapshots.map((row) => JSON.stringify(row)).sort(), shownJobs.sort()]);
+  return `${printed(snapshots)} ${ignoresFinish ? printedWithoutFinish(jobs) : printed(jobs)}`;
 }
+
+const printed = memoized((rows: readonly object[]) =>
+  rows
+    .map((row) => JSON.stringify(row))
+    .sort()
+    .join(),
+);
+const printedWithoutFinish = memoized((jobs: Rows[1]) => printed(jobs.map((row) => ({ ...row, FINISHED_TIME: null }))));
 
 function judgeDrop({ command, outcome, before, story, profile }: SharedDataStep, say: Say): void {
   if (command.do !== 'dropVolume' || !before.isUp || story.automation.state !== 'on') return;

@@ -82,7 +82,9 @@ export function clusterLoad(
 
 /** The mean of the scores of the media that a backend has, which orders backends as destinations (balancing.md#mean-score). */
 export function mixScore(load: ClusterLoad, backendId: number): number {
-  const scores = mediums.flatMap((medium) => load[medium]?.backends.find(({ id }) => id === backendId)?.score ?? []);
+  const scores = mediums
+    .map((medium) => load[medium]?.backends.find(({ id }) => id === backendId)?.score)
+    .filter((score) => score !== undefined);
   return scores.length === 0 ? 0 : scores.reduce((sum, score) => sum + score, 0) / scores.length;
 }
 

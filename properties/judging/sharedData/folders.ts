@@ -1,24 +1,34 @@
+import { memoized } from '../../../model/memo.ts';
 import type { SnapshotPart } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView, SnapshotFolderView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
 
 /** The identity of a folder: where it really lies, for a volume may move. */
 export function identity(view: SharedDataView, folder: SnapshotFolderView): string {
-  return `${locationOf(view, folder)}|${folder.serviceId}|${folder.name}`;
+  return identities(view.catalog.volumes)(folder);
 }
 
+type Volumes = SharedDataView['catalog']['volumes'];
+
+/** Most properties ask for it in every step, and most steps leave volumes and folders the objects that they were. */
+const identities = memoized((volumes: Volumes) =>
+  memoized((folder: SnapshotFolderView) => `${locationIn(volumes, folder)}|${folder.serviceId}|${folder.name}`),
+);
+
 /** Parts without which nothing can be restored, that a folder lacks (storage.md#files). */
-export function missingParts({ files, feJournalId, starmgrJournalId }: SnapshotFolderView): readonly SnapshotPart[] {
-  const paths = new Set(files.filter(({ bytes }) => bytes > 0).map(({ path }) => path));
-  const needed: readonly (readonly [SnapshotPart, string])[] = [
-    ['VERSION', 'VERSION'],
-    ['ROLE', 'ROLE'],
-    ['feImage', `v2/image.${feJournalId}`],
-    ['checksum', `v2/checksum.${feJournalId}`],
-    ['starmgrImage', `starmgr/image.${starmgrJournalId}`],
-  ];
-  return needed.filter(([, path]) => !paths.has(path)).map(([part]) => part);
-}
+export const missingParts = memoized(
+  ({ files, feJournalId, starmgrJournalId }: SnapshotFolderView): readonly SnapshotPart[] => {
+    const paths = new Set(files.filter(({ bytes }) => bytes > 0).map(({ path }) => path));
+    const needed: readonly (readonly [SnapshotPart, string])[] = [
+      ['VERSION', 'VERSION'],
+      ['ROLE', 'ROLE'],
+      ['feImage', `v2/image.${feJournalId}`],
+      ['checksum', `v2/checksum.${feJournalId}`],
+      ['starmgrImage', `starmgr/image.${starmgrJournalId}`],
+    ];
+    return needed.filter(([, path]) => !paths.has(path)).map(([part]) => part);
+  },
+);
 
 /** Whether a cluster can be restored from a folder. */
 export function isRestorable(folder: SnapshotFolderView): boolean {
@@ -55,20 +65,32 @@ export function withIdentity(view: SharedDataView, key: string): SnapshotFolderV
 }
 
 /** What a folder holds, to compare it. */
-export function contentOf({ files }: SnapshotFolderView): string {
+export const contentOf = memoized(({ files }: SnapshotFolderView): string => {
   return JSON.stringify(files.map(({ path, bytes, etag }) => [path, bytes, etag]));
-}
+});
 
-const normal = /^(?:[a-z][a-z0-9+.-]*:\/\/)?[^/]+(?:\/[^/]+)*$/;
+/** The same few locations are asked about in every step. */
+const normalPaths = new Map<string, string>();
+const MOST_PATHS = 1_000;
 
 /** A path with neither a slash at its end nor empty segments (storage.md#location). */
 export function normalised(path: string): string {
-  if (normal.test(path)) return path;
+  if (normalPaths.size > MOST_PATHS) normalPaths.clear();
+  const normal = normalPaths.get(path) ?? withoutEmptySegments(path);
+  normalPaths.set(path, normal);
+  return normal;
+}
+
+function withoutEmptySegments(path: string): string {
   const [, scheme = '', rest = path] = /^([a-z][a-z0-9+.-]*:\/\/)(.*)$/s.exec(path) ?? [];
   return scheme + rest.split('/').filter(Boolean).join('/');
 }
 
 /** The location in which a folder lies, without slashes at its end. */
-export function locationOf({ catalog }: SharedDataView, { volume }: SnapshotFolderView): string {
-  return normalised(catalog.volumes.find(({ name }) => name === volume)?.location ?? volume);
+export function locationOf({ catalog }: SharedDataView, folder: SnapshotFolderView): string {
+  return locationIn(catalog.volumes, folder);
+}
+
+function locationIn(volumes: Volumes, { volume }: SnapshotFolderView): string {
+  return normalised(volumes.find(({ name }) => name === volume)?.location ?? volume);
 }

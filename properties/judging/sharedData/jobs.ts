@@ -1,3 +1,4 @@
+import { memoized } from '../../../model/memo.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../../model/views/snapshot.ts';
 import type { SharedDataStep } from '../property.ts';
@@ -38,9 +39,9 @@ export function compareIds(one: string, other: string): number {
 }
 
 /** Rows in the order in which the jobs were created. */
-export function inOrder(rows: readonly ClusterSnapshotJobRow[]): readonly ClusterSnapshotJobRow[] {
+export const inOrder = memoized((rows: readonly ClusterSnapshotJobRow[]): readonly ClusterSnapshotJobRow[] => {
   return [...rows].sort((one, other) => compareIds(one.JOB_ID, other.JOB_ID));
-}
+});
 
 export function isNewer(one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): boolean {
   return compareIds(one.JOB_ID, other.JOB_ID) > 0;
@@ -65,7 +66,8 @@ export function newestFinished({ jobs }: SharedDataView): ClusterSnapshotJobRow 
 
 /** Jobs that were seen first after the step, in order of creation. */
 export function newIn({ before, after }: SharedDataStep): readonly ClusterSnapshotJobRow[] {
-  return inOrder(after.jobs.filter((row) => withId(before, row.JOB_ID) === undefined));
+  if (before.jobs === after.jobs) return [];
+  return inOrder(after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
 }
 
 /** Jobs that came into a state in the step, as far as both ends of it show. */
