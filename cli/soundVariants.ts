@@ -33,7 +33,7 @@ export async function judgeVariants(
     groups.map((group) => ({ names: group, suites, profile, seed, runs, length, shrinkExecutions })),
     (done) => progress.show(`${done}/${groups.length} variants judged`),
   ).finally(() => progress.clear());
-  print(context, options.format, { variants: results.map(shown) }, () => textOf(results));
+  print(context, options.format, { variants: results.map(shown) }, () => accusationsText(results));
   return results.every(({ accusations }) => accusations.length === 0) ? exits.conforms : exits.violates;
 }
 
@@ -56,7 +56,7 @@ function shown({ names, accusations }: SoundnessResult) {
   return { names, accusations: accusations.map(({ property, kind, message }) => ({ property, kind, message })) };
 }
 
-function textOf(results: readonly SoundnessResult[]): string {
+function accusationsText(results: readonly SoundnessResult[]): string {
   const accused = results.filter(({ accusations }) => accusations.length > 0);
   const lines = accused.flatMap(({ names, accusations }) => [
     names.join(' + '),

@@ -22,7 +22,7 @@ export function defineDoctor(command: Command, context: Context): void {
   withFormat(withProfile(withTarget(command))).action(async (options: DoctorOptions) => {
     const isProfileGiven = command.getOptionValueSource('profile') !== 'default';
     const lines = await examine(options, isProfileGiven, context);
-    print(context, options.format, { checks: lines }, () => textOf(lines));
+    print(context, options.format, { checks: lines }, () => checksText(lines));
     context.exitWith(codeOf(lines));
   });
 }
@@ -92,7 +92,7 @@ async function findingOf(run: Check['run']): Promise<Finding> {
   }
 }
 
-function textOf(lines: readonly Line[]): string {
+function checksText(lines: readonly Line[]): string {
   const rows = lines.map(({ check, level, found, advice }) => [
     level,
     check,

@@ -111,7 +111,7 @@ async function explore(options: ExploreOptions, context: Context): Promise<numbe
   progress.clear();
   const reports = results.map((result) => reportOf(result, options));
   const [only] = reports;
-  print(context, options.format, reports.length === 1 ? only : { scopes: reports }, () => textOf(reports));
+  print(context, options.format, reports.length === 1 ? only : { scopes: reports }, () => scopesText(reports));
   return exitOf(reports);
 }
 
@@ -145,7 +145,7 @@ function isPinned({ mutant, profile, behaviour = profile }: ExploreOptions): boo
   return mutant === undefined && profile.name === pinnedProfile && behaviour === profile;
 }
 
-function textOf(reports: readonly ScopeReport[]): string {
+function scopesText(reports: readonly ScopeReport[]): string {
   const details = reports.flatMap(({ scope, violations }) => violations.map((each) => violationText(scope, each)));
   const changed = reports.filter(isOtherThanPinned).map(({ scope }) => scope);
   const note = changed.length === 0 ? [] : [`other numbers than are pinned: ${changed.join(', ')}`];

@@ -68,7 +68,7 @@ async function generate(chosen: readonly Mutant[], options: GenerateOptions, con
     if ('reason' in result) missing.push(result);
     else fixtures.push(result);
   }
-  print(context, options.format, { fixtures, missing }, () => textOf(fixtures, missing));
+  print(context, options.format, { fixtures, missing }, () => fixturesText(fixtures, missing));
   return missing.length === 0 ? exits.conforms : exits.unknown;
 }
 
@@ -98,7 +98,7 @@ function lengthOf(document: Fixture | LawCase): number {
   return document.kind === 'tabletproof-law' ? 0 : document.scenario.commands.length;
 }
 
-function textOf(fixtures: readonly Written[], missing: readonly Missing[]): string {
+function fixturesText(fixtures: readonly Written[], missing: readonly Missing[]): string {
   const rows = fixtures.map(({ mutant, property, commands, path }) => [mutant, property, String(commands), path]);
   const lines = missing.map(({ mutant, reason }) => `no fixture for ${mutant}: ${reason}`);
   return [alignedTable(columns, rows), ...lines].join('\n');

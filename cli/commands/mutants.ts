@@ -60,7 +60,7 @@ function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, cont
 async function tellMutants(chosen: readonly Mutant[], options: MutantsOptions, context: Context): Promise<number> {
   const report = await plant(chosen, options, context);
   const document = { ...report, mutants: report.mutants.map(shown) };
-  print(context, options.format, document, () => textOf(report));
+  print(context, options.format, document, () => mutantsText(report));
   return report.mutants.every(isCaughtAsExpected) ? exits.conforms : exits.violates;
 }
 
@@ -74,7 +74,7 @@ function isCaughtAsExpected({ expected, by }: MutantResult): boolean {
   return expected.some((property) => by.includes(property));
 }
 
-function textOf(report: MutantReport): string {
+function mutantsText(report: MutantReport): string {
   const missed = report.mutants.filter((mutant) => !isCaughtAsExpected(mutant)).map(({ name }) => name);
   const lines = [alignedTable(columns, report.mutants.map(cells)), '', `${report.caught} of ${report.total} caught`];
   return [...lines, ...(missed.length === 0 ? [] : [`not caught as expected: ${missed.join(', ')}`])].join('\n');

@@ -31,7 +31,7 @@ export function defineValidate(command: Command, context: Context): void {
   withFormat(withProfile(command)).action((paths: readonly string[], options: ValidateOptions) => {
     const { format, leader, profile } = options;
     const files = paths.map((path) => validate(path, { leaderHost: leader, profile }));
-    print(context, format, { files: files.map(shown) }, () => textOf(files));
+    print(context, format, { files: files.map(shown) }, () => validationText(files));
     context.exitWith(worstCode(files));
   });
 }
@@ -68,7 +68,7 @@ function shownFlaw({ line, column, pointer, found, expected }: PlacedFlaw): obje
 }
 
 /** A table of the files, then a line for each flaw that has a place of its own. */
-function textOf(files: readonly Validated[]): string {
+function validationText(files: readonly Validated[]): string {
   const rows = files.flatMap(rowOf);
   const table = rows.length === 0 ? [] : [alignedTable([{ head: 'result' }, { head: 'file' }, { head: 'what' }], rows)];
   return [...table, ...files.flatMap(linesOf)].join('\n');

@@ -26,13 +26,13 @@ export function defineVectors(command: Command, context: Context): void {
 
 async function vectors(directory: string, { profile, format }: VectorsOptions, context: Context): Promise<number> {
   const report = await checkVectors(directory, decisionsOf(profile));
-  print(context, format, report, () => textOf(report));
+  print(context, format, report, () => vectorsText(report));
   if (report.files.some(({ disagree }) => disagree > 0)) return exits.violates;
   // A folder in which nothing was found to check has shown nothing.
   return report.files.some(({ rows }) => rows > 0) ? exits.conforms : exits.unknown;
 }
 
-function textOf({ profile, files, skipped }: VectorsReport): string {
+function vectorsText({ profile, files, skipped }: VectorsReport): string {
   const rows = files.map(({ file, rows: count, agree, disagree }) => [file, count, agree, disagree].map(String));
   const lines = [
     ...files.flatMap(({ firstDisagreements }) => firstDisagreements),

@@ -1,19 +1,19 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import { newLedger } from '../judging/index.ts';
-import { views } from './sight.ts';
+import { views } from './viewPrints.ts';
 
 /** What somebody has asked about a step. */
 export interface Asked {
-  /** Of what a client sees, as bits of the places of `sights`. */
-  sights: number;
+  /** Of what a client sees, as bits of the places of `viewParts`. */
+  viewParts: number;
   /** Fields of the ledger, as bits of their places in `ledgerFields`. */
   ledger: number;
 }
 
 /** Begins to note anew. */
 export function forget(asked: Asked): void {
-  asked.sights = 0;
+  asked.viewParts = 0;
   asked.ledger = 0;
 }
 
@@ -21,7 +21,7 @@ export function forget(asked: Asked): void {
  * What can be asked besides the ledger: the parts of what a client saw before the step and afterwards, which tasks have
  * ended, and why the command was refused.
  */
-export const sights = { before: 0, after: 8, ended: 16, message: 17 } as const;
+export const viewParts = { before: 0, after: 8, ended: 16, message: 17 } as const;
 
 /** The fields of a ledger. */
 export const ledgerFields = Object.keys(newLedger());
@@ -32,7 +32,7 @@ export class AskedObservation implements Observation {
   private readonly first: number;
   private readonly asked: Asked;
 
-  /** @param first the place of its first part among `sights`. */
+  /** @param first the place of its first part among `viewParts`. */
   constructor(look: Observation, first: number, asked: Asked) {
     this.look = look;
     this.first = first;
@@ -48,7 +48,7 @@ export class AskedObservation implements Observation {
   }
 
   get ended(): Observation['ended'] {
-    this.asked.sights |= 1 << sights.ended;
+    this.asked.viewParts |= 1 << viewParts.ended;
     return this.look.ended;
   }
 
@@ -103,7 +103,7 @@ export class AskedObservation implements Observation {
   }
 
   private note(view: number): void {
-    this.asked.sights |= 1 << (this.first + view);
+    this.asked.viewParts |= 1 << (this.first + view);
   }
 }
 
@@ -113,7 +113,7 @@ export function askedOutcome(outcome: Outcome, asked: Asked): Outcome {
   return {
     kind: 'refused',
     get message() {
-      asked.sights |= 1 << sights.message;
+      asked.viewParts |= 1 << viewParts.message;
       return outcome.message;
     },
   };

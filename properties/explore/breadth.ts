@@ -4,8 +4,8 @@ import type { Fingerprint } from './fingerprint.ts';
 import { newOdometer, type Odometer } from './odometer.ts';
 import type { Objection, SearchResult, Violation } from './result.ts';
 import { type Budgets, budgetsOf, movesOf, type Scope } from './scope.ts';
-import { newSeen, type Seen } from './seen.ts';
 import { newTrail, type Path, START, type Trail } from './trail.ts';
+import { newVisitedSet, type VisitedSet } from './visited.ts';
 
 /** What is searched: states, and what commands make of them, each told by what taking the command gave. */
 export interface World<State, Taken> {
@@ -84,7 +84,7 @@ interface Running<State, Taken> {
   readonly options: BreadthOptions;
   readonly budgets: Budgets;
   readonly moves: ReturnType<typeof movesOf>;
-  readonly seen: Seen;
+  readonly seen: VisitedSet;
   readonly trail: Trail;
   readonly odometer: Odometer;
   readonly violations: Map<string, Violation>;
@@ -122,7 +122,7 @@ function begin<State, Taken>(world: World<State, Taken>, options: BreadthOptions
     options,
     budgets: budgetsOf(alphabet),
     moves: movesOf(alphabet),
-    seen: newSeen(),
+    seen: newVisitedSet(),
     trail: newTrail(),
     odometer: newOdometer(),
     violations: new Map(),

@@ -2,7 +2,7 @@ import { type Property, type Step, tabletPlan } from '../judging/index.ts';
 import type { Objection } from './result.ts';
 
 /** Judges single transitions. */
-export interface Bench {
+export interface StepJudge {
   /** Who had something to say about the last transition, each time by the place among `properties`. */
   readonly said: readonly number[];
   /** The properties that judge single transitions. */
@@ -22,8 +22,8 @@ export function judgesTransitions(property: Property): boolean {
   return property.of !== 'sharedData';
 }
 
-/** A bench of those of the properties that judge transitions. */
-export function newBench(all: readonly Property[]): Bench {
+/** A judge made of those of the properties that judge transitions. */
+export function newStepJudge(all: readonly Property[]): StepJudge {
   const properties = all.filter(judgesTransitions);
   const said: number[] = [];
   const objections: Objection[] = [];

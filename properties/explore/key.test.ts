@@ -6,9 +6,9 @@ import type { Backend, Replica, State, Tablet, Task } from '../../model/replicat
 import { initialState, step } from '../../model/replication/step.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at, set } from '../../model/vector.ts';
-import { openBook } from './book.ts';
 import { newFrame } from './frame.ts';
-import { keyOf } from './key.ts';
+import { openHistory } from './history.ts';
+import { stateKey } from './key.ts';
 import type { Scope } from './scope.ts';
 import { scopes } from './scopes.ts';
 import { backendClasses } from './symmetry.ts';
@@ -21,10 +21,10 @@ function scopeNamed(name: string): Scope {
 
 const repair = scopeNamed('repair');
 const frame = newFrame(backendClasses(repair), profile);
-const first = openBook();
+const first = openHistory();
 
-function textOf(state: State): string {
-  const { left, right } = keyOf(frame, state, first, 0);
+function keyText(state: State): string {
+  const { left, right } = stateKey(frame, state, first, 0);
   return `${left}/${right}`;
 }
 
@@ -104,7 +104,7 @@ describe('key of a state', () => {
   for (const [part, change] of Object.entries(changes)) {
     if (typeof change === 'string') continue;
     it(`notices ${part}`, () => {
-      expect(textOf({ ...busy, ...change })).not.toBe(textOf(busy));
+      expect(keyText({ ...busy, ...change })).not.toBe(keyText(busy));
     });
   }
 
@@ -121,8 +121,8 @@ describe('key of a state', () => {
   ];
   it.each(replicaChanges)('notices %o of a replica', (change) => {
     const replicas = [{ ...replica, ...change }, ...tablet.replicas.slice(1)];
-    expect(textOf({ ...busy, tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, replicas }) })).not.toBe(
-      textOf(busy),
+    expect(keyText({ ...busy, tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, replicas }) })).not.toBe(
+      keyText(busy),
     );
   });
 
@@ -130,7 +130,7 @@ describe('key of a state', () => {
     const empty = initialState(profile, repair.topology);
     const later = walk(empty, [{ command: { do: 'advance', seconds: 80 }, choice: 0 }]);
     const evenLater = walk(later, [{ command: { do: 'advance', seconds: 20 }, choice: 0 }]);
-    expect(textOf(later)).toBe(textOf(evenLater));
+    expect(keyText(later)).toBe(keyText(evenLater));
   });
 
   it('is the same when backends that are alike change places', () => {
@@ -148,7 +148,7 @@ describe('key of a state', () => {
     fc.assert(
       fc.property(fc.array(move, { minLength: 5, maxLength: 25 }), (moves) => {
         const other = moves.map(({ command, choice }) => ({ command: renamed(command, swap), choice }));
-        return textOf(walk(start, moves)) === textOf(walk(mirrored, other));
+        return keyText(walk(start, moves)) === keyText(walk(mirrored, other));
       }),
       { numRuns: 200 },
     );

@@ -1,10 +1,10 @@
 import { missedHeartbeats } from '../../model/replication/backends.ts';
 import { hasLoadNews } from '../../model/replication/balancing/statistics.ts';
 import type { Backend, Config, State } from '../../model/replication/state.ts';
-import type { Book } from './book.ts';
 import { addPrint, type Fingerprint, mix, mixPrint, mixText, newFingerprint, restart } from './fingerprint.ts';
 import type { Frame } from './frame.ts';
-import { mixBook } from './keyBook.ts';
+import type { History } from './history.ts';
+import { mixHistory } from './keyHistory.ts';
 import { mixLoads } from './keyLoads.ts';
 import { mixPools, mixStatistics } from './keyPools.ts';
 import { mixTables, mixTablets } from './keyTablets.ts';
@@ -12,25 +12,25 @@ import { mixTasks } from './keyTasks.ts';
 
 /**
  * The canonical key of a state: equal for states that differ only in what can never matter again. That is the absolute
- * value of ids and times, the names of loads, the order of records, the history, what is counted from other parts, and
+ * value of ids and times, the names of loads, the order of records, the list of ended tasks, what is counted from other parts, and
  * which of several interchangeable backends is which.
  *
  * @param spent what has been used of the scope's budgets.
  * @returns the frame's own print, which the next call overwrites.
  */
-export function keyOf(frame: Frame, state: State, book: Book, spent: number): Fingerprint {
+export function stateKey(frame: Frame, state: State, history: History, spent: number): Fingerprint {
   const { whole } = frame;
   restart(whole, spent);
   restart(frame.gone, 0);
   for (let nth = 0; nth < state.backends.length; nth += 1) mixBackend(frame, state, nth);
   mixClock(frame, state);
   mixTables(frame, state);
-  mixTablets(frame, state, book);
-  if (state.loads.length > 0) mixLoads(frame, state, book);
+  mixTablets(frame, state, history);
+  if (state.loads.length > 0) mixLoads(frame, state, history);
   mixTasks(frame, state);
   mixPools(frame, state);
   mixStatistics(frame, state);
-  mixBook(frame, state, book);
+  mixHistory(frame, state, history);
   return gathered(frame, state);
 }
 

@@ -1,20 +1,20 @@
 import type { LoadTransaction, Replica, State } from '../../model/replication/state.ts';
 import { at } from '../../model/vector.ts';
 import type { LoadInFlight } from '../judging/index.ts';
-import type { Book } from './book.ts';
 import { mix } from './fingerprint.ts';
 import { type Frame, printFor, tags } from './frame.ts';
+import type { History } from './history.ts';
 
 /** Loads in flight, in the order in which they were begun. */
-export function mixLoads(frame: Frame, state: State, book: Book): void {
+export function mixLoads(frame: Frame, state: State, history: History): void {
   const { loads } = state;
   for (let nth = 0; nth < loads.length; nth += 1) {
     const load = loads[nth];
-    if (load !== undefined) mixLoad(frame, state, book, load, nth);
+    if (load !== undefined) mixLoad(frame, state, history, load, nth);
   }
 }
 
-function mixLoad(frame: Frame, state: State, { ledger, numbers }: Book, load: LoadTransaction, nth: number): void {
+function mixLoad(frame: Frame, state: State, { ledger, numbers }: History, load: LoadTransaction, nth: number): void {
   const { whole } = frame;
   const known = ledger.inFlight.get(load.label);
   mix(whole, tags.load);

@@ -3,9 +3,9 @@ import type { ReplicaState } from '../../model/replication/decisions/health.ts';
 import type { WriteQuorum } from '../../model/replication/decisions/quorum.ts';
 import type { Copy, Replica, State, Table, Tablet } from '../../model/replication/state.ts';
 import { at } from '../../model/vector.ts';
-import type { Book } from './book.ts';
 import { type Fingerprint, mix } from './fingerprint.ts';
 import { type Frame, printFor, tags } from './frame.ts';
+import type { History } from './history.ts';
 
 const quorums: Readonly<Record<WriteQuorum, number>> = { MAJORITY: 0, ONE: 1, ALL: 2 };
 const replicaStates: Readonly<Record<ReplicaState, number>> = {
@@ -40,12 +40,12 @@ function mixTable(whole: Fingerprint, table: Table): void {
 }
 
 /** Every tablet: what the FE knows of it, and what is really there. */
-export function mixTablets(frame: Frame, state: State, book: Book): void {
+export function mixTablets(frame: Frame, state: State, history: History): void {
   const { tablets } = state;
   for (let ordinal = 0; ordinal < tablets.size; ordinal += 1) {
     const tablet = at(tablets, ordinal);
     mix(frame.whole, tags.tablet);
-    if (tablet !== undefined) mixTablet(frame, state, book, tablet);
+    if (tablet !== undefined) mixTablet(frame, state, history, tablet);
   }
   for (const { ordinal, backendId } of state.lost) mixPlace(frame, state, tags.lost, ordinal, backendId);
   for (const { ordinal, backendId } of state.garbage) mixPlace(frame, state, tags.garbage, ordinal, backendId);
@@ -57,7 +57,7 @@ function mixPlace(frame: Frame, state: State, tag: number, ordinal: number, back
   mix(print, ordinal);
 }
 
-function mixTablet(frame: Frame, state: State, book: Book, tablet: Tablet): void {
+function mixTablet(frame: Frame, state: State, history: History, tablet: Tablet): void {
   const { whole } = frame;
   const { ordinal, replicas, copies } = tablet;
   const isSuspect = hasOrdinal(state.suspects, ordinal);
@@ -74,7 +74,7 @@ function mixTablet(frame: Frame, state: State, book: Book, tablet: Tablet): void
     mixReplica(print, state, replica, nth);
     if (replica.id === moved) mix(print, tags.moved);
   }
-  for (const copy of copies) mixCopy(printFor(frame, state, copy.backendId), ordinal, copy, book);
+  for (const copy of copies) mixCopy(printFor(frame, state, copy.backendId), ordinal, copy, history);
 }
 
 /** Only start delays ask since when a tablet has been unhealthy. */
@@ -102,7 +102,7 @@ function mixLeaving(print: Fingerprint, { loads }: State, { watermark }: Replica
 }
 
 /** Loads are told apart by the order of their commits; one that nobody has acknowledged is like any other of that kind. */
-function mixCopy(print: Fingerprint, ordinal: number, copy: Copy, { numbers }: Book): void {
+function mixCopy(print: Fingerprint, ordinal: number, copy: Copy, { numbers }: History): void {
   mix(print, tags.copy + 1000 * ordinal);
   mix(print, copy.version);
   for (const { first, last, loads } of copy.rowsets) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Asked, sights } from './asking.ts';
+import { type Asked, viewParts } from './asking.ts';
 import { mix, newFingerprint } from './fingerprint.ts';
 import { newRecall } from './recall.ts';
 
@@ -10,7 +10,7 @@ function newWorld(most: number) {
   let evaluations = 0;
   const recall = newRecall<number>(
     {
-      mixAnswers: (print, { sights: asked }) => {
+      mixAnswers: (print, { viewParts: asked }) => {
         if ((asked & 1) !== 0) mix(print, facts.first);
         if ((asked & 2) !== 0) mix(print, facts.second);
       },
@@ -23,7 +23,7 @@ function newWorld(most: number) {
     const known = recall.find(0, newFingerprint());
     if (known !== undefined) return known;
     evaluations += 1;
-    const asked: Asked = { sights: first > 0 ? 3 : 1, ledger: 0 };
+    const asked: Asked = { viewParts: first > 0 ? 3 : 1, ledger: 0 };
     const value = first > 0 ? second : -1;
     recall.keep(value, asked);
     return value;
@@ -50,6 +50,6 @@ describe('recall', () => {
   });
 
   it('has room for all questions in one number', () => {
-    expect(Math.max(...Object.values(sights))).toBeLessThan(31);
+    expect(Math.max(...Object.values(viewParts))).toBeLessThan(31);
   });
 });

@@ -1,6 +1,6 @@
 import type { Asked } from './asking.ts';
 import { copyPrint, type Fingerprint, mix, newFingerprint } from './fingerprint.ts';
-import { newSeen } from './seen.ts';
+import { newVisitedSet } from './visited.ts';
 
 /** Tells what there is to be known about a step. */
 export interface Answers {
@@ -36,7 +36,7 @@ export function newRecall<Value>(answers: Answers, most: number, onForget: (valu
   // Whoever asks decides by the answers what else to ask: so all counts that was ever asked on a topic.
   const topics: Asked[] = [];
   const print = newFingerprint();
-  let seen = newSeen();
+  let seen = newVisitedSet();
   let values: Value[] = [];
   let latestTopic = 0;
   let latestAbout = print;
@@ -45,14 +45,14 @@ export function newRecall<Value>(answers: Answers, most: number, onForget: (valu
     mix(print, topic);
     const asked = topics[topic];
     if (asked === undefined) return print;
-    mix(print, asked.sights);
+    mix(print, asked.viewParts);
     mix(print, asked.ledger);
     answers.mixAnswers(print, asked);
     return print;
   };
   const forget = (): void => {
     values.forEach(onForget);
-    seen = newSeen();
+    seen = newVisitedSet();
     values = [];
   };
   return {
@@ -64,9 +64,9 @@ export function newRecall<Value>(answers: Answers, most: number, onForget: (valu
       latestAbout = about;
       return undefined;
     },
-    keep: (value, { sights, ledger }) => {
-      const before = topics[latestTopic] ?? { sights: 0, ledger: 0 };
-      topics[latestTopic] = { sights: before.sights | sights, ledger: before.ledger | ledger };
+    keep: (value, { viewParts, ledger }) => {
+      const before = topics[latestTopic] ?? { viewParts: 0, ledger: 0 };
+      topics[latestTopic] = { viewParts: before.viewParts | viewParts, ledger: before.ledger | ledger };
       seen.add(printOf(latestTopic, latestAbout));
       values.push(value);
     },

@@ -3,11 +3,11 @@ import { done } from '../../model/replication/outcomes.ts';
 import type { State } from '../../model/replication/state.ts';
 import type { StepResult } from '../../model/replication/step.ts';
 import type { Outcome } from '../../model/scenario.ts';
-import { ledgerFields, sights } from './asking.ts';
+import { ledgerFields, viewParts } from './asking.ts';
 import { copyPrint, type Fingerprint, mix, mixText, newFingerprint, restart } from './fingerprint.ts';
-import type { Entry } from './library.ts';
+import type { Entry } from './historyPool.ts';
 import type { Answers } from './recall.ts';
-import { mixPart, mixTask, type Sight, sharedParts, sightOf, turnTo } from './sight.ts';
+import { mixPart, mixTask, sharedParts, turnTo, type ViewPrints, viewPrintsOf } from './viewPrints.ts';
 
 /** Where steps are taken from, and all that can be asked about the latest one, as prints. */
 export interface Scene extends Answers {
@@ -27,8 +27,8 @@ const hintField = ledgerFields.indexOf('hints');
 
 /** A scene at the first state. */
 export function newScene(first: State, opened: Entry): Scene {
-  const from = sightOf(first);
-  const to = sightOf(first);
+  const from = viewPrintsOf(first);
+  const to = viewPrintsOf(first);
   const about = newFingerprint();
   const aboutLedger = newFingerprint();
   let latest: Outcome = done;
@@ -59,25 +59,25 @@ export function newScene(first: State, opened: Entry): Scene {
       for (const ordinal of touched) mix(about, ordinal);
     },
     mixAnswers: (print, asked) => {
-      for (let rest = asked.sights; rest !== 0; rest &= rest - 1) {
+      for (let rest = asked.viewParts; rest !== 0; rest &= rest - 1) {
         const question = 31 - Math.clz32(rest & -rest);
-        if (question < sights.after) mixPart(print, from, question);
-        else if (question < sights.ended) mixAfter(print, from, to, shared, question - sights.after);
-        else if (question === sights.ended) mixEnded(print, from.state, to.state);
+        if (question < viewParts.after) mixPart(print, from, question);
+        else if (question < viewParts.ended) mixAfter(print, from, to, shared, question - viewParts.after);
+        else if (question === viewParts.ended) mixEnded(print, from.state, to.state);
         else mixText(print, latest.kind === 'refused' ? latest.message : '');
       }
       for (let rest = asked.ledger; rest !== 0; rest &= rest - 1) {
         const field = 31 - Math.clz32(rest & -rest);
         mix(print, entry.fields[field] ?? -1);
         // The ledger says when hints were given.
-        if (field === hintField && entry.book.ledger.hints.size > 0) mix(print, from.state.nowMs);
+        if (field === hintField && entry.history.ledger.hints.size > 0) mix(print, from.state.nowMs);
       }
     },
   };
 }
 
 /** Parts that the step has left as they were are the same as before. */
-function mixAfter(print: Fingerprint, from: Sight, to: Sight, shared: number, part: number): void {
+function mixAfter(print: Fingerprint, from: ViewPrints, to: ViewPrints, shared: number, part: number): void {
   mixPart(print, (shared & (1 << part)) !== 0 ? from : to, part);
 }
 

@@ -12,7 +12,7 @@ import { atRest, firstLook, lookAt, nextLook } from './looking.ts';
 import { pinnedProfile } from './pins.ts';
 import { scopes } from './scopes.ts';
 import { search } from './search.ts';
-import { mixPart, sightOf, views } from './sight.ts';
+import { mixPart, viewPrintsOf, views } from './viewPrints.ts';
 
 const profile = profileNamed(pinnedProfile) ?? expect.fail('no such profile');
 
@@ -78,24 +78,24 @@ describe('what a client sees', () => {
 function textsOf({ nowMs }: State, look: Observation): Record<keyof typeof views, string> {
   const { backends, tables, tablets, pending, running, scheduled, slots, hints, load } = look;
   const moments = ['Create', 'LstSched', 'LstVisit', 'Finished', 'LstAdjPrio'];
-  const textOf = (value: unknown): string =>
+  const serialized = (value: unknown): string =>
     JSON.stringify(value, (key, held: unknown) =>
       moments.includes(key) && typeof held === 'number' ? nowMs - held : held,
     );
-  const tasks = textOf([pending, running, scheduled]);
+  const tasks = serialized([pending, running, scheduled]);
   return {
-    backends: textOf(backends),
-    tables: textOf(tables),
-    tablets: textOf(tablets),
+    backends: serialized(backends),
+    tables: serialized(tables),
+    tablets: serialized(tablets),
     tasks,
-    slots: textOf(slots),
-    hints: textOf(hints),
-    load: textOf(load),
+    slots: serialized(slots),
+    hints: serialized(hints),
+    load: serialized(load),
   };
 }
 
 function printOf(state: State, part: string): string {
   const print = newFingerprint();
-  mixPart(print, sightOf(state), Object.keys(views).indexOf(part));
+  mixPart(print, viewPrintsOf(state), Object.keys(views).indexOf(part));
   return `${part} ${print.left} ${print.right}`;
 }

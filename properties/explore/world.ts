@@ -2,13 +2,13 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { State } from '../../model/replication/state.ts';
 import { initialState, type StepResult, step } from '../../model/replication/step.ts';
 import type { Command } from '../../model/scenario.ts';
-import { type Asked, AskedObservation, askedOutcome, forget, sights } from './asking.ts';
-import { entered, leavesBook, openBook } from './book.ts';
+import { type Asked, AskedObservation, askedOutcome, forget, viewParts } from './asking.ts';
 import type { World } from './breadth.ts';
 import { type Frame, newFrame } from './frame.ts';
-import { type Bench, newBench } from './judging.ts';
-import { keyOf } from './key.ts';
-import { type Entry, type Library, newLibrary } from './library.ts';
+import { entered, leavesHistory, openHistory } from './history.ts';
+import { type Entry, type HistoryPool, newHistoryPool } from './historyPool.ts';
+import { newStepJudge, type StepJudge } from './judging.ts';
+import { stateKey } from './key.ts';
 import { firstLook, isInvisible, isUnchanged, lookAt, nextLook } from './looking.ts';
 import { newRecall, type Recall } from './recall.ts';
 import type { Objection } from './result.ts';
@@ -28,7 +28,7 @@ interface Node {
 /** What has come of judging a transition. */
 interface Judgement {
   readonly objections: readonly Objection[];
-  /** The properties that had something to say, by their places on the bench. */
+  /** The properties that had something to say, by their places among those of the judge. */
   readonly said: readonly number[];
   /** How often such a transition was met. */
   times: number;
@@ -54,8 +54,8 @@ interface Judging {
   readonly options: SearchOptions;
   /** What was asked to find out what is not known yet. */
   readonly asked: Asked;
-  readonly bench: Bench;
-  readonly library: Library;
+  readonly stepJudge: StepJudge;
+  readonly pool: HistoryPool;
   readonly scene: Scene;
   readonly judgements: Recall<Judgement>;
   readonly entries: Recall<Entry>;
@@ -83,11 +83,11 @@ const nothing: readonly Objection[] = [];
 export function openWorld(options: SearchOptions): Opened {
   const { scope, profile, behaviour = profile, properties, mostRemembered = MOST_REMEMBERED } = options;
   const frame = newFrame(backendClasses(scope), behaviour);
-  const asked = { sights: 0, ledger: 0 };
-  const library = newLibrary(asked);
-  const bench = newBench(properties);
-  const exercised = bench.properties.map(() => 0);
-  const first = firstOf(frame, initialState(behaviour, scope.topology), library.entryOf(openBook()));
+  const asked = { viewParts: 0, ledger: 0 };
+  const pool = newHistoryPool(asked);
+  const stepJudge = newStepJudge(properties);
+  const exercised = stepJudge.properties.map(() => 0);
+  const first = firstOf(frame, initialState(behaviour, scope.topology), pool.entryOf(openHistory()));
   const scene = newScene(first.state, first.entry);
   const judgements = newRecall<Judgement>(scene, mostRemembered, ({ said, times }) => {
     for (const nth of said) exercised[nth] = (exercised[nth] ?? 0) + times;
@@ -96,8 +96,8 @@ export function openWorld(options: SearchOptions): Opened {
   const judging = {
     options,
     asked,
-    bench,
-    library,
+    stepJudge,
+    pool,
     scene,
     judgements,
     entries,
@@ -108,13 +108,13 @@ export function openWorld(options: SearchOptions): Opened {
     world: worldOf(frame, { ...judging, from: undefined, before: undefined }),
     exercised: () => {
       judgements.forget();
-      return new Map(bench.properties.map(({ id }, nth) => [id, exercised[nth] ?? 0]));
+      return new Map(stepJudge.properties.map(({ id }, nth) => [id, exercised[nth] ?? 0]));
     },
   };
 }
 
 function firstOf(frame: Frame, state: State, entry: Entry): Node {
-  keyOf(frame, state, entry.book, 0);
+  stateKey(frame, state, entry.history, 0);
   return { state, entry, twins: twinsIn(frame, state) };
 }
 
@@ -123,7 +123,7 @@ function worldOf(frame: Frame, judging: Judging): World<Node, Taken> {
   const numbers = new Map<Command, number>();
   return {
     first,
-    firstPrint: () => keyOf(frame, first.state, first.entry.book, 0),
+    firstPrint: () => stateKey(frame, first.state, first.entry.history, 0),
     leave: ({ state, twins }, spent) => options.onState?.(state, spent, twins),
     isRepetition: (node, command) => node.twins !== 0 && isRepetition(node.state, node.twins, command),
     take: (node, command, _, choose) => {
@@ -138,7 +138,7 @@ function worldOf(frame: Frame, judging: Judging): World<Node, Taken> {
       return objections;
     },
     print: ({ result, way, entry }, spent) =>
-      way === ways.idle ? undefined : keyOf(frame, result.state, entry.book, spent),
+      way === ways.idle ? undefined : stateKey(frame, result.state, entry.history, spent),
     reached: ({ result: { state }, entry }) => ({ state, entry, twins: twinsIn(frame, state) }),
     end: () => [],
   };
@@ -164,7 +164,7 @@ function numberIn(numbers: Map<Command, number>, command: Command): number {
 }
 
 function wayOf({ state, entry }: Node, command: Command, { state: next, outcome, touched }: StepResult): Way {
-  const isKept = outcome.kind === 'refused' || leavesBook(entry.book, command, outcome);
+  const isKept = outcome.kind === 'refused' || leavesHistory(entry.history, command, outcome);
   if (isKept && isUnchanged(next, state)) return ways.idle;
   return touched.size === 0 && isInvisible(next, state) ? ways.unseen : ways.seen;
 }
@@ -180,22 +180,22 @@ function judgementOf(judging: Judging, taken: Taken): Judgement {
 }
 
 function judge(judging: Judging, taken: Taken): Judgement {
-  const { bench, options, asked } = judging;
+  const { stepJudge, options, asked } = judging;
   forget(asked);
   const { node, command, result, way } = taken;
-  const before = new AskedObservation(lookBefore(judging, node), sights.before, asked);
-  const after = way === ways.seen ? new AskedObservation(lookAfter(judging, taken), sights.after, asked) : before;
+  const before = new AskedObservation(lookBefore(judging, node), viewParts.before, asked);
+  const after = way === ways.seen ? new AskedObservation(lookAfter(judging, taken), viewParts.after, asked) : before;
   const outcome = askedOutcome(result.outcome, asked);
   const seen = { index: 0, command, outcome, before, after, ledger: node.entry.asked, profile: options.profile };
-  const objections = way === ways.seen ? bench.judge(seen) : bench.judgeIdle(seen);
-  return { objections: objections.length === 0 ? nothing : objections.slice(), said: bench.said.slice(), times: 0 };
+  const objections = way === ways.seen ? stepJudge.judge(seen) : stepJudge.judgeIdle(seen);
+  return { objections: objections.length === 0 ? nothing : objections.slice(), said: stepJudge.said.slice(), times: 0 };
 }
 
 /** The ledger once the command has been entered, which is done only where it is not known. */
 function entryBehind(judging: Judging, taken: Taken): Entry {
   const { entries, scene } = judging;
   const { node, command, number, result, way } = taken;
-  if (leavesBook(node.entry.book, command, result.outcome)) return node.entry;
+  if (leavesHistory(node.entry.history, command, result.outcome)) return node.entry;
   // When a hint was given is in the ledger, and no moment comes twice.
   if (command.do === 'repairTable') return enterInto(judging, taken);
   const known = entries.find(3 * number + way, scene.aboutLedger);
@@ -206,13 +206,13 @@ function entryBehind(judging: Judging, taken: Taken): Entry {
 }
 
 function enterInto(judging: Judging, taken: Taken): Entry {
-  const { asked, library, options } = judging;
+  const { asked, pool, options } = judging;
   const { node, command, result, way } = taken;
-  const first = way === ways.seen ? sights.after : sights.before;
+  const first = way === ways.seen ? viewParts.after : viewParts.before;
   forget(asked);
   const after = new AskedObservation(lookAfter(judging, taken), first, asked);
-  const book = entered(node.entry.book, command, result.outcome, after, options.profile);
-  return library.entryOf(book, node.entry);
+  const history = entered(node.entry.history, command, result.outcome, after, options.profile);
+  return pool.entryOf(history, node.entry);
 }
 
 function lookBefore(judging: Judging, { state }: Node): Observation {

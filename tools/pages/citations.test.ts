@@ -19,12 +19,12 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
   .filter((path) => /\.(?:ts|mjs|py|sh|ya?ml|md)$/.test(path) && existsSync(join(root, path)))
   .filter((path) => !path.startsWith('fixtures/released/1/'));
 
-function textOf(path: string): string {
+function fileText(path: string): string {
   return readFileSync(join(root, path), 'utf8');
 }
 
 function linesAbout(word: string, path: string): readonly string[] {
-  return textOf(path)
+  return fileText(path)
     .split('\n')
     .filter((line) => line.includes(word));
 }
@@ -35,7 +35,7 @@ const anchors = new Map<string, ReadonlySet<string>>();
 function exists(path: string, section: string): boolean {
   if (!existsSync(join(root, path))) return false;
   if (section === '') return true;
-  const known = anchors.get(path) ?? anchorsOf(textOf(path));
+  const known = anchors.get(path) ?? anchorsOf(fileText(path));
   anchors.set(path, known);
   return known.has(section);
 }
@@ -43,7 +43,7 @@ function exists(path: string, section: string): boolean {
 test('every link of a page leads to a file, and to a heading in it', () => {
   const pages = files.filter((path) => path.endsWith('.md'));
   const links = pages.flatMap((page) =>
-    [...proseOf(textOf(page)).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(
+    [...proseOf(fileText(page)).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(
       ([, to = '', section = '']) => ({
         page,
         to: to === '' ? page : normalize(join(dirname(page), to)),
@@ -75,11 +75,11 @@ test('every page that a comment, a fault or a known deviation refers to exists',
 });
 
 test('every interpretation that a comment refers to exists', () => {
-  const known = new Set([...textOf('docs/interpretations.md').matchAll(/^(\d+)\. /gm)].map(([, number]) => number));
+  const known = new Set([...fileText('docs/interpretations.md').matchAll(/^(\d+)\. /gm)].map(([, number]) => number));
   const cited = files
     .filter((path) => path.endsWith('.ts'))
     .flatMap((path) =>
-      [...textOf(path).matchAll(/interpretations? (\d+)(?: (?:and|to) (\d+))?/g)].flatMap(([, first, second]) =>
+      [...fileText(path).matchAll(/interpretations? (\d+)(?: (?:and|to) (\d+))?/g)].flatMap(([, first, second]) =>
         [first, second].filter((number) => number !== undefined).map((number) => ({ path, number })),
       ),
     );

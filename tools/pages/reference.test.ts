@@ -10,7 +10,7 @@ import { suites, verdicts } from '../../properties/judging/index.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
-function textOf(path: string): string {
+function fileText(path: string): string {
   return readFileSync(join(root, path), 'utf8');
 }
 
@@ -19,13 +19,13 @@ function found(text: string, form: RegExp): readonly string[] {
 }
 
 test('the README can be read in one go and begins with how to start', () => {
-  const readme = textOf('README.md');
+  const readme = fileText('README.md');
   expect(readme.split('\n').length).toBeLessThanOrEqual(150);
   expect(readme.slice(0, 1_000)).toContain('npm ci && npm run certify\nnpm test\n');
 });
 
 test('docs/commands.md lists every command, exit code, verdict and suite, and no others', () => {
-  const page = textOf('docs/commands.md');
+  const page = fileText('docs/commands.md');
   const [commandTable = ''] = /^## Commands\n.*?^## /ms.exec(page) ?? [];
   expect(found(commandTable, /^\| `([a-z-]+)/gm)).toEqual(commands.map(({ name }) => name).sort());
   expect(found(page, /^\| (\d+) \|/gm).map(Number)).toEqual(expect.arrayContaining(Object.values(exits)));
@@ -36,16 +36,16 @@ test('docs/commands.md explains every variable of the environment that the progr
   const sources = ['cli', 'adapters'].flatMap((room) =>
     readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|testing/.test(name))
-      .map((name) => textOf(join(room, name))),
+      .map((name) => fileText(join(room, name))),
   );
   const read = found(sources.join('\n'), /\b((?:TABLETPROOF|XDG)_[A-Z0-9_]*[A-Z0-9])\b/g);
   expect(read.length).toBeGreaterThan(5);
-  const page = textOf('docs/commands.md');
+  const page = fileText('docs/commands.md');
   expect(read.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 
 test('docs/sqlTargets.md names every command of a scenario', () => {
-  const page = textOf('docs/sqlTargets.md');
+  const page = fileText('docs/sqlTargets.md');
   expect(commandKinds.filter((kind) => !page.includes(`\`${kind}\``) && !page.includes(`\`${kind}(`))).toEqual([]);
 });
 
@@ -58,15 +58,15 @@ test('pages plant faults that exist', () => {
     'docs/sharedData.md',
     'docs/watch.md',
   ];
-  const planted = found(pages.map(textOf).join('\n'), /(?:memory:|--mutant )([a-z][a-z0-9.-]+)/g);
+  const planted = found(pages.map(fileText).join('\n'), /(?:memory:|--mutant )([a-z][a-z0-9.-]+)/g);
   expect(planted.length).toBeGreaterThan(3);
   for (const name of planted) expect(mutantNamed(name) ?? profileNamed(name), name).toBeDefined();
 });
 
 test('pages name scripts that exist', () => {
-  const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
+  const scripts = Object.keys(JSON.parse(fileText('package.json')).scripts);
   const named = found(
-    textOf('README.md') + textOf('CONTRIBUTING.md') + textOf('docs/speed.md'),
+    fileText('README.md') + fileText('CONTRIBUTING.md') + fileText('docs/speed.md'),
     /npm run (?:--silent )?([a-z]+)/g,
   );
   expect(scripts).toEqual(expect.arrayContaining([...named]));

@@ -119,7 +119,7 @@ function nowOf(session: Session): string | null {
 export function setVariables(session: Session, { assignments }: StatementOf<'setVariables'>): Reply {
   for (const { scope, name } of assignments) if (scope !== 'user') checkSettable(name);
   for (const { scope, name, value } of assignments) {
-    const text = textOf(session, value);
+    const text = variableText(session, value);
     if (scope === 'user') setOwn(session, `@${name.toLowerCase()}`, text);
     else setOwn(session, newerName(name), checkedValue(name, text));
   }
@@ -184,7 +184,7 @@ const switches: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** What a variable is set to; undefined for DEFAULT. */
-function textOf(session: Session, value: VariableValue): string | null | undefined {
+function variableText(session: Session, value: VariableValue): string | null | undefined {
   if (value.type === 'expression') return textOfValue(evaluate(value.expr, constantScope(session)));
   if (value.type !== 'word') return textOfLiteral(value);
   if (value.text.toUpperCase() === 'DEFAULT') return undefined;

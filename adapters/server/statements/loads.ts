@@ -21,7 +21,7 @@ export function executeInsert(session: Session, statement: Insert): Reply {
   }
   const { partitions, byTablet } = placeRows(known, rowsOf(statement, known.definition), statement.partitions);
   const label = labelOf(session, known, statement.label);
-  const key = keyOf(known, label);
+  const key = labelKey(known, label);
   const command: BeginLoad = { do: 'beginLoad', load: key, table: known.qualified, partitions };
   cluster.rows.set(key, { tableId: known.table.id, byTablet });
   const load = transaction === undefined ? wholeLoad(session, command, label) : firstHalf(session, command, label);
@@ -106,7 +106,7 @@ function labelOf(session: Session, known: KnownTable, given: string | null): str
   if (given === null) return `insert_${randomUUID()}`;
   if (!/^[\w-]{1,128}$/.test(given)) throw analyzing(`Incorrect label name '${given}'`, 'wrongLabel');
   const { labels, rows, state } = session.cluster;
-  const key = keyOf(known, given);
+  const key = labelKey(known, given);
   const used = labels.get(key) ?? state.loads.find((load) => load.label === key)?.id;
   if (used !== undefined) throw refusal(`Label [${given}] has already been used, relate to txn [${used}]`);
   // Rows that a failed load has left in a tablet all the same keep the name that they are found by.
@@ -115,7 +115,7 @@ function labelOf(session: Session, known: KnownTable, given: string | null): str
 }
 
 /** Labels are unique within a database, the model's loads within a cluster. */
-function keyOf({ table }: KnownTable, label: string): string {
+function labelKey({ table }: KnownTable, label: string): string {
   return table.database === SCENARIO_DATABASE ? label : `${table.database}.${label}`;
 }
 

@@ -28,7 +28,7 @@ export function createRowReader<C extends object>(
     columns = answer.columns.join();
     const next = new Map<string, RowOf<View<C>>>();
     const rows = answer.rows.map((cells) => {
-      const key = keyOf(cells);
+      const key = rowKey(cells);
       const row = next.get(key) ?? known.get(key) ?? decoded(view, sql, answer.columns, cells, neededSet);
       next.set(key, row);
       return row;
@@ -59,7 +59,7 @@ export function createSpareReader<C extends object>(view: View<C>): RowReader<Ro
 const separator = '\u0001';
 const nullMark = '\u0002';
 
-function keyOf(cells: readonly WireCell[]): string {
+function rowKey(cells: readonly WireCell[]): string {
   return cells.map((cell) => cell ?? nullMark).join(separator);
 }
 

@@ -8,7 +8,7 @@ import {
 import type { Objection } from '../result.ts';
 
 /** Judges single steps and whole runs of a shared-data cluster. */
-export interface Bench {
+export interface StepJudge {
   /** How often each property had something to say, by its id. */
   readonly exercised: ReadonlyMap<string, number>;
   /** What is wrong with a step; the same list again and again. */
@@ -17,8 +17,8 @@ export interface Bench {
   judgeRun(steps: readonly SharedDataStep[]): readonly (readonly [step: number, objection: Objection])[];
 }
 
-/** A bench of those of the properties that are about shared-data clusters. */
-export function newBench(all: readonly Property[]): Bench {
+/** A judge made of those of the properties that are about shared-data clusters. */
+export function newStepJudge(all: readonly Property[]): StepJudge {
   const properties = all.filter(isAboutSharedData);
   const exercised = new Map(properties.map(({ id }) => [id, 0]));
   const objections: Objection[] = [];

@@ -6,8 +6,8 @@ import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { Job, Meta, SharedDataState, Task } from '../../../model/snapshot/state.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
 import { newStory, type Story } from '../../judging/index.ts';
-import { entered } from './book.ts';
-import { keyOf } from './key.ts';
+import { entered } from './history.ts';
+import { stateKey } from './key.ts';
 import { newLens } from './lens.ts';
 import type { SharedDataScope } from './scope.ts';
 import { sharedDataScopes } from './scopes.ts';
@@ -22,8 +22,8 @@ interface Told {
   readonly story: Story;
 }
 
-function textOf({ state, story }: Told, spent = 0): string {
-  const { left, right } = keyOf(lens, state, story, spent);
+function keyText({ state, story }: Told, spent = 0): string {
+  const { left, right } = stateKey(lens, state, story, spent);
   return `${left}/${right}`;
 }
 
@@ -166,30 +166,30 @@ function other(value: unknown): unknown {
 
 describe('key of a shared-data cluster', () => {
   it.each(Object.entries(changes).filter(([, change]) => typeof change !== 'string'))('notices %s', (_, change) => {
-    expect(textOf({ state: { ...state, ...Object(change) }, story })).not.toBe(textOf(busy));
+    expect(keyText({ state: { ...state, ...Object(change) }, story })).not.toBe(keyText(busy));
   });
 
   it.each(Object.entries(metaChanges))('notices %s of the metadata', (_, change) => {
-    expect(textOf({ state: { ...state, meta: { ...meta, ...Object(change) } }, story })).not.toBe(textOf(busy));
+    expect(keyText({ state: { ...state, meta: { ...meta, ...Object(change) } }, story })).not.toBe(keyText(busy));
   });
 
   it.each(Object.entries(jobChanges))('notices %s of a job', (_, change) => {
     const jobs = meta.manager.jobs.map((each) => (each === job ? { ...each, ...change } : each));
     const manager = { ...meta.manager, jobs };
-    expect(textOf({ state: { ...state, meta: { ...meta, manager } }, story })).not.toBe(textOf(busy));
+    expect(keyText({ state: { ...state, meta: { ...meta, manager } }, story })).not.toBe(keyText(busy));
   });
 
   const fields = Object.entries(story).filter(([field]) => !apart.includes(field));
   it.each(fields)('notices %s of the story', (field, value) => {
-    expect(textOf({ state, story: { ...story, [field]: other(value) } })).not.toBe(textOf(busy));
+    expect(keyText({ state, story: { ...story, [field]: other(value) } })).not.toBe(keyText(busy));
   });
 
   it('tells what a job may have captured, as long as it can be restored', () => {
     const [known, capture] = [...story.captures][0] ?? expect.fail('nothing captured');
     const captures = new Map(story.captures).set(known, { ...capture, generation: 7 });
-    expect(textOf({ state, story: { ...story, captures } })).not.toBe(textOf(busy));
+    expect(keyText({ state, story: { ...story, captures } })).not.toBe(keyText(busy));
     const more = new Map(story.captures).set('automated_cluster_snapshot_1704067999000', capture);
-    expect(textOf({ state, story: { ...story, captures: more } })).toBe(textOf(busy));
+    expect(keyText({ state, story: { ...story, captures: more } })).toBe(keyText(busy));
   });
 
   it('forgets moments that are like the one before', () => {
@@ -198,44 +198,44 @@ describe('key of a shared-data cluster', () => {
     const moment = first ?? expect.fail('no moment');
     const repeated = [moment, { ...moment }, ...later];
     const captures = new Map(story.captures).set(known, { ...capture, moments: repeated });
-    expect(textOf({ state, story: { ...story, captures } })).toBe(textOf(busy));
+    expect(keyText({ state, story: { ...story, captures } })).toBe(keyText(busy));
     const other = new Map(captures).set(known, {
       ...capture,
       moments: [...repeated, { ...moment, computeNodes: ['x'] }],
     });
-    expect(textOf({ state, story: { ...story, captures: other } })).not.toBe(textOf(busy));
+    expect(keyText({ state, story: { ...story, captures: other } })).not.toBe(keyText(busy));
   });
 
   it('tells what a restore that goes on is about', () => {
     const { restoration } = run(busy, { do: 'restore', source: { from: 'meta' } }).story;
     const begun = restoration === undefined ? expect.fail('no restore') : { ...restoration, isOver: false };
     const texts = [undefined, begun, { ...begun, source: 'x' }, { ...begun, isOver: true }].map((each) =>
-      textOf({ state, story: { ...story, restoration: each } }),
+      keyText({ state, story: { ...story, restoration: each } }),
     );
     expect(new Set(texts).size).toBe(4);
     const over = { ...begun, isOver: true, source: 'x' };
-    expect(textOf({ state, story: { ...story, restoration: over } })).toBe(texts[3]);
+    expect(keyText({ state, story: { ...story, restoration: over } })).toBe(texts[3]);
   });
 
   it('tells since when OFF has held, as long as there is something from before', () => {
     const older = { ...story, olderJobs: new Set([job.name]), offSinceMs: state.nowMs - 5000 };
     const later = { ...older, offSinceMs: state.nowMs - 6000 };
-    expect(textOf({ state, story: older })).not.toBe(textOf({ state, story: later }));
+    expect(keyText({ state, story: older })).not.toBe(keyText({ state, story: later }));
   });
 
   it('tells what a crashed FE showed last', () => {
     const down = { ...state, isUp: false };
-    expect(textOf({ state: { ...down, lastSeenMs: state.nowMs }, story })).not.toBe(textOf({ state: down, story }));
+    expect(keyText({ state: { ...down, lastSeenMs: state.nowMs }, story })).not.toBe(keyText({ state: down, story }));
   });
 
   it('notices what has been spent', () => {
-    expect(textOf(busy, 1)).not.toBe(textOf(busy, 2));
+    expect(keyText(busy, 1)).not.toBe(keyText(busy, 2));
   });
 
   it('tells what lies in the bucket apart, and in what an image holds', () => {
     const removed = run(busy, { do: 'damageSnapshot', job: 1, part: 'ROLE', how: 'remove' });
     const cut = run(busy, { do: 'damageSnapshot', job: 1, part: 'feImage', how: 'truncate' });
-    const texts = [busy, removed, cut].map(({ state: { bucket } }) => textOf({ state: { ...state, bucket }, story }));
+    const texts = [busy, removed, cut].map(({ state: { bucket } }) => keyText({ state: { ...state, bucket }, story }));
     expect(new Set(texts).size).toBe(3);
   });
 
@@ -257,23 +257,23 @@ describe('key of a shared-data cluster', () => {
     expect(again.state.meta.manager.jobs.map(({ id }) => id)).not.toEqual(
       early.state.meta.manager.jobs.map(({ id }) => id),
     );
-    expect(textOf(again)).toBe(textOf(early));
+    expect(keyText(again)).toBe(keyText(early));
   });
 
   it('does not care in which order a folder was filled', () => {
     const orders = [0, 1, 2, 3].map((choice) => {
       const { state: begun } = run(first, interval(20), { do: 'enableSnapshots' }, pass(23));
       const { state: done } = sharedDataStep(referenceSnapshotRules, begun, pass(5), (count) => choice % count);
-      return textOf({ state: done, story });
+      return keyText({ state: done, story });
     });
     expect(new Set(orders).size).toBe(1);
   });
 
   it('tells how far a clock that was set back is behind the names that there are', () => {
     const set = (seconds: number): Told => run(busy, { do: 'stepClock', seconds });
-    const back = [30, 31].map((seconds) => textOf({ state: set(-seconds).state, story }));
+    const back = [30, 31].map((seconds) => keyText({ state: set(-seconds).state, story }));
     expect(back[0]).not.toBe(back[1]);
-    const forward = [30, 31].map((seconds) => textOf({ state: set(seconds).state, story }));
+    const forward = [30, 31].map((seconds) => keyText({ state: set(seconds).state, story }));
     expect(forward[0]).toBe(forward[1]);
   });
 });

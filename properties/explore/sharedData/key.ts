@@ -13,7 +13,7 @@ import { add, addNumber } from './skeleton.ts';
  * @param spent what has been used of the scope's budgets.
  * @returns the lens's own print, which the next call overwrites.
  */
-export function keyOf(lens: Lens, state: SharedDataState, story: Story, spent: number): Fingerprint {
+export function stateKey(lens: Lens, state: SharedDataState, story: Story, spent: number): Fingerprint {
   const { bones } = lens;
   restart(bones, spent);
   bones.kinds.length = 0;

@@ -7,9 +7,9 @@ import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
 import { properties } from '../../catalog.ts';
 import { isAboutSharedData, newStory, type Story } from '../../judging/index.ts';
-import { entered } from './book.ts';
-import { newBench } from './judging.ts';
-import { keyOf } from './key.ts';
+import { entered } from './history.ts';
+import { newStepJudge } from './judging.ts';
+import { stateKey } from './key.ts';
 import { newLens } from './lens.ts';
 import type { SharedDataScope } from './scope.ts';
 import { sharedDataScopes } from './scopes.ts';
@@ -24,7 +24,7 @@ interface Told extends Looked {
 /** Takes steps in a scope, and says what is wrong with each and which key it leads to. */
 function walker(scope: SharedDataScope, behaviour: typeof main) {
   const lens = newLens(scope);
-  const bench = newBench(properties.filter(isAboutSharedData));
+  const stepJudge = newStepJudge(properties.filter(isAboutSharedData));
   const rules = referenceSnapshotRules;
   const state = initialSharedDataState(behaviour, scope.topology);
   const start: Told = { state, look: lookAt(rules, state), story: newStory() };
@@ -33,14 +33,14 @@ function walker(scope: SharedDataScope, behaviour: typeof main) {
     const look = lookAt(rules, next, told);
     const views = { before: told.look, after: look, beforeMs: told.state.nowMs, afterMs: next.nowMs };
     const seen = { index, command, outcome, ...views, story: told.story, profile: documented };
-    const wrong = bench.judge(seen).map(({ property, kind }) => `${property}: ${kind}`);
+    const wrong = stepJudge.judge(seen).map(({ property, kind }) => `${property}: ${kind}`);
     return { told: { state: next, look, story: entered(told.story, seen) }, wrong };
   };
-  const textOf = ({ state: at, story }: Told): string => {
-    const { left, right } = keyOf(lens, at, story, 0);
+  const keyText = ({ state: at, story }: Told): string => {
+    const { left, right } = stateKey(lens, at, story, 0);
     return `${left}/${right}`;
   };
-  return { start, step, textOf };
+  return { start, step, keyText };
 }
 
 /** More than the scope allows: what is forgotten must not matter whatever comes. */
@@ -63,7 +63,7 @@ describe('states with one key', () => {
     ...sharedDataScopes.map((scope) => ({ scope, name: scope.name, behaviour: documented })),
     ...sharedDataScopes.map((scope) => ({ scope, name: scope.name, behaviour: main })),
   ])('go on alike in $name', { tags: 'long' }, ({ scope, behaviour }) => {
-    const { start, step, textOf } = walker(scope, behaviour);
+    const { start, step, keyText } = walker(scope, behaviour);
     const letters = lettersOf(scope);
     const { prologue = [] } = scope;
     const known = new Map<string, Told>();
@@ -74,8 +74,8 @@ describe('states with one key', () => {
         let told = start;
         for (const [index, [command, choice]] of [...prologue.map((each) => [each, 0] as const), ...moves].entries()) {
           told = step(told, command, index, choice).told;
-          const other = known.get(textOf(told));
-          if (other === undefined) known.set(textOf(told), told);
+          const other = known.get(keyText(told));
+          if (other === undefined) known.set(keyText(told), told);
           else if (other.state.nowMs !== told.state.nowMs) met += compare(told, other);
         }
       }),
@@ -85,7 +85,7 @@ describe('states with one key', () => {
       for (const letter of letters) {
         const [mine, its] = [step(one, letter, 99, 1), step(other, letter, 99, 1)];
         expect(mine.wrong).toEqual(its.wrong);
-        expect(textOf(mine.told)).toBe(textOf(its.told));
+        expect(keyText(mine.told)).toBe(keyText(its.told));
       }
       return 1;
     }

@@ -9,9 +9,9 @@ import type { SharedDataStep } from '../../judging/index.ts';
 import { newStory, type Story } from '../../judging/index.ts';
 import type { Ending, World } from '../breadth.ts';
 import type { Objection } from '../result.ts';
-import { entered } from './book.ts';
-import type { Bench } from './judging.ts';
-import { keyOf } from './key.ts';
+import { entered } from './history.ts';
+import type { StepJudge } from './judging.ts';
+import { stateKey } from './key.ts';
 import { type Lens, newLens } from './lens.ts';
 import type { SharedDataScope } from './scope.ts';
 
@@ -23,7 +23,7 @@ export interface WorldOptions {
   /** How the system behaves. */
   readonly behaviour: Profile;
   readonly rules: SnapshotRules;
-  readonly bench: Bench;
+  readonly stepJudge: StepJudge;
   /** Whether runs are brought to their end. */
   readonly ends: boolean;
   readonly onState?: ((state: SharedDataState, story: Story, spent: number) => void) | undefined;
@@ -68,7 +68,7 @@ function worldFrom(options: WorldOptions, first: Node): World<Node, Taken> {
   const start = (scope.prologue ?? []).length;
   return {
     first,
-    firstPrint: () => keyOf(lens, first.state, first.story, 0),
+    firstPrint: () => stateKey(lens, first.state, first.story, 0),
     leave: ({ state, story }, spent) => onState?.(state, story, spent),
     isRepetition: () => false,
     take: (node, command, depth, choose) => stepFrom(options, node, command, start + depth, choose),
@@ -89,18 +89,18 @@ interface Taken {
   node(): Node;
 }
 
-function printOf(lens: Lens, { state, story }: Taken, spent: number): ReturnType<typeof keyOf> {
-  return keyOf(lens, state, story, spent);
+function printOf(lens: Lens, { state, story }: Taken, spent: number): ReturnType<typeof stateKey> {
+  return stateKey(lens, state, story, spent);
 }
 
 function stepFrom(options: WorldOptions, node: Node, command: Command, index: number, choose: Choose): Taken {
-  const { rules, profile, bench } = options;
+  const { rules, profile, stepJudge } = options;
   const { state: before, look: seen, story: told, last } = node;
   const { state, outcome } = sharedDataStep(rules, before, command, choose);
   const look = lookAt(rules, state, node);
   const views = { before: seen, after: look, beforeMs: before.nowMs, afterMs: state.nowMs };
   const step: SharedDataStep = { index, command, outcome, ...views, story: told, profile };
-  const objections = bench.judge(step).slice();
+  const objections = stepJudge.judge(step).slice();
   const story = entered(told, step);
   return {
     objections,
@@ -128,7 +128,7 @@ function endingsOf(options: WorldOptions, node: Node): readonly Ending[] {
     for (const objection of next.objections) endings.push({ objection, commands: epilogue.slice(0, nth + 1) });
     at = next.node();
   });
-  for (const [nth, objection] of options.bench.judgeRun(stepsTo(at))) {
+  for (const [nth, objection] of options.stepJudge.judgeRun(stepsTo(at))) {
     endings.push({ objection, commands: epilogue.slice(0, Math.max(0, nth + 1 - past.length)) });
   }
   return endings;

@@ -1,3 +1,4 @@
+import { memoized } from '../../../model/memo.ts';
 import type { VolumeView } from '../../../model/views/sharedData.ts';
 import { Folders, type Say, type SharedDataProperty, type SharedDataStep, type Watcher } from '../../judging/index.ts';
 import { movedBy } from '../differences.ts';
@@ -162,5 +163,7 @@ function isAboutVolumes(kind: SharedDataStep['command']['do']): boolean {
 }
 
 function nodesOf({ after }: SharedDataStep): string {
-  return JSON.stringify([after.frontends, after.computeNodes, after.catalog.volumes]);
+  return printed(after.frontends) + printed(after.computeNodes) + printed(after.catalog.volumes);
 }
+
+const printed = memoized((list: readonly unknown[]) => JSON.stringify(list));

@@ -5,7 +5,7 @@ import { enter, Faults, type Ledger, newLedger } from '../judging/index.ts';
 import { type Fingerprint, mix, mixText, newFingerprint, restart } from './fingerprint.ts';
 
 /** A ledger that is never changed again, with what the key of a state needs of it. */
-export interface Book {
+export interface History {
   readonly ledger: Ledger;
   /** Loads that were answered as committed, by label: what they are called when names do not matter. */
   readonly numbers: ReadonlyMap<string, number>;
@@ -15,25 +15,31 @@ export interface Book {
   readonly rest: Fingerprint;
 }
 
-/** The book of a run that has not begun. */
-export function openBook(): Book {
+/** The history of a run that has not begun. */
+export function openHistory(): History {
   const ledger = newLedger();
-  return bookOf(ledger, restOf(ledger));
+  return historyOf(ledger, restOf(ledger));
 }
 
 /** Whether the ledger stays as it is: nothing but time passed, or a look at the system has shown nothing that was open. */
-export function leavesBook({ ledger: { waiting } }: Book, command: Command, outcome: Outcome): boolean {
+export function leavesHistory({ ledger: { waiting } }: History, command: Command, outcome: Outcome): boolean {
   if (!Faults.isQuiet(command)) return false;
   if (waiting.size === 0 || outcome.kind !== 'answered') return true;
   return !outcome.contents.some(({ loads }) => loads.some((label) => waiting.has(label)));
 }
 
-/** The book once the command has been entered; the one before stays as it was. */
-export function entered(book: Book, command: Command, outcome: Outcome, after: Observation, profile: Profile): Book {
-  if (leavesBook(book, command, outcome)) return book;
-  const ledger = branch(book.ledger, command.do);
+/** The history once the command has been entered; the one before stays as it was. */
+export function entered(
+  history: History,
+  command: Command,
+  outcome: Outcome,
+  after: Observation,
+  profile: Profile,
+): History {
+  if (leavesHistory(history, command, outcome)) return history;
+  const ledger = branch(history.ledger, command.do);
   enter(ledger, command, outcome, after, profile);
-  return bookOf(ledger, writesLittle.has(command.do) ? book.rest : restOf(ledger));
+  return historyOf(ledger, writesLittle.has(command.do) ? history.rest : restOf(ledger));
 }
 
 type Own = { -readonly [Field in keyof Ledger]: Ledger[Field] };
@@ -152,8 +158,8 @@ function copyOf(value: unknown): unknown {
 /** How far apart the numbers of loads of different partitions are. */
 const PARTITION_STRIDE = 0x1000;
 
-/** The book of a ledger; `rest` is the print of what loads have no part in. */
-function bookOf(ledger: Ledger, rest: Fingerprint): Book {
+/** The history of a ledger; `rest` is the print of what loads have no part in. */
+function historyOf(ledger: Ledger, rest: Fingerprint): History {
   const numbers = new Map<string, number>();
   let base = 0;
   for (const labels of ledger.committed.values()) {
@@ -193,12 +199,12 @@ function restOf(ledger: Ledger): Fingerprint {
   const { labels, failed, acknowledged, committed, waiting, ...rest } = apart;
   const print = newFingerprint();
   restart(print, 0);
-  mixText(print, textOf(rest));
+  mixText(print, canonicalText(rest));
   return print;
 }
 
 /** Everything that a value holds, in its order. */
-function textOf(value: unknown): string {
+function canonicalText(value: unknown): string {
   if (value instanceof Set || Array.isArray(value)) return textOfAll(value);
   if (value instanceof Map) return value.size === 0 ? '' : textOfAll([...value].flat());
   return typeof value === 'object' && value !== null ? `{${textOfAll(Object.values(value))}}` : String(value);
@@ -206,6 +212,6 @@ function textOf(value: unknown): string {
 
 function textOfAll(values: Iterable<unknown>): string {
   let text = '';
-  for (const value of values) text += `${textOf(value)};`;
+  for (const value of values) text += `${canonicalText(value)};`;
   return text;
 }

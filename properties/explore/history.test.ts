@@ -5,35 +5,35 @@ import { profileNamed } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import { initialState, step } from '../../model/replication/step.ts';
 import { enter, newLedger } from '../judging/index.ts';
-import { type Book, entered, openBook } from './book.ts';
+import { entered, type History, openHistory } from './history.ts';
 import { firstLook, nextLook } from './looking.ts';
 import { scopes } from './scopes.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
-describe('books', () => {
+describe('histories', () => {
   for (const scope of scopes) {
     it(`tell in '${scope.name}' what a ledger tells, and are never changed`, () => {
       const letters = scope.alphabet.flatMap(({ commands }) => commands);
-      const prints = new Map<string, Book['print']>();
+      const prints = new Map<string, History['print']>();
       fc.assert(
         fc.property(fc.array(fc.constantFrom(...letters), { minLength: 5, maxLength: 30 }), (commands) => {
           const ledger = newLedger();
-          let book = openBook();
+          let history = openHistory();
           let state = initialState(profile, scope.topology);
           let look = firstLook(state);
           for (const command of commands) {
             const result = step(referenceRules, state, command, () => 0);
             const after = nextLook(result.state, state, look, result.touched);
-            const before = structuredClone(book.ledger);
-            const next = entered(book, command, result.outcome, after, profile);
-            expect(book.ledger).toEqual(before);
+            const before = structuredClone(history.ledger);
+            const next = entered(history, command, result.outcome, after, profile);
+            expect(history.ledger).toEqual(before);
             enter(ledger, command, result.outcome, after, profile);
             expect(next.ledger).toEqual(ledger);
             const text = inspect(ledger, { depth: null });
             expect(next.print, 'however the ledger came to hold this').toEqual(prints.get(text) ?? next.print);
             prints.set(text, next.print);
-            [book, state, look] = [next, result.state, after];
+            [history, state, look] = [next, result.state, after];
           }
         }),
         { numRuns: 15 },

@@ -1,7 +1,7 @@
 import type { Fingerprint } from './fingerprint.ts';
 
 /** A growing set of 64-bit fingerprints, which are numbered in the order in which they came. */
-export interface Seen {
+export interface VisitedSet {
   readonly size: number;
   /** Puts the fingerprint in; false when it was there already. */
   add(print: Fingerprint): boolean;
@@ -15,7 +15,7 @@ const smallest = 1 << 12;
 const WORDS = 3;
 
 /** A set without members: open addressing in one flat array, 32 bytes a member at the most. */
-export function newSeen(): Seen {
+export function newVisitedSet(): VisitedSet {
   let table = new Int32Array(WORDS * smallest);
   let mask = smallest - 1;
   let size = 0;

@@ -6,7 +6,7 @@ import type { CloneEnd, State, Tablet, Task } from '../../model/replication/stat
 import { at } from '../../model/vector.ts';
 import { type Fingerprint, mix, mixPrint, mixText, newFingerprint, restart } from './fingerprint.ts';
 
-/** The parts of what a client sees, by their places in a sight. */
+/** The parts of what a client sees, in the order of their prints. */
 export const views = { backends: 0, tables: 1, tablets: 2, tasks: 3, slots: 4, hints: 5, load: 6 } as const;
 
 /**
@@ -14,31 +14,31 @@ export const views = { backends: 0, tables: 1, tablets: 2, tasks: 3, slots: 4, h
  * look the same, ids and names included, but for the moment at which they are seen: times count as far as they are away
  * from it.
  */
-export interface Sight {
+export interface ViewPrints {
   state: State;
   /** The parts whose prints are made, as bits of their places. */
   made: number;
   readonly prints: readonly Fingerprint[];
 }
 
-/** The sight of a state. */
-export function sightOf(state: State): Sight {
+/** The prints of what a client sees of a state. */
+export function viewPrintsOf(state: State): ViewPrints {
   return { state, made: 0, prints: Object.values(views).map(newFingerprint) };
 }
 
 /** Turns to another state; parts that both states share keep their prints. */
-export function turnTo(sight: Sight, state: State): void {
-  sight.made &= sharedParts(state, sight.state);
-  sight.state = state;
+export function turnTo(viewPrints: ViewPrints, state: State): void {
+  viewPrints.made &= sharedParts(state, viewPrints.state);
+  viewPrints.state = state;
 }
 
 /** Mixes a part of what is seen in. */
-export function mixPart(print: Fingerprint, sight: Sight, part: number): void {
-  const made = sight.prints[part];
+export function mixPart(print: Fingerprint, viewPrints: ViewPrints, part: number): void {
+  const made = viewPrints.prints[part];
   if (made === undefined) return;
-  if ((sight.made & (1 << part)) === 0) {
-    makePart(made, sight.state, part);
-    sight.made |= 1 << part;
+  if ((viewPrints.made & (1 << part)) === 0) {
+    makePart(made, viewPrints.state, part);
+    viewPrints.made |= 1 << part;
   }
   mixPrint(print, made);
 }

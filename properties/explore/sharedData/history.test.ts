@@ -5,7 +5,7 @@ import { lookAt } from '../../../model/snapshot/look.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
 import { enterStory, newStory, type Story } from '../../judging/index.ts';
-import { entered } from './book.ts';
+import { entered } from './history.ts';
 import { sharedDataScopes } from './scopes.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');

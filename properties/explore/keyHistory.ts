@@ -1,21 +1,21 @@
 import type { State, Tablet } from '../../model/replication/state.ts';
 import { at } from '../../model/vector.ts';
 import { Cluster } from '../judging/index.ts';
-import type { Book } from './book.ts';
 import { mix, mixPrint } from './fingerprint.ts';
 import { type Frame, printFor, tags } from './frame.ts';
+import type { History } from './history.ts';
 
 /** What the ledger knows and the state does not. */
-export function mixBook(frame: Frame, state: State, { ledger, print }: Book): void {
+export function mixHistory(frame: Frame, state: State, { ledger, print }: History): void {
   mixPrint(frame.whole, print);
   if (ledger.lost.size > 0) mixLost(frame, state, ledger.lost);
   if (ledger.orphans.size > 0) mixOrphans(frame, state, ledger.orphans);
   for (const name of ledger.disturbedBackends) {
     const backend = state.backends.find((candidate) => candidate.name === name);
-    if (backend !== undefined) mix(printFor(frame, state, backend.id), tags.bookDisk);
+    if (backend !== undefined) mix(printFor(frame, state, backend.id), tags.historyDisk);
   }
   for (const { firstMs, latestMs } of ledger.hints.values()) {
-    mix(frame.whole, tags.bookHint);
+    mix(frame.whole, tags.historyHint);
     mix(frame.whole, state.nowMs - firstMs);
     mix(frame.whole, state.nowMs - latestMs);
   }
@@ -30,7 +30,7 @@ function mixLost(frame: Frame, state: State, lost: ReadonlySet<string>): void {
     for (const { id, name } of state.backends) {
       if (!lost.has(`${place}/${name}`)) continue;
       const print = printFor(frame, state, id);
-      mix(print, tags.bookLost);
+      mix(print, tags.historyLost);
       mix(print, tablet.ordinal);
     }
   });

@@ -1,11 +1,11 @@
 import type { Ledger } from '../judging/index.ts';
 import { AskedLedger } from './askedLedger.ts';
 import { type Asked, ledgerFields } from './asking.ts';
-import type { Book } from './book.ts';
+import type { History } from './history.ts';
 
-/** A book with a number that tells what it holds. */
+/** A history with a number that tells what it holds. */
 export interface Entry {
-  readonly book: Book;
+  readonly history: History;
   readonly number: number;
   /** The same for each field of its ledger. */
   readonly fields: readonly number[];
@@ -13,18 +13,18 @@ export interface Entry {
   readonly asked: Ledger;
 }
 
-/** Keeps one of all books that hold the same. */
-export interface Library {
+/** Keeps one of all histories that hold the same. */
+export interface HistoryPool {
   /**
-   * The entry of a book that holds the same as this one.
+   * The entry of a history that holds the same as this one.
    *
-   * @param before the entry of the book that it was made from: what both share need not be read.
+   * @param before the entry of the history that it was made from: what both share need not be read.
    */
-  entryOf(book: Book, before?: Entry): Entry;
+  entryOf(history: History, before?: Entry): Entry;
 }
 
-/** A library without books, which notes what is asked of their ledgers. */
-export function newLibrary(noted: Asked): Library {
+/** A pool without histories, which notes what is asked of their ledgers. */
+export function newHistoryPool(noted: Asked): HistoryPool {
   const entries = new Map<string, Entry>();
   const texts = new Map<string, number>();
   const numberOf = (text: string): number => {
@@ -33,23 +33,24 @@ export function newLibrary(noted: Asked): Library {
     return number;
   };
   return {
-    entryOf: (book, before) => {
-      const { ledger } = book;
+    entryOf: (history, before) => {
+      const { ledger } = history;
       const fields = ledgerFields.map((field, nth) => {
-        const isShared = before !== undefined && Reflect.get(before.book.ledger, field) === Reflect.get(ledger, field);
-        return (isShared ? before.fields[nth] : undefined) ?? numberOf(textOf(ledger, field));
+        const isShared =
+          before !== undefined && Reflect.get(before.history.ledger, field) === Reflect.get(ledger, field);
+        return (isShared ? before.fields[nth] : undefined) ?? numberOf(fieldText(ledger, field));
       });
       const key = fields.join();
       const known = entries.get(key);
       if (known !== undefined) return known;
-      const entry = { book, number: entries.size, fields, asked: new AskedLedger(ledger, noted) };
+      const entry = { history, number: entries.size, fields, asked: new AskedLedger(ledger, noted) };
       entries.set(key, entry);
       return entry;
     },
   };
 }
 
-function textOf(ledger: Ledger, field: string): string {
+function fieldText(ledger: Ledger, field: string): string {
   return JSON.stringify(Reflect.get(ledger, field), (_, value: unknown) =>
     value instanceof Set || value instanceof Map ? [...value] : value,
   );
