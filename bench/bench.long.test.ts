@@ -116,7 +116,7 @@ describe('the program', () => {
       profile: 'documented-3.4',
       rounds: 1,
       variants: [{ name: 'campaign' }, { name: 'campaign, no recall' }, { name: 'bare loop' }, { name: 'fc.commands' }],
-      targets: [{ atLeast: 0.4 }, { atLeast: 3 }, { atLeast: 0.5 }],
+      targets: [{ atLeast: 0.4 }, { atLeast: 3 }, { atLeast: 0.5 }, { atLeast: 0.5 }, { atLeast: 1.85 }],
       stepCost: [
         { tablets: 100, stepRatio: 1, judgedRatio: 1 },
         { tablets: 200, failures: [] },
@@ -129,6 +129,7 @@ describe('the program', () => {
     [['--tablets', '0'], 'must be a whole number'],
     [['--rounds', 'x'], 'must be a whole number'],
     [['--format', 'xml'], 'unknown format'],
+    [['--against', 'nowhere'], 'npm run build'],
     [['--fast'], 'unknown option'],
   ])('refuses %j', async (args, message) => {
     const { code, stdout, stderr } = await run(args);

@@ -2,9 +2,11 @@ import { bareLoop } from './bareLoop.ts';
 import { campaign, campaignWithoutRecall } from './campaign.ts';
 import { fcCommands } from './commands/variant.ts';
 import { type BenchDocument, documentOf } from './document.ts';
+import { earlierCampaign } from './earlier.ts';
 import { exploreSpeed } from './explore.ts';
 import { measure } from './rounds.ts';
 import { stepCost } from './stepCost.ts';
+import { threadSpeedUp } from './threads.ts';
 import type { Setting, Variant } from './variant.ts';
 
 /** How much is measured. */
@@ -17,6 +19,8 @@ export interface Effort {
   readonly tablets: readonly number[];
   /** The most commands of a run in the exhaustive search; all runs of the scope when absent. */
   readonly depth?: number;
+  /** A built clone of another commit, whose campaign is measured as well. */
+  readonly against?: string;
   /** Told what is measured next. */
   readonly onPhase: (phase: string) => void;
 }
@@ -34,8 +38,9 @@ export function variantsOf(setting: Setting): readonly Variant[] {
 
 /** Measures everything, in one process. */
 export async function bench(setting: Setting, effort: Effort): Promise<BenchDocument> {
-  const { rounds, roundMs, seed, tablets, depth, onPhase } = effort;
-  const variants = variantsOf(setting);
+  const { rounds, roundMs, seed, tablets, depth, against, onPhase } = effort;
+  const earlier = against === undefined ? [] : [await earlierCampaign(against, setting.profile.name)];
+  const variants = [...variantsOf(setting), ...earlier];
   onPhase(variants.map(({ name }) => name).join(', '));
   const measured = await measure(variants, { rounds, roundMs, warmUpMs: warmUpTurns * roundMs, seed });
   const costs = tablets.map((count) => {
@@ -44,5 +49,6 @@ export async function bench(setting: Setting, effort: Effort): Promise<BenchDocu
   });
   onPhase('the exhaustive search');
   const explored = await exploreSpeed(setting, rounds, roundMs, depth);
-  return documentOf(setting.profile.name, measured, costs, explored);
+  onPhase('two threads');
+  return documentOf(setting.profile.name, measured, costs, explored, await threadSpeedUp(setting, rounds, roundMs));
 }

@@ -41,10 +41,8 @@ export interface BenchDocument {
 const promises = [
   { of: 'campaign', over: 'bare loop', atLeast: 0.4 },
   { of: 'campaign', over: 'fc.commands', atLeast: 3 },
+  { of: 'campaign', over: 'earlier campaign', atLeast: 2 },
 ] as const;
-
-/** How much of the speed of the bare steps the exhaustive search must reach. */
-const EXPLORE_AT_LEAST = 0.5;
 
 /** Puts what was measured into numbers that can be compared. */
 export function documentOf(
@@ -52,6 +50,7 @@ export function documentOf(
   measured: readonly Measured[],
   costs: readonly StepCost[],
   explore: ExploreSpeed,
+  threadSpeedUp: number,
 ): BenchDocument {
   const processors = cpus();
   return {
@@ -59,7 +58,12 @@ export function documentOf(
     profile,
     rounds: measured[0]?.rates.length ?? 0,
     variants: measured.map(numbersOf),
-    targets: [...promises.flatMap((promise) => targetOf(promise, measured)), exploreTarget(explore)],
+    targets: [
+      ...promises.flatMap((promise) => targetOf(promise, measured)),
+      target('search / bare steps', explore.ratio, 0.5),
+      target('largest / smallest cluster', (costs[0]?.judgedUs ?? 0) / (costs.at(-1)?.judgedUs ?? 1), 0.5),
+      target('two threads / one', threadSpeedUp, 1.85),
+    ],
     stepCost: costs.map((cost) => withGrowth(cost, costs[0] ?? cost)),
     explore,
   };
@@ -84,12 +88,11 @@ function targetOf({ of, over, atLeast }: (typeof promises)[number], measured: re
   const one = measured.find(({ name }) => name === of);
   const other = measured.find(({ name }) => name === over);
   if (one === undefined || other === undefined) return [];
-  const ratio = ratioOf(one, other);
-  return [{ name: `${of} / ${over}`, ratio: rounded(ratio), atLeast, reached: ratio >= atLeast }];
+  return [target(`${of} / ${over}`, ratioOf(one, other), atLeast)];
 }
 
-function exploreTarget({ ratio }: ExploreSpeed): Target {
-  return { name: 'search / bare steps', ratio, atLeast: EXPLORE_AT_LEAST, reached: ratio >= EXPLORE_AT_LEAST };
+function target(name: string, ratio: number, atLeast: number): Target {
+  return { name, ratio: rounded(ratio), atLeast, reached: ratio >= atLeast };
 }
 
 function withGrowth(cost: StepCost, smallest: StepCost): StepCostNumbers {

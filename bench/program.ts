@@ -20,6 +20,7 @@ interface Options {
   readonly seed: number;
   readonly tablets: readonly number[];
   readonly depth?: number;
+  readonly against?: string;
 }
 
 const mostTablets = 1_000_000;
@@ -55,6 +56,7 @@ function commandFor(io: Io): Command {
       [100, 1_000, 10_000, 100_000],
     )
     .option('--depth <n>', 'most commands of a run in the exhaustive search', integerValue('--depth', 1, 1_000))
+    .option('--against <clone>', 'a built clone of an earlier commit, whose campaign is compared with this one')
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
   return withProfile(withFormat(command));

@@ -1,3 +1,5 @@
+import { setFlagsFromString } from 'node:v8';
+
 /**
  * Flags that make the engine optimize later and inline less. A run spreads its time over a thousand small functions, and with the
  * engine's defaults, compiling them takes almost half of the processor time of the first minute: time that other threads then lack.
@@ -9,3 +11,8 @@ export const compilerFlags: readonly string[] = [
   '--no-turbo-escape',
   ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
 ];
+
+/** Sets them for all threads of this process. Only programs call this: a library has no business doing so. */
+export function tuneCompiler(): void {
+  for (const flag of compilerFlags) setFlagsFromString(flag);
+}

@@ -1,9 +1,8 @@
 #!/usr/bin/env node
-import { setFlagsFromString } from 'node:v8';
-import { compilerFlags } from './compiling.ts';
+import { tuneCompiler } from './compiling.ts';
 import { run } from './program.ts';
 
-for (const flag of compilerFlags) setFlagsFromString(flag);
+tuneCompiler();
 
 // A reader that has seen enough closes the pipe; that is no failure of ours.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {

@@ -243,11 +243,10 @@ function follow({ command, before, after }: Step, counts: Counts): void {
   // A failed clone has left no replica, but the statistics may have counted it while it ran.
   let isChanged = places !== counts.places || after.ended.length > 0;
   counts.places = places;
-  const mediumOf = new Map(after.touched.length === 0 ? [] : after.tables.map(({ name, medium }) => [name, medium]));
   for (const index of after.touched) {
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
-    const medium = (is === undefined ? undefined : mediumOf.get(is.table)) ?? counts.mediums.get(index);
+    const medium = (is === undefined ? undefined : Cluster.table(after, is.table)?.medium) ?? counts.mediums.get(index);
     if (medium === undefined) continue;
     counts.mediums.set(index, medium);
     if (placementOf(was) === placementOf(is)) continue;

@@ -6,8 +6,16 @@ import type { Step } from './property.ts';
 /** What a client sees of a cluster: its tables, its tablets and its backends. */
 
 export function table({ tables }: Observation, name: string): TableView | undefined {
-  return tables.find((candidate) => candidate.name === name);
+  if (tables[lastPlace]?.name !== name)
+    lastPlace = Math.max(
+      0,
+      tables.findIndex((candidate) => candidate.name === name),
+    );
+  return tables[lastPlace]?.name === name ? tables[lastPlace] : undefined;
 }
+
+/** Where a table was found last. Most properties ask for the same one in a step, and there may be thousands. */
+let lastPlace = 0;
 
 export function partition(of: TableView | undefined, name: string): PartitionView | undefined {
   return of?.partitions.find((candidate) => candidate.name === name);

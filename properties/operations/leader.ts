@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, Limits, type Property, type Say, Slots, type Step, Tablets } from '../judging/index.ts';
 
@@ -33,6 +34,7 @@ function judgeKept(step: Step, say: Say): void {
 }
 
 function changedTable({ before, after }: Step): string | undefined {
+  if (before.tables === after.tables) return undefined;
   const table = [...before.tables, ...after.tables].find(
     ({ name }) => definition(before, name) !== definition(after, name),
   );
@@ -44,7 +46,9 @@ function changedBackend({ before, after }: Step): string | undefined {
 }
 
 function changedReplica(step: Step): string | undefined {
-  for (const tablet of Cluster.allTablets(step.before)) {
+  for (const index of step.after.touched) {
+    const tablet = at(step.before.tablets, index);
+    if (tablet === undefined) continue;
     const now = Cluster.tabletWithId(step.after, tablet.tabletId);
     if (now === undefined || now === tablet) continue;
     const changed = tablet.replicas.find((row) => !isKept(step, row, Tablets.rowWithId(now, row.ReplicaId)));
