@@ -105,14 +105,16 @@ test.each(blocks('sql').filter(({ remark }) => remark === ''))('$place is answer
 async function optionsOf(command: string): Promise<readonly string[]> {
   let help = '';
   const stream = { write: (part: string) => (help += part) };
-  const code = await run([command, '--help'], { stdout: stream, stderr: stream, env: {} });
+  const code = await run([...command.split(' '), '--help'], { stdout: stream, stderr: stream, env: {} });
   return code === 0 ? [...help.matchAll(/^ +(--[a-z0-9-]+)/gm)].map(([, option = '']) => option) : [];
 }
 
 test('every command that a page names exists, and so do its options', async () => {
   const options = new Map<string, readonly string[]>();
   for (const { path: page, text } of pages) {
-    for (const [use, command = ''] of text.replaceAll('\\\n', ' ').matchAll(/npx tabletproof ([a-z-]+)[^`\n#]*/g)) {
+    for (const [use, command = ''] of text
+      .replaceAll('\\\n', ' ')
+      .matchAll(/npx tabletproof ((?:campaign )?[a-z-]+)[^`\n#]*/g)) {
       const known = options.get(command) ?? (await optionsOf(command));
       options.set(command, known);
       expect(known, `${page}: ${use}`).toEqual(expect.arrayContaining(use.match(/(?<= )--[a-z0-9-]+/g) ?? []));
