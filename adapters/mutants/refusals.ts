@@ -46,7 +46,7 @@ export const refusalMutants: readonly Mutant[] = [
   })),
   ...onSharedData.map((statement) => ({
     ...described(statement),
-    expected: ['RF-6'],
+    expected: [statement[0] === 'disableSnapshots' ? 'SN-14' : 'RF-6'],
     ...withSnapshotFault({ rejection: busyFor(statement) }),
   })),
   {

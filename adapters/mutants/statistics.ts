@@ -68,4 +68,11 @@ export const statisticsMutants: readonly Mutant[] = [
     story: 'The paths of a new backend get two slots, whatever is configured.',
     rules: withFault({ slotsOfNewPath: () => ({ total: 2, available: 2 }) }),
   },
+  {
+    name: 'moves-end-on-hdd',
+    clauses: ['R24'],
+    expected: ['LB-15'],
+    story: 'A move takes an HDD of its destination, also for a replica that lies on an SSD.',
+    rules: withFault({ mediumOfMove: () => 'HDD' }),
+  },
 ];

@@ -130,6 +130,8 @@ export interface Rules extends LoadRules, OperationRules, RestartRules {
   trustsStatistics(): boolean;
   /** The medium under which a replica is counted and moved: the one that its table asks for, or that of its disk. */
   countsUnder(): 'table' | 'disk';
+  /** The medium to which a replica is moved that is counted under this one. */
+  mediumOfMove(counted: Medium): Medium;
   /** The backends that new load statistics describe, given those of the cluster and those of the statistics before. */
   backendsCounted(backends: readonly Backend[], before: readonly Backend[]): readonly Backend[];
   /** Whether an ended task frees its tablet for the next one. */
@@ -349,6 +351,7 @@ export const citedRules: Cited<Rules> = {
   publicationCovers: cited(['R02'], () => true),
   preferredSources: cited(['R10'], (free) => free),
   trustsStatistics: cited(['R08', 'R25'], () => false),
+  mediumOfMove: cited(['R24'], (counted) => counted),
   countsUnder: cited(['R24', 'R25'], () => 'table'),
   backendsCounted: cited(['R25'], (backends) => backends),
   freesTablet: cited(['R09', 'R14'], () => true),

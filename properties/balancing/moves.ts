@@ -93,12 +93,10 @@ export function endsOf(step: Step, task: TaskRow, tablet: TabletView): Ends[] {
   });
 }
 
-/** The medium whose load a move evens out: that of its two paths where they agree, otherwise that of the table. */
+/** The medium whose load a move evens out: that of its table. Unknown when it ends on another one, for replicas may be counted under either. */
 export function mediumBalanced(step: Step, task: TaskRow, tablet: TabletView): Medium | undefined {
-  const from = pathIn(step, task.SrcBe, task.SrcPath)?.medium;
-  return from !== undefined && from === pathIn(step, task.DestBe, task.DestPath)?.medium
-    ? from
-    : mediumOf(step, tablet);
+  const asked = mediumOf(step, tablet);
+  return (pathIn(step, task.DestBe, task.DestPath)?.medium ?? asked) === asked ? asked : undefined;
 }
 
 /** The medium that the tablet's table asks for. */

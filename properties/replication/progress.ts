@@ -41,9 +41,14 @@ function watchRepairs(): Watcher {
       const repairs = (finished.get(key) ?? new Set()).add(Tasks.identity(task));
       finished.set(key, repairs);
       say.exercised();
-      if (repairs.size > VAIN_REPAIRS) tellVain(step, say, tablet, task);
+      if (repairs.size > VAIN_REPAIRS && !isByProfile(step, tablet)) tellVain(step, say, tablet, task);
     }
   };
+}
+
+/** Releases repair up to the visible version, and so in vain while a load waits (clones.md#incremental-and-full-clones). */
+function isByProfile({ profile, ledger }: Step, { table }: TabletView): boolean {
+  return profile.repairsUpTo === 'visible' && [...ledger.waiting.values()].includes(table);
 }
 
 function isFinishedRepair(task: TaskRow): boolean {

@@ -121,7 +121,15 @@ const hasQuorum: CanPublish = (_step, { writeQuorum }, { replicationNum }, holde
 
 /** What one replica holds the others get from it, and then there is a quorum again. */
 const canRecover: CanPublish = (step, { name, altering }, tablet) =>
-  !altering && !step.ledger.altering.has(name) && canBeWhole(step, tablet);
+  !altering && !step.ledger.altering.has(name) && canBeWhole(step, tablet) && !isStuckByProfile(step, tablet);
+
+/** In releases a replica that has missed a committed load neither gets it by a repair nor counts for any other (loads.md#publication). */
+function isStuckByProfile({ profile }: Step, { replicas, visibleVersion }: TabletView): boolean {
+  return (
+    profile.repairsUpTo === 'visible' &&
+    replicas.some((row) => !Tablets.isBad(row) && row.LastFailedVersion > visibleVersion)
+  );
+}
 
 function watchCommitted(canPublish: CanPublish): Watcher {
   const waiting = new Map<string, Committed>();

@@ -2,7 +2,7 @@ import type { Command, CommandKind } from '../../model/scenario.ts';
 import type { ClusterObject } from '../../model/snapshot/commands.ts';
 import type { CatalogView } from '../../model/views/sharedData.ts';
 import type { Say, SharedDataProperty, SharedDataStep } from '../judging/index.ts';
-import { isPoisoned, isStoreSound } from './conditions.ts';
+import { isStoreSound } from './conditions.ts';
 import { tableNamed } from './differences.ts';
 
 const statements: readonly CommandKind[] = [
@@ -53,13 +53,11 @@ function judgeStatement(step: SharedDataStep, say: Say): void {
     );
 }
 
-/** SN-11 judges ON. */
+/** SN-11 and SN-14 judge ON and OFF. */
 function isPermitted(step: SharedDataStep): boolean {
-  const { command, before, story } = step;
+  const { command, before } = step;
   const { catalog } = before;
   switch (command.do) {
-    case 'disableSnapshots':
-      return story.automation.state === 'on' && !isPoisoned(step);
     case 'setConfig':
       return intervalMsSetBy(command) > 0;
     case 'createVolume':
