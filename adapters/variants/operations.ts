@@ -144,4 +144,11 @@ export const operationVariants: readonly SoundVariant[] = [
           : undefined,
     },
   },
+  {
+    name: 'slots-changed-after-the-next-round',
+    clauses: ['R29', 'R30'],
+    story: 'one more round of the scheduler goes by the old number of slots',
+    profile: { slotsChange: 'nextRound' },
+    rules: { updatesSlotsFirst: () => false },
+  },
 ];

@@ -34,9 +34,10 @@ function tick(draft: Draft, mayGoOn: boolean): void {
   if (draft.state.running.length > 0 || draft.state.abandoned.length > 0) progressClones(draft);
   if (nowMs % config.checkerIntervalMs === 0 && hasToCheck(draft.state)) checkTablets(draft);
   if (nowMs % config.statisticsIntervalMs === 0 && canDismiss(draft)) dismissEmptied(draft);
-  takeOverSlots(draft);
+  if (draft.rules.updatesSlotsFirst()) takeOverSlots(draft);
   const isRefreshed = nextStatisticsMs(draft) <= nowMs;
   if (mayGoOn || draft.changes !== before || nextAgingMs(draft) <= nowMs) scheduleTasks(draft);
+  takeOverSlots(draft);
   if (isRefreshed && nowMs % config.schedulerIntervalMs === 0) refreshStatistics(draft);
 }
 

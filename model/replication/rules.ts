@@ -184,6 +184,8 @@ export interface Rules extends LoadRules, OperationRules, RestartRules {
   waitsForLoad(loadId: number, watermark: number): boolean;
   /** The number of slots that holds when this one is configured. */
   clampSlots(configured: number): number;
+  /** Whether a round of the scheduler takes over a new number of slots before it starts clones, rather than afterwards. */
+  updatesSlotsFirst(): boolean;
   /** The pool after a change of the configured number. */
   setSlots(pool: SlotPool, previous: number, next: number): SlotPool;
   /** The slots of a path that comes (back) when it had these before. */
@@ -377,6 +379,7 @@ export const citedRules: Cited<Rules> = {
   takesRepeatedReport: cited(['R10', 'R11'], () => false),
   waitsForLoad: cited(['R11'], (loadId, watermark) => loadId < watermark),
   clampSlots: cited(['R30'], clampSlotsPerPath),
+  updatesSlotsFirst: cited(['R30'], () => true),
   setSlots: cited(['R30'], setSlotsPerPath),
   slotsOfNewPath: cited(['R29', 'R30'], (slotsPerPath) => ({ total: slotsPerPath, available: slotsPerPath })),
   forgetsSlots: cited(['R29', 'R30'], () => true),

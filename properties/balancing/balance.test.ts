@@ -211,7 +211,7 @@ describe('balancing', () => {
       ...seconds(70),
     ];
     const moving: Partial<Rules> = { improves: () => true, balancesBetween: () => true };
-    const wrong: Partial<Rules> = { ...moving, suitsMedium: (medium, wanted) => medium !== wanted };
+    const wrong: Partial<Rules> = { ...moving, mediumOfMove: () => 'HDD' };
     expect((await judged(single, moving, 'documented-3.4', [hdd, ssd])).failed).not.toContain('LB-15');
     expect((await judged(single, wrong, 'documented-3.4', [hdd, ssd])).failed).toContain('LB-15');
   });

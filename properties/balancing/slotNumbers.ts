@@ -91,7 +91,12 @@ function judgeLowered(step: Step, say: Say): void {
   for (const path of after.slots) {
     const own = Slots.takersOf(path, after.running, step);
     const older = own.filter((task) => (task.LstSched ?? 0) <= before.nowMs);
-    if (older.length < path.TotalSlots) continue;
+    // The first round of the step may still have gone by the number that was shown before it.
+    if (
+      older.length < path.TotalSlots ||
+      before.slots.some((was) => isSamePath(was, path) && was.TotalSlots > older.length)
+    )
+      continue;
     say.exercised();
     // Clones that ran through the whole step were running when the newer one started.
     if (own.length > older.length)

@@ -252,8 +252,10 @@ function forgetTable(ledger: Ledger, table: string): void {
   ledger.rowBytes.delete(table);
 }
 
-/** Whether more clones run on a path than it will have slots, which may take a round to show. */
-function lowersSlots(command: Command, { slots }: Observation): boolean {
+/** Whether more clones may run on a path than it will have slots: those that run now, or that a last round by the old number starts. */
+function lowersSlots(command: Command, after: Observation): boolean {
   const configured = Limits.slotsSetBy(command);
-  return configured !== undefined && slots.some((path) => path.TotalSlots - path.AvailSlots > configured);
+  if (configured === undefined) return false;
+  if (after.slots.some((path) => path.TotalSlots - path.AvailSlots > configured)) return true;
+  return after.slots.some((path) => path.TotalSlots > configured) && after.tables.length > 0;
 }

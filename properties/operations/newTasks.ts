@@ -24,7 +24,9 @@ export function watchLateUrgency(): Watcher {
       if (task.OrigPrio !== 'VERY_HIGH') ordinary.add(task.Status);
       const key = Cluster.partitionKey(tablet.table, tablet.partition);
       const hint = step.ledger.hints.get(key);
-      if (hint === undefined || step.ledger.statusSet.has(key) || !ordinary.has(task.Status)) continue;
+      // A task that had to wait may have been born as a removal, which is urgent without any hint.
+      if (hint === undefined || task.FailedSched > 0 || step.ledger.statusSet.has(key) || !ordinary.has(task.Status))
+        continue;
       if (task.Create <= hint.latestMs + step.profile.hintLifetimeMs + 2 * step.profile.checkerIntervalMs) continue;
       say.exercised();
       if (task.OrigPrio === 'VERY_HIGH')

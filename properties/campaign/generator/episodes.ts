@@ -120,7 +120,7 @@ function silentLoss(random: Random, profile: Profile): readonly Command[] {
     table({ replicationNum: oneOf(random, [1, 3, 3]), buckets: 3 }),
     load(),
     oneIn(random, 2) ? { do: 'loseReplica', ...replicaOn('b1') } : { do: 'failDisk', backend: 'b1', disk: 0 },
-    ...oneOf(random, [[], [changeLeader], restart('b1')]),
+    ...oneOf(random, [[], [changeLeader], restart('b1'), restart('b1')]),
     untilSettled(profile),
     query,
   ];

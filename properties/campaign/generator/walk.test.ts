@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { commandKinds } from '../../../adapters/adapter.ts';
+import { commandKinds, showKinds } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { choiceTape } from '../../../model/choiceTape.ts';
 import { type ProfileName, profiles } from '../../../model/profile.ts';
@@ -63,6 +63,12 @@ describe('scenarios', () => {
       new Set([true, false]),
     );
     expect(drawn('operations', profile.name, 9, 1)[0]?.suite).toBe('operations');
+  });
+
+  it('of every suite about tablets show statements when operations are judged', () => {
+    const shows = ({ commands }: Scenario): boolean => commands.some((command) => showKinds.includes(command.do));
+    expect(drawn(allSuites, profile.name, 9, 12).filter(shows).length).toBeGreaterThanOrEqual(9);
+    expect(drawn('replication', profile.name, 9, 3).some(shows)).toBe(false);
   });
 
   it('are not drawn for a suite that nobody knows', () => {

@@ -1,7 +1,16 @@
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { type Emphasis, kindsIn, type Start, type Weights, weighed } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { brokenStore, type Episode, failingJobs, leftOver, otherVolume, protection, rareJobs } from './episodes.ts';
+import {
+  brokenStore,
+  type Episode,
+  failingJobs,
+  leftOver,
+  otherVolume,
+  protection,
+  rareJobs,
+  restartWithObjects,
+} from './episodes.ts';
 import { objectLetters, openingObjects } from './objects.ts';
 import { switchLetters } from './switches.ts';
 import { timeLetters } from './time.ts';
@@ -21,7 +30,14 @@ const letters = Object.keys(sharedDataLetters)
 
 /** How the commands of each of these suites are drawn. */
 export const sharedDataEmphases: Readonly<Record<SharedDataSuite, Emphasis<SharedDataState>>> = {
-  snapshot: emphasisOf('snapshot', snapshotWeights, 0, [protection, otherVolume, failingJobs, rareJobs, brokenStore]),
+  snapshot: emphasisOf('snapshot', snapshotWeights, 0, [
+    protection,
+    otherVolume,
+    failingJobs,
+    rareJobs,
+    brokenStore,
+    restartWithObjects,
+  ]),
   restore: emphasisOf('restore', restoreWeights, 4, [protection, failingJobs, leftOver, leftOver]),
 };
 

@@ -57,6 +57,21 @@ export const failingJobs: Episode = (random) => [
   ...(oneIn(random, 3) ? [] : [intoJob(12 + random.below(20)), restoreNewest]),
 ];
 
+/** The leader restarts or changes in a cluster that has users, privileges and other objects, with or without a checkpoint of them. */
+export const restartWithObjects: Episode = (random) => [
+  ...openingObjects,
+  always('createObject', () => ({ do: 'createObject', object: { kind: 'user', name: 'u1' } })),
+  always('createObject', ({ meta }) => ({
+    do: 'createObject',
+    object: { kind: 'grant', user: 'u1', table: meta.tables[0]?.name ?? NO_TABLE },
+  })),
+  ...some(random, [objectLetters.checkpoint]),
+  ...Array.from({ length: 6 }, () => objectLetters.createOther),
+  ...(oneIn(random, 2) ? [faultLetters.changeLeader] : [faultLetters.crash, faultLetters.restart]),
+  timeLetters.setInterval,
+  switchLetters.turnOn,
+];
+
 /** A job fails, and the next one comes long afterwards. */
 export const rareJobs: Episode = (random) => [
   ...openingObjects,
