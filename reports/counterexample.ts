@@ -4,11 +4,13 @@ import type { Fixture, LawCase } from '../fixtures/documents.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Counterexample } from '../properties/campaign/index.ts';
+import { worstFile } from './findings.ts';
 import type { NamedTarget } from './namedTarget.ts';
 import { regressionTest } from './regression.ts';
 import { replayFileOf, slug } from './report.ts';
+import { traceMarkdown } from './story/markdown.ts';
+import type { Story } from './story/story.ts';
 import { plain } from './text.ts';
-import { traceMarkdown } from './trace.ts';
 import { transcriptOf } from './transcript.ts';
 
 /** Longest message that a fixture keeps, in UTF-16 units. */
@@ -27,21 +29,22 @@ export interface Judged {
 /**
  * The files of a counterexample: what replays it, its trace, the SQL that reproduces it, and a test with its `package.json`.
  *
- * @param counterexample what broke.
+ * @param story what broke.
  * @param judged the campaign that found it.
  * @param named the target, when it can be named.
  */
 export function counterexampleFiles(
-  counterexample: Counterexample,
+  story: Story,
   judged: Judged,
   named: NamedTarget | undefined,
 ): ReadonlyMap<string, string> {
-  const { property, evidence } = counterexample;
-  const title = titleOf(counterexample, judged);
+  const { counterexample, expected: title } = story;
+  const { property, evidence, worst } = counterexample;
   const replayed = replayFileOf(counterexample);
   return new Map([
     [replayed, jsonText(caseOf(counterexample, judged))],
-    ['trace.md', traceMarkdown(counterexample, title)],
+    ['trace.md', traceMarkdown(story)],
+    ...(worst === undefined ? [] : [[worstFile, jsonText(fixtureOf(counterexample, worst.scenario, judged))] as const]),
     ...(evidence.form === 'law' ? [] : [['transcript.sql', transcriptOf(evidence.scenario)] as const]),
     ['regression.test.ts', regressionTest(plain(`${property}: ${title}`), replayed, named)],
     // The test is an ECMAScript module, also within a project of CommonJS.

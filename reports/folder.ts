@@ -1,17 +1,20 @@
-import { expectReplaceable, replaceFolder } from '../fixtures/files.ts';
+import { expectReplaceable, type FolderContent, replaceFolder } from '../fixtures/files.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { CampaignResult } from '../properties/campaign/index.ts';
 import { counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
+import { type Findings, findingsOf } from './findings.ts';
 import { reportMarkdown } from './markdown.ts';
 import { type NamedTarget, namedByAdapter } from './namedTarget.ts';
-import { foldersOf, type Report, reportOf } from './report.ts';
+import { type Report, reportOf } from './report.ts';
 
 /** The recorded run within a report. */
 export const recordingName = 'recording.jsonl.gz';
 
-const ownFile =
-  /^(report\.(json|md)|recording\.jsonl\.gz|(counterexamples|earlier)\/[A-Za-z0-9-]+\/(fixture\.json|law\.json|trace\.md|transcript\.sql|regression\.test\.ts|package\.json))$/;
+const ownFiles = [
+  /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
+  /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|package|trace\.itf)\.json|(trace|bug-report)\.md|transcript\.sql|regression\.test\.ts)$/,
+];
 
 /**
  * What a report has of its own run: path within its folder, and text. The same result gives the same bytes.
@@ -20,24 +23,21 @@ const ownFile =
  * @param complete whether the campaign has ended.
  */
 export function reportFiles(result: CampaignResult, complete: boolean): ReadonlyMap<string, string> {
-  return new Map([...summaryFiles(result, complete, 0), ...counterexamplesOf(result, namedByAdapter(result))]);
+  const findings = findingsOf(result, { out: '.', named: namedByAdapter(result), complete });
+  return new Map([...summaryFiles(findings, 0), ...counterexamplesOf(findings)]);
 }
 
-function summaryFiles(result: CampaignResult, complete: boolean, earlier: number): ReadonlyMap<string, string> {
-  const report = reportOf(result, complete);
+function summaryFiles(findings: Findings, earlier: number): FolderContent {
   return new Map([
-    ['report.json', jsonText(report)],
-    ['report.md', reportMarkdown(result, report.counterexamples, { complete, earlier })],
+    ['report.json', jsonText(reportOf(findings.result, findings.complete))],
+    ['report.md', reportMarkdown(findings, earlier)],
   ]);
 }
 
-function counterexamplesOf(result: CampaignResult, named: NamedTarget | undefined): ReadonlyMap<string, string> {
-  const folders = foldersOf(result.counterexamples);
+function counterexamplesOf({ stories, result, named }: Findings): FolderContent {
   return new Map(
-    result.counterexamples.flatMap((counterexample, nth) =>
-      [...counterexampleFiles(counterexample, result, named)].map(
-        ([name, text]) => [`${folders[nth]}/${name}`, text] as const,
-      ),
+    stories.flatMap((story) =>
+      [...counterexampleFiles(story, result, named)].map(([name, text]) => [`${story.folder}/${name}`, text] as const),
     ),
   );
 }
@@ -62,10 +62,20 @@ export function writeReport(
   recording?: string,
   named: NamedTarget | undefined = namedByAdapter(result),
 ): Report {
+  return writeFindings(findingsOf(result, { out: folder, named, complete }), new Map(), recording);
+}
+
+/**
+ * The same for findings that are told already.
+ *
+ * @param more the files of other formats.
+ */
+export function writeFindings(findings: Findings, more: FolderContent, recording?: string): Report {
+  const { result, complete, out: folder } = findings;
   const linked = new Map(recording === undefined ? [] : [[recordingName, recording]]);
-  const counterexamples = counterexamplesOf(result, named);
+  const counterexamples = counterexamplesOf(findings);
   const earlier = earlierFindings(folder, counterexamples, complete);
-  const files = new Map([...summaryFiles(result, complete, earlier.count), ...counterexamples]);
+  const files = new Map([...summaryFiles(findings, earlier.count), ...counterexamples, ...more]);
   replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, linked, kept: earlier.files });
   return reportOf(result, complete);
 }
@@ -83,5 +93,5 @@ export function expectReportFolder(folder: string): void {
 
 /** Whether a file of that path within a folder belongs to a report, and may be replaced by the next one. */
 function isReportFile(path: string): boolean {
-  return path === 'shard.json' || ownFile.test(path);
+  return ownFiles.some((pattern) => pattern.test(path));
 }

@@ -1,35 +1,25 @@
-import type { CampaignResult, Counterexample, PropertyResult } from '../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
 import { deviationsMarkdown } from './deviations.ts';
-import type { ReportedCounterexample } from './report.ts';
+import type { FiledStory, Findings } from './findings.ts';
+import { replayFileOf } from './report.ts';
+import { type Cause, causeText } from './story/causes.ts';
+import { headingOf, storyBlocks } from './story/markdown.ts';
 import { scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
-import { evidenceMarkdown } from './trace.ts';
-
-/** What a report says beside what its run has found. */
-export interface Circumstances {
-  /** Whether the run has ended. */
-  readonly complete: boolean;
-  /** How many counterexamples of earlier runs are kept in the same folder. */
-  readonly earlier: number;
-}
 
 /**
- * `report.md`: the verdict, what has been found, and every property. Whatever came from the target shows as plain text.
+ * `report.md`: the verdict, the findings by cause, and every property. Whatever came from the target shows as plain text.
  *
- * @param result what the campaign gave.
- * @param listed its counterexamples as `report.json` lists them, in the same order.
+ * @param earlier how many counterexamples of earlier runs are kept in the same folder.
  */
-export function reportMarkdown(
-  result: CampaignResult,
-  listed: readonly ReportedCounterexample[],
-  { complete, earlier }: Circumstances,
-): string {
+export function reportMarkdown(findings: Findings, earlier: number): string {
+  const { result, complete, causes } = findings;
   return [
     `# ${markdown(verdictLine(result))}`,
     `${markdown(scopeLine(result))}.`,
     ...(complete ? [] : ['This run has not ended: it goes on, or it was killed.']),
     ...interruption(result),
-    ...counterexamples(result, listed),
+    ...causes.flatMap(causeBlocks),
     '## Properties',
     propertyTable(result),
     ...deviationsMarkdown(result),
@@ -68,19 +58,17 @@ function propertyCells(property: PropertyResult, told: string | undefined): read
   return [markdown(id), clauses.map(markdown).join(', '), level, shown, String(exercised), `${markdown(title)}${why}`];
 }
 
-function counterexamples(result: CampaignResult, listed: readonly ReportedCounterexample[]): readonly string[] {
-  if (result.counterexamples.length === 0) return [];
+function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
+  const [clearest, ...others] = cause;
+  const link = (story: FiledStory): string => `[${markdown(headingOf(story))}](${story.folder}/trace.md)`;
+  const file = `${clearest.folder}/${replayFileOf(clearest.counterexample)}`;
   return [
-    '## Counterexamples',
-    ...result.counterexamples.flatMap((each, nth) => section(each, listed[nth]?.path ?? '')),
-  ];
-}
-
-function section(counterexample: Counterexample, path: string): readonly string[] {
-  return [
-    `### ${markdown(counterexample.property)}: ${markdown(counterexample.kind)}`,
-    markdown(counterexample.message),
-    ...evidenceMarkdown(counterexample),
-    `Replay it from [${markdown(path)}](${path}).`,
+    `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}: ${markdown(causeText(cause))}`,
+    `### ${link(clearest)}`,
+    ...storyBlocks(clearest),
+    `Replay it from [${markdown(file)}](${file}).`,
+    ...(others.length === 0
+      ? []
+      : ['### Probably the same cause', others.map((story) => `- ${link(story)}: ${markdown(story.seen)}`).join('\n')]),
   ];
 }

@@ -34,3 +34,14 @@ function tally(properties: readonly PropertyResult[]): string {
     ? 'nothing was judged'
     : parts.map(({ verdict, count }) => `${count} ${verdict}`).join(', ');
 }
+
+/** What went wrong with the run itself, in sentences that may quote the target. */
+export function warningsOf({
+  interrupted,
+  deviations,
+}: Pick<CampaignResult, 'interrupted' | 'deviations'>): readonly string[] {
+  return [
+    ...(interrupted === undefined ? [] : [`the target broke off: ${interrupted.message}`]),
+    ...(deviations?.outdated ?? []).map((sentence) => `known deviations out of date: ${sentence}`),
+  ];
+}

@@ -6,7 +6,7 @@
 const LINE_LENGTH = 600;
 
 /** Control characters, invisible ones, those that change the direction of writing, and halves of characters. */
-const UNSHOWABLE = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu;
+const UNSHOWABLE = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029\uFFFE\uFFFF]/gu;
 
 /**
  * What Markdown, HTML or a link gives a meaning to within a line. What has one only at its start is no danger: our own words
@@ -22,8 +22,19 @@ const MARKED = /[\\`*_[\]<>#|~&@$]|:(?=\/\/)|(?<=www)\./gi;
  * @param length how many UTF-16 units may stay.
  */
 export function plain(text: string, length: number = LINE_LENGTH): string {
-  const shown = text.replace(/\s/gu, ' ').replace(UNSHOWABLE, '');
-  return clip(shown.replace(/ +/g, ' ').trim(), length);
+  return clip(showable(text).replace(/ +/g, ' ').trim(), length);
+}
+
+/** The same where blanks and length must stay, as in a command. */
+export function showable(text: string): string {
+  return text.replace(/\s/gu, ' ').replace(UNSHOWABLE, '');
+}
+
+/** Lines as a block of code in Markdown, with a fence that none of them can close. */
+export function codeBlock(language: string, lines: readonly string[]): string {
+  const code = lines.map(showable).join('\n');
+  const fence = '`'.repeat((code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length + 1), 3));
+  return `${fence}${language}\n${code}\n${fence}`;
 }
 
 /** Text as one line of Markdown that shows as it is: no markup, no HTML, no links. */

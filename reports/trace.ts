@@ -1,49 +1,32 @@
 import type { Topology } from '../model/scenario.ts';
 import type { SharedDataSpec } from '../model/snapshot/commands.ts';
-import type { Counterexample, TraceStep } from '../properties/campaign/index.ts';
+import type { Counterexample, TraceStep, Witness } from '../properties/campaign/index.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
-import { markdownStyle, type Style } from './style.ts';
-import { clip, counted, markdown } from './text.ts';
+import { eventsByStep } from './story/events.ts';
+import { naming } from './story/names.ts';
+import type { Style } from './style.ts';
+import { clip, counted } from './text.ts';
 
 /** Longest question or answer of a law that is told, in UTF-16 units. */
 const VALUE_LENGTH = 500;
 
-/** `trace.md`: a counterexample step by step. */
-export function traceMarkdown(counterexample: Counterexample, title: string): string {
-  const { property, kind, message, clauses } = counterexample;
-  return [
-    `# ${markdown(property)}: ${markdown(title)}`,
-    `**${markdown(kind)}** (${clauses.map(markdown).join(', ') || 'no clause'}): ${markdown(message)}`,
-    ...evidenceMarkdown(counterexample),
-    '',
-  ].join('\n\n');
-}
-
-/** How a counterexample was found, and what happened, as blocks of Markdown. */
-export function evidenceMarkdown(counterexample: Counterexample): readonly string[] {
-  const { evidence, foundCommands, foundRun, shrinkExecutions, repetition } = counterexample;
-  if (evidence.form === 'law') return traceBlocks(evidence, markdownStyle);
-  const length = counted(evidence.scenario.commands.length, 'command');
-  const origin = `Found in run ${foundRun} with ${counted(foundCommands, 'command')}`;
-  return [
-    `${length}. ${origin}, shrunk in ${counted(shrinkExecutions, 'execution')}.`,
-    ...(repetition === undefined ? [] : [repetitionLine(repetition)]),
-    ...traceBlocks(evidence, markdownStyle),
-  ];
-}
-
-function repetitionLine({ runs, failures }: NonNullable<Counterexample['repetition']>): string {
-  return runs === 0
-    ? 'It could not be run again.'
-    : `Run again ${counted(runs, 'time')}, it failed ${counted(failures, 'time')}.`;
-}
-
 /** What happened step by step: the cluster at the start, then each command with what a client saw. */
 export function traceBlocks(evidence: Counterexample['evidence'], style: Style): readonly string[] {
   if (evidence.form === 'law') return [evidence.calls.map((call) => callLine(call, style)).join('\n')];
-  const { scenario, trace } = evidence;
-  return [`At the start: ${topologyLine(scenario.topology, style)}.`, stepsOf(scenario.commands, trace, style)];
+  const { topology, commands } = evidence.scenario;
+  return [`At the start: ${topologyLine(topology, style)}.`, stepsOf(commands, toldSteps(evidence), style)];
+}
+
+/** The steps of a witness; where it has a timeline, with the events and names of that. */
+export function toldSteps({ trace, timeline }: Witness): readonly TraceStep[] {
+  const events = eventsByStep(timeline);
+  const named = naming(timeline?.aliases ?? []);
+  return trace.map(({ outcome, changes, ...step }, nth) => ({
+    ...step,
+    outcome: 'message' in outcome ? { ...outcome, message: named(outcome.message) } : outcome,
+    changes: events.get(nth + 1) ?? changes,
+  }));
 }
 
 function callLine(
@@ -58,7 +41,8 @@ function valueText(value: unknown): string {
   return JSON.stringify(value) ?? 'nothing';
 }
 
-function topologyLine({ backends, sharedData }: Topology, { text }: Style): string {
+/** The cluster at the start, in words. */
+export function topologyLine({ backends, sharedData }: Topology, { text }: Style): string {
   if (sharedData !== undefined) return text(sharedDataLine(sharedData));
   const described = backends.map(({ name, disks }) => `${name} (${disks.map(({ medium }) => medium).join(', ')})`);
   return `${counted(backends.length, 'backend')}: ${text(described.join(', '))}`;

@@ -1,0 +1,92 @@
+import { join } from 'node:path';
+import { type Profile, profileNamed } from '../model/profile.ts';
+import type { CampaignResult, Counterexample } from '../properties/campaign/index.ts';
+import { type NamedTarget, replayCommand } from './namedTarget.ts';
+import type { Session } from './recorded/sessions.ts';
+import { foldersOf, replayFileOf } from './report.ts';
+import { shellWord } from './shellWord.ts';
+import { type Cause, causesOf } from './story/causes.ts';
+import { type Story, storyOf } from './story/story.ts';
+
+/** What reports need to know beside the result. */
+export interface Setting {
+  /** The report's folder, as commands name it. */
+  readonly out: string;
+  /** Undefined when the command line has no name for the target. */
+  readonly named: NamedTarget | undefined;
+  /** Whether the run has ended. Until then nothing is compared with the reference. */
+  readonly complete: boolean;
+  /** The numbers that were in force on the target, where they are not those of the named profile. */
+  readonly inForce?: Profile | undefined;
+  /** What a real cluster was sent while it showed each counterexample. */
+  readonly sessions?: ReadonlyMap<Counterexample, Session>;
+}
+
+/** A line to copy into a shell. */
+export interface ShellCommand {
+  readonly purpose: string;
+  readonly line: string;
+}
+
+/** A story with its place in a report. */
+export interface FiledStory extends Story {
+  /** Its folder within the report. */
+  readonly folder: string;
+  /** The file that replays it, from the working directory. */
+  readonly path: string;
+  /** The first one shows it again on the target. */
+  readonly commands: readonly ShellCommand[];
+}
+
+/** What every report is made from. */
+export interface Findings extends Setting {
+  readonly result: CampaignResult;
+  /** In the order of the counterexamples. */
+  readonly stories: readonly FiledStory[];
+  readonly causes: readonly Cause<FiledStory>[];
+}
+
+/** The most harmful scenario of a finding, within its folder. */
+export const worstFile = 'worst.json';
+
+/** Tells every counterexample of a result, and groups them by cause. */
+export function findingsOf(result: CampaignResult, setting: Setting): Findings {
+  const profile = setting.complete ? (setting.inForce ?? profileNamed(result.profile)) : undefined;
+  const folders = foldersOf(result.counterexamples);
+  const stories = result.counterexamples.map((counterexample, nth) => {
+    const title = result.properties.find(({ id }) => id === counterexample.property)?.title ?? counterexample.property;
+    const folder = folders[nth] ?? '';
+    const path = join(setting.out, folder, replayFileOf(counterexample));
+    const worst = counterexample.worst && join(setting.out, folder, worstFile);
+    return {
+      ...storyOf(counterexample, title, profile),
+      folder,
+      path,
+      commands: commandsFor(path, worst, setting.named, result),
+    };
+  });
+  return { ...setting, result, stories, causes: causesOf(stories) };
+}
+
+/** The causes that are not known deviations. */
+export function newCauses({ causes }: Findings): readonly Cause<FiledStory>[] {
+  return causes.filter(([{ counterexample }]) => counterexample.tolerated !== true);
+}
+
+function commandsFor(
+  path: string,
+  worst: string | undefined,
+  named: NamedTarget | undefined,
+  { profile }: CampaignResult,
+): ShellCommand[] {
+  // A session that somebody has recorded cannot be had again.
+  if (named?.target.startsWith('recording:')) return [];
+  const target = named ?? { target: 'module:FILE', profile };
+  const purpose = named === undefined ? 'See it again, where FILE exports your adapter' : 'See it again';
+  return [
+    { purpose, line: replayCommand(path, target) },
+    ...(worst === undefined ? [] : [{ purpose: 'See the worst case', line: replayCommand(worst, target) }]),
+    { purpose: 'Run it on the reference', line: `${replayCommand(path, { target: 'memory', profile })} --trace` },
+    { purpose: 'Keep it as a regression test', line: `npx tabletproof promote ${shellWord(path)}` },
+  ];
+}

@@ -1,0 +1,14 @@
+import { makeBadge } from 'badge-maker';
+import type { CampaignResult } from '../../properties/campaign/index.ts';
+import { verdictLine } from '../summary.ts';
+
+const colors = { conforms: 'brightgreen', violates: 'red', unknown: 'yellow' } as const;
+
+/** `badge.svg`: the verdict, with the number of known deviations. */
+export function badgeSvg(result: CampaignResult): string {
+  return makeBadge({
+    label: `tabletproof ${result.profile}`,
+    message: verdictLine(result).replace(/:.*/, ''),
+    color: colors[result.verdict],
+  });
+}

@@ -1,0 +1,61 @@
+import { type Findings, newCauses } from '../findings.ts';
+import { causeText } from '../story/causes.ts';
+import { commandBlocks, headingOf, storyBlocks } from '../story/markdown.ts';
+import { storyText } from '../story/plainText.ts';
+import { scopeLine, verdictLine, warningsOf } from '../summary.ts';
+import { counted, markdown, plain } from '../text.ts';
+import { locationOf } from './location.ts';
+
+/** GitHub shows ten errors of a step, and drops a summary of more than a mebibyte. */
+const MOST_CAUSES = 10;
+const BLOCK_LENGTH = 10_000;
+
+/** Workflow commands that make an annotation of each cause, or of a run that fails without a finding. */
+export function annotations(findings: Findings, root: string): readonly string[] {
+  const { result } = findings;
+  const causes = newCauses(findings).slice(0, MOST_CAUSES);
+  if (causes.length === 0 && result.verdict !== 'conforms') {
+    return [
+      error(
+        { title: 'tabletproof' },
+        [verdictLine(result), ...warningsOf(result)].map((line) => plain(line)).join('\n'),
+      ),
+    ];
+  }
+  return causes.map((cause) => {
+    const [story] = cause;
+    return error(
+      { file: locationOf(story, findings, root), title: plain(headingOf(story)) },
+      `${plain(causeText(cause))}\n${storyText(story)}`,
+    );
+  });
+}
+
+function error(properties: Readonly<Record<string, string>>, message: string): string {
+  const pairs = Object.entries(properties).map(
+    ([name, value]) => `${name}=${value.replace(/[%\r\n:,]/g, encodeURIComponent)}`,
+  );
+  return `::error ${pairs.join(',')}::${message.replace(/[%\r\n]/g, encodeURIComponent)}`;
+}
+
+/** `summary.md`: the summary of a job. */
+export function jobSummary(findings: Findings): string {
+  const { result } = findings;
+  const causes = newCauses(findings);
+  const told = causes
+    .slice(0, MOST_CAUSES)
+    .flatMap((cause) => [
+      `### ${markdown(causeText(cause))}`,
+      `Violated: ${markdown(cause.map(headingOf).join('; '))}`,
+      ...storyBlocks(cause[0]).filter(({ length }) => length <= BLOCK_LENGTH),
+      ...commandBlocks(cause[0]),
+    ]);
+  return [
+    `## tabletproof: ${markdown(verdictLine(result))}`,
+    `Target: ${markdown(scopeLine(result))}.`,
+    ...warningsOf(result).map(markdown),
+    ...told,
+    ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),
+    '',
+  ].join('\n\n');
+}

@@ -1,0 +1,53 @@
+import { createRequire } from 'node:module';
+import type { Builder, TestCase } from 'junit-report-builder';
+import type { PropertyResult } from '../../properties/campaign/index.ts';
+import type { Findings } from '../findings.ts';
+import { storyText } from '../story/plainText.ts';
+import { toldVerdict, warningsOf } from '../summary.ts';
+import { plain } from '../text.ts';
+
+// Loaders disagree on what the default export of this CommonJS package is.
+const junit: Builder = createRequire(import.meta.url)('junit-report-builder');
+
+/** `junit.xml`: a test case for each property. What forbids a certificate is a failure or an error, never skipped. */
+export function junitXml(findings: Findings): string {
+  const { properties, target, profile, seed } = findings.result;
+  const builder = junit.newBuilder().name('tabletproof');
+  for (const name of new Set(properties.map(({ suite }) => suite))) {
+    const suite = builder
+      .testSuite()
+      .name(name)
+      .property('target', plain(target))
+      .property('profile', profile)
+      .property('seed', String(seed));
+    for (const property of properties.filter((each) => each.suite === name)) {
+      conclude(
+        suite
+          .testCase()
+          .className(`tabletproof.${name}`)
+          .name(plain(`${property.id}: ${property.title}`)),
+        property,
+        findings,
+      );
+    }
+  }
+  const warnings = warningsOf(findings.result).map((warning) => plain(warning));
+  if (warnings.length > 0 && findings.result.verdict !== 'conforms') {
+    builder.testSuite().name('run').testCase().className('tabletproof').name('the run').error(warnings.join(' '));
+  }
+  // The schema of Jenkins has no count of skipped tests at the root.
+  return `${builder.build().replace(/(<testsuites [^>]*) skipped="\d+"/, '$1')}\n`;
+}
+
+function conclude(testCase: TestCase, property: PropertyResult, { stories }: Findings): void {
+  const verdict = toldVerdict(property);
+  const reason = plain(property.reason ?? '');
+  if (verdict === 'pass') return;
+  if (verdict === 'fail') {
+    const own = stories.filter(
+      ({ counterexample }) => counterexample.property === property.id && counterexample.tolerated !== true,
+    );
+    testCase.failure(plain(own[0]?.seen ?? reason), 'violation').stacktrace(own.map(storyText).join('\n\n'));
+  } else if (property.level === 'must' && property.tolerated !== true) testCase.error(reason, verdict);
+  else testCase.skipped().standardOutput(`${verdict}: ${reason}`);
+}

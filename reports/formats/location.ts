@@ -1,0 +1,38 @@
+import { statSync } from 'node:fs';
+import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { parse } from 'shell-quote';
+import type { FiledStory, Findings } from '../findings.ts';
+
+/**
+ * The file at which tools show a finding: the user's own adapter or program, which is in their repository, or else the fixture.
+ *
+ * @param root the folder from which tools resolve paths.
+ */
+export function locationOf({ path }: FiledStory, { named }: Findings, root: string): string {
+  const own = candidatesIn(named?.target ?? '').findLast((file) => isFile(file) && !isAbsolute(fromRoot(file, root)));
+  return fromRoot(own ?? path, root);
+}
+
+/** A path with slashes: relative if it lies within the root, else absolute. */
+export function fromRoot(path: string, root: string): string {
+  const parts = relative(root, path).split(sep);
+  return parts[0] === '..' ? resolve(path) : parts.join('/');
+}
+
+function candidatesIn(target: string): readonly string[] {
+  if (target.startsWith('module:')) return [target.slice('module:'.length).replace(/#\w+$/, '')];
+  if (!target.startsWith('stdio:')) return [];
+  // The program, or the script that an interpreter runs.
+  return parse(target.slice('stdio:'.length))
+    .filter((word) => typeof word === 'string')
+    .filter((word) => !word.startsWith('-'))
+    .slice(0, 2);
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}

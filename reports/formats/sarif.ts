@@ -1,0 +1,64 @@
+import { isAbsolute } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } from 'node-sarif-builder';
+import { jsonText } from '../../fixtures/write.ts';
+import type { FiledStory, Findings } from '../findings.ts';
+import { headingOf } from '../story/markdown.ts';
+import { storyText } from '../story/plainText.ts';
+import { type Quotation, quotationsOf } from '../story/quotations.ts';
+import { plain } from '../text.ts';
+import { fromRoot, locationOf } from './location.ts';
+
+/**
+ * `report.sarif`, in SARIF 2.1.0: a clause is a rule, a finding a result, a known deviation a suppressed one.
+ *
+ * @param root the folder from which tools resolve paths.
+ * @param version of the kit.
+ */
+export function sarifJson(findings: Findings, root: string, version: string): string {
+  const { properties, verdict, interrupted } = findings.result;
+  const run = new SarifRunBuilder().initSimple({ toolDriverName: 'tabletproof', toolDriverVersion: version });
+  run.run.invocations = [{ executionSuccessful: verdict !== 'unknown' && interrupted === undefined }];
+  for (const quotation of quotationsOf([...new Set(properties.flatMap(({ clauses }) => clauses))].sort()))
+    run.addRule(ruleOf(quotation));
+  for (const story of findings.causes.flat()) run.addResult(resultOf(story, findings, root));
+  const log = new SarifBuilder();
+  log.addRun(run);
+  return jsonText(log.buildSarifOutput());
+}
+
+function ruleOf({ clause, promise, english, original, url }: Quotation): SarifRuleBuilder {
+  const builder = new SarifRuleBuilder().initSimple({
+    ruleId: clause,
+    shortDescriptionText: promise,
+    fullDescriptionText: literal(english),
+    helpUri: url,
+  });
+  builder.rule.help = { text: literal(`${english}\n${original}`) };
+  return builder;
+}
+
+function resultOf(story: FiledStory, findings: Findings, root: string): SarifResultBuilder {
+  const { property, kind, clauses, tolerated } = story.counterexample;
+  const builder = new SarifResultBuilder().initSimple({
+    level: tolerated ? 'note' : 'error',
+    ruleId: clauses[0] ?? property,
+    messageText: literal(`${plain(headingOf(story))}.\n${storyText(story)}`),
+    fileUri: uriOf(locationOf(story, findings, root)),
+    startLine: 1,
+  });
+  builder.result.partialFingerprints = { 'finding/v1': `${property}/${kind}` };
+  builder.result.attachments = [{ artifactLocation: { uri: uriOf(fromRoot(story.path, root)) } }];
+  builder.result.properties = { property, kind, clauses };
+  if (tolerated) builder.result.suppressions = [{ kind: 'external', justification: 'a known deviation' }];
+  return builder;
+}
+
+/** In a message of SARIF, braces make placeholders and brackets make links. */
+function literal(text: string): string {
+  return text.replace(/[{}]/g, '$&$&').replaceAll('](', '] (');
+}
+
+function uriOf(path: string): string {
+  return isAbsolute(path) ? pathToFileURL(path).href : path.split('/').map(encodeURIComponent).join('/');
+}

@@ -1,0 +1,76 @@
+import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
+import type { Course } from '../story/course.ts';
+import type { Question } from '../story/laws.ts';
+import { partingCaveat, partingText } from '../story/parting.ts';
+import type { Quotation } from '../story/quotations.ts';
+import { harmText, originText, topicOf } from '../story/story.ts';
+import { type Content, folded, html, type Markup, table } from './markup.ts';
+import { picture } from './picture.ts';
+import { comparisonTable } from './rows.ts';
+import { scorePlot } from './scores.ts';
+import { stepList } from './steps.ts';
+
+const balancingClauses: ReadonlySet<string> = new Set(['R23', 'R24', 'R25', 'R26', 'R27', 'R31']);
+
+/** The anchor of a finding. */
+export function anchorOf({ folder }: FiledStory): string {
+  return folder.slice(folder.lastIndexOf('/') + 1);
+}
+
+/** All that the page says about one finding, below its heading. */
+export function findingBody(story: FiledStory, findings: Findings): Markup {
+  const { counterexample, course, commands } = story;
+  const { evidence } = counterexample;
+  const isBalancing = counterexample.clauses.some((clause) => balancingClauses.has(clause));
+  return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
+    ${story.quotations.map(quotation)}${story.questions.map(question)}
+    ${course && [parting(course, topicOf(story)), picture(course, topicOf(story), anchorOf(story)), isBalancing && scorePlot(course)]}
+    ${story.proof.length > 0 && html`<h4>${course ? 'Rows at the violation' : 'Answers'}</h4>${comparisonTable(story.proof)}`}
+    ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topicOf(story), anchorOf(story))}`}
+    ${worstCase(story)}${ids(story)}
+    <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)}</p>${commands.map(command)}</div>`;
+}
+
+function quotation({ clause, english, original, url }: Quotation): Markup {
+  return html`<blockquote><p><a href="${url}">${clause}</a> ${english}</p><p class="soft" lang="ja">${original}</p></blockquote>`;
+}
+
+function question({ answers, given }: Question): Markup {
+  const rows = Object.entries(given).map(([name, value]) => [name, html`<code>${value}</code>`]);
+  return html`<h4>The target was asked: ${answers.name}</h4>${table('Arguments', ['Argument', 'Value'], rows)}`;
+}
+
+function parting(course: Course, topic: string): Markup {
+  return html`<p class="claim warn"><b>First difference from the reference</b>${partingText(course, topic)}
+    ${course.parting && !course.seen.timeline?.isFine && partingCaveat}</p>`;
+}
+
+function worstCase(story: FiledStory): Content {
+  const { worst: course, counterexample } = story;
+  if (course === undefined || counterexample.worst === undefined) return false;
+  const [topic, id] = [topicOf(story), `${anchorOf(story)}-worst`];
+  return folded(html`<b>Worst case:</b> ${harmText(counterexample.worst.harm)}`, [
+    picture(course, topic, id),
+    stepList(course.seen, course, topic, id),
+  ]);
+}
+
+function ids({ course, counterexample }: FiledStory): Content {
+  const rows = (course?.seen.timeline?.aliases ?? []).slice(0, 200).map(({ noun, name, id }) => [name, noun, id]);
+  return (
+    rows.length > 0 &&
+    folded(
+      'Ids on the target, to search its logs',
+      html`<p>${counterexample.message}</p>${table('Ids', ['Name', 'Kind', 'Id'], rows)}`,
+    )
+  );
+}
+
+function links({ folder, counterexample }: FiledStory, { sessions }: Findings): Markup[] {
+  const names = ['trace.md', 'regression.test.ts', ...(sessions?.has(counterexample) ? ['bug-report.md'] : [])];
+  return names.map((name) => html` <a href="${folder}/${name}">${name}</a>`);
+}
+
+function command({ purpose, line }: ShellCommand): Markup {
+  return html`<p class="command"><small>${purpose}</small><code>${line}</code><button type="button" aria-live="polite">Copy</button></p>`;
+}

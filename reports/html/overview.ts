@@ -1,0 +1,81 @@
+import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
+import { clauses } from '../../properties/clauses.ts';
+import { sightOf } from '../deviations.ts';
+import type { Findings } from '../findings.ts';
+import { toldVerdict } from '../summary.ts';
+import { anchorOf } from './finding.ts';
+import { type Content, folded, html, type Markup, table } from './markup.ts';
+
+/** The verdicts as they are told, the worst first, with their colours. */
+const tones: Readonly<Record<string, string>> = {
+  fail: 'bad',
+  known: 'warn',
+  unknown: 'warn',
+  vacuous: 'idle',
+  'not judged': 'idle',
+  pass: 'good',
+};
+
+function tag(verdict: string): Markup {
+  return html`<span class="tag ${tones[verdict]}">${verdict}</span>`;
+}
+
+/** The clauses with the worst verdict of their properties: the broken ones in full, with their findings. */
+export function clauseOverview({ result, causes }: Findings): Markup {
+  const judged = clauses.flatMap((clause) => {
+    const told = result.properties.filter((property) => property.clauses.includes(clause.id)).map(toldVerdict);
+    const verdict = Object.keys(tones).find((each) => told.includes(each));
+    return verdict === undefined ? [] : [{ ...clause, verdict }];
+  });
+  const broken = judged.flatMap(({ id, promise, verdict }) => {
+    const story = causes.flat().find(({ counterexample }) => counterexample.clauses.includes(id));
+    return story === undefined
+      ? []
+      : [html`<li>${tag(verdict)} <a href="#${anchorOf(story)}">${id}</a> ${promise}</li>`];
+  });
+  const passed = judged.filter(({ verdict }) => verdict === 'pass').length;
+  const all = table(
+    'Clauses',
+    ['Clause', 'Verdict', 'Promise'],
+    judged.map(({ id, verdict, promise }) => [id, tag(verdict), promise]),
+  );
+  return html`<h2>Clauses</h2>${broken.length > 0 && html`<ul class="clauses">${broken}</ul>`}
+    <details ${broken.length === 0 && 'open'}><summary>${passed} of ${judged.length} clauses pass in all of their properties</summary>${all}</details>`;
+}
+
+/** Every property, those that did not pass by themselves. */
+export function propertyOverview({ properties }: CampaignResult): Markup {
+  const groups = Object.keys(tones).map((verdict) => {
+    const rows = properties.filter((each) => toldVerdict(each) === verdict).map(propertyCells);
+    return (
+      rows.length > 0 &&
+      folded(
+        html`${rows.length} ${tag(verdict)}`,
+        table('Properties', ['Property', 'Level', 'Clauses', 'Exercised', 'Promise'], rows),
+      )
+    );
+  });
+  return html`<h2>Properties</h2>${groups}`;
+}
+
+function propertyCells({ id, level, clauses: cited, exercised, title, verdict, reason }: PropertyResult): Content[] {
+  return [
+    id,
+    level,
+    cited.join(', '),
+    exercised,
+    [title, verdict !== 'fail' && reason && html` <span class="soft">(${reason})</span>`],
+  ];
+}
+
+/** What became of the list of known deviations. */
+export function deviationOverview({ deviations, runs }: CampaignResult): Content {
+  if (deviations === undefined || deviations.known.length === 0) return false;
+  const rows = deviations.known.map((each) => [
+    each.property,
+    each.kinds.join(', '),
+    `${each.reason} ${each.link ?? ''}`,
+    sightOf(each, runs),
+  ]);
+  return html`<h2>Known deviations</h2>${table('Known deviations', ['Property', 'Kind', 'Why it is tolerated', 'In this run'], rows)}`;
+}

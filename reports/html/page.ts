@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import type { FiledStory, Findings } from '../findings.ts';
+import { type Cause, causeText } from '../story/causes.ts';
+import { headingOf } from '../story/markdown.ts';
+import { lengthOf } from '../story/story.ts';
+import { scopeLine, verdictLine, warningsOf } from '../summary.ts';
+import { counted, plain } from '../text.ts';
+import { anchorOf, findingBody } from './finding.ts';
+import { html, type Markup } from './markup.ts';
+import { clauseOverview, deviationOverview, propertyOverview } from './overview.ts';
+import { script } from './script.ts';
+import { styleSheet } from './styleSheet.ts';
+
+/** So many causes are open at first, and so many findings need no script. The rest is unpacked when it is opened. */
+const OPEN = 10;
+const UNPACKED = 25;
+
+const verdictTones = { conforms: 'good', violates: 'bad', unknown: 'warn' } as const;
+
+/** `report.html`: one file that loads nothing, and runs no script but its own. */
+export function reportPage(findings: Findings): string {
+  const { result } = findings;
+  const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${createHash('sha256').update(script).digest('base64')}'`;
+  return html`<!doctype html><html lang="en"><head><meta charset="utf-8">
+    <meta http-equiv="Content-Security-Policy" content="${policy}"><meta name="viewport" content="width=device-width, initial-scale=1">
+    <title>${result.verdict}: ${plain(result.target)} · tabletproof</title><style>${{ markup: styleSheet }}</style></head>
+    <body><header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p>
+    ${warningsOf(result).map((warning) => html`<p>${warning}</p>`)}</header>
+    <main>${clauseOverview(findings)}${findings.causes.length > 0 && findingList(findings)}${deviationOverview(result)}${propertyOverview(result)}</main>
+    <footer class="soft"><p>Made by tabletproof. Quotations are from the Japanese documentation of StarRocks 3.4; the translations are the kit's.</p></footer>
+    <script>${{ markup: script }}</script></body></html>
+    `.markup;
+}
+
+function findingList(findings: Findings): Markup {
+  const open = findings.causes.slice(0, OPEN).map(([clearest]) => clearest);
+  const unpacked = new Set([...new Set([...open, ...findings.causes.flat()])].slice(0, UNPACKED));
+  const finding = (story: FiledStory): Markup => {
+    const body = findingBody(story, findings);
+    return html`<details class="finding" id="${anchorOf(story)}" ${open.includes(story) && 'open'}>${summary(story)}${unpacked.has(story) ? body : packed(body, story)}</details>`;
+  };
+  return html`<h2>Findings</h2>${findings.causes.map((cause) => html`<section>${heading(cause)}${cause.map(finding)}</section>`)}`;
+}
+
+function heading(cause: Cause): Markup {
+  return html`<h3>${cause[0].counterexample.tolerated && html`<span class="tag warn">known</span> `}${plain(causeText(cause), 260)}</h3>`;
+}
+
+function summary(story: FiledStory): Markup {
+  const length = lengthOf(story);
+  return html`<summary><b>${headingOf(story)}</b> <span class="soft">${length === 0 ? 'one decision' : counted(length, 'step')}</span></summary>`;
+}
+
+function packed(body: Markup, { folder }: FiledStory): Markup {
+  return html`<p data-packed="${{ markup: gzipSync(body.markup).toString('base64') }}">See <a href="${folder}/trace.md">trace.md</a>.</p>`;
+}

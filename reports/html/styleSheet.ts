@@ -1,0 +1,95 @@
+/** The looks of the page: light and dark, narrow, and on paper. */
+export const styleSheet = `
+:root { color-scheme: light; --page: #fff; --ink: #1b2028; --soft: #525b68; --rule: #d7dce3; --link: #0a56b8;
+  --good: #dcf3e2; --good-ink: #1a7337; --bad: #fde2e0; --bad-ink: #b3231a; --warn: #fcf0cc; --warn-ink: #825a00;
+  --busy: #d9e9fd; --busy-ink: #1c5fb8; --idle: #f0f2f5; --idle-ink: #a3abb6; }
+@media screen and (prefers-color-scheme: dark) {
+  :root { color-scheme: dark; --page: #12161c; --ink: #e6eaf0; --soft: #aab3c0; --rule: #343c48; --link: #82b7ff;
+    --good: #16351f; --good-ink: #63cf86; --bad: #47201e; --bad-ink: #ff948c; --warn: #3b3010; --warn-ink: #e6bd55;
+    --busy: #17304f; --busy-ink: #7ab3fb; --idle: #20262f; --idle-ink: #596372; }
+}
+.good { --tone: var(--good); --edge: var(--good-ink); }
+.bad { --tone: var(--bad); --edge: var(--bad-ink); }
+.warn { --tone: var(--warn); --edge: var(--warn-ink); }
+.busy { --tone: var(--busy); --edge: var(--busy-ink); }
+.idle, .head { --tone: var(--idle); --edge: var(--idle-ink); }
+
+* { box-sizing: border-box; }
+body { max-width: 1200px; margin: 0 auto; padding: 20px; background: var(--page); color: var(--ink);
+  font: 15px/1.45 system-ui, sans-serif; overflow-wrap: break-word; }
+h1 { margin: 4px 0; font-size: 1.6rem; }
+h2 { margin: 28px 0 8px; font-size: 1.25rem; }
+h3 { margin: 22px 0 8px; font-size: 1.05rem; }
+h4 { margin: 16px 0 4px; }
+p { margin: 4px 0; }
+a { color: var(--link); }
+code, svg { font-family: ui-monospace, "DejaVu Sans Mono", Consolas, monospace; }
+code { font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere; }
+summary { padding: 3px 0; cursor: pointer; }
+:focus-visible { outline: 2px solid var(--link); outline-offset: 1px; }
+.soft, small, figcaption { color: var(--soft); font-size: 13px; }
+.tag { padding: 1px 8px; border-radius: 10px; background: var(--tone); font-size: 13px; font-weight: normal; white-space: nowrap; }
+.clauses { margin: 0; padding: 0; list-style: none; line-height: 1.8; }
+.claim { margin: 8px 0; padding: 8px 12px; border-left: 4px solid var(--edge); border-radius: 4px; background: var(--tone); }
+.claim > b { display: block; color: var(--edge); font-size: 13px; }
+.pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0 12px; }
+.finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }
+blockquote { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }
+blockquote p { margin: 0; }
+figure { margin: 12px 0; }
+.steps { margin: 4px 0; padding-left: 3.2em; }
+.step ul { margin: 2px 0 8px; padding-left: 18px; font-size: 13px; }
+.command { display: grid; grid-template-columns: 1fr auto; gap: 0 8px; align-items: start; margin: 8px 0; }
+.command small { grid-column: 1 / -1; }
+.command code, button { padding: 5px 10px; border-radius: 4px; background: var(--idle); color: inherit; }
+button { border: 1px solid var(--idle-ink); cursor: pointer; }
+
+.scroll { overflow-x: auto; }
+table { width: 100%; border-collapse: collapse; font-size: 14px; }
+th, td { padding: 4px 12px 4px 0; border-bottom: 1px solid var(--rule); text-align: left; vertical-align: top; }
+thead th { color: var(--soft); font-size: 13px; }
+tbody th { width: 1%; font-weight: normal; white-space: nowrap; }
+.listing td { white-space: nowrap; }
+.compared table { table-layout: fixed; }
+.compared th:first-child { width: 22%; white-space: normal; }
+.cell { display: inline-block; max-width: 100%; margin-right: 8px; }
+mark { padding: 0 4px; border-radius: 3px; background: var(--good); color: inherit; font-weight: bold; }
+td:last-child mark { background: var(--bad); }
+
+.wide { display: block; width: 100%; min-width: 1000px; font-size: 10.6px; }
+text { fill: var(--ink); }
+text.soft, .reference > text { fill: var(--soft); font-size: inherit; }
+.strong, .breaks-text, .parts-text { font-weight: bold; }
+rect { fill: var(--tone); stroke: var(--edge); stroke-width: .7; }
+rect.none { fill: none; stroke: none; }
+a:hover .head { stroke: var(--link); stroke-width: 2; }
+.reference { font-style: italic; }
+.reference rect { fill: var(--page); stroke-dasharray: 4 3; stroke-width: 1.2; }
+.rule { stroke: var(--rule); }
+.parts { stroke: var(--warn-ink); stroke-width: 2; stroke-dasharray: 5 3; }
+.parts-text { fill: var(--warn-ink); }
+.breaks { fill: none; stroke: var(--bad-ink); stroke-width: 2; }
+.breaks-text { fill: var(--bad-ink); }
+.series { fill: none; stroke: var(--busy-ink); stroke-width: 2; }
+.s1, .s5 { stroke: var(--bad-ink); stroke-dasharray: 8 4; }
+.s2, .s6 { stroke: var(--good-ink); stroke-dasharray: 2 4; }
+.s3, .s7 { stroke: var(--warn-ink); stroke-dasharray: 10 4 2 4; }
+.s4, .s5, .s6, .s7 { stroke-width: 5; opacity: .5; }
+
+@media screen and (max-width: 700px) {
+  body { padding: 10px; }
+  h1 { font-size: 1.25rem; }
+  .finding { padding: 6px 8px; }
+  .pair { grid-template-columns: minmax(0, 1fr); }
+  .steps { padding-left: 2em; }
+}
+@media print {
+  body { padding: 0; font-size: 12px; print-color-adjust: exact; }
+  table, blockquote, .soft, small, code { font-size: 11px; }
+  button { display: none; }
+  .wide { min-width: 0; }
+  .listing td, .listing th { white-space: normal; overflow-wrap: anywhere; }
+  figure, tr, .claim, .command { break-inside: avoid; }
+  h2, h3, h4, summary { break-after: avoid; }
+}
+`;

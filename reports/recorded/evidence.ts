@@ -1,0 +1,104 @@
+import { replayingAdapter, scenarioOf } from '../../fixtures/runs/adapter.ts';
+import type { RecordedCampaign } from '../../fixtures/runs/read.ts';
+import type { Profile } from '../../model/profile.ts';
+import {
+  type CampaignResult,
+  type Counterexample,
+  cutAfter,
+  interruption,
+  runAsync,
+  witness,
+} from '../../properties/campaign/index.ts';
+import { properties } from '../../properties/catalog.ts';
+import { type Failure, newJudge, type Property } from '../../properties/judging/index.ts';
+import { type Session, sessionsIn } from './sessions.ts';
+
+/** A result whose findings are told by the recording. */
+export interface Evidenced {
+  readonly result: CampaignResult;
+  readonly sessions: ReadonlyMap<Counterexample, Session>;
+}
+
+/** A failure in the nth run of a recording, and the others of that run. */
+interface Sighting {
+  readonly nth: number;
+  readonly failure: Failure;
+  readonly failures: readonly Failure[];
+}
+
+/**
+ * Tells each finding by the shortest recorded run that really showed it. On a running cluster one more execution may go
+ * differently, and known deviations are not run again at all.
+ */
+export async function withRecordedEvidence(
+  result: CampaignResult,
+  recording: RecordedCampaign,
+  profile: Profile,
+): Promise<Evidenced> {
+  const failed = properties.filter(({ id }) => result.counterexamples.some(({ property }) => property === id));
+  const sightings = await sightingsIn(recording, failed, profile);
+  const chosen = result.counterexamples.map((each) => shortestOf(each, sightings));
+  const isReal = !recording.capabilities.has('virtualTime');
+  const recorded = isReal ? sessionsIn(recording, new Set(chosen.flatMap((each) => each?.nth ?? []))) : undefined;
+  const sessions = new Map<Counterexample, Session>();
+  const counterexamples: Counterexample[] = [];
+  for (const [place, counterexample] of result.counterexamples.entries()) {
+    const sighting = chosen[place];
+    const told =
+      sighting === undefined ? counterexample : { ...counterexample, ...(await evidenceOf(sighting, recording)) };
+    const session = sighting && recorded?.get(sighting.nth);
+    if (session !== undefined) sessions.set(told, session);
+    counterexamples.push(told);
+  }
+  return { result: { ...result, counterexamples }, sessions };
+}
+
+async function sightingsIn(
+  recording: RecordedCampaign,
+  judged: readonly Property[],
+  profile: Profile,
+): Promise<Sighting[]> {
+  const adapter = replayingAdapter(recording);
+  const sightings: Sighting[] = [];
+  for (const [nth, run] of recording.runs.entries()) {
+    const judge = newJudge(judged, profile);
+    await interruption(() => runAsync(adapter, scenarioOf(recording, run), judge));
+    sightings.push(...judge.failures.map((failure) => ({ nth, failure, failures: judge.failures })));
+  }
+  return sightings;
+}
+
+/** Of equally short ones the last, which shrinking has made the simplest. */
+function shortestOf({ property, kind }: Counterexample, sightings: readonly Sighting[]): Sighting | undefined {
+  const own = sightings.filter(({ failure }) => failure.property === property && failure.kind === kind);
+  return own.sort((left, right) => left.failure.index - right.failure.index || right.nth - left.nth)[0];
+}
+
+async function evidenceOf(
+  { nth, failure, failures }: Sighting,
+  recording: RecordedCampaign,
+): Promise<Partial<Counterexample>> {
+  const run = recording.runs[nth];
+  if (run === undefined) return {};
+  const steps = Math.max(1, failure.index + 1);
+  // The failure may have been seen in the look that comes before the next command.
+  const oneMore = cutAfter(scenarioOf(recording, run), steps);
+  const { trace, timeline } = await witness(
+    replayingAdapter({ ...recording, runs: [run] }),
+    oneMore,
+    newJudge([], recording.profile),
+  );
+  const moments = timeline.moments.filter(({ step }) => step <= steps);
+  return {
+    message: failure.message,
+    evidence: {
+      form: 'scenario',
+      scenario: cutAfter(oneMore, steps - 1),
+      trace: trace.slice(0, steps),
+      timeline: { ...timeline, moments },
+    },
+    alsoShows: failures
+      .filter((other) => other !== failure && other.index === failure.index)
+      .map(({ property, kind }) => ({ property, kind })),
+  };
+}

@@ -1,0 +1,89 @@
+import type { Witness } from '../../properties/campaign/index.ts';
+import type { FiledStory } from '../findings.ts';
+import { markdownStyle } from '../style.ts';
+import { codeBlock, counted, markdown, markdownTable } from '../text.ts';
+import { traceBlocks } from '../trace.ts';
+import { type Cells, type Comparison, cellsText } from './comparison.ts';
+import { partingCaveat, partingText } from './parting.ts';
+import { harmText, originText, type Story, topicOf } from './story.ts';
+
+/** For example `SL-4: slot not released`. */
+export function headingOf({ counterexample: { property, kind } }: Story): string {
+  return `${property}: ${kind}`;
+}
+
+/** `trace.md`: the whole story of a finding. It names no path, so that it stays right wherever its folder goes. */
+export function traceMarkdown(story: Story): string {
+  const { counterexample, course } = story;
+  const { worst } = counterexample;
+  const steps = (heading: string, witness: Witness): string[] => [
+    `## ${heading}`,
+    ...traceBlocks({ form: 'scenario', ...witness }, markdownStyle),
+  ];
+  return [
+    `# ${markdown(headingOf(story))}`,
+    ...claimBlocks(story),
+    ...proofBlocks(story),
+    '## On the target',
+    originText(counterexample),
+    ...traceBlocks(counterexample.evidence, markdownStyle),
+    ...(course === undefined ? [] : steps('On the reference', course.expected)),
+    ...(worst === undefined ? [] : steps(`Worst case: ${harmText(worst.harm)}`, worst)),
+    '',
+  ].join('\n\n');
+}
+
+/** A finding in short: claim, proof and steps. */
+export function storyBlocks(story: Story): string[] {
+  const { evidence, worst } = story.counterexample;
+  return [
+    ...claimBlocks(story),
+    ...proofBlocks(story),
+    originText(story.counterexample),
+    ...traceBlocks(evidence, { ...markdownStyle, changes: 10 }),
+    ...(worst === undefined
+      ? []
+      : [`Worst case: ${harmText(worst.harm)}, in ${counted(worst.scenario.commands.length, 'command')}.`]),
+  ];
+}
+
+/** Expected and seen, and what the documentation says. */
+export function claimBlocks({ expected, seen, quotations }: Story): string[] {
+  return [
+    markdownTable(['expected', 'seen'], [[markdown(expected), markdown(seen)]]),
+    ...quotations.map(
+      ({ clause, english, original, url }) => `> [${clause}](${url}): ${markdown(english)}\n>\n> ${markdown(original)}`,
+    ),
+  ];
+}
+
+/** The commands of a finding as a block for a shell. */
+export function commandBlocks({ commands }: FiledStory): string[] {
+  return commands.length === 0
+    ? []
+    : [
+        codeBlock(
+          'sh',
+          commands.flatMap(({ purpose, line }) => [`# ${purpose}`, line]),
+        ),
+      ];
+}
+
+function proofBlocks(story: Story): string[] {
+  const { proof, course } = story;
+  const rows = proof.map((row) => [markdown(row.name), side(row.expected, row), side(row.seen, row)]);
+  return [
+    ...(rows.length === 0 ? [] : [markdownTable(['what', 'on the reference', 'on the target'], rows)]),
+    ...(course === undefined
+      ? []
+      : [`**First difference.** ${markdown(partingText(course, topicOf(story)))} ${partingCaveat}`]),
+  ];
+}
+
+function side(cells: Cells | undefined, { differing }: Comparison): string {
+  if (cells === undefined) return '**not there**';
+  const shown = (column: string): string => markdown(cellsText(cells, [column]));
+  return Object.keys(cells)
+    .map((column) => (differing.includes(column) ? `**${shown(column)}**` : shown(column)))
+    .join(', ');
+}

@@ -1,0 +1,51 @@
+import type { FiledStory } from '../findings.ts';
+import { narrate, narrateOutcome } from '../narrate.ts';
+import { counted, plain, showable } from '../text.ts';
+import { cellsText, differenceText, differs } from './comparison.ts';
+import { naming } from './names.ts';
+import { partingText } from './parting.ts';
+import { harmText, type Story, topicOf } from './story.ts';
+
+const STEPS_SHOWN = 12;
+
+/** A line of text and what it is about; the label is empty where it continues the line before. */
+export type Labelled = readonly [label: string, text: string];
+
+/** A finding in a few lines that can be printed anywhere. */
+export function storyLines(story: Story): Labelled[] {
+  const { course, counterexample, quotations, questions } = story;
+  const { worst, repetition } = counterexample;
+  const parts: Record<string, readonly string[]> = {
+    expected: [story.expected],
+    seen: [story.seen],
+    docs: quotations.slice(0, 1).map(({ clause, english }) => `${clause}: "${english}"`),
+    asked: questions.map(({ law, given }) => `${law}: ${cellsText(given)}`),
+    steps: stepLines(story),
+    differs:
+      course === undefined ? story.proof.filter(differs).map(differenceText) : [partingText(course, topicOf(story))],
+    worst: worst === undefined ? [] : [harmText(worst.harm)],
+    again: repetition === undefined ? [] : [`in ${repetition.failures} of ${counted(repetition.runs, 'more run')}`],
+  };
+  return Object.entries(parts).flatMap(([label, lines]) =>
+    lines.map((line, nth): Labelled => [nth === 0 ? label : '', plain(line)]),
+  );
+}
+
+/** The same as one text, with the command that shows it again. */
+export function storyText(story: FiledStory): string {
+  const lines = storyLines(story).map(([label, text]) => label.padEnd(10) + text);
+  return [...lines, ...story.commands.slice(0, 1).map(({ line }) => `replay    ${showable(line)}`)].join('\n');
+}
+
+function stepLines({ counterexample: { evidence } }: Story): string[] {
+  if (evidence.form === 'law') return [];
+  const named = naming(evidence.timeline?.aliases ?? []);
+  const skipped = Math.max(0, evidence.scenario.commands.length - STEPS_SHOWN);
+  const lines = evidence.scenario.commands.slice(skipped).map((command, nth) => {
+    const outcome = evidence.trace[skipped + nth]?.outcome;
+    const ending =
+      outcome === undefined || outcome.kind === 'done' ? '' : `: ${plain(named(narrateOutcome(outcome)), 160)}`;
+    return `${skipped + nth + 1}. ${narrate(command)}${ending}`;
+  });
+  return skipped === 0 ? lines : [`(${counted(skipped, 'earlier step')})`, ...lines];
+}

@@ -1,0 +1,95 @@
+import type { Profile } from '../../model/profile.ts';
+import type { Counterexample, Harm, Witness } from '../../properties/campaign/index.ts';
+import { counted } from '../text.ts';
+import type { Comparison } from './comparison.ts';
+import { type Course, courseOf } from './course.ts';
+import { timeText } from './events.ts';
+import { type Question, questionsOf } from './laws.ts';
+import { naming } from './names.ts';
+import { type Quotation, quotationsOf } from './quotations.ts';
+import { mostRelevant } from './relevance.ts';
+
+const PROOF_ROWS = 6;
+
+/** A finding as every report tells it. All texts may hold what a target has said. */
+export interface Story {
+  readonly counterexample: Counterexample;
+  /** What the property promises. */
+  readonly expected: string;
+  /** What happened instead, with names in the place of ids. */
+  readonly seen: string;
+  readonly quotations: readonly Quotation[];
+  /** The few rows or answers that show it. */
+  readonly proof: readonly Comparison[];
+  /** Only of a law. */
+  readonly questions: readonly Question[];
+  /** Only of a scenario whose rows were kept. */
+  readonly course: Course | undefined;
+  /** The same of the most harmful scenario. */
+  readonly worst: Course | undefined;
+}
+
+/**
+ * Tells a finding.
+ *
+ * @param expected the title of its property.
+ * @param profile by which the reference runs; without one nothing is compared.
+ */
+export function storyOf(counterexample: Counterexample, expected: string, profile: Profile | undefined): Story {
+  const { evidence, message, clauses, worst, kind } = counterexample;
+  const told = { counterexample, expected, quotations: quotationsOf(clauses) };
+  if (evidence.form === 'law') {
+    const questions = profile === undefined ? [] : questionsOf(evidence.calls, profile);
+    // Many messages end with the question as JSON, which is shown in a better form.
+    const seen = questions.length === 0 ? message : message.replace(/: (?:\{"|\[|").*$/s, '');
+    return {
+      ...told,
+      seen,
+      proof: questions.map(({ answers }) => answers),
+      questions,
+      course: undefined,
+      worst: undefined,
+    };
+  }
+  const seen = naming(evidence.timeline?.aliases ?? [])(message);
+  const compared = (witness: Witness | undefined): Course | undefined =>
+    witness?.timeline && profile && witness.trace.length > 0 ? courseOf(witness, profile, seen) : undefined;
+  const course = compared(evidence);
+  const proof = mostRelevant(course?.frames.at(-1)?.comparisons ?? [], `${kind}: ${seen}`, PROOF_ROWS);
+  return { ...told, seen, proof, questions: [], course, worst: compared(worst) };
+}
+
+/** The words by which rows are chosen for a story. */
+export function topicOf({ counterexample, seen }: Story): string {
+  return `${counterexample.kind}: ${seen}`;
+}
+
+/** How many commands show it; 0 for a law. */
+export function lengthOf({ counterexample: { evidence } }: Story): number {
+  return evidence.form === 'law' ? 0 : evidence.scenario.commands.length;
+}
+
+/** For example `3 acknowledged loads lost, 40 s without loads`. */
+export function harmText({ lostLoads, outageMs }: Harm): string {
+  return [
+    ...(lostLoads > 0 ? [`${counted(lostLoads, 'acknowledged load')} lost`] : []),
+    ...(outageMs > 0 ? [`${timeText(outageMs)} without loads`] : []),
+  ].join(', ');
+}
+
+/** How a scenario was found, and how often it showed again. */
+export function originText({
+  evidence,
+  foundCommands,
+  foundRun,
+  shrinkExecutions,
+  repetition,
+}: Counterexample): string {
+  if (evidence.form === 'law') return 'Found by asking the target for one decision.';
+  const run = foundRun === 0 ? 'Found again from an earlier run' : `Found in run ${foundRun}`;
+  const shrunk = shrinkExecutions === 0 ? '' : `, shrunk in ${counted(shrinkExecutions, 'execution')}`;
+  const origin = `${counted(evidence.scenario.commands.length, 'command')}. ${run} with ${counted(foundCommands, 'command')}${shrunk}.`;
+  if (repetition === undefined) return origin;
+  const { runs, failures } = repetition;
+  return `${origin} ${runs === 0 ? 'It could not be run again.' : `Run again ${counted(runs, 'time')}, it failed ${counted(failures, 'time')}.`}`;
+}
