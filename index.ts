@@ -38,6 +38,7 @@ export type {
   WireObservation as PlainObservation,
   WireSharedDataObservation as PlainSharedDataObservation,
 } from './adapters/stdio/wireTypes.ts';
+export type { Config } from './cli/config.ts';
 export { type ReplayOnOptions, replayOn } from './cli/replayOn.ts';
 export { type CorpusEntry, corpus } from './fixtures/corpus.ts';
 export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';

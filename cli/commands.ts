@@ -36,6 +36,11 @@ export const commands: readonly CommandEntry[] = [
     load: async () => (await import('./commands/campaign.ts')).defineCampaign,
   },
   {
+    name: 'promote',
+    description: 'keep a finding as a fixture of your project, with a test that fails while the bug is there',
+    load: async () => (await import('./commands/promote.ts')).definePromote,
+  },
+  {
     name: 'doctor',
     description:
       'check that a system is ready to be certified: connection, privileges, clocks, bucket, and every operation it claims',
@@ -86,5 +91,10 @@ export const commands: readonly CommandEntry[] = [
     description:
       'write a regression fixture for each known fault: it fails on a system with the fault and passes without it',
     load: async () => (await import('./commands/generate.ts')).defineGenerate,
+  },
+  {
+    name: 'completion',
+    description: 'print a script that completes commands and options in bash, zsh or fish',
+    load: async () => (await import('./commands/completion.ts')).defineCompletion,
   },
 ];

@@ -64,7 +64,7 @@ async function programFor(args: readonly string[], context: Context): Promise<Co
     .addHelpText('after', exitCodesHelp);
   for (const { name, description, load } of commands) {
     const command = program.command(name).description(description);
-    if (args.includes(name)) (await load())(command, context);
+    if (args.includes(name) || args[0] === 'completion') (await load())(command, context);
   }
   return program;
 }

@@ -1,5 +1,5 @@
 import type { Progress } from '../properties/campaign/index.ts';
-import { plain } from '../reports/text.ts';
+import { counted, plain } from '../reports/text.ts';
 
 /** A line on a terminal that says how far a long work has come. */
 export interface ProgressLine {
@@ -19,7 +19,8 @@ export interface Terminal {
 const PERIOD_MS = 80;
 const ERASE_LINE = '\r\u001b[K';
 
-const silent: ProgressLine = { show: () => undefined, clear: () => undefined };
+/** No progress line. */
+export const silent: ProgressLine = { show: () => undefined, clear: () => undefined };
 
 /** A progress line on a terminal; nothing at all in a pipe. */
 export function progressLine(terminal: Terminal, now: () => number = Date.now): ProgressLine {
@@ -41,17 +42,29 @@ export function progressLine(terminal: Terminal, now: () => number = Date.now): 
   };
 }
 
-/** How far a campaign has come, in words. */
-export function progressText({ phase, done, of, commands, failures }: Progress): string {
-  const found = failures === 0 ? '' : `, ${failures} failed`;
+/**
+ * How far a campaign has come, in words.
+ *
+ * @param elapsedMs since it began.
+ * @param limitMs how long it may take.
+ */
+export function progressText(progress: Progress, elapsedMs = 0, limitMs = Number.POSITIVE_INFINITY): string {
+  const { phase, done, of, failures } = progress;
   switch (phase) {
     case 'laws':
-      return `laws ${done}/${of}${found}`;
+      return `laws ${done}/${of}, ${counted(failures, 'finding')}`;
     case 'scenarios':
-      return `runs ${done}/${of}, ${commands} commands${found}`;
+      return [`runs ${done}/${of}`, ...pace(progress, elapsedMs, limitMs), counted(failures, 'finding')].join(', ');
     case 'shrinking':
-      return `shrinking ${done + 1}/${of}`;
+      return `shrinking finding ${done + 1}/${of}`;
     default:
       return phase satisfies never;
   }
+}
+
+function pace({ done, of, commands }: Progress, elapsedMs: number, limitMs: number): readonly string[] {
+  if (done === 0 || elapsedMs <= 0) return [];
+  const rate = ((1000 * commands) / elapsedMs).toLocaleString('en', { maximumSignificantDigits: 2 });
+  const seconds = Math.max(0, Math.ceil(Math.min((elapsedMs * (of - done)) / done, limitMs - elapsedMs) / 1000));
+  return [`${rate} commands/s`, seconds < 100 ? `${seconds} s left` : `${Math.round(seconds / 60)} min left`];
 }

@@ -81,6 +81,11 @@ function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: J
   };
 }
 
+/** Whether a report has written this fixture for that target. */
+export function wasFoundOn({ story }: Fixture, target: string): boolean {
+  return story?.includes(` on ${plain(target, STORY_LENGTH)}: `) === true;
+}
+
 function lawCaseOf(
   counterexample: Counterexample,
   calls: readonly { readonly law: string; readonly args: readonly unknown[]; readonly answer: unknown }[],

@@ -31,6 +31,11 @@ export function countEarlier(report: string): number {
   return namesIn(join(report, earlierFolder)).length;
 }
 
+/** The folders of all findings in a report, those of its own run first. */
+export function findingFolders(report: string): readonly string[] {
+  return [foundFolder, earlierFolder].flatMap((parent) => foldersIn(join(report, parent)).map(([, folder]) => folder));
+}
+
 /** What a report takes over from the one that it replaces. */
 export interface EarlierFindings {
   /** How many counterexamples. */
@@ -86,7 +91,9 @@ function filesIn(folder: string): readonly (readonly [name: string, text: string
 /** The name of the property, and what tells this counterexample from others of it. */
 function keptName(name: string, files: readonly (readonly [name: string, text: string])[]): string {
   const hash = createHash('sha256');
-  for (const part of [...files].sort(([left], [right]) => (left < right ? -1 : 1)).flat())
+  // The other files tell the same case, and differ with the reporters.
+  const telling = files.filter(([file]) => /^(fixture|law|worst|regression)\./.test(file));
+  for (const part of telling.sort(([left], [right]) => (left < right ? -1 : 1)).flat())
     hash.update(part).update('\0');
   return `${name}-${hash.digest('hex').slice(0, 12)}`;
 }

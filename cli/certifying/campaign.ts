@@ -20,10 +20,11 @@ export async function watchCampaign(
   { progress, onFinding, onShrinking, judge = runCampaign }: Watching,
 ): Promise<CampaignResult> {
   let standing: Standing = { runs: 0, commands: 0, counterexamples: [] };
+  const startMs = performance.now();
   const follow = (reached: Progress): void => {
     if (reached.phase === 'scenarios') standing = { ...standing, runs: reached.done, commands: reached.commands };
     if (reached.phase === 'shrinking') onShrinking?.(reached.finding);
-    progress.show(progressText(reached));
+    progress.show(progressText({ ...reached, failures: Math.max(reached.failures, standing.counterexamples.length) }, performance.now() - startMs, options.timeLimitMs));
   };
   try {
     return await judge({

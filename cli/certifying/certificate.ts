@@ -1,11 +1,16 @@
+import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
+import { type Cause, causeText } from '../../reports/story/causes.ts';
+import { headingOf } from '../../reports/story/markdown.ts';
+import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
+import { type Colors, wrapped, wrappedCommand } from '../terminal.ts';
 import { join } from 'node:path';
-import type { PropertyResult } from '../../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { type NamedTarget, replayCommand } from '../../reports/namedTarget.ts';
 import type { Report, ReportedCounterexample } from '../../reports/report.ts';
-import { scopeLine, toldVerdict, verdictLine } from '../../reports/summary.ts';
-import { counted, plain } from '../../reports/text.ts';
+import { scopeLine, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
+import { counted, plain, showable } from '../../reports/text.ts';
 import { alignedTable, type Column } from '../table.ts';
 
 const columns: readonly Column[] = [
@@ -17,31 +22,42 @@ const columns: readonly Column[] = [
   { head: 'promise' },
 ];
 
-/**
- * A report for a terminal: every property, what is open, what broke and how to see it again, the verdict.
- *
- * @param report what was found; the paths of its counterexamples lead to them from here.
- * @param out the report's folder.
- * @param target on which the failures are shown again.
- * @param earlier how many counterexamples of earlier runs the folder keeps.
- */
-export function certificateText(report: Report, out: string, target: NamedTarget, earlier: number): string {
-  const earlierLines =
-    earlier === 0
-      ? []
-      : [`found by earlier runs: ${counted(earlier, 'counterexample')} in ${join(out, earlierFolder)}`];
+/** Without `--verbose`, so many causes are told in full. */
+const CAUSES_TOLD = 5;
+
+/** How much is printed. */
+export type Verbosity = { readonly verbose?: true; readonly quiet?: true };
+
+/** How a certificate is printed. */
+export interface Printing extends Verbosity {
+  readonly colors: Colors;
+  /** The file of the report that people open. */
+  readonly page: string;
+  /** How many counterexamples of earlier runs the folder keeps. */
+  readonly earlier: number;
+}
+
+/** A report for a terminal: what broke and how to see it again, what is open, the verdict. */
+export function certificateText(findings: Findings, printing: Printing): string {
+  const { result } = findings;
+  const { colors, verbose, quiet } = printing;
+  const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[result.verdict];
+  const verdict = paint(colors.bold(wrapped(verdictLine(result))));
+  if (quiet && !verbose) return verdict;
+  const notes = [openLines(result), knownLines(result), warningsOf(result).map((warning) => plain(warning))];
   const blocks = [
-    alignedTable(columns, report.properties.map(cells)),
-    openLines(report).join('\n'),
-    knownLines(report).join('\n'),
-    report.counterexamples
-      .filter(({ tolerated }) => tolerated !== true)
-      .map((each) => failureText(each, target))
-      .join('\n\n'),
-    report.interrupted === undefined ? '' : `the target broke off: ${plain(report.interrupted.message)}`,
-    [verdictLine(report), plain(scopeLine(report)), `report: ${join(out, 'report.md')}`, ...earlierLines].join('\n'),
+    ...newCauses(findings).map((cause, nth) => failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors)),
+    verbose ? alignedTable(columns, result.properties.map(cells)) : '',
+    ...notes.map((lines) => lines.map((line) => wrapped(line)).join('\n')),
+    [verdict, wrapped(plain(scopeLine(result))), ...placeLines(findings, printing)].join('\n'),
   ];
-  return blocks.filter((block) => block !== '').join('\n\n');
+  // The runner of GitHub Actions would take such text of a target for a command.
+  return blocks.filter((block) => block !== '').join('\n\n').replace(/^( *:):/gm, '$1 :').replaceAll('##[', '## [');
+}
+
+function placeLines({ out }: Findings, { page, earlier }: Printing): readonly string[] {
+  const kept = `found by earlier runs: ${counted(earlier, 'counterexample')} in ${join(out, earlierFolder)}`;
+  return [`report: ${join(out, page)}`, ...(earlier === 0 ? [] : [kept])];
 }
 
 function cells(property: PropertyResult): readonly string[] {
@@ -49,10 +65,10 @@ function cells(property: PropertyResult): readonly string[] {
   return [id, level, toldVerdict(property), String(exercised), clauses.join(','), title];
 }
 
-/** What is known and was seen, what was not, what is not judged, and what the list says wrongly. */
-function knownLines({ deviations, runs }: Report): readonly string[] {
+/** What is known and was seen, what was not, and what is not judged. */
+function knownLines({ deviations, runs }: CampaignResult): readonly string[] {
   if (deviations === undefined) return [];
-  const { known, notJudged, outdated } = deviations;
+  const { known, notJudged } = deviations;
   return [
     ...known.map((each) => {
       const { property, kinds, reason, link } = each;
@@ -65,7 +81,6 @@ function knownLines({ deviations, runs }: Report): readonly string[] {
         why: plain(`not judged, the target cannot do ${unable.join(', ')}: ${reason}`),
       })),
     ),
-    ...outdated.map((sentence) => plain(`known deviations out of date: ${sentence}`)),
   ];
 }
 
@@ -75,7 +90,7 @@ function isOpen({ verdict, tolerated }: PropertyResult): boolean {
 }
 
 /** What is open because the target broke off is told by the line that says so. */
-function openLines({ properties, interrupted }: Report): readonly string[] {
+function openLines({ properties, interrupted }: CampaignResult): readonly string[] {
   const open = properties.filter(
     (each) => isOpen(each) && (each.reason === undefined || each.reason !== interrupted?.message),
   );
@@ -85,16 +100,21 @@ function openLines({ properties, interrupted }: Report): readonly string[] {
 }
 
 /** One line for each reason, with all properties of which it is true. */
-function byReason(reasons: readonly { readonly id: string; readonly why: string }[]): readonly string[] {
+export function byReason(reasons: readonly { readonly id: string; readonly why: string }[]): readonly string[] {
   const ids = new Map<string, string[]>();
   for (const { id, why } of reasons) ids.set(why, [...(ids.get(why) ?? []), id]);
   return [...ids].map(([why, named]) => `${named.join(', ')} ${named.length === 1 ? 'is' : 'are'} ${why}`);
 }
 
-function failureText(counterexample: ReportedCounterexample, target: NamedTarget): string {
-  const { property, kind, message, commands, path } = counterexample;
-  const length = commands === 0 ? '' : `, ${commands} commands`;
-  const said = plain(`${property} (${kind}${length}): ${message}`);
-  // A session that somebody has recorded cannot be had again.
-  return target.target.startsWith('recording:') ? said : `${said}\n  ${replayCommand(path, target)}`;
+/** @param inFull how many of its findings are told; the others are named. */
+function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): string {
+  const head = wrapped(plain(causeText(cause), 300), 5);
+  const others = cause.slice(inFull).map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);
+  const line = ([label, text]: Labelled): string => `  ${colors.dim(label.padEnd(9))} ${wrapped(text, 12)}`;
+  const told = cause.slice(0, inFull).flatMap((story) => [
+    `\n  ${colors.bold(wrapped(plain(headingOf(story))))}`,
+    ...storyLines(story).map(line),
+    ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
+  ]);
+  return [`${colors.red(colors.bold('FAIL'))} ${head}`, ...told, ...others.map(line)].join('\n');
 }

@@ -1,20 +1,46 @@
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import { messageOf } from '../../fixtures/errors.ts';
+import type { Recording } from '../../fixtures/runs/read.ts';
+import type { Profile } from '../../model/profile.ts';
 import type { CampaignResult } from '../../properties/campaign/index.ts';
 import { countEarlier } from '../../reports/earlier.ts';
-import { writeReport } from '../../reports/folder.ts';
+import { type Findings, findingsOf } from '../../reports/findings.ts';
+import { writeFindings } from '../../reports/folder.ts';
+import { annotations, jobSummary } from '../../reports/formats/github.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
-import { type Context, print } from '../context.ts';
+import { bugReports } from '../../reports/recorded/bugReport.ts';
+import { type ReporterName, reporterFiles, reporterNames } from '../../reports/reporters.ts';
+import { type Context, type Io, print } from '../context.ts';
 import { exitOf } from '../exits.ts';
+import { unknownName } from '../names.ts';
 import { defaultReportFolder, type OutputOptions, withFormat } from '../options.ts';
-import { certificateText } from './certificate.ts';
+import { colorsOf } from '../terminal.ts';
+import { version } from '../version.ts';
+import { certificateText, type Verbosity } from './certificate.ts';
 
 /** Options of every command that ends with a certificate. */
-export type ReportingOptions = OutputOptions & { readonly out: string };
+export type ReportingOptions = OutputOptions & Verbosity & { readonly out: string; readonly reporter?: readonly ReporterName[] };
 
 /** Adds the options that say where a certificate goes and in which forms. */
 export function withReporting(command: Command): Command {
-  return withFormat(command).option('--out <dir>', 'folder of the report', defaultReportFolder);
+  const formats = `formats to write, separated by commas: ${reporterNames.join(', ')} (default: html; in GitHub Actions also junit, sarif and github)`;
+  return withFormat(command)
+    .option('--out <dir>', 'folder of the report', defaultReportFolder)
+    .option('--reporter <names>', formats, reportersValue)
+    .option('--verbose', 'print every finding in full, and the table of all properties')
+    .option('--quiet', 'print only the verdict');
+}
+
+/** The option may be repeated. */
+function reportersValue(text: string, before: readonly ReporterName[] = []): readonly ReporterName[] {
+  const names = text.split(',').map((name) => {
+    const known = reporterNames.find((each) => each === name.trim());
+    if (known === undefined) throw unknownName('reporter', name, reporterNames);
+    return known;
+  });
+  return [...new Set([...before, ...names])];
 }
 
 /** A finished run. */
@@ -24,6 +50,10 @@ export interface Finished {
   readonly named: NamedTarget;
   /** The recording that this run has made; it becomes part of the report. */
   readonly recording?: string | undefined;
+  /** The recording by which findings are told, where they cannot simply be run again. */
+  readonly evidence?: Recording | undefined;
+  /** The numbers by which the target was judged; those of the named profile when absent. */
+  readonly inForce?: Profile;
 }
 
 /**
@@ -31,10 +61,39 @@ export interface Finished {
  *
  * @returns the exit code.
  */
-export async function publish(run: Finished, { format, out }: ReportingOptions, context: Context): Promise<number> {
-  const report = writeReport(out, run.result, true, run.recording, run.named);
+export async function publish(run: Finished, options: ReportingOptions, context: Context): Promise<number> {
+  const { format, out, reporter = usualReporters(context) } = options;
+  const findings = await findingsIn(run, out);
+  const root = context.env.GITHUB_WORKSPACE ?? '.';
+  const files = new Map([...(await reporterFiles(reporter, findings, { root, version })), ...bugReports(findings)]);
+  const report = writeFindings(findings, files, run.recording);
+  if (reporter.includes('github')) tellGitHub(findings, root, context);
   const counterexamples = report.counterexamples.map((each) => ({ ...each, path: join(out, each.path) }));
-  const document = { ...report, counterexamples };
-  print(context, format, document, () => certificateText(document, out, run.named, countEarlier(out)));
+  const page = files.has('report.html') ? 'report.html' : 'report.md';
+  print(context, format, { ...report, counterexamples }, () =>
+    certificateText(findings, { ...options, page, earlier: countEarlier(out), colors: colorsOf(context) }),
+  );
   return exitOf(report.verdict);
+}
+
+function usualReporters({ env }: Io): readonly ReporterName[] {
+  return env.GITHUB_ACTIONS === 'true' ? ['html', 'junit', 'sarif', 'github'] : ['html'];
+}
+
+async function findingsIn({ result, named, evidence, inForce }: Finished, out: string): Promise<Findings> {
+  const setting = { out, named, inForce, complete: true };
+  if (evidence?.form !== 'campaign' || result.counterexamples.length === 0) return findingsOf(result, setting);
+  const { withRecordedEvidence } = await import('../../reports/recorded/evidence.ts');
+  const recorded = await withRecordedEvidence(result, evidence, inForce ?? evidence.profile);
+  return findingsOf(recorded.result, { ...setting, sessions: recorded.sessions });
+}
+
+/** The runner reads commands from standard error too, which leaves standard output to `--format json`. */
+function tellGitHub(findings: Findings, root: string, { stderr, env }: Io): void {
+  for (const line of annotations(findings, root)) stderr.write(`${line}\n`);
+  try {
+    if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, jobSummary(findings));
+  } catch (error) {
+    stderr.write(`the job summary was not written: ${messageOf(error)}\n`);
+  }
 }

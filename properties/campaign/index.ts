@@ -38,6 +38,7 @@ export type {
   Finding,
   Found,
   Harm,
+  EarlierCase,
   Job,
   Pool,
   Progress,

@@ -1,4 +1,4 @@
-import type { Adapter, Capability, SyncAdapter } from '../../adapters/adapter.ts';
+import type { Adapter, Capability, LawCall, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import type { Failure, Level, Property, Suite, Verdict } from '../judging/index.ts';
@@ -33,6 +33,8 @@ export interface CampaignOptions {
   readonly reference?: SyncAdapter;
   /** Whether a property is known to fail in this way; what is known is not shrunk. */
   readonly isKnown?: (property: string, kind: string) => boolean;
+  /** What earlier runs have found; it is tried before anything is drawn. */
+  readonly earlier?: readonly EarlierCase[];
   readonly onProgress?: (progress: Progress) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
   readonly onCounterexample?: (counterexample: Counterexample) => void;
@@ -147,7 +149,7 @@ export interface Counterexample {
   readonly worst?: Witness & { readonly harm: Harm };
   /** Length of the scenario as it was found. */
   readonly foundCommands: number;
-  /** In which run, from 1. */
+  /** In which run, from 1; 0 for a case of an earlier campaign. */
   readonly foundRun: number;
   readonly shrinkExecutions: number;
   /** How often the scenario failed again, on a target whose time passes by itself; absent where every run is the same. */
@@ -155,6 +157,9 @@ export interface Counterexample {
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
 }
+
+/** What once broke a property. */
+export type EarlierCase = { readonly property: string } & ({ readonly scenario: Scenario } | { readonly calls: readonly LawCall[] });
 
 /** A scenario, and what a client saw of it. */
 export interface Witness {

@@ -1,0 +1,95 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Command, Option } from 'commander';
+import { parseYaml } from '../../adapters/documents/yaml.ts';
+import { messageOf } from '../../fixtures/errors.ts';
+import { expectValue, readAs } from '../../fixtures/fileForm.ts';
+import { bytesOf } from '../../fixtures/input.ts';
+import { didYouMean } from '../../model/closest.ts';
+import type { Checked, Flaw } from '../../model/flaw.ts';
+import { UsageError } from '../errors.ts';
+
+const usualFiles = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs', 'yaml', 'yml', 'json'].map((ending) => `tabletproof.config.${ending}`);
+
+const plurals: ReadonlyMap<string, string> = new Map([['suites', 'suite'], ['reporters', 'reporter']]);
+
+/** What a file allows and knows of its own target must not pass to another one that the command line names. */
+const ofItsTarget = new Set(['allowDestructive', 'faults', 'tune', 'without', 'deviations']);
+
+/** Values by the names of their options. */
+type Settings = ReadonlyMap<string, unknown>;
+
+/** Adds `--config`, and fills the options that the command line leaves out from that file or the one in the working directory. */
+export function withConfigFile(command: Command): Command {
+  return command
+    .option('--config <file>', 'read options from this file (default: tabletproof.config.ts, .js, .yaml or .json)')
+    .option('--no-config', 'read no such file')
+    .hook('preAction', async () => {
+      const path = command.opts<{ config?: string | false }>().config ?? usualFile();
+      if (typeof path === 'string') apply(await settingsIn(path, command), command);
+    });
+}
+
+function usualFile(): string | undefined {
+  const found = usualFiles.filter((name) => existsSync(name));
+  if (found.length > 1) throw new UsageError(`there are ${found.join(' and ')}: remove one, or choose with --config`);
+  return found[0];
+}
+
+function apply(settings: Settings, command: Command): void {
+  const isGiven = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
+  const isOtherTarget = isGiven('target') && settings.has('target') && settings.get('target') !== command.getOptionValue('target');
+  for (const [name, value] of settings) {
+    if (!isGiven(name) && !(isOtherTarget && ofItsTarget.has(name))) command.setOptionValueWithSource(name, value, 'config');
+  }
+}
+
+async function settingsIn(path: string, command: Command): Promise<Settings> {
+  const check = (value: unknown): Checked<Settings> => checked(value ?? {}, command);
+  return /\.[cm]?[jt]s$/.test(path) ? expectValue(path, check(await exportOf(path))) : readAs({ parse: parseYaml, check }, path);
+}
+
+async function exportOf(path: string): Promise<unknown> {
+  // Says what is wrong with a file that is missing or unreadable.
+  bytesOf(path);
+  const { createJiti } = await import('jiti');
+  try {
+    return await createJiti(import.meta.url, { fsCache: false, moduleCache: false }).import(resolve(path), { default: true });
+  } catch (error) {
+    throw new UsageError(`${path} cannot be loaded: ${messageOf(error)}`);
+  }
+}
+
+function checked(config: unknown, { options }: Command): Checked<Settings> {
+  if (typeof config !== 'object' || config === null || Array.isArray(config)) {
+    return { flaws: [{ pointer: '', found: 'it is no object', expected: 'options by name, such as target' }] };
+  }
+  const known = new Map(options.map((option) => [option.attributeName(), option]));
+  const settings = new Map<string, unknown>();
+  const flaws: Flaw[] = [];
+  for (const [key, value] of Object.entries(config)) {
+    const option = known.get(plurals.get(key) ?? key);
+    try {
+      if (option === undefined) throw new UsageError(`unknown option${didYouMean(key, [...plurals.keys(), ...known.keys()])}`);
+      if (!isBlank(value)) settings.set(option.attributeName(), valueFor(option, value));
+    } catch (error) {
+      flaws.push({ pointer: `/${key}`, found: messageOf(error), expected: 'what `tabletproof certify --help` describes' });
+    }
+  }
+  return flaws.length === 0 ? { value: settings } : { flaws };
+}
+
+function isBlank(value: unknown): boolean {
+  return value === null || value === undefined || (Array.isArray(value) && value.length === 0);
+}
+
+/** The value that the option would have on the command line, where a switch that is off is absent. */
+function valueFor(option: Option, value: unknown): unknown {
+  if (!option.required) {
+    if (typeof value !== 'boolean') throw new UsageError('it is neither true nor false');
+    return option.negate ? value : value || undefined;
+  }
+  const parts = option.parseArg === undefined ? [value] : [value].flat();
+  if (parts.some((part) => typeof part !== 'string' && typeof part !== 'number')) throw new UsageError('it is neither a text nor a number');
+  return option.parseArg?.(parts.join(), undefined) ?? parts.join();
+}

@@ -1,0 +1,47 @@
+import type { Adapter } from '../../adapters/adapter.ts';
+import { drawableSuites } from '../../properties/campaign/index.ts';
+import { properties } from '../../properties/catalog.ts';
+import { missingFor, type Property, type Suite } from '../../properties/judging/index.ts';
+import { sessionChecks } from '../../properties/operations/index.ts';
+import { plain } from '../../reports/text.ts';
+import { type Io, print } from '../context.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import { wrapped } from '../terminal.ts';
+import type { Format } from '../values.ts';
+import { byReason } from './certificate.ts';
+
+/** `certify --list`: prints what would be judged on a target, and why the rest would not. */
+export function printListing(target: OpenTarget, suites: readonly Suite[], format: Format, io: Io): void {
+  const all = properties.map((property) => {
+    const { id, title, suite, level, clauses } = property;
+    return { id, title, suite, level, clauses, reason: whyNot(property, target, suites) };
+  });
+  const judged = all.filter(({ reason }) => reason === undefined);
+  const notJudged = all.filter(({ reason }) => reason !== undefined);
+  const name = target.redact(target.adapter.target);
+  print(io, format, { target: name, judged, notJudged }, () =>
+    [
+      ...judged.map(({ id, title }) => id.padEnd(8) + wrapped(title, 8)),
+      ...byReason(notJudged.map(({ id, reason }) => ({ id, why: `not judged: ${reason}` }))).map((line) => `\n${wrapped(line)}`),
+      `\n${wrapped(plain(`${judged.length} of ${all.length} properties would be judged on ${name}`))}`,
+    ].join('\n'),
+  );
+}
+
+function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: readonly Suite[]): string | undefined {
+  const lack = recording?.form === 'session' ? lackOfSession(property) : lackOf(adapter, property);
+  if (suites.includes(property.suite)) return lack;
+  const isPossible = drawableSuites([property.suite], adapter.capabilities).length > 0;
+  return isPossible ? `the suite ${property.suite} was not chosen` : `the target cannot run the suite ${property.suite}`;
+}
+
+function lackOf(adapter: Adapter, property: Property): string | undefined {
+  const unable = missingFor(property, adapter);
+  if (unable.length > 0) return `the target cannot do ${unable.join(', ')}`;
+  const { occasions } = property;
+  return occasions?.every((each) => !adapter.capabilities.has(each)) ? `the target can do none of ${occasions.join(', ')}` : undefined;
+}
+
+function lackOfSession({ id, isAboutAnswers }: Property): string | undefined {
+  return isAboutAnswers || sessionChecks.some(({ property }) => property === id) ? undefined : 'a session holds single answers only';
+}

@@ -1,0 +1,28 @@
+import type { ProfileName } from '../model/profile.ts';
+import type { CommandKind } from '../model/scenario.ts';
+import type { Suite } from '../properties/judging/index.ts';
+import type { ReporterName } from '../reports/reporters.ts';
+
+/** What `tabletproof.config.ts` exports: the options of `certify` of the same names. Paths start at the working directory. */
+export interface Config {
+  readonly target?: string;
+  readonly suites?: readonly Suite[];
+  readonly deviations?: string;
+  readonly reporters?: readonly ReporterName[];
+  readonly profile?: ProfileName;
+  readonly allowDestructive?: boolean;
+  readonly faults?: string;
+  readonly tune?: boolean;
+  readonly without?: readonly CommandKind[];
+  readonly runs?: number;
+  readonly length?: number;
+  readonly seed?: number;
+  readonly shrink?: number;
+  readonly jobs?: number;
+  /** Seconds, or a text such as `5m`. */
+  readonly time?: number | string;
+  readonly out?: string;
+  readonly history?: boolean;
+  readonly quiet?: boolean;
+  readonly verbose?: boolean;
+}

@@ -1,0 +1,36 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
+import { DataError, MissingInputError } from '../fixtures/errors.ts';
+import { readReplayable } from '../fixtures/read.ts';
+import type { EarlierCase } from '../properties/campaign/index.ts';
+import { wasFoundOn } from './counterexample.ts';
+import { findingFolders } from './earlier.ts';
+
+/**
+ * What earlier runs have left in a report for this target and profile, the latest run first. Scenarios of other targets are left
+ * alone: what is harmless in memory may take hours on a cluster, or break it.
+ *
+ * @param warn told of each file that cannot be read; it is skipped.
+ */
+export function earlierCases(report: string, target: string, profile: string, warn: (line: string) => void): EarlierCase[] {
+  const files = findingFolders(report).flatMap((folder) => [join(folder, 'fixture.json'), join(folder, 'law.json')]);
+  return files
+    .flatMap((file) => (existsSync(file) ? readable(file, warn) : []))
+    .filter((replayable) => profileNameOf(replayable) === profile)
+    .flatMap((replayable): EarlierCase[] => {
+      if (replayable.form === 'law') return [{ property: replayable.law.property, calls: replayable.law.calls.map(({ law, args }) => ({ law, args })) }];
+      const { properties, scenario } = replayable.fixture;
+      return wasFoundOn(replayable.fixture, target) ? properties.map((property) => ({ property, scenario })) : [];
+    });
+}
+
+function readable(file: string, warn: (line: string) => void): Replayable[] {
+  try {
+    return [readReplayable(file)];
+  } catch (error) {
+    if (!(error instanceof DataError || error instanceof MissingInputError)) throw error;
+    warn(`not tried again: ${error.message}`);
+    return [];
+  }
+}
