@@ -2,8 +2,8 @@ import type { ResultSet } from '../model/scenario.ts';
 import { clip, counted, markdownTable } from './text.ts';
 
 /** How many rows and columns of a result set are told, and how much of a cell, in UTF-16 units. */
-const ROWS_TOLD = 12;
-const COLUMNS_TOLD = 24;
+export const ROWS_TOLD = 12;
+const COLUMNS_TOLD = 25;
 const CELL_LENGTH = 40;
 
 /**

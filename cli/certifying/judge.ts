@@ -10,7 +10,7 @@ import type { Context } from '../context.ts';
 import type { Division } from '../fleet/division.ts';
 import { onInterrupt } from '../interrupt.ts';
 import type { DrawOptions, ProfileOptions } from '../options.ts';
-import { progressLine } from '../progress.ts';
+import { progressLine, silent } from '../progress.ts';
 import { withoutSecrets } from '../secrets.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type Watching, watchCampaign } from './campaign.ts';
@@ -20,7 +20,7 @@ import type { Recorder } from './recorder.ts';
 /** The options of `certify` that decide what is drawn and where the report goes. */
 export type JudgeOptions = ProfileOptions &
   DeviationOptions &
-  DrawOptions & { readonly time?: number; readonly out: string };
+  DrawOptions & { readonly time?: number; readonly out: string; readonly quiet?: true; readonly history?: boolean };
 
 /** What is known before the campaign begins. */
 export interface Circumstances {
@@ -56,7 +56,7 @@ export async function judge(
   });
   try {
     const watching = {
-      progress: progressLine(stderr),
+      progress: options.quiet ? silent : progressLine(stderr),
       onFinding: save,
       onShrinking: (finding: Finding | undefined) => recorder?.startShrinking(finding),
       judge: division.run,

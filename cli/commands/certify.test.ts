@@ -18,10 +18,10 @@ const faulty = 'memory:quorums-swapped';
 describe('certify', () => {
   test('of the reference prints every property and writes a report', async () => {
     const out = join(folder, 'reference');
-    const { code, out: text, err } = await tabletproof(['certify', ...short, '--out', out]);
+    const { code, out: text, err } = await tabletproof(['certify', ...short, '--verbose', '--out', out]);
     expect(text).toMatch(/^property +level +verdict +exercised +clauses +promise\n/);
     expect(text).toMatch(/\nWQ-1 +must +pass +\d+ +R03 +\w/);
-    expect(text).toContain(`report: ${join(out, 'report.md')}`);
+    expect(text).toContain(`report: ${join(out, 'report.html')}`);
     // So few runs leave something vacuous.
     expect([0, 2]).toContain(code);
     expect(err).toBe('');
@@ -33,7 +33,7 @@ describe('certify', () => {
     const mutant = ['--target', 'memory:checker-skips-tablets', ...drawn];
     const certified = await tabletproof(['certify', ...mutant, '--out', out]);
     expect(certified.code).toBe(1);
-    const line = /^ {2}npx tabletproof (replay .*CK-1.*)$/m.exec(certified.out)?.[1] ?? '';
+    const line = /^ {2}npx tabletproof (replay .*)$/m.exec(certified.out.replaceAll('\\\n', ''))?.[1] ?? '';
     const words = [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '');
     expect(await tabletproof([...words])).toMatchObject({ code: 1, out: expect.stringMatching(/^fail /m) });
     expect(await tabletproof(['replay', words[1] ?? ''])).toMatchObject({

@@ -1,24 +1,31 @@
+import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import type { Command } from 'commander';
 import { drawableSuites } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
+import { withConfigFile } from '../certifying/configFile.ts';
 import { expectWritable, givenDeviations, knowledgeOf, promisedBy, withDeviations } from '../certifying/deviations.ts';
+import { evidenceOf } from '../certifying/evidence.ts';
 import { type JudgeOptions, judge } from '../certifying/judge.ts';
+import { printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import type { Context } from '../context.ts';
-import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
+import { exits } from '../exits.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 
-type CertifyOptions = ReportingOptions & TargetOptions & JudgeOptions & DivisionOptions;
+type CertifyOptions = ReportingOptions & TargetOptions & JudgeOptions & DivisionOptions & { readonly list?: true };
 
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
   withDeviations(withDivision(withTime(withDrawing(withProfile(withTarget(command))))));
+  withConfigFile(command)
+    .option('--list', 'say what would be judged on this target, and why the rest would not; run no scenario')
+    .option('--no-history', 'do not try the findings of earlier runs first');
   withReporting(command).action(async (options: CertifyOptions) => {
     const isGiven = (option: string): boolean => command.getOptionValueSource(option) !== 'default';
     context.exitWith(await certify(options, isGiven, context));
@@ -42,11 +49,19 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const options = isGiven('suite')
         ? promised
         : { ...promised, suite: possibleSuites(given.suite, target, context) };
+      if (given.list) {
+        printListing(target, options.suite, given.format, context);
+        return exits.conforms;
+      }
       const knowledge = knowledgeOf(deviations, target.adapter.capabilities, context.now?.() ?? new Date());
       const named = namedTarget(spec, target, options);
       const division = divisionOf(spec, target, options, context);
-      const result = await judge(target, options, { division, knowledge, recorder, named }, context);
-      return division.finish(await publish({ result, named, recording: recorder?.path }, options, context));
+const result = await judge(target, options, { division, knowledge, recorder, named }, context);
+      const told = {
+        evidence: evidenceOf(result, target, recorder, context),
+        inForce: target.adapter.inForce ?? options.profile,
+      };
+      return division.finish(await publish({ result, named, recording: recorder?.path, ...told }, options, context));
     } finally {
       await target.close();
     }

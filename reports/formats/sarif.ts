@@ -42,7 +42,7 @@ function resultOf(story: FiledStory, findings: Findings, root: string): SarifRes
   const { property, kind, clauses, tolerated } = story.counterexample;
   const builder = new SarifResultBuilder().initSimple({
     level: tolerated ? 'note' : 'error',
-    ruleId: clauses[0] ?? property,
+    ruleId: story.quotations[0]?.clause ?? property,
     messageText: literal(`${plain(headingOf(story))}.\n${storyText(story)}`),
     fileUri: uriOf(locationOf(story, findings, root)),
     startLine: 1,

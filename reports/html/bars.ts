@@ -1,3 +1,4 @@
+import { counted } from '../text.ts';
 import type { Subject } from '../../properties/campaign/index.ts';
 import type { Cells } from '../story/comparison.ts';
 
@@ -8,8 +9,8 @@ export interface Bar {
 }
 
 const tones: readonly (readonly [RegExp, Bar['tone']])[] = [
-  [/dead|down|offline|error|timeout|unexpected|bad|refused|unreadable|incomplete|out of step/i, 'bad'],
-  [/leaving|decommission|pending|cancelled|expired|behind|committed|indefinite|restoring/i, 'warn'],
+  [/dead|down|offline|error|timeout|unexpected|bad|refused|unreadable|out of step/i, 'bad'],
+  [/leaving|decommission|pending|cancelled|expired|behind|committed|indefinite|restoring|incomplete/i, 'warn'],
   [/running|clone|initializing|snapshoting|uploading|writing|^[1-9]\d*\/\d+ used/i, 'busy'],
   [/^v\d+$|finished|intact|visible|listed|answered/i, 'good'],
 ];
@@ -27,7 +28,7 @@ const labels: Readonly<Record<Subject, (cells: Cells) => readonly (string | fals
   table: ({ Rows, WriteQuorum, SchemaChange }) => [Rows && `rows: ${Rows}`, WriteQuorum, SchemaChange && 'altering'],
   tablet: ({ VisibleVersion, ScheduledWithoutTask }) => [`at v${VisibleVersion}`, ScheduledWithoutTask && 'held'],
   replica: ({ Version, Status, State, IsBad }) => [
-    Version?.startsWith('-') ? 'empty' : `v${Version}`,
+    !Version?.startsWith('-') && `v${Version}`,
     State !== 'NORMAL' && State,
     IsBad ? 'bad' : Status !== 'OK' && State !== 'CLONE' && Status?.replace('VERSION_ERROR', 'behind'),
   ],
@@ -36,7 +37,7 @@ const labels: Readonly<Record<Subject, (cells: Cells) => readonly (string | fals
   cluster: ({ State, Interval }) => [`${State}${Interval ? `, interval ${Interval}` : ''}`],
   job: ({ State }) => [State],
   snapshot: ({ Volume }) => [`listed on ${Volume}`],
-  folder: ({ State, Files }) => [State, `(${Files?.split(' ').length ?? 0} files)`],
+  folder: ({ State, Files }) => [`${counted(Files?.split(' ').length ?? 0, 'file')},`, State],
   data: ({ Count }) => [Count],
   catalog: ({ Members, Location }) => [Members ?? Location],
 };

@@ -3,12 +3,12 @@ import type { Row, Subject } from '../../properties/campaign/index.ts';
 import { differs } from '../story/comparison.ts';
 import type { ComparedFrame, Course } from '../story/course.ts';
 import { relevance, speaksOf } from '../story/relevance.ts';
-import { type Bar, barOf } from './bars.ts';
+import { type Bar, bar, barOf } from './bars.ts';
 import { type Effect, effectsAt } from './commandLanes.ts';
 
 const MOST_COLUMNS = 12;
 const MOST_LANES = 20;
-const MOST_REFERENCE_LANES = 5;
+const MOST_REFERENCE_LANES = 4;
 
 type Bars = readonly (Bar | undefined)[];
 
@@ -25,7 +25,9 @@ export interface Lane {
 export interface Chart {
   readonly columns: readonly ComparedFrame[];
   readonly lanes: readonly Lane[];
-  /** Whether lanes or moments had to be left out. */
+  /** For each column, whether moments before it had to be left out. */
+  readonly afterGaps: readonly boolean[];
+  /** Whether lanes had to be left out. */
   readonly isCut: boolean;
 }
 
@@ -44,7 +46,8 @@ export function chartOf(course: Course, topic: string): Chart {
   return {
     columns,
     lanes: lanes.filter(({ bars, expected }) => expected !== undefined || bars.some(Boolean)).sort(byGroup),
-    isCut: ranked.length > rows.length || eventful.length > columns.length,
+    isCut: ranked.length > rows.length,
+ afterGaps: columns.map((frame, nth) => eventful[eventful.indexOf(frame) - 1] !== columns[nth - 1]),
   };
 }
 
@@ -132,7 +135,10 @@ function commandLanes({ seen, expected }: Course, columns: readonly ComparedFram
   return [...kinds.values()].slice(-MOST_LANES).map(({ group, lane }) => {
     const barIn = (effects: readonly Effect[]): Bar | undefined =>
       effects.find((each) => each.group === group && each.lane === lane)?.bar;
-    return laneOf(group, lane.replace(/^fault: .*/, 'fault'), target.map(barIn), reference.map(barIn));
+    const [bars, others] = [target.map(barIn), reference.map(barIn)];
+    // A command that is simply accepted gets a bar only where the other side has one.
+    const filled = (own: Bars, other: Bars): Bars => own.map((each, nth) => each ?? (lane === 'answer' && other[nth] ? bar('accepted') : undefined));
+    return laneOf(group, lane.replace(/^fault: .*/, 'fault'), filled(bars, others), filled(others, bars));
   });
 }
 

@@ -7,7 +7,7 @@ import { html, type Markup, scrolling } from './markup.ts';
 
 const WIDTH = 1120;
 const GUTTER = 230;
-const HEAD = 56;
+const HEAD = 70;
 const LANE = 21;
 const FOOT = 24;
 /** About the width of a letter. */
@@ -35,7 +35,7 @@ export function picture(course: Course, topic: string, id: string): Markup {
   const svg = html`<svg class="wide" viewBox="0 0 ${WIDTH} ${bottom + FOOT}" role="group" aria-label="Timeline. The list of steps says the same in words.">
     ${stepHeads(chart, course, x, id)}<g aria-hidden="true">${axis(chart, x, bottom)}${lanes}${flags(chart, course, x, bottom)}</g></svg>`;
   return html`<figure>${scrolling('Timeline', svg)}<figcaption>One column for each moment at which something was seen to change.
-    Dashed lanes show the reference where it differs. ${chart.isCut && 'Some lanes or moments are left out.'} Choose a step to see its rows.</figcaption></figure>`;
+    Dashed lanes show the reference where it differs. ${chart.isCut && 'Less relevant lanes are left out.'} ${chart.afterGaps.includes(true) && '… marks skipped moments.'} Choose a step to see its rows.</figcaption></figure>`;
 }
 
 function stepHeads({ columns }: Chart, { seen }: Course, x: Scale, id: string): Markup[] {
@@ -43,17 +43,17 @@ function stepHeads({ columns }: Chart, { seen }: Course, x: Scale, id: string): 
     const command = seen.scenario.commands[step - 1];
     const words = command === undefined ? 'start' : `${step}. ${narrate(command)}`;
     const width = x(to) - x(from) - 2;
-    const lines = twoLines(words, width).map(
+    const lines = inLines(words, width, 3).map(
       (line, nth) => html`<text x="${x(from) + 5}" y="${15 + 14 * nth}">${line} </text>`,
     );
-    return html`<a href="#${id}-step-${step}"><title>${words}</title><rect class="head" x="${x(from) + 1}" y="1" width="${width}" height="35" rx="4"/>${lines}</a>`;
+    return html`<a href="#${id}-step-${step}"><title>${words}</title><rect class="head" x="${x(from) + 1}" y="1" width="${width}" height="49" rx="4"/>${lines}</a>`;
   });
 }
 
-function axis({ columns }: Chart, x: Scale, bottom: number): Markup[] {
+function axis({ columns, afterGaps }: Chart, x: Scale, bottom: number): Markup[] {
   return columns.map(
     ({ atMs }, nth) =>
-      html`<path class="rule" d="M${x(nth)} 40V${bottom}"/><text class="soft" x="${x(nth) + 5}" y="52">${timeText(atMs)}</text>`,
+      html`<path class="rule" d="M${x(nth)} 54V${bottom}"/><text class="soft" x="${x(nth) + 5}" y="66">${afterGaps[nth] && '… '}${timeText(atMs)}</text>`,
   );
 }
 
@@ -88,9 +88,9 @@ function flags({ columns }: Chart, { parting }: Course, x: Scale, bottom: number
   const parts = parting === undefined ? undefined : x(columns.indexOf(parting));
   const difference =
     parts !== undefined &&
-    html`<path class="parts" d="M${parts} 40V${bottom + FOOT}"/>
+    html`<path class="parts" d="M${parts} 54V${bottom + FOOT}"/>
     <text class="parts-text" x="${Math.min(parts - 5, WIDTH - 125)}" y="${bottom + 17}" text-anchor="end">first difference</text>`;
-  return html`${difference}<rect class="breaks" x="${x(last)}" y="39" width="${x(1) - x(0)}" height="${bottom - 37}" rx="4"/>
+  return html`${difference}<rect class="breaks" x="${x(last)}" y="53" width="${x(1) - x(0)}" height="${bottom - 51}" rx="4"/>
     <text class="breaks-text" x="${WIDTH - 4}" y="${bottom + 17}" text-anchor="end">✕ violation</text>`;
 }
 
@@ -111,8 +111,8 @@ function fitted(text: string, width: number): string {
   return `${text.slice(0, letters - 1)}…`;
 }
 
-function twoLines(text: string, width: number): string[] {
+function inLines(text: string, width: number, most: number): string[] {
   const first = fitted(text, width);
   const blank = text.lastIndexOf(' ', first.length);
-  return first === text || blank < 0 ? [first] : [text.slice(0, blank), fitted(text.slice(blank + 1), width)];
+  return first === text || blank < 0 || most === 1 ? [first] : [text.slice(0, blank), ...inLines(text.slice(blank + 1), width, most - 1)];
 }

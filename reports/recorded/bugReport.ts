@@ -2,11 +2,11 @@ import type { AnswerLine } from '../../fixtures/runs/format.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { Subject, Witness } from '../../properties/campaign/index.ts';
 import type { Findings } from '../findings.ts';
-import { listingBlocks } from '../listing.ts';
+import { listingBlocks, ROWS_TOLD } from '../listing.ts';
 import { narrate } from '../narrate.ts';
 import { timeText } from '../story/events.ts';
 import { mentions } from '../story/names.ts';
-import { originText, type Story } from '../story/story.ts';
+import { differsFromStart, originText, type Story } from '../story/story.ts';
 import { codeBlock, counted, markdown, markdownTable, plain } from '../text.ts';
 import { columnsOf, type Exchange, type Session } from './sessions.ts';
 
@@ -38,6 +38,7 @@ function bugReport(story: Story, seen: Witness, session: Session): string {
       'sql',
       exchanges.flatMap((exchange, step) => stepLines(exchange, step, seen.scenario.commands[step - 1])),
     ),
+    ...(differsFromStart(story) ? ['The rows below were unusual before step 1 already, so the cause may lie earlier.'] : []),
     ...idBlocks(story, seen),
     '## Expected behavior',
     `Promised: ${markdown(story.expected)}.`,
@@ -46,7 +47,7 @@ function bugReport(story: Story, seen: Witness, session: Session): string {
     ),
     '## Real behavior',
     `Seen: ${markdown(story.seen)}.`,
-    ...provingAnswers(story, exchanges).flatMap((answer) => answerBlocks(answer, counterexample.message)),
+    ...provingAnswers(story, exchanges).flatMap((answer) => answerBlocks(answer, story)),
     '## How often',
     `${originText(counterexample)}${counterexample.repetition === undefined ? ' It was not run again.' : ''}`,
     '## Release and configuration',
@@ -116,11 +117,12 @@ function provingAnswers({ proof }: Story, exchanges: readonly Exchange[]): Answe
   return [...new Set(found)].slice(0, 4);
 }
 
-/** Of a long answer, the rows with the ids that the message names. */
-function answerBlocks(answer: AnswerLine, message: string): string[] {
+/** Of a long answer, the rows that the message names, or else those of the scenario's own tablets. */
+function answerBlocks(answer: AnswerLine, { counterexample, course }: Story): string[] {
   const all = answer.rows ?? [];
-  const named = all.filter(([id]) => id && mentions(message, id));
-  const rows = all.length > 12 && named.length > 0 ? named : all;
+  const own = new Set(course?.seen.timeline?.aliases.map(({ id }) => id));
+  const narrower = [all.filter(([id]) => id && mentions(counterexample.message, id)), all.filter(([id]) => id && own.has(id))];
+  const rows = all.length <= ROWS_TOLD ? all : (narrower.find(({ length }) => length > 0) ?? all);
   return [
     codeBlock('sql', [`${answer.sql};`, `--   ${answerText(answer)}`]),
     ...(rows.length === 0 ? [] : listingBlocks([{ columns: columnsOf(answer), rows }], markdown)),

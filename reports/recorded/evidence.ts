@@ -47,7 +47,8 @@ export async function withRecordedEvidence(
     const told =
       sighting === undefined ? counterexample : { ...counterexample, ...(await evidenceOf(sighting, recording)) };
     const session = sighting && recorded?.get(sighting.nth);
-    if (session !== undefined) sessions.set(told, session);
+    // A recording may have been stripped of its statements, or have had no room for them.
+ if (session?.exchanges.some(({ sent }) => sent.length > 0)) sessions.set(told, session);
     counterexamples.push(told);
   }
   return { result: { ...result, counterexamples }, sessions };

@@ -2,7 +2,7 @@ import type { Finding } from '../../properties/campaign/index.ts';
 import { counted } from '../text.ts';
 import { differenceText, differs } from './comparison.ts';
 import { firstDifferences, occasionOf } from './parting.ts';
-import { lengthOf, type Story, topicOf } from './story.ts';
+import { differsFromStart, lengthOf, type Story, topicOf } from './story.ts';
 
 /** Findings that probably have one cause, the clearest first. */
 export type Cause<Told extends Story = Story> = readonly [Told, ...Told[]];
@@ -30,14 +30,15 @@ function guess(story: Story): string {
   const { course } = story;
   const [first] = course === undefined ? [] : firstDifferences(course, topicOf(story));
   if (course?.parting === undefined || first === undefined || !course.seen.timeline?.isFine) return story.seen;
-  return `${differenceText(first)}, ${occasionOf(course, course.parting)}`;
+  return `${occasionOf(course, course.parting)}, ${differenceText(first)}`;
 }
 
-/** A wrong answer to one question is clearest; then the shortest scenario, and the one that fails soonest after it goes wrong. */
+/** A wrong answer to one question is clearest; then the shortest scenario, the smallest, and the quickest to fail. */
 function byClarity(left: Story, right: Story): number {
   const delay = ({ course }: Story): number =>
     course?.parting ? course.frames.length - course.frames.indexOf(course.parting) : 0;
-  return lengthOf(left) - lengthOf(right) || delay(left) - delay(right);
+  const size = ({ course }: Story): number => course?.frames.at(-1)?.rows.size ?? 0;
+  return lengthOf(left) - lengthOf(right) || size(left) - size(right) || delay(left) - delay(right);
 }
 
 /** The groups of findings that are linked by common clues, in the order of their first members. */
@@ -71,6 +72,7 @@ function cluesOf(story: Story, lawClauses: ReadonlySet<string>): string[] {
     ...questions.map(({ law }) => `asks ${law}`),
     ...counterexample.clauses.filter((clause) => lawClauses.has(clause)).map((clause) => `decides ${clause}`),
     ...partingClues(story),
+    ...(differsFromStart(story) ? [`starts with ${story.proof[0]?.name}`] : []),
   ];
 }
 

@@ -20,7 +20,7 @@ export type Matters = (subject: Comparison['subject'], column: string) => boolea
 const incidental = new Set(['Created', 'Finished', 'Timeout', 'Error', 'Used', 'JournalIds', 'Path', 'Files', 'Count']);
 
 /** Leaves out what differs between any two sound systems: times, sizes, wording. */
-export const essentials: Matters = (subject, column) => subject !== 'score' && !incidental.has(column);
+export const essentials: Matters = (_subject, column) => !incidental.has(column);
 export const everything: Matters = () => true;
 
 /** Compares one thing. */
@@ -56,11 +56,12 @@ export function cellsText(cells: Cells | undefined, columns: readonly string[] =
 }
 
 /** A difference in words. */
-export function differenceText({ name, expected, seen, differing }: Comparison): string {
-  if (seen === undefined) return `${name} is missing`;
+export function differenceText({ subject, name, owners, expected, seen, differing }: Comparison): string {
+  if (seen === undefined) return `there is no ${name} (expected: ${cellsText(expected, differing.slice(0, 2))})`;
   if (expected === undefined) return `there is an extra ${name} (${cellsText(seen, differing.slice(0, 3))})`;
-  const parts = differing
-    .slice(0, 2)
-    .map((column) => `${column} is ${seen[column] ?? 'empty'} instead of ${expected[column] ?? 'empty'}`);
-  return `${name}: ${parts.join(', ')}`;
+  const instead = (column: string): string => `${seen[column] ?? 'none'} instead of ${expected[column] ?? 'none'}`;
+  if (subject === 'slots') return `${owners[1]} has ${seen.AvailSlots} of ${seen.TotalSlots} slots free instead of ${expected.AvailSlots} of ${expected.TotalSlots}`;
+  const state = ['State', 'Outcome'].find((column) => differing.includes(column));
+  if (state !== undefined) return `${name} is ${instead(state)}`;
+  return `${name} has ${differing.slice(0, 2).map((column) => `${column} = ${instead(column)}`).join(' and ')}`;
 }

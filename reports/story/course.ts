@@ -1,3 +1,4 @@
+import { speaksOf } from './relevance.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Witness } from '../../properties/campaign/index.ts';
 import { type Answer, compareAnswers, compareListings } from './answers.ts';
@@ -26,7 +27,18 @@ export interface ComparedFrame extends Frame {
  * @param message what is wrong, which decides the columns that are shown of a listing.
  */
 export function courseOf(seen: Witness, profile: Profile, message: string): Course {
-  const expected = onReference(seen, profile);
+  return onReference(seen, profile)
+    .map((expected) => comparedWith(expected, seen, message))
+    .reduce((best, other) => (agreesLonger(other, best) ? other : best));
+}
+
+function agreesLonger({ parting: one }: Course, { parting: other }: Course): boolean {
+  if (one === undefined || other === undefined) return one === undefined;
+  const width = ({ comparisons }: ComparedFrame): number => comparisons.filter(differs).length;
+  return (one.step - other.step || one.atMs - other.atMs || width(other) - width(one)) > 0;
+}
+
+function comparedWith(expected: Witness, seen: Witness, message: string): Course {
   const frames = framesOf(seen.timeline, expected.timeline);
   const sides = [sideOf(expected), sideOf(seen)] as const;
   const comparedBy = (matters: Matters): Course => {
@@ -37,7 +49,11 @@ export function courseOf(seen: Witness, profile: Profile, message: string): Cour
     });
     return { seen, expected, frames: compared, parting: compared.find(({ comparisons }) => comparisons.some(differs)) };
   };
-  const course = comparedBy(essentials);
+  // A target behind a wire differs from the reference in many harmless ways: only what the finding speaks of counts.
+  const course = comparedBy((subject, column) => {
+    const isTopic = subject === 'answer' || speaksOf(message, subject);
+    return subject === 'score' ? isTopic : essentials(subject, column) && (isTopic || seen.timeline?.isFine === true);
+  });
   return course.parting === undefined ? comparedBy(everything) : course;
 }
 

@@ -6,7 +6,7 @@ import { mostRelevant } from './relevance.ts';
 
 /** What differs where target and reference part, the most telling first. */
 export function firstDifferences({ parting }: Course, topic: string): readonly Comparison[] {
-  return mostRelevant(parting?.comparisons.filter(differs) ?? [], topic, 3);
+  return mostRelevant(parting?.comparisons.filter(differs) ?? [], topic, 2);
 }
 
 /** Where target and reference part and how, in a sentence. */

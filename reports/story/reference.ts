@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { firstObservation, nextObservation } from '../../adapters/views.ts';
 import { choiceTape } from '../../model/choiceTape.ts';
@@ -15,14 +16,11 @@ import { stillsOf } from './frames.ts';
 const DECISIONS = 8;
 const COMMANDS = 40;
 
-/** The same steps on the reference. */
-export function onReference(seen: Witness, profile: Profile): Witness {
-  return witnessSync(
-    memoryAdapter(profile),
-    following(seen, profile),
-    newJudge([], profile),
-    seen.timeline?.isFine === true,
-  );
+/** The same steps on the reference: with the scenario's decisions, and if there are any, with ones closer to the target's. */
+export function onReference(seen: Witness, profile: Profile): readonly Witness[] {
+  const closer = following(seen, profile);
+  const scenarios = isDeepStrictEqual(closer.choices, seen.scenario.choices) ? [closer] : [seen.scenario, closer];
+  return scenarios.map((scenario) => witnessSync(memoryAdapter(profile), scenario, newJudge([], profile), seen.timeline?.isFine === true));
 }
 
 /**

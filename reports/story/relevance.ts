@@ -5,7 +5,7 @@ import { mentions } from './names.ts';
 /** By these words a finding speaks of a kind of rows. */
 const words: Readonly<Record<Subject, RegExp>> = {
   backend: /decommission|\bdead\b|\bleft\b/,
-  disk: /\broom\b|medium|\bdisk\b.*\bgone/,
+  disk: /\broom\b|medium|\bdisk \d+ of \w+ is gone/,
   slots: /\bslots?\b/,
   score: /\bscores?\b|statistics|uneven|loaded backend|higher load/,
   table: /write_quorum|schema|\brows\b|restore/,

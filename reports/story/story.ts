@@ -1,7 +1,7 @@
 import type { Profile } from '../../model/profile.ts';
 import type { Counterexample, Harm, Witness } from '../../properties/campaign/index.ts';
 import { counted } from '../text.ts';
-import type { Comparison } from './comparison.ts';
+import { type Comparison, differs } from './comparison.ts';
 import { type Course, courseOf } from './course.ts';
 import { timeText } from './events.ts';
 import { type Question, questionsOf } from './laws.ts';
@@ -37,7 +37,7 @@ export interface Story {
  */
 export function storyOf(counterexample: Counterexample, expected: string, profile: Profile | undefined): Story {
   const { evidence, message, clauses, worst, kind } = counterexample;
-  const told = { counterexample, expected, quotations: quotationsOf(clauses) };
+  const told = { counterexample, expected, quotations: nearestFirst(quotationsOf(clauses), `${expected} ${kind}`) };
   if (evidence.form === 'law') {
     const questions = profile === undefined ? [] : questionsOf(evidence.calls, profile);
     // Many messages end with the question as JSON, which is shown in a better form.
@@ -53,15 +53,27 @@ export function storyOf(counterexample: Counterexample, expected: string, profil
   }
   const seen = naming(evidence.timeline?.aliases ?? [])(message);
   const compared = (witness: Witness | undefined): Course | undefined =>
-    witness?.timeline && profile && witness.trace.length > 0 ? courseOf(witness, profile, seen) : undefined;
+    witness?.timeline && profile && witness.trace.length > 0 ? courseOf(witness, profile, `${kind}: ${seen}`) : undefined;
   const course = compared(evidence);
   const proof = mostRelevant(course?.frames.at(-1)?.comparisons ?? [], `${kind}: ${seen}`, PROOF_ROWS);
   return { ...told, seen, proof, questions: [], course, worst: compared(worst) };
 }
 
+/** A property may cite several clauses: the one that shares most words with the finding comes first. */
+function nearestFirst(quotations: readonly Quotation[], text: string): readonly Quotation[] {
+  const stems = text.match(/\b\w{4}/g) ?? [];
+  const shared = ({ promise }: Quotation): number => stems.filter((stem) => promise.includes(stem)).length;
+  return quotations.toSorted((left, right) => shared(right) - shared(left));
+}
+
 /** The words by which rows are chosen for a story. */
 export function topicOf({ counterexample, seen }: Story): string {
   return `${counterexample.kind}: ${seen}`;
+}
+
+/** Whether its chief row differed before the first command: on a running cluster, an earlier scenario may have left it so. */
+export function differsFromStart({ course, proof: [chief] }: Story): boolean {
+  return course?.parting?.step === 0 && course.parting.comparisons.some((row) => row.name === chief?.name && differs(row));
 }
 
 /** How many commands show it; 0 for a law. */
