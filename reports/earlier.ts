@@ -93,8 +93,7 @@ function keptName(name: string, files: readonly (readonly [name: string, text: s
   const hash = createHash('sha256');
   // The other files tell the same case, and differ with the reporters.
   const telling = files.filter(([file]) => /^(fixture|law|worst|regression)\./.test(file));
-  for (const part of telling.sort(([left], [right]) => (left < right ? -1 : 1)).flat())
-    hash.update(part).update('\0');
+  for (const part of telling.sort(([left], [right]) => (left < right ? -1 : 1)).flat()) hash.update(part).update('\0');
   return `${name}-${hash.digest('hex').slice(0, 12)}`;
 }
 

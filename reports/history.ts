@@ -13,13 +13,21 @@ import { findingFolders } from './earlier.ts';
  *
  * @param warn told of each file that cannot be read; it is skipped.
  */
-export function earlierCases(report: string, target: string, profile: string, warn: (line: string) => void): EarlierCase[] {
+export function earlierCases(
+  report: string,
+  target: string,
+  profile: string,
+  warn: (line: string) => void,
+): EarlierCase[] {
   const files = findingFolders(report).flatMap((folder) => [join(folder, 'fixture.json'), join(folder, 'law.json')]);
   return files
     .flatMap((file) => (existsSync(file) ? readable(file, warn) : []))
     .filter((replayable) => profileNameOf(replayable) === profile)
     .flatMap((replayable): EarlierCase[] => {
-      if (replayable.form === 'law') return [{ property: replayable.law.property, calls: replayable.law.calls.map(({ law, args }) => ({ law, args })) }];
+      if (replayable.form === 'law')
+        return [
+          { property: replayable.law.property, calls: replayable.law.calls.map(({ law, args }) => ({ law, args })) },
+        ];
       const { properties, scenario } = replayable.fixture;
       return wasFoundOn(replayable.fixture, target) ? properties.map((property) => ({ property, scenario })) : [];
     });

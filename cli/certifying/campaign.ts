@@ -24,7 +24,13 @@ export async function watchCampaign(
   const follow = (reached: Progress): void => {
     if (reached.phase === 'scenarios') standing = { ...standing, runs: reached.done, commands: reached.commands };
     if (reached.phase === 'shrinking') onShrinking?.(reached.finding);
-    progress.show(progressText({ ...reached, failures: Math.max(reached.failures, standing.counterexamples.length) }, performance.now() - startMs, options.timeLimitMs));
+    progress.show(
+      progressText(
+        { ...reached, failures: Math.max(reached.failures, standing.counterexamples.length) },
+        performance.now() - startMs,
+        options.timeLimitMs,
+      ),
+    );
   };
   try {
     return await judge({

@@ -1,17 +1,15 @@
-import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
-import { type Cause, causeText } from '../../reports/story/causes.ts';
-import { headingOf } from '../../reports/story/markdown.ts';
-import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
-import { type Colors, wrapped, wrappedCommand } from '../terminal.ts';
 import { join } from 'node:path';
 import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
-import { type NamedTarget, replayCommand } from '../../reports/namedTarget.ts';
-import type { Report, ReportedCounterexample } from '../../reports/report.ts';
+import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
+import { type Cause, causeText } from '../../reports/story/causes.ts';
+import { headingOf } from '../../reports/story/markdown.ts';
+import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
 import { scopeLine, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
 import { alignedTable, type Column } from '../table.ts';
+import { type Colors, wrapped, wrappedCommand } from '../terminal.ts';
 
 const columns: readonly Column[] = [
   { head: 'property' },
@@ -46,13 +44,19 @@ export function certificateText(findings: Findings, printing: Printing): string 
   if (quiet && !verbose) return verdict;
   const notes = [openLines(result), knownLines(result), warningsOf(result).map((warning) => plain(warning))];
   const blocks = [
-    ...newCauses(findings).map((cause, nth) => failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors)),
+    ...newCauses(findings).map((cause, nth) =>
+      failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors),
+    ),
     verbose ? alignedTable(columns, result.properties.map(cells)) : '',
     ...notes.map((lines) => lines.map((line) => wrapped(line)).join('\n')),
     [verdict, wrapped(plain(scopeLine(result))), ...placeLines(findings, printing)].join('\n'),
   ];
   // The runner of GitHub Actions would take such text of a target for a command.
-  return blocks.filter((block) => block !== '').join('\n\n').replace(/^( *:):/gm, '$1 :').replaceAll('##[', '## [');
+  return blocks
+    .filter((block) => block !== '')
+    .join('\n\n')
+    .replace(/^( *:):/gm, '$1 :')
+    .replaceAll('##[', '## [');
 }
 
 function placeLines({ out }: Findings, { page, earlier }: Printing): readonly string[] {
@@ -109,12 +113,16 @@ export function byReason(reasons: readonly { readonly id: string; readonly why: 
 /** @param inFull how many of its findings are told; the others are named. */
 function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): string {
   const head = wrapped(plain(causeText(cause), 300), 5);
-  const others = cause.slice(inFull).map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);
+  const others = cause
+    .slice(inFull)
+    .map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);
   const line = ([label, text]: Labelled): string => `  ${colors.dim(label.padEnd(9))} ${wrapped(text, 12)}`;
-  const told = cause.slice(0, inFull).flatMap((story) => [
-    `\n  ${colors.bold(wrapped(plain(headingOf(story))))}`,
-    ...storyLines(story).map(line),
-    ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
-  ]);
+  const told = cause
+    .slice(0, inFull)
+    .flatMap((story) => [
+      `\n  ${colors.bold(wrapped(plain(headingOf(story))))}`,
+      ...storyLines(story).map(line),
+      ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
+    ]);
   return [`${colors.red(colors.bold('FAIL'))} ${head}`, ...told, ...others.map(line)].join('\n');
 }

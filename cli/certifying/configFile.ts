@@ -9,9 +9,14 @@ import { didYouMean } from '../../model/closest.ts';
 import type { Checked, Flaw } from '../../model/flaw.ts';
 import { UsageError } from '../errors.ts';
 
-const usualFiles = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs', 'yaml', 'yml', 'json'].map((ending) => `tabletproof.config.${ending}`);
+const usualFiles = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs', 'yaml', 'yml', 'json'].map(
+  (ending) => `tabletproof.config.${ending}`,
+);
 
-const plurals: ReadonlyMap<string, string> = new Map([['suites', 'suite'], ['reporters', 'reporter']]);
+const plurals: ReadonlyMap<string, string> = new Map([
+  ['suites', 'suite'],
+  ['reporters', 'reporter'],
+]);
 
 /** What a file allows and knows of its own target must not pass to another one that the command line names. */
 const ofItsTarget = new Set(['allowDestructive', 'faults', 'tune', 'without', 'deviations']);
@@ -38,15 +43,19 @@ function usualFile(): string | undefined {
 
 function apply(settings: Settings, command: Command): void {
   const isGiven = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
-  const isOtherTarget = isGiven('target') && settings.has('target') && settings.get('target') !== command.getOptionValue('target');
+  const isOtherTarget =
+    isGiven('target') && settings.has('target') && settings.get('target') !== command.getOptionValue('target');
   for (const [name, value] of settings) {
-    if (!isGiven(name) && !(isOtherTarget && ofItsTarget.has(name))) command.setOptionValueWithSource(name, value, 'config');
+    if (!isGiven(name) && !(isOtherTarget && ofItsTarget.has(name)))
+      command.setOptionValueWithSource(name, value, 'config');
   }
 }
 
 async function settingsIn(path: string, command: Command): Promise<Settings> {
   const check = (value: unknown): Checked<Settings> => checked(value ?? {}, command);
-  return /\.[cm]?[jt]s$/.test(path) ? expectValue(path, check(await exportOf(path))) : readAs({ parse: parseYaml, check }, path);
+  return /\.[cm]?[jt]s$/.test(path)
+    ? expectValue(path, check(await exportOf(path)))
+    : readAs({ parse: parseYaml, check }, path);
 }
 
 async function exportOf(path: string): Promise<unknown> {
@@ -54,7 +63,9 @@ async function exportOf(path: string): Promise<unknown> {
   bytesOf(path);
   const { createJiti } = await import('jiti');
   try {
-    return await createJiti(import.meta.url, { fsCache: false, moduleCache: false }).import(resolve(path), { default: true });
+    return await createJiti(import.meta.url, { fsCache: false, moduleCache: false }).import(resolve(path), {
+      default: true,
+    });
   } catch (error) {
     throw new UsageError(`${path} cannot be loaded: ${messageOf(error)}`);
   }
@@ -70,10 +81,15 @@ function checked(config: unknown, { options }: Command): Checked<Settings> {
   for (const [key, value] of Object.entries(config)) {
     const option = known.get(plurals.get(key) ?? key);
     try {
-      if (option === undefined) throw new UsageError(`unknown option${didYouMean(key, [...plurals.keys(), ...known.keys()])}`);
+      if (option === undefined)
+        throw new UsageError(`unknown option${didYouMean(key, [...plurals.keys(), ...known.keys()])}`);
       if (!isBlank(value)) settings.set(option.attributeName(), valueFor(option, value));
     } catch (error) {
-      flaws.push({ pointer: `/${key}`, found: messageOf(error), expected: 'what `tabletproof certify --help` describes' });
+      flaws.push({
+        pointer: `/${key}`,
+        found: messageOf(error),
+        expected: 'what `tabletproof certify --help` describes',
+      });
     }
   }
   return flaws.length === 0 ? { value: settings } : { flaws };
@@ -90,6 +106,7 @@ function valueFor(option: Option, value: unknown): unknown {
     return option.negate ? value : value || undefined;
   }
   const parts = option.parseArg === undefined ? [value] : [value].flat();
-  if (parts.some((part) => typeof part !== 'string' && typeof part !== 'number')) throw new UsageError('it is neither a text nor a number');
+  if (parts.some((part) => typeof part !== 'string' && typeof part !== 'number'))
+    throw new UsageError('it is neither a text nor a number');
   return option.parseArg?.(parts.join(), undefined) ?? parts.join();
 }

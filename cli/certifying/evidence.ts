@@ -6,7 +6,12 @@ import type { OpenTarget } from '../targets/target.ts';
 import type { Recorder } from './recorder.ts';
 
 /** The recording by which the findings of a run are told: the one that was judged, or the one just made of a running cluster. */
-export function evidenceOf(result: CampaignResult, target: OpenTarget, recorder: Recorder | undefined, { stderr }: Io): Recording | undefined {
+export function evidenceOf(
+  result: CampaignResult,
+  target: OpenTarget,
+  recorder: Recorder | undefined,
+  { stderr }: Io,
+): Recording | undefined {
   if (recorder === undefined) return target.recording;
   if (result.counterexamples.length === 0 || target.adapter.capabilities.has('virtualTime')) return undefined;
   try {

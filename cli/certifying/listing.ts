@@ -22,7 +22,9 @@ export function printListing(target: OpenTarget, suites: readonly Suite[], forma
   print(io, format, { target: name, judged, notJudged }, () =>
     [
       ...judged.map(({ id, title }) => id.padEnd(8) + wrapped(title, 8)),
-      ...byReason(notJudged.map(({ id, reason }) => ({ id, why: `not judged: ${reason}` }))).map((line) => `\n${wrapped(line)}`),
+      ...byReason(notJudged.map(({ id, reason }) => ({ id, why: `not judged: ${reason}` }))).map(
+        (line) => `\n${wrapped(line)}`,
+      ),
       `\n${wrapped(plain(`${judged.length} of ${all.length} properties would be judged on ${name}`))}`,
     ].join('\n'),
   );
@@ -32,16 +34,22 @@ function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: 
   const lack = recording?.form === 'session' ? lackOfSession(property) : lackOf(adapter, property);
   if (suites.includes(property.suite)) return lack;
   const isPossible = drawableSuites([property.suite], adapter.capabilities).length > 0;
-  return isPossible ? `the suite ${property.suite} was not chosen` : `the target cannot run the suite ${property.suite}`;
+  return isPossible
+    ? `the suite ${property.suite} was not chosen`
+    : `the target cannot run the suite ${property.suite}`;
 }
 
 function lackOf(adapter: Adapter, property: Property): string | undefined {
   const unable = missingFor(property, adapter);
   if (unable.length > 0) return `the target cannot do ${unable.join(', ')}`;
   const { occasions } = property;
-  return occasions?.every((each) => !adapter.capabilities.has(each)) ? `the target can do none of ${occasions.join(', ')}` : undefined;
+  return occasions?.every((each) => !adapter.capabilities.has(each))
+    ? `the target can do none of ${occasions.join(', ')}`
+    : undefined;
 }
 
 function lackOfSession({ id, isAboutAnswers }: Property): string | undefined {
-  return isAboutAnswers || sessionChecks.some(({ property }) => property === id) ? undefined : 'a session holds single answers only';
+  return isAboutAnswers || sessionChecks.some(({ property }) => property === id)
+    ? undefined
+    : 'a session holds single answers only';
 }

@@ -21,7 +21,8 @@ import { version } from '../version.ts';
 import { certificateText, type Verbosity } from './certificate.ts';
 
 /** Options of every command that ends with a certificate. */
-export type ReportingOptions = OutputOptions & Verbosity & { readonly out: string; readonly reporter?: readonly ReporterName[] };
+export type ReportingOptions = OutputOptions &
+  Verbosity & { readonly out: string; readonly reporter?: readonly ReporterName[] };
 
 /** Adds the options that say where a certificate goes and in which forms. */
 export function withReporting(command: Command): Command {

@@ -32,7 +32,10 @@ function commandsOf(command: Command, path: readonly string[] = []): { path: rea
 }
 
 function wordsOf({ commands, registeredArguments }: Command): string {
-  return [...commands.map((inner) => inner.name()), ...registeredArguments.flatMap(({ argChoices = [] }) => argChoices)].join(' ');
+  return [
+    ...commands.map((inner) => inner.name()),
+    ...registeredArguments.flatMap(({ argChoices = [] }) => argChoices),
+  ].join(' ');
 }
 
 function bashScript(program: Command): string {
@@ -63,7 +66,8 @@ function zshScript(program: Command): string {
 function fishScript(program: Command): string {
   const known = values();
   const lines = commandsOf(program).flatMap(({ path, command }) => {
-    const condition = path.map((word) => `__fish_seen_subcommand_from ${word}`).join('; and ') || '__fish_use_subcommand';
+    const condition =
+      path.map((word) => `__fish_seen_subcommand_from ${word}`).join('; and ') || '__fish_use_subcommand';
     const start = `complete -c tabletproof -n '${condition}'`;
     const options = command.options.map((option) => {
       const value = option.required ? ` -r -a '${known.get(option.long ?? '')?.join(' ') ?? ''}'` : '';

@@ -1,4 +1,3 @@
-import { jsonText } from '../../fixtures/write.ts';
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
@@ -6,6 +5,7 @@ import { MissingInputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { bytesOf } from '../../fixtures/input.ts';
 import { readReplayable } from '../../fixtures/read.ts';
+import { jsonText } from '../../fixtures/write.ts';
 import { didYouMean } from '../../model/closest.ts';
 import { findingFolders } from '../../reports/earlier.ts';
 import { slug } from '../../reports/report.ts';
@@ -44,27 +44,37 @@ function fileOf(finding: string, report: string): string {
 function folderNamed(name: string, report: string): string {
   const folders = findingFolders(report);
   const exact = folders.filter((folder) => basename(folder) === name);
-  const [found, ...others] = exact.length > 0 ? exact : folders.filter((folder) => basename(folder).replace(/-[0-9a-f]{12}$/, '') === name);
+  const [found, ...others] =
+    exact.length > 0 ? exact : folders.filter((folder) => basename(folder).replace(/-[0-9a-f]{12}$/, '') === name);
   if (found === undefined) {
-    const hint = didYouMean(name, folders.map((folder) => basename(folder)));
+    const hint = didYouMean(
+      name,
+      folders.map((folder) => basename(folder)),
+    );
     throw new MissingInputError(name, `there is no such file, and no such finding in ${report}${hint}`);
   }
-  if (others.length > 0) throw new UsageError(`earlier runs have found several ${name}; choose one of ${[found, ...others].join(', ')}`);
+  if (others.length > 0)
+    throw new UsageError(`earlier runs have found several ${name}; choose one of ${[found, ...others].join(', ')}`);
   return found;
 }
 
 function regressionOf(file: string): Regression {
   const replayable = readReplayable(file);
-  const [name, fileName] = replayable.form === 'law' ? [replayable.law.property, 'law.json'] : [replayable.fixture.id, 'fixture.json'];
+  const [name, fileName] =
+    replayable.form === 'law' ? [replayable.law.property, 'law.json'] : [replayable.fixture.id, 'fixture.json'];
   const beside = (other: string): string => join(dirname(file), other);
   const test = existsSync(beside('regression.test.ts')) ? ['regression.test.ts', 'package.json'] : [];
   const document = jsonText(replayable.form === 'law' ? replayable.law : replayable.fixture);
-  return { name: slug(name), files: [[fileName, document], ...test.map((other) => [other, textOf(beside(other))] as const)] };
+  return {
+    name: slug(name),
+    files: [[fileName, document], ...test.map((other) => [other, textOf(beside(other))] as const)],
+  };
 }
 
 /** Nothing is overwritten: where a folder of that name holds something else, the next number is taken. */
 function keep({ name, files }: Regression, parent: string): string {
-  const isFree = (folder: string): boolean => files.every(([file, text]) => !existsSync(join(folder, file)) || textOf(join(folder, file)) === text);
+  const isFree = (folder: string): boolean =>
+    files.every(([file, text]) => !existsSync(join(folder, file)) || textOf(join(folder, file)) === text);
   let folder = join(parent, name);
   for (let nth = 2; !isFree(folder); nth += 1) folder = join(parent, `${name}-${nth}`);
   for (const [file, text] of files) writeFileAtomically(join(folder, file), text);

@@ -7,7 +7,7 @@ import { judgedOf, lawsOf } from './jobs.ts';
 import { judgeLaw } from './laws.ts';
 import { type Gathered, nothingGathered } from './result.ts';
 import { identityOf } from './shrinker/scenarios.ts';
-import { isNew, keep } from './shrinkFindings.ts';
+import { keep } from './shrinkFindings.ts';
 import { type EndMs, fairEnd, isOver } from './timeLimit.ts';
 import type { CampaignOptions } from './types.ts';
 
@@ -19,8 +19,10 @@ export async function tryEarlier(options: CampaignOptions, endMs: EndMs): Promis
   const again = nothingGathered();
   const untilMs = fairEnd(endMs, 3);
   again.interrupted = await interruption(async () => {
-    for (const each of options.earlier ?? []) if ('calls' in each) await askAgain(options, each.property, each.calls, again);
-    for (const scenario of scenariosOf(options)) if (!isOver(untilMs)) await runAgain(options, scenario, again, untilMs);
+    for (const each of options.earlier ?? [])
+      if ('calls' in each) await askAgain(options, each.property, each.calls, again);
+    for (const scenario of scenariosOf(options))
+      if (!isOver(untilMs)) await runAgain(options, scenario, again, untilMs);
   });
   return again;
 }
@@ -33,7 +35,12 @@ export function addEarlier(gathered: Gathered, again: Gathered): void {
   gathered.interrupted ??= again.interrupted;
 }
 
-async function askAgain(options: CampaignOptions, id: string, calls: readonly LawCall[], { counterexamples }: Gathered): Promise<void> {
+async function askAgain(
+  options: CampaignOptions,
+  id: string,
+  calls: readonly LawCall[],
+  { counterexamples }: Gathered,
+): Promise<void> {
   const law = lawsOf(options).find((each) => each.id === id);
   if (law === undefined || counterexamples.some(({ property }) => property === id)) return;
   const asked = judgeLaw({ ...law, questions: () => fc.constant(calls) }, options.adapter, options.profile, 0, 1);
@@ -47,14 +54,20 @@ async function askAgain(options: CampaignOptions, id: string, calls: readonly La
 function scenariosOf(options: CampaignOptions): readonly Scenario[] {
   const { adapter, earlier = [] } = options;
   const judged = new Set(judgedOf(options).map(({ id }) => id));
-  const scenarios = earlier.flatMap((each) => ('scenario' in each && judged.has(each.property) && fits(each.scenario, adapter) ? [each.scenario] : []));
+  const scenarios = earlier.flatMap((each) =>
+    'scenario' in each && judged.has(each.property) && fits(each.scenario, adapter) ? [each.scenario] : [],
+  );
   const distinct = [...new Map(scenarios.map((scenario) => [identityOf(scenario), scenario])).values()];
   return adapter.capabilities.has('virtualTime') ? distinct : distinct.slice(0, MOST_IN_REAL_TIME);
 }
 
 function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
-  const shape = ({ backends, sharedData }: Topology): string => JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData]);
-  return commands.every((command) => adapter.capabilities.has(command.do)) && shape(adapter.topology ?? topology) === shape(topology);
+  const shape = ({ backends, sharedData }: Topology): string =>
+    JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData]);
+  return (
+    commands.every((command) => adapter.capabilities.has(command.do)) &&
+    shape(adapter.topology ?? topology) === shape(topology)
+  );
 }
 
 async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gathered, untilMs: EndMs): Promise<void> {

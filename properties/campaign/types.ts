@@ -159,7 +159,10 @@ export interface Counterexample {
 }
 
 /** What once broke a property. */
-export type EarlierCase = { readonly property: string } & ({ readonly scenario: Scenario } | { readonly calls: readonly LawCall[] });
+export type EarlierCase = { readonly property: string } & (
+  | { readonly scenario: Scenario }
+  | { readonly calls: readonly LawCall[] }
+);
 
 /** A scenario, and what a client saw of it. */
 export interface Witness {

@@ -1,6 +1,6 @@
-import { counted } from '../text.ts';
 import type { Subject } from '../../properties/campaign/index.ts';
 import type { Cells } from '../story/comparison.ts';
+import { counted } from '../text.ts';
 
 /** The state of something during one column of a picture. The text says all; the colour only helps. */
 export interface Bar {

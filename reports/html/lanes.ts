@@ -47,7 +47,7 @@ export function chartOf(course: Course, topic: string): Chart {
     columns,
     lanes: lanes.filter(({ bars, expected }) => expected !== undefined || bars.some(Boolean)).sort(byGroup),
     isCut: ranked.length > rows.length,
- afterGaps: columns.map((frame, nth) => eventful[eventful.indexOf(frame) - 1] !== columns[nth - 1]),
+    afterGaps: columns.map((frame, nth) => eventful[eventful.indexOf(frame) - 1] !== columns[nth - 1]),
   };
 }
 
@@ -137,7 +137,8 @@ function commandLanes({ seen, expected }: Course, columns: readonly ComparedFram
       effects.find((each) => each.group === group && each.lane === lane)?.bar;
     const [bars, others] = [target.map(barIn), reference.map(barIn)];
     // A command that is simply accepted gets a bar only where the other side has one.
-    const filled = (own: Bars, other: Bars): Bars => own.map((each, nth) => each ?? (lane === 'answer' && other[nth] ? bar('accepted') : undefined));
+    const filled = (own: Bars, other: Bars): Bars =>
+      own.map((each, nth) => each ?? (lane === 'answer' && other[nth] ? bar('accepted') : undefined));
     return laneOf(group, lane.replace(/^fault: .*/, 'fault'), filled(bars, others), filled(others, bars));
   });
 }

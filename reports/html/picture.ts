@@ -114,5 +114,7 @@ function fitted(text: string, width: number): string {
 function inLines(text: string, width: number, most: number): string[] {
   const first = fitted(text, width);
   const blank = text.lastIndexOf(' ', first.length);
-  return first === text || blank < 0 || most === 1 ? [first] : [text.slice(0, blank), ...inLines(text.slice(blank + 1), width, most - 1)];
+  return first === text || blank < 0 || most === 1
+    ? [first]
+    : [text.slice(0, blank), ...inLines(text.slice(blank + 1), width, most - 1)];
 }

@@ -38,7 +38,9 @@ function bugReport(story: Story, seen: Witness, session: Session): string {
       'sql',
       exchanges.flatMap((exchange, step) => stepLines(exchange, step, seen.scenario.commands[step - 1])),
     ),
-    ...(differsFromStart(story) ? ['The rows below were unusual before step 1 already, so the cause may lie earlier.'] : []),
+    ...(differsFromStart(story)
+      ? ['The rows below were unusual before step 1 already, so the cause may lie earlier.']
+      : []),
     ...idBlocks(story, seen),
     '## Expected behavior',
     `Promised: ${markdown(story.expected)}.`,
@@ -121,7 +123,10 @@ function provingAnswers({ proof }: Story, exchanges: readonly Exchange[]): Answe
 function answerBlocks(answer: AnswerLine, { counterexample, course }: Story): string[] {
   const all = answer.rows ?? [];
   const own = new Set(course?.seen.timeline?.aliases.map(({ id }) => id));
-  const narrower = [all.filter(([id]) => id && mentions(counterexample.message, id)), all.filter(([id]) => id && own.has(id))];
+  const narrower = [
+    all.filter(([id]) => id && mentions(counterexample.message, id)),
+    all.filter(([id]) => id && own.has(id)),
+  ];
   const rows = all.length <= ROWS_TOLD ? all : (narrower.find(({ length }) => length > 0) ?? all);
   return [
     codeBlock('sql', [`${answer.sql};`, `--   ${answerText(answer)}`]),

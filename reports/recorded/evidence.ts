@@ -48,7 +48,7 @@ export async function withRecordedEvidence(
       sighting === undefined ? counterexample : { ...counterexample, ...(await evidenceOf(sighting, recording)) };
     const session = sighting && recorded?.get(sighting.nth);
     // A recording may have been stripped of its statements, or have had no room for them.
- if (session?.exchanges.some(({ sent }) => sent.length > 0)) sessions.set(told, session);
+    if (session?.exchanges.some(({ sent }) => sent.length > 0)) sessions.set(told, session);
     counterexamples.push(told);
   }
   return { result: { ...result, counterexamples }, sessions };

@@ -60,8 +60,12 @@ export function differenceText({ subject, name, owners, expected, seen, differin
   if (seen === undefined) return `there is no ${name} (expected: ${cellsText(expected, differing.slice(0, 2))})`;
   if (expected === undefined) return `there is an extra ${name} (${cellsText(seen, differing.slice(0, 3))})`;
   const instead = (column: string): string => `${seen[column] ?? 'none'} instead of ${expected[column] ?? 'none'}`;
-  if (subject === 'slots') return `${owners[1]} has ${seen.AvailSlots} of ${seen.TotalSlots} slots free instead of ${expected.AvailSlots} of ${expected.TotalSlots}`;
+  if (subject === 'slots')
+    return `${owners[1]} has ${seen.AvailSlots} of ${seen.TotalSlots} slots free instead of ${expected.AvailSlots} of ${expected.TotalSlots}`;
   const state = ['State', 'Outcome'].find((column) => differing.includes(column));
   if (state !== undefined) return `${name} is ${instead(state)}`;
-  return `${name} has ${differing.slice(0, 2).map((column) => `${column} = ${instead(column)}`).join(' and ')}`;
+  return `${name} has ${differing
+    .slice(0, 2)
+    .map((column) => `${column} = ${instead(column)}`)
+    .join(' and ')}`;
 }

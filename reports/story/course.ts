@@ -1,4 +1,3 @@
-import { speaksOf } from './relevance.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Witness } from '../../properties/campaign/index.ts';
 import { type Answer, compareAnswers, compareListings } from './answers.ts';
@@ -6,6 +5,7 @@ import { type Comparison, compareRows, differs, essentials, everything, type Mat
 import { type Frame, framesOf } from './frames.ts';
 import { type Naming, naming } from './names.ts';
 import { onReference } from './reference.ts';
+import { speaksOf } from './relevance.ts';
 
 /** How a scenario went on the target and on the reference. */
 export interface Course {

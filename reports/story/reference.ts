@@ -20,7 +20,9 @@ const COMMANDS = 40;
 export function onReference(seen: Witness, profile: Profile): readonly Witness[] {
   const closer = following(seen, profile);
   const scenarios = isDeepStrictEqual(closer.choices, seen.scenario.choices) ? [closer] : [seen.scenario, closer];
-  return scenarios.map((scenario) => witnessSync(memoryAdapter(profile), scenario, newJudge([], profile), seen.timeline?.isFine === true));
+  return scenarios.map((scenario) =>
+    witnessSync(memoryAdapter(profile), scenario, newJudge([], profile), seen.timeline?.isFine === true),
+  );
 }
 
 /**

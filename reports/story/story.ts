@@ -53,7 +53,9 @@ export function storyOf(counterexample: Counterexample, expected: string, profil
   }
   const seen = naming(evidence.timeline?.aliases ?? [])(message);
   const compared = (witness: Witness | undefined): Course | undefined =>
-    witness?.timeline && profile && witness.trace.length > 0 ? courseOf(witness, profile, `${kind}: ${seen}`) : undefined;
+    witness?.timeline && profile && witness.trace.length > 0
+      ? courseOf(witness, profile, `${kind}: ${seen}`)
+      : undefined;
   const course = compared(evidence);
   const proof = mostRelevant(course?.frames.at(-1)?.comparisons ?? [], `${kind}: ${seen}`, PROOF_ROWS);
   return { ...told, seen, proof, questions: [], course, worst: compared(worst) };
@@ -73,7 +75,9 @@ export function topicOf({ counterexample, seen }: Story): string {
 
 /** Whether its chief row differed before the first command: on a running cluster, an earlier scenario may have left it so. */
 export function differsFromStart({ course, proof: [chief] }: Story): boolean {
-  return course?.parting?.step === 0 && course.parting.comparisons.some((row) => row.name === chief?.name && differs(row));
+  return (
+    course?.parting?.step === 0 && course.parting.comparisons.some((row) => row.name === chief?.name && differs(row))
+  );
 }
 
 /** How many commands show it; 0 for a law. */
