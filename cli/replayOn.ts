@@ -4,6 +4,7 @@ import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { properties } from '../properties/catalog.ts';
+import { naming } from '../reports/story/names.ts';
 import { plainStyle } from '../reports/style.ts';
 import { traceBlocks } from '../reports/trace.ts';
 import type { Io } from './context.ts';
@@ -69,12 +70,13 @@ export async function replayNamed(
       adapter,
       properties,
       adapter.inForce ?? profile,
-      follow,
+      options.trace && follow,
     );
+    const named = naming((evidence?.form === 'scenario' && evidence.timeline?.aliases) || []);
     return {
       verdict,
-      failures: failures.map((failure) => ({ ...failure, message: redact(failure.message) })),
-      ...(reason === undefined ? {} : { reason: redact(reason) }),
+      failures: failures.map((failure) => ({ ...failure, message: named(redact(failure.message)) })),
+      ...(reason === undefined ? {} : { reason: named(redact(reason)) }),
       ...(options.trace === undefined ? {} : { trace: redact(traceText(evidence)) }),
     };
   } finally {

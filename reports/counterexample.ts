@@ -81,9 +81,10 @@ function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: J
   };
 }
 
-/** Whether a report has written this fixture for that target. */
-export function wasFoundOn({ story }: Fixture, target: string): boolean {
-  return story?.includes(` on ${plain(target, STORY_LENGTH)}: `) === true;
+/** The kind of failure that a fixture of a report has shown on that target; undefined when it is of another target. */
+export function kindFoundOn({ story = '' }: Fixture, target: string): string | undefined {
+  const [, kind, rest] = /^(.*?), found in run \d+ on (.*)/.exec(story) ?? [];
+  return rest?.startsWith(`${plain(target, STORY_LENGTH)}: `) ? kind : undefined;
 }
 
 function lawCaseOf(

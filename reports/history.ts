@@ -4,8 +4,15 @@ import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
 import { readReplayable } from '../fixtures/read.ts';
 import type { EarlierCase } from '../properties/campaign/index.ts';
-import { wasFoundOn } from './counterexample.ts';
+import { kindFoundOn } from './counterexample.ts';
 import { findingFolders } from './earlier.ts';
+
+/** What is about to be judged. Its known deviations are not tried again. */
+interface Judged {
+  readonly target: string;
+  readonly profile: string;
+  readonly isKnown: (property: string, kind: string) => boolean;
+}
 
 /**
  * What earlier runs have left in a report for this target and profile, the latest run first. Scenarios of other targets are left
@@ -15,8 +22,7 @@ import { findingFolders } from './earlier.ts';
  */
 export function earlierCases(
   report: string,
-  target: string,
-  profile: string,
+  { target, profile, isKnown }: Judged,
   warn: (line: string) => void,
 ): EarlierCase[] {
   const files = findingFolders(report).flatMap((folder) => [join(folder, 'fixture.json'), join(folder, 'law.json')]);
@@ -29,7 +35,10 @@ export function earlierCases(
           { property: replayable.law.property, calls: replayable.law.calls.map(({ law, args }) => ({ law, args })) },
         ];
       const { properties, scenario } = replayable.fixture;
-      return wasFoundOn(replayable.fixture, target) ? properties.map((property) => ({ property, scenario })) : [];
+      const kind = kindFoundOn(replayable.fixture, target);
+      return properties
+        .filter((property) => kind !== undefined && !isKnown(property, kind))
+        .map((property) => ({ property, scenario }));
     });
 }
 

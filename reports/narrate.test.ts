@@ -80,8 +80,8 @@ describe('result sets', () => {
   test('are cut where they are large', () => {
     const [table = '', left] = listingBlocks([wide], markdown);
     expect(table.split('\n')).toHaveLength(14);
-    expect(table).not.toContain('c24');
-    expect(left).toBe('and 8 rows and 6 columns more');
+    expect(table).not.toContain('c25');
+    expect(left).toBe('and 8 rows and 5 columns more');
     expect(listingBlocks([{ columns: ['a'], rows: [['x'.repeat(500)]] }], markdown).join().length).toBeLessThan(120);
   });
 });

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { tabletproof } from '../testing/judging.ts';
+import { tabletproof, unwrapped } from '../testing/judging.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -17,7 +17,7 @@ async function certify(args: readonly string[], day = '2026-06-15', deviations?:
   const known = deviations === undefined ? [] : ['--deviations', file];
   const report = join(folder, 'report');
   const certifying = ['certify', ...args, ...known, '--shrink', '0', '--out', report];
-  return { ...(await tabletproof(certifying, {}, () => new Date(`${day}T23:59:59Z`))), report };
+  return { ...unwrapped(await tabletproof(certifying, {}, () => new Date(`${day}T23:59:59Z`))), report };
 }
 
 describe('the main branch judged by the documents', () => {
@@ -27,7 +27,7 @@ describe('the main branch judged by the documents', () => {
     const { code, out, report } = await certify([...main, '--runs', '20', '--deviations', 'starrocks-main']);
     expect(out).toMatch(/\nconforms with \d+ known deviations: \d+ pass, \d+ known\n/);
     expect(out).toMatch(
-      /\nSN-3 \(nothing listed\) is known, seen: the old snapshot expires .* \[docs\/.*#hand-over\]\n/,
+      /(^|\n)SN-3 \(nothing listed\) is known, seen: the old snapshot expires .* \[docs\/.*#hand-over\]\n/,
     );
     expect(code).toBe(0);
     expect(readFileSync(join(report, 'report.md'), 'utf8')).toContain('## Known deviations');

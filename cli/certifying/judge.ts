@@ -4,8 +4,9 @@ import { judgeSession } from '../../fixtures/runs/judgeSession.ts';
 import type { CampaignOptions, CampaignResult, Finding } from '../../properties/campaign/index.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { writeReport } from '../../reports/folder.ts';
+import { earlierCases } from '../../reports/history.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
-import { counted } from '../../reports/text.ts';
+import { counted, plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import type { Division } from '../fleet/division.ts';
 import { onInterrupt } from '../interrupt.ts';
@@ -63,7 +64,12 @@ export async function judge(
       ...judgeOf(target),
     };
     const { isKnown } = knowledge;
-    const result = await watchCampaign({ ...campaignOptions(options, target), isKnown }, watching);
+    const campaign = { ...campaignOptions(options, target), isKnown };
+    // A draft of deviations says after how many drawn runs each one shows.
+    const remembers = options.history !== false && options.writeDeviations === undefined;
+    const judged = { target: target.redact(target.adapter.target), profile: campaign.profile.name, isKnown };
+    const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
+    const result = await watchCampaign({ ...campaign, earlier }, watching);
     recorder?.end();
     const shown = withoutSecrets(result, target.redact);
     writeFound(shown, options, io);

@@ -1,4 +1,3 @@
-import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import type { Command } from 'commander';
 import { drawableSuites } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
@@ -13,6 +12,7 @@ import { publish, type ReportingOptions, withReporting } from '../certifying/pub
 import { startRecorder } from '../certifying/recorder.ts';
 import type { Context } from '../context.ts';
 import { exits } from '../exits.ts';
+import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
@@ -56,7 +56,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const knowledge = knowledgeOf(deviations, target.adapter.capabilities, context.now?.() ?? new Date());
       const named = namedTarget(spec, target, options);
       const division = divisionOf(spec, target, options, context);
-const result = await judge(target, options, { division, knowledge, recorder, named }, context);
+      const result = await judge(target, options, { division, knowledge, recorder, named }, context);
       const told = {
         evidence: evidenceOf(result, target, recorder, context),
         inForce: target.adapter.inForce ?? options.profile,

@@ -53,7 +53,7 @@ const short = ['--suite', 'operations', '--runs', '1', '--length', '12', '--shri
 test('what a release does otherwise than documented is a violation, and none by the shipped list', async () => {
   const before = await config();
   const unlisted = await certify(...short, '--profile', 'documented-3.4');
-  expect(unlisted.out).toContain('CK-6 (another lifetime');
+  expect(unlisted.out).toContain('CK-6: another lifetime');
   expect(unlisted.code).toBe(exits.violates);
   const listed = await certify(...short, '--deviations', 'starrocks-main');
   expect(listed.out).toContain('CK-6 (another lifetime) is known, seen');

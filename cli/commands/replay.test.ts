@@ -69,7 +69,7 @@ describe('replay', () => {
     const place = join(out, 'counterexamples', name);
     const told = readFileSync(join(place, 'trace.md'), 'utf8').replace(/\\|\*\*/g, '');
     const { out: text } = await tabletproof(['replay', join(place, 'fixture.json'), ...target, '--trace']);
-    const steps = told.slice(told.indexOf('\n1. ')).trim();
+    const steps = told.slice(told.indexOf('\n1. '), told.indexOf('## On the reference')).trim();
     expect(steps).toMatch(/\n {3}- tablet /);
     expect(text).toContain(steps);
   });

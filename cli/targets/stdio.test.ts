@@ -243,7 +243,7 @@ describe('a program that', () => {
       "say(q.ask === 'hello' ? hello : {observation: seen, ...(q.ask === 'apply' ? {outcome: {kind: 'done'}} : {})})",
     );
     const { code, out } = await certify(takesAll, [...replication, '--runs', '30']);
-    expect(out).toMatch(/WQ-14 +must +fail/);
+    expect(out).toMatch(/WQ-14: unknown quorum accepted/);
     expect(code).toBe(exits.violates);
   });
 

@@ -31,7 +31,12 @@ export async function tabletproof(
   return { code, out, err };
 }
 
-/** Certifies a target; the report is written and removed. */
+/** Joins the lines that were broken to fit a terminal. */
+export function unwrapped(said: Said): Said {
+  return { ...said, out: said.out.replace(/(?: \\)?\n +/g, ' ') };
+}
+
+/** Certifies a target; the report is written and removed, and what was printed is unwrapped. */
 export async function certify(
   target: string,
   more: readonly string[] = [],
@@ -39,7 +44,7 @@ export async function certify(
 ): Promise<Said> {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-target-'));
   try {
-    return await tabletproof(['certify', '--target', target, '--out', join(folder, 'report'), ...more], env);
+    return unwrapped(await tabletproof(['certify', '--target', target, '--out', join(folder, 'report'), ...more], env));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -21,8 +21,10 @@ export async function minimize(found: Found, options: MinimizeOptions): Promise<
 export async function witnessed(scenario: Scenario, found: Found, options: MinimizeOptions): Promise<Counterexample> {
   const { adapter, properties, profile, endMs = never } = options;
   const judge = newJudge(properties, profile);
-  const seen =
-    adapter.mode === 'async' && isOver(endMs) ? { scenario, trace: [] } : await witness(adapter, scenario, judge);
+  const { interrupted: _, ...seen } =
+    adapter.mode === 'async' && isOver(endMs)
+      ? { scenario, trace: [], interrupted: undefined }
+      : await witness(adapter, scenario, judge);
   const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;
   return {
     ...unshrunk({ ...found, failure }, properties),

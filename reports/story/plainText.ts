@@ -34,7 +34,9 @@ export function storyLines(story: Story): Labelled[] {
 /** The same as one text, with the command that shows it again. */
 export function storyText(story: FiledStory): string {
   const lines = storyLines(story).map(([label, text]) => label.padEnd(10) + text);
-  return [...lines, ...story.commands.slice(0, 1).map(({ line }) => `replay    ${showable(line)}`)].join('\n');
+  return [...lines, ...story.commands.slice(0, 1).map(({ purpose, line }) => `${purpose}: ${showable(line)}`)].join(
+    '\n',
+  );
 }
 
 function stepLines({ counterexample: { evidence } }: Story): string[] {

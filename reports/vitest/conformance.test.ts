@@ -75,7 +75,7 @@ describe('conformance()', () => {
     expect(idsOf(failed)).toEqual(['SL-5', 'SL-9']);
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
-      expect(message).toMatch(/\n\d\. decommission backend b\d: done \(at 0 s\)\n/);
+      expect(message).toMatch(/\nsteps +1\. .*\ndiffers +Step \d/s);
       const [, path = ''] = /npx tabletproof replay (\S+)/.exec(message) ?? [];
       expect((await executeFixture(join(folder, path))).verdict).toBe('pass');
     }

@@ -2,7 +2,8 @@ import { beforeAll, describe, test } from 'vitest';
 import { properties as allProperties } from '../../properties/catalog.ts';
 import type { Property, Suite } from '../../properties/judging/index.ts';
 import { suites as allSuites } from '../../properties/judging/index.ts';
-import { type Judged, judge } from './judging.ts';
+import type { Findings } from '../findings.ts';
+import { judge } from './judging.ts';
 import { type ConformanceOptions, shardOf } from './options.ts';
 import { endingOf } from './telling.ts';
 
@@ -23,7 +24,7 @@ export function conformance(options: ConformanceOptions = {}): void {
     options.shard,
   );
   describe('conformance', () => {
-    let judged: Judged;
+    let judged: Findings;
     beforeAll(async () => {
       judged = await judge(options, properties);
     }, options.timeoutMs ?? TIMEOUT_MS);
@@ -36,7 +37,7 @@ function declareSuite(
   suite: Suite,
   properties: readonly Property[],
   { tags }: ConformanceOptions,
-  judged: () => Judged,
+  judged: () => Findings,
 ): void {
   const declared = properties.filter((property) => property.suite === suite);
   if (declared.length === 0) return;
@@ -53,7 +54,7 @@ function declareSuite(
   });
 }
 
-function declareUpToDate(judged: () => Judged): void {
+function declareUpToDate(judged: () => Findings): void {
   test('the known deviations are up to date', { retry: 0 }, () => {
     const { outdated = [] } = judged().result.deviations ?? {};
     if (outdated.length > 0) throw new Violation(outdated.join('\n'));

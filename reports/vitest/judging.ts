@@ -14,16 +14,11 @@ import {
 } from '../../properties/campaign/index.ts';
 import type { Property } from '../../properties/judging/index.ts';
 import { suites as allSuites } from '../../properties/judging/index.ts';
-import { expectReportFolder, writeReport } from '../folder.ts';
-import type { Report } from '../report.ts';
+import { type Findings, findingsOf } from '../findings.ts';
+import { expectReportFolder, writeFindings } from '../folder.ts';
+import { reportPage } from '../html/page.ts';
+import { namedByAdapter } from '../namedTarget.ts';
 import { type ConformanceOptions, folderOf } from './options.ts';
-
-/** What a campaign gave, and the report that was written of it. */
-export interface Judged {
-  readonly result: CampaignResult;
-  readonly report: Report;
-  readonly folder: string;
-}
 
 /**
  * Judges the system by some properties and writes a report.
@@ -32,14 +27,21 @@ export interface Judged {
  * @throws DataError, MissingInputError when the known deviations cannot be read.
  * @throws OutputError when the report cannot be written.
  */
-export async function judge(options: ConformanceOptions, properties: readonly Property[]): Promise<Judged> {
+export async function judge(options: ConformanceOptions, properties: readonly Property[]): Promise<Findings> {
   const profile = expectProfile(options.profile ?? 'documented-3.4', 'the options of conformance()', '/profile');
   const folder = folderOf(options);
   expectReportFolder(folder);
   const adapter = await adapterOf(options, profile);
   try {
     const result = await judged(options, campaignOf(options, adapter, profile, properties));
-    return { result, report: writeReport(folder, result, true), folder };
+    const findings = findingsOf(result, {
+      out: folder,
+      named: namedByAdapter(result),
+      complete: true,
+      inForce: adapter.inForce,
+    });
+    writeFindings(findings, new Map([['report.html', reportPage(findings)]]));
+    return findings;
   } finally {
     if (adapter.mode === 'async') await adapter.close();
   }

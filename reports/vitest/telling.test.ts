@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
-import { reportOf } from '../report.ts';
+import { findingsOf } from '../findings.ts';
 import { shardOf } from './options.ts';
 import { endingOf } from './telling.ts';
 
@@ -11,7 +11,7 @@ function judged(property: Partial<PropertyResult>, rest: Partial<CampaignResult>
     ...{ properties: [{ ...head, verdict: 'pass', ...property }], counterexamples: [] },
     ...rest,
   };
-  return { result, report: reportOf(result, true), folder: 'out' };
+  return findingsOf(result, { out: 'out', named: undefined, complete: true });
 }
 
 test('a known deviation is skipped with its reason', () => {

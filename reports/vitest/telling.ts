@@ -1,14 +1,7 @@
-import { join } from 'node:path';
-import type { Counterexample, PropertyResult } from '../../properties/campaign/index.ts';
-import { type NamedTarget, namedByAdapter, replayCommand } from '../namedTarget.ts';
-import { shellWord } from '../shellWord.ts';
-import { plainStyle } from '../style.ts';
+import type { PropertyResult } from '../../properties/campaign/index.ts';
+import type { Findings } from '../findings.ts';
+import { storyText } from '../story/plainText.ts';
 import { plain } from '../text.ts';
-import { traceBlocks } from '../trace.ts';
-import type { Judged } from './judging.ts';
-
-/** The report tells more of each step. */
-const style = { ...plainStyle, changes: 8 };
 
 /** How a property ended, as a test says it. */
 export type Ending = { readonly kind: 'pass' } | { readonly kind: 'skip' | 'fail'; readonly why: string };
@@ -20,7 +13,7 @@ export type Ending = { readonly kind: 'pass' } | { readonly kind: 'skip' | 'fail
  * @param id the property.
  * @param judged what the campaign gave.
  */
-export function endingOf(id: string, judged: Judged): Ending {
+export function endingOf(id: string, judged: Findings): Ending {
   const property = judged.result.properties.find((each) => each.id === id);
   if (property === undefined) return { kind: 'skip', why: 'not judged: the system has no clusters of this kind' };
   if (property.tolerated === true) return { kind: 'skip', why: `known: ${whyKnown(property, judged)}` };
@@ -39,30 +32,15 @@ export function endingOf(id: string, judged: Judged): Ending {
   }
 }
 
-function whyKnown({ id }: PropertyResult, { result: { deviations } }: Judged): string {
+function whyKnown({ id }: PropertyResult, { result: { deviations } }: Findings): string {
   const known = (deviations?.known ?? []).filter(({ property, seen }) => property === id && seen);
   const notJudged = (deviations?.notJudged ?? []).filter(({ property }) => property === id);
   return [...known, ...notJudged].map(({ reason }) => plain(reason)).join('; ');
 }
 
-function failuresOf(id: string, { result, report, folder }: Judged): string {
-  return result.counterexamples
-    .flatMap((counterexample, nth) => {
-      const path = join(folder, report.counterexamples[nth]?.path ?? '');
-      const isMeant = counterexample.property === id && counterexample.tolerated !== true;
-      return isMeant ? [failureText(counterexample, path, namedByAdapter(result))] : [];
-    })
+function failuresOf(id: string, { stories }: Findings): string {
+  return stories
+    .filter(({ counterexample }) => counterexample.property === id && counterexample.tolerated !== true)
+    .map((story) => `${plain(story.counterexample.kind)}\n${storyText(story)}`)
     .join('\n\n');
-}
-
-function failureText(counterexample: Counterexample, path: string, named: NamedTarget | undefined): string {
-  const { kind, message, evidence } = counterexample;
-  return [plain(`${kind}: ${message}`), ...traceBlocks(evidence, style), replayLine(path, named)].join('\n');
-}
-
-/** An adapter that the test has made has no name on the command line, unless a module exports it. */
-function replayLine(path: string, named: NamedTarget | undefined): string {
-  return named === undefined
-    ? `replay it with: npx tabletproof replay ${shellWord(path)} --target module:FILE, where FILE exports the adapter of this test`
-    : `replay it with: ${replayCommand(path, named)}`;
 }

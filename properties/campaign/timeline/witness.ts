@@ -2,7 +2,7 @@ import type { Adapter, SyncAdapter } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Judge } from '../../judging/index.ts';
 import { changesBetween } from '../changes/changes.ts';
-import { interruption, type OnStep, runAsync, runSync } from '../execute.ts';
+import { type Execution, interruption, type OnStep, runAsync, runSync } from '../execute.ts';
 import type { TraceStep, Witness } from '../types.ts';
 import { PROBED_UP_TO, probesBefore } from './probes.ts';
 import { type Sample, timelineOf } from './timeline.ts';
@@ -11,11 +11,15 @@ import { type Sample, timelineOf } from './timeline.ts';
 const STEPS_KEPT = 300;
 
 /** Runs a scenario and notes all that a client sees; the judge keeps what it finds. A target that breaks off leaves what was seen. */
-export async function witness(adapter: Adapter, scenario: Scenario, judge: Judge): Promise<Required<Witness>> {
+export async function witness(
+  adapter: Adapter,
+  scenario: Scenario,
+  judge: Judge,
+): Promise<Required<Witness> & { readonly interrupted?: Execution['interrupted'] }> {
   if (adapter.mode === 'sync') return witnessSync(adapter, scenario, judge);
   const { trace, samples, onStep } = notes(scenario);
-  await interruption(() => runAsync(adapter, scenario, judge, onStep));
-  return { scenario, trace, timeline: timelineOf(samples, false) };
+  const interrupted = await interruption(() => runAsync(adapter, scenario, judge, onStep));
+  return { scenario, trace, timeline: timelineOf(samples, false), interrupted };
 }
 
 /**
