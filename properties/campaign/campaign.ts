@@ -1,3 +1,4 @@
+import { addEarlier, tryEarlier } from './earlier.ts';
 import { interruption } from './execute.ts';
 import { type Jobs, jobsOf, judgedOf } from './jobs.ts';
 import { inLanes } from './lanes.ts';
@@ -19,12 +20,14 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   const gathered = nothingGathered();
   const underway = { options, judged: judgedOf(options), gathered, endMs: endAfter(options.timeLimitMs) };
   if (resumed !== undefined) receive(underway, resumed.tally);
+  const earlier = await tryEarlier(options, underway.endMs);
   const jobs = jobsOf(options);
   // Where time passes by itself, each scenario depends on all before it, and so they are not cut into jobs.
   await workThrough(underway, reference === undefined ? jobs : { ...jobs, count: jobs.laws });
   if (reference !== undefined && jobs.count > jobs.laws) {
     gathered.interrupted ??= await interruption(() => judgeLiveScenarios(underway, reference));
   }
+  addEarlier(gathered, earlier);
   putInOrder(gathered);
   await shrinkFindings(options, underway.judged, gathered, underway.endMs);
   return resultOf(options, gathered);
