@@ -51,6 +51,8 @@ export interface CreateTable {
 export interface DropTable {
   readonly do: 'dropTable';
   readonly table: string;
+  /** For a scenario's only table: over SQL its database is dropped instead, and created again. The effect must be the same. */
+  readonly withDatabase?: boolean;
 }
 
 export interface AlterWriteQuorum {

@@ -16,7 +16,7 @@ export function narrate(command: Command): string {
     case 'createTable':
       return `create table ${command.table} (${command.partitions.join(', ')}; ${shape(command)})`;
     case 'dropTable':
-      return `drop table ${command.table}`;
+      return `drop ${command.withDatabase === true ? 'the database of ' : ''}table ${command.table}`;
     case 'alterWriteQuorum':
       return `set the write quorum of ${command.table} to ${quoted(command.writeQuorum)}`;
     case 'load':

@@ -8,7 +8,7 @@ import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { didYouMean } from '../../model/closest.ts';
 import type { CampaignResult } from '../../properties/campaign/index.ts';
-import { type Deviations, toleranceOf, tolerate } from '../../properties/campaign/index.ts';
+import { applyingTo, type Deviations, toleranceOf, tolerate } from '../../properties/campaign/index.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import type { ProfileOptions } from '../options.ts';
@@ -86,7 +86,7 @@ export function knowledgeOf(
   if (deviations === undefined) return { isKnown: () => false, judge: (result) => result };
   const today = now.toISOString().slice(0, 'YYYY-MM-DD'.length);
   return {
-    isKnown: (property, kind) => toleranceOf(deviations, property, kind, today) !== undefined,
+    isKnown: (property, kind) => toleranceOf(applyingTo(capabilities, deviations), property, kind, today) !== undefined,
     judge: (result, complete) => tolerate(result, deviations, { today, complete, capabilities }),
   };
 }

@@ -1,6 +1,6 @@
 import type { ResultSet } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { isRelease, type Property, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, isRelease, type Property, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 
@@ -80,17 +80,18 @@ function judgeState(say: Say, task: TaskRow): void {
 }
 
 /** A task that neither waits nor runs any more is in the history, unless that has overflowed. */
-function judgeVanished({ command, before, after, profile }: Step, say: Say): void {
+function judgeVanished({ command, before, after, profile, isRunning }: Step, say: Say): void {
   const tasks = Tasks.openIn(before);
   if (tasks.length === 0 || after.ended.length >= profile.historyLimit || command.do === 'dropTable') return;
   say.exercised();
   const found = new Set(Tasks.allIn(after).map(Tasks.identity));
-  const vanished = tasks.find((task) => !found.has(Tasks.identity(task)));
-  if (vanished !== undefined)
+  for (const { TabletId, Status } of tasks.filter((task) => !found.has(Tasks.identity(task)))) {
+    const isDropped = isRunning === true && Cluster.tabletWithId(after, TabletId) === undefined;
     say.violated(
-      'not in the history',
-      `the task of tablet ${vanished.TabletId} (${vanished.Status}) neither waits nor runs nor is in the history`,
+      isDropped ? 'task of a dropped tablet lost' : 'not in the history',
+      `the task of tablet ${TabletId} (${Status}) neither waits nor runs nor is in the history`,
     );
+  }
 }
 
 function judgeListing({ outcome, profile }: Step, say: Say, ended: number): void {

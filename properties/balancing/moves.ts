@@ -176,7 +176,7 @@ export function offers(backend: BackendView, medium: Medium): boolean {
 
 /** Whether balancing was switched off. */
 export function isDisabled(ledger: Ledger): boolean {
-  return Limits.configured(ledger, ['tablet_sched_disable_balance', 'disable_balance'])?.toLowerCase() === 'true';
+  return Limits.isBalancingOff(ledger);
 }
 
 /** How many moves the configuration allows, or undefined when nobody has said. */

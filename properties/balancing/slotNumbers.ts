@@ -101,7 +101,7 @@ function judgeLowered(step: Step, say: Say): void {
     // Clones that ran through the whole step were running when the newer one started.
     if (own.length > older.length)
       say.violated(
-        'started above the limit',
+        Slots.kindOn(step, path, 'started above the limit'),
         `${Slots.pathName(path)} has ${path.TotalSlots} slots, ${older.length} clones ran, and another one started`,
       );
   }

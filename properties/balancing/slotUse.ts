@@ -15,7 +15,7 @@ export const slotUseProperties: readonly Property[] = [
     clauses: ['R29'],
     judge: (step, say) => {
       if (!step.after.slots.some((path) => path.AvailSlots <= 0)) return;
-      for (const waiting of Slots.waitedFor(step)) {
+      for (const waiting of passedOver(step)) {
         if (!waiting.sources.some(Slots.areFree)) continue;
         judgeWaiting(say, waiting, 'blocked by another path', Slots.areFree(waiting.destination));
       }
@@ -29,7 +29,7 @@ export const slotUseProperties: readonly Property[] = [
     title: 'a source whose path is busy is passed over for another one',
     clauses: ['R29'],
     judge: (step, say) => {
-      for (const waiting of Slots.waitedFor(step)) {
+      for (const waiting of passedOver(step)) {
         if (!waiting.sources.some(Slots.areBusy)) continue;
         judgeWaiting(
           say,
@@ -50,6 +50,18 @@ export const slotUseProperties: readonly Property[] = [
     judge: judgeBalanceSlots,
   },
 ];
+
+/**
+ * The repairs that waited through a round. On a running target a slot that is free at both looks may have been taken in between, by a
+ * clone that has ended since; and a round may come late, so the task must have been tried or have waited for several.
+ */
+function passedOver(step: Step): readonly Slots.WaitingRepair[] {
+  const { before, after, profile, isRunning } = step;
+  if (isRunning !== true) return Slots.waitedFor(step);
+  if (after.ended.length > 0) return [];
+  const isLong = after.nowMs - before.nowMs >= 3 * profile.schedulerIntervalMs;
+  return Slots.waitedFor(step).filter(({ task, was }) => isLong || task.FailedSched > was.FailedSched);
+}
 
 function judgeWaiting(say: Say, { tablet, destination }: Slots.WaitingRepair, kind: string, couldStart: boolean): void {
   say.exercised();

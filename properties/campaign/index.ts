@@ -8,7 +8,7 @@ export {
   type JudgedDeviation,
   type JudgedDeviations,
   type KnownDeviation,
-  toleranceOf,
+  applyingTo, toleranceOf,
 } from './deviations/deviation.ts';
 export { tolerate } from './deviations/tolerate.ts';
 export { type Execution, executeScenario, interruption, runAsync, runSync } from './execute.ts';

@@ -39,9 +39,9 @@ function losesHints(command: Command, before: Observation, after: Observation): 
     case 'dropTable':
       return false;
     case 'cancelRepair':
-      return lost > namedIn(command, before).length && !everyPartitionNeedsRepair(after);
+      return lost > 0 && mayDropHint('other', command, after);
     case 'repairTable':
-      return lost > 0 || (isListedInPart(command, before, after) && !everyPartitionNeedsRepair(after));
+      return lost > 0 || (isListedInPart(command, before, after) && mayDropHint('named', command, after));
     default:
       return lost > 0;
   }
@@ -61,9 +61,14 @@ function namedIn({ table, partitions }: OnPartitions<string>, { tables }: Observ
   return partitions ?? tables.find(({ name }) => name === table)?.partitions.map(({ name }) => name) ?? [];
 }
 
-function everyPartitionNeedsRepair(seen: Observation): boolean {
-  return seen.tables.every(({ name, partitions }) =>
-    partitions.every((partition) => Tablets.unhealthyIn(seen, name, partition.name).length > 0),
+/** Whether the checker may drop the hint of a partition that the command names, or of another one: no tablet there waits for a task. */
+function mayDropHint(which: 'named' | 'other', command: OnPartitions<string>, seen: Observation): boolean {
+  const named = namedIn(command, seen);
+  const withTask = new Set(seen.scheduled);
+  return seen.tables.some(({ name: table, partitions }) =>
+    partitions
+      .filter(({ name }) => (table === command.table && named.includes(name)) === (which === 'named'))
+      .some(({ name }) => Tablets.unhealthyIn(seen, table, name).every(({ tabletId }) => withTask.has(tabletId))),
   );
 }
 

@@ -16,6 +16,11 @@ export function configured({ config }: Ledger, names: readonly string[]): string
   return latest;
 }
 
+/** Whether balancing was switched off. */
+export function isBalancingOff(ledger: Ledger): boolean {
+  return configured(ledger, ['tablet_sched_disable_balance', 'disable_balance'])?.toLowerCase() === 'true';
+}
+
 /** How many tasks may wait or run before the checker holds back, as it was configured last. */
 export function queue(ledger: Ledger, profile: Profile): number {
   return numberOf(ledger, queueLimitNames) ?? profile.maxSchedulingTablets;

@@ -3,6 +3,7 @@ import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
+import * as Limits from './limits.ts';
 import type { Step } from './property.ts';
 import * as Tablets from './tablets.ts';
 import * as Tasks from './tasks.ts';
@@ -49,6 +50,16 @@ export function areTakenByMoves({ after, profile }: Step, path: SlotsRow, used: 
   const moves = after.running.filter((task) => !areListedFor(profile, task) && areUsedBy(task, path)).length;
   const missing = path.TotalSlots - used - path.AvailSlots;
   return missing > 0 && missing <= moves;
+}
+
+/**
+ * The kind of a failure about this path. Moves of a release give back slots that they never took (clones.md#slots-freed-twice). That has
+ * a kind of its own, so that tolerating it hides neither lost slots nor a surplus while balancing is off.
+ */
+export function kindOn(step: Step, path: SlotsRow, otherwise: string): string {
+  const used = step.after.running.filter((task) => areUsedBy(task, path)).length;
+  const mayMove = step.isRunning === true && !Limits.isBalancingOff(step.ledger);
+  return mayMove && path.AvailSlots > path.TotalSlots - used ? 'surplus while balancing' : otherwise;
 }
 
 /** The slots of a path before and after a step. */

@@ -10,6 +10,8 @@ const LONGEST_READING_MS = 60_000;
 interface Hint {
   /** When it says that it is over, in milliseconds of the target's clock. */
   readonly untilMs: number;
+  /** A command counts as taking no time, so on a running target `untilMs` may be too early until the next look. */
+  readonly isRough: boolean;
   readonly table: string;
   /** The partitions that were named when it was given. Its ids do not tell which of them it is about. */
   readonly partitions: readonly string[];
@@ -30,19 +32,20 @@ export function watchLifetimes(): Watcher {
       if (hint !== undefined && !isListed(after, row)) judgeForgotten(step, say, hint);
     }
     known = new Map(
-      after.hints.map((row) => [
-        Tasks.hintedPartition(row),
-        known.get(Tasks.hintedPartition(row)) ?? hintOf(step, row),
-      ]),
+      after.hints.map((row) => [Tasks.hintedPartition(row), hintOf(step, row, known.get(Tasks.hintedPartition(row)))]),
     );
     judgeOld(step, say, known);
   };
 }
 
-function hintOf(step: Step, row: HintRow): Hint {
-  const { command, after } = step;
+function hintOf(step: Step, row: HintRow, known: Hint | undefined): Hint {
+  const { command, after, isRunning } = step;
+  // These commands may also have replaced a hint that ended a moment before.
+  const isRough = isRunning === true && (command.do === 'repairTable' || command.do === 'setReplicaStatus');
+  const end = { untilMs: after.nowMs + row.RemainingTimeMs, isRough };
+  if (known !== undefined) return known.isRough ? { ...known, ...end } : { ...known, isRough };
   const table = command.do === 'repairTable' ? command.table : '';
-  return { untilMs: after.nowMs + row.RemainingTimeMs, table, partitions: namedIn(step) };
+  return { ...end, table, partitions: namedIn(step) };
 }
 
 /** A hint that was given just now; on a running system it has grown older while the views were read. */

@@ -15,6 +15,7 @@ export const publishingProperties: readonly Property[] = [
     title: 'the loads of a partition become visible as a whole, in the order in which they were committed',
     clauses: ['R02'],
     form: 'outcome',
+    occasions: ['query', 'readReplica'],
     on: ['query', 'readReplica'],
     judge: (step: Step, say: Say) => {
       judgeOrder(step, say);

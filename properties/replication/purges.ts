@@ -30,7 +30,7 @@ function judgePurge(step: Step, say: Say): void {
     say.exercised();
     if (path.AvailSlots <= path.TotalSlots - used) continue;
     say.violated(
-      'slot in use freed',
+      Slots.kindOn(step, path, 'slot in use freed'),
       `the waiting task of tablet ${purged.TabletId} was purged, and now ${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free while ${used} clones use it`,
     );
   }

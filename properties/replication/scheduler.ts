@@ -125,9 +125,11 @@ function judgeTaskLists(step: Step, say: Say): void {
   const { pending, running, scheduled } = step.after;
   say.exercised();
   const listed = new Set([...pending, ...running].map((task) => task.TabletId));
-  const extra = scheduled.find((id) => !listed.has(id) && id !== '-1');
-  if (extra !== undefined)
-    say.violated('id without a task', `tablet ${extra} is held as scheduled, but no task of it waits or runs`);
+  for (const extra of scheduled.filter((id) => !listed.has(id) && id !== '-1')) {
+    const isDropped = step.isRunning === true && Cluster.tabletWithId(step.after, extra) === undefined;
+    const kind = isDropped ? 'id of a dropped tablet' : 'id without a task';
+    say.violated(kind, `tablet ${extra} is held as scheduled, but no task of it waits or runs`);
+  }
   const absent = [...listed].find((id) => !scheduled.includes(id));
   if (absent !== undefined)
     say.violated('task without an id', `tablet ${absent} has a task, but is not held as scheduled`);

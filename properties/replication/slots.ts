@@ -52,13 +52,16 @@ function onEachPath(judge: (step: Step, say: Say, path: SlotsRow, used: number) 
 function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
   if (step.ledger.slotsLowered || step.command.do === 'setConfig') return;
   if (used > path.TotalSlots)
-    say.violated('too many clones', `${used} clones use ${Slots.pathName(path)}, which has ${path.TotalSlots} slots`);
+    say.violated(
+      Slots.kindOn(step, path, 'too many clones'),
+      `${used} clones use ${Slots.pathName(path)}, which has ${path.TotalSlots} slots`,
+    );
 }
 
 function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
   if (path.AvailSlots === path.TotalSlots - used) return;
   say.violated(
-    Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : 'slots do not add up',
+    Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),
     `${Slots.pathName(path)}: ${path.TotalSlots} slots, ${used} clones, but ${path.AvailSlots} free`,
   );
 }
@@ -75,7 +78,7 @@ function judgeEnds(step: Step, say: Say): void {
       say.exercised();
       if (path.AvailSlots >= path.TotalSlots)
         say.violated(
-          `no slot at the ${end}`,
+          Slots.kindOn(step, path, `no slot at the ${end}`),
           `the clone of tablet ${task.TabletId} occupies no slot at its ${end}, backend ${path.BeId}`,
         );
     }

@@ -32,7 +32,9 @@ export const startProperties: readonly Property[] = [
         const priorities = [waiting.task, waiting.was, ...started].map(({ DynmPrio }) => DynmPrio);
         const [rival, before] = started;
         // After the first round of the step it is unknown which task was visited when.
-        const isFirstRound = (rival?.LstSched ?? 0) - step.before.nowMs <= step.profile.schedulerIntervalMs;
+        const isFirstRound = step.isRunning
+          ? rival?.FailedSched === before?.FailedSched
+          : (rival?.LstSched ?? 0) - step.before.nowMs <= step.profile.schedulerIntervalMs;
         const isLonger = before !== undefined && visitedMs(waiting.was) < visitedMs(before);
         return isFirstRound && isLonger && new Set(priorities).size === 1 ? 'later one first' : undefined;
       }),
@@ -56,7 +58,7 @@ function judgeRivals(
   const { before, after } = step;
   if (after.pending.length === 0 || after.running.length + after.ended.length === 0) return;
   const started = [...after.running, ...after.ended].filter(
-    (task) => (task.LstSched ?? 0) > before.nowMs && Slots.areListedFor(step.profile, task),
+    (task) => mayHaveStarted(step, task) && Slots.areListedFor(step.profile, task),
   );
   if (started.length === 0) return;
   for (const waiting of Slots.waitedFor(step)) {
@@ -74,6 +76,11 @@ function judgeRivals(
         );
     }
   }
+}
+
+/** A running target shows times in whole seconds, too coarse for one round. There it is enough that the task waited before. */
+function mayHaveStarted({ before, isRunning }: Step, { LstSched, State }: TaskRow): boolean {
+  return isRunning ? State === 'RUNNING' || State === 'FINISHED' : (LstSched ?? 0) > before.nowMs;
 }
 
 /** Whether the path had a free slot at that moment: it has one now, or could not be full at any moment of the step. */

@@ -66,6 +66,9 @@ export const switchingProperties: readonly SharedDataProperty[] = [
   },
 ];
 
+/** So many steps are ample for marking a finished job as expired. */
+const EXPIRY_STEPS = 10;
+
 /** Since when OFF has held on a system without faults. */
 interface Quiet {
   sinceMs: number;
@@ -94,8 +97,7 @@ function judgeOff(step: SharedDataStep, say: Say, { sinceMs, hadTrouble }: Quiet
   const { after, afterMs, story, profile } = step;
   // On a running system few scenarios wait until the time is over, so what is gone sooner counts as well.
   if (!hadTrouble && after.snapshots.length === 0 && Folders.ownIn(step).length === 0) say.exercised();
-  if (afterMs - sinceMs <= jobBoundMs(step)) return;
-  const finished = after.jobs.find((row) => row.STATE === 'FINISHED');
+  const finished = after.jobs.find((row) => row.STATE === 'FINISHED' && afterMs - sinceMs > expiryBoundMs(step, row));
   if (finished !== undefined)
     say.violated('finished though OFF', `${Jobs.describe(finished)} is FINISHED, though automated snapshots are OFF`);
   if (hadTrouble || afterMs - sinceMs <= deletionBoundMs(step)) return;
@@ -108,6 +110,13 @@ function judgeOff(step: SharedDataStep, say: Say, { sinceMs, hadTrouble }: Quiet
   );
   if (left !== undefined)
     say.violated('folder left after OFF', `the folder of ${left.name} is still there after OFF, and the store worked`);
+}
+
+/** A job that was running at OFF tells how long it took. After that it only has to be marked as expired. */
+function expiryBoundMs(step: SharedDataStep, { CREATED_TIME, FINISHED_TIME }: SharedDataView['jobs'][number]): number {
+  const tookMs = FINISHED_TIME === null || CREATED_TIME === null ? -1 : FINISHED_TIME - CREATED_TIME;
+  if (!step.story.wasRunningAtOff || tookMs < 0) return jobBoundMs(step);
+  return Math.min(jobBoundMs(step), tookMs + EXPIRY_STEPS * step.profile.snapshotStepMs);
 }
 
 function judgeStale(step: SharedDataStep, say: Say): void {

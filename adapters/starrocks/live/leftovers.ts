@@ -50,13 +50,16 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
       const [stuck] = idleNow.filter((id) => idle.includes(id));
       idle = idleNow;
       if (stuck !== undefined) tellOnce(IDLE_TEXT);
-      const odd = running.length > 0 ? [] : slots.filter((path) => !isSound(path));
+      // Running clones explain slots that are taken, but neither a wrong total nor what was wrong before.
+      const isExplained = (path: SlotsRow): boolean =>
+        running.length > 0 && path.TotalSlots === slotsPerPath && !sinceMs.has(keyOfPath(path));
+      const odd = slots.filter((path) => !isSound(path) && !isExplained(path));
       const left = new Set(odd.map(keyOfPath));
       for (const key of sinceMs.keys()) if (!left.has(key)) sinceMs.delete(key);
       for (const path of odd) {
         const firstMs = sinceMs.get(keyOfPath(path)) ?? nowMs;
         sinceMs.set(keyOfPath(path), firstMs);
-        if (nowMs - firstMs >= PATIENCE_MS) tellOnce(slotsText(path, slotsPerPath));
+        if (running.length === 0 && nowMs - firstMs >= PATIENCE_MS) tellOnce(slotsText(path, slotsPerPath));
       }
       return (path) => {
         if (isSound(path)) left.delete(keyOfPath(path));

@@ -25,9 +25,13 @@ export async function patiently<T>(act: () => Promise<T>, limitMs: number = ABSE
 }
 
 /** Looks again and again, ever more seldom, until there is an answer or the time is over; at least once. */
-export async function eventually<T>(limitMs: number, look: () => Promise<T | undefined>): Promise<T | undefined> {
+export async function eventually<T>(
+  limitMs: number,
+  look: () => Promise<T | undefined>,
+  firstPauseMs: number = FIRST_PAUSE_MS,
+): Promise<T | undefined> {
   const endMs = performance.now() + limitMs;
-  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(1.5 * pauseMs, LONGEST_PAUSE_MS)) {
+  for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(1.5 * pauseMs, LONGEST_PAUSE_MS)) {
     const found = await look();
     const leftMs = endMs - performance.now();
     if (found !== undefined || leftMs <= 0) return found;

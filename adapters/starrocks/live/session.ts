@@ -21,8 +21,17 @@ import { OwnPart } from './ownPart.ts';
 import { eventually, patiently } from './patience.ts';
 import type { Site } from './site.ts';
 import { SteadyLooks } from './steadyLooks.ts';
-import { isAtRest } from './stillness.ts';
+import { isAtRest, isSkewed } from './stillness.ts';
 import { strangersOf } from './strangers.ts';
+
+/** Nothing comes to rest sooner than in a round of the scheduler. */
+const POLL_MS = 500;
+
+/** Within so many rounds of the scheduler a changed setting shows. */
+const SETTLING_ROUNDS = 3;
+
+/** How often a release renews its load statistics, whatever it is judged by (balancing.md#load-statistics). */
+const STATISTICS_MS = 20_000;
 
 /** How long a frontend may block a backend that runs again. */
 const UNBLOCKED_MS = 20_000;
@@ -43,7 +52,7 @@ export async function openLiveSession(site: Site, topology: Topology): Promise<A
     await mustDo(wire, `CREATE DATABASE ${quoted(home)}`);
     const startMs = site.clock();
     const reader = new Reader(home, async () => site.clock() - startMs);
-    const look = await reader.glance(wire);
+    const look = await firstLook(() => reader.glance(wire), site);
     const names = new Names(completed(topology, look.backends.length), look, home);
     const zoneMs = zoneOfMoments(look.backends, site.clock() - EPOCH_MS);
     // Where others have tablets, the configuration and the slots are theirs as well.
@@ -54,6 +63,21 @@ export async function openLiveSession(site: Site, topology: Topology): Promise<A
     wire.close();
     throw error;
   }
+}
+
+/** The scenario before may have put the number of slots back a moment ago. Until that shows, every path would look left over. */
+async function firstLook(glance: () => Promise<SqlLook>, { profile }: Site): Promise<SqlLook> {
+  const settled = await eventually(
+    SETTLING_ROUNDS * profile.schedulerIntervalMs,
+    async () => {
+      const look = await glance();
+      const isSettled =
+        look.slots.length === 0 || look.slots.some(({ TotalSlots }) => TotalSlots === profile.slotsPerPath);
+      return isSettled ? look : undefined;
+    },
+    POLL_MS,
+  );
+  return settled ?? glance();
 }
 
 /** A frontend tries backends that it could not reach again and again; one that it still blocks after that is not waited for any more. */
@@ -126,6 +150,7 @@ class LiveSession implements AsyncSession {
     if (this.#isStale) await patiently(() => this.#look());
     this.#isStale = true;
     if (!isReading && command.do !== 'advance') this.#reader.forgetProperties();
+    if (command.do === 'dropTable') this.#reader.forgetDatabase();
     if (command.do === 'advance') return this.#letPass(command.seconds);
     if (command.do === 'heal') return this.#heal();
     if (this.#site.faults?.commands.has(command.do) === true) return this.#inject(command);
@@ -169,10 +194,14 @@ class LiveSession implements AsyncSession {
   /** Waits until nothing will change any more by itself, and at most so long. */
   async #letPass(seconds: number): Promise<Outcome> {
     const isRunning = (id: string): boolean => !this.#stopped.has(this.#names.nameOf(id));
-    await eventually(seconds * 1000, async () => {
+    // The balancer only acts on new statistics, so only a wait of that length is one for moves.
+    const movesUntilMs = seconds * 1000 < STATISTICS_MS ? 0 : performance.now() + STATISTICS_MS;
+    const rest = async (): Promise<'rest' | undefined> => {
       const look = await patiently(() => this.#look());
-      return isAtRest(look, isRunning) ? 'rest' : undefined;
-    });
+      const mayMove = performance.now() < movesUntilMs && isSkewed(look);
+      return isAtRest(look, isRunning) && !mayMove ? 'rest' : undefined;
+    };
+    await eventually(seconds * 1000, rest, POLL_MS);
     return { kind: 'done' };
   }
 

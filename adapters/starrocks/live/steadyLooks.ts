@@ -1,7 +1,7 @@
 import { TargetError } from '../../adapter.ts';
 import type { SqlLook } from '../views/look.ts';
 import { eventually } from './patience.ts';
-import { isIdle, isSameMoment } from './stillness.ts';
+import { hasSameOwnPart, isIdle, isSameMoment } from './stillness.ts';
 
 /** How long a look counts as current when nobody has done anything: much less than a round of the scheduler. */
 const MOMENT_MS = 100;
@@ -66,7 +66,9 @@ export class SteadyLooks {
       const before = last;
       await this.#views.readCostly();
       last = await this.#views.glance();
-      return isSameMoment(before, last) ? last : undefined;
+      if (isSameMoment(before, last)) return last;
+      // Others may never pause. What they keep changing is left out, so that nobody judges it.
+      return hasSameOwnPart(before, last) ? { ...last, slots: [], load: { HDD: [], SSD: [] } } : undefined;
     });
     if (look === undefined)
       throw new TargetError('timeout', `no two readings of the views agreed within ${UNREST_MS / 1000} s`);

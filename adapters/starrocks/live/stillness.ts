@@ -8,13 +8,20 @@ import type { SqlLook } from '../views/look.ts';
  */
 export function isSameMoment(left: SqlLook, right: SqlLook): boolean {
   return (
+    hasSameOwnPart(left, right) &&
+    hasSame(left, right, ({ slots }) => slots.map(({ AvgRate: _, ...path }) => Object.values(path))) &&
+    hasSame(left, right, ({ foreignReplicas }) => [...(foreignReplicas ?? [])])
+  );
+}
+
+/** The same without what others change as well: the slots, and the number of their replicas. */
+export function hasSameOwnPart(left: SqlLook, right: SqlLook): boolean {
+  return (
     left.tables === right.tables &&
     sameElements(left.pending, right.pending) &&
     sameElements(left.scheduled, right.scheduled) &&
     hasSame(left, right, ({ running }) => running.map(({ Rate: _, ...task }) => Object.values(task))) &&
-    hasSame(left, right, ({ slots }) => slots.map(({ AvgRate: _, ...path }) => Object.values(path))) &&
     hasSame(left, right, ({ hints }) => hints.map(({ RemainingTimeMs: _, ...hint }) => Object.values(hint))) &&
-    hasSame(left, right, ({ foreignReplicas }) => [...(foreignReplicas ?? [])]) &&
     hasSame(left, right, ({ backends }) =>
       backends.map(({ BackendId, Alive, SystemDecommissioned }) => [BackendId, Alive, SystemDecommissioned]),
     )
@@ -48,6 +55,18 @@ export function isAtRest(look: SqlLook, isRunning: (backendId: string) => boolea
         ),
     )
   );
+}
+
+/** Whether the balancer has a reason to move a replica: a live backend holds two more of some partition than another. */
+export function isSkewed({ backends, tables }: SqlLook): boolean {
+  const live = backends.filter(({ Alive }) => Alive);
+  return tables
+    .flatMap(({ partitions }) => partitions)
+    .some(({ tablets }) => {
+      const replicas = tablets.flatMap((tablet) => tablet.replicas);
+      const counts = live.map(({ BackendId }) => replicas.filter((row) => row.BackendId === BackendId).length);
+      return Math.max(...counts) - Math.min(...counts) > 1;
+    });
 }
 
 /** Whether the scheduler has no task and no hint. */

@@ -45,7 +45,7 @@ const most: Readonly<Record<string, number>> = {
   tablet_sched_be_down_tolerate_time_s: 5,
   tablet_sched_checker_interval_seconds: 2,
   tablet_sched_consecutive_full_clone_delay_sec: 1,
-  tablet_sched_max_not_being_scheduled_interval_ms: 60_000,
+  tablet_sched_max_not_being_scheduled_interval_ms: 10_000,
   tablet_sched_repair_delay_factor_second: 1,
 };
 

@@ -77,6 +77,7 @@ class StarrocksSession implements AsyncSession {
     if (this.#isStale) await this.#look();
     this.#isStale = true;
     if (changesProperties.has(command.do)) this.#reader.forgetProperties();
+    if (command.do === 'dropTable' && command.withDatabase === true) this.#reader.forgetDatabase();
     if (!sparesDisks.has(command.do)) this.#reader.forgetDisks();
     if (command.do === 'addBackend') this.#names.adding(command.backend);
     switch (command.do) {

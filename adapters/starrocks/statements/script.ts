@@ -1,6 +1,6 @@
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, OnReplica, TabletCommand, TabletRef } from '../../../model/scenario.ts';
-import { chaosCall, doubleQuoted, quotedText, switchText, tableOf, tableText } from './quoting.ts';
+import { chaosCall, doubleQuoted, quoted, quotedText, switchText, tableOf, tableText } from './quoting.ts';
 import { type SharedPlaces, sharedDataStatement } from './sharedData.ts';
 import { replicaStatusStatement, tableAndPartitions, tabletsStatement } from './shows.ts';
 import { alterReplicationNumStatement, createTableStatement, insertStatement } from './tables.ts';
@@ -40,7 +40,7 @@ export interface Script {
  * @param places what its names stand for
  */
 export function scriptOf(command: Command, places: Places): Script {
-  return { before: beforeOf(command), statement: statementOf(command, places), after: afterOf(command) };
+  return { before: beforeOf(command), statement: statementOf(command, places), after: afterOf(command, places) };
 }
 
 /** The SQL of a command that every kind of cluster takes; undefined for those that only one with backends takes. */
@@ -70,11 +70,16 @@ function plainStatement(command: PlainCommand): string {
   }
 }
 
+function dropStatement({ table, withDatabase }: Extract<Command, { do: 'dropTable' }>, { home }: Places): string {
+  return withDatabase === true ? `DROP DATABASE ${quoted(home)} FORCE` : `DROP TABLE ${tableOf(table, home)} FORCE`;
+}
+
 function beforeOf(command: Command): readonly string[] {
   return command.do === 'beginLoad' ? ['BEGIN'] : [];
 }
 
-function afterOf(command: Command): readonly string[] {
+function afterOf(command: Command, { home }: Places): readonly string[] {
+  if (command.do === 'dropTable' && command.withDatabase === true) return [`CREATE DATABASE ${quoted(home)}`];
   if (command.do !== 'createTable' || command.rowBytes === undefined) return [];
   return [`CALL chaos.set_row_bytes(${tableText(command.table)}, ${command.rowBytes})`];
 }
@@ -92,7 +97,7 @@ function statementOf(command: Command, places: Places): string {
     case 'createTable':
       return createTableStatement(command, places.home);
     case 'dropTable':
-      return `DROP TABLE ${tableOf(command.table, places.home)} FORCE`;
+      return dropStatement(command, places);
     case 'alterWriteQuorum':
       return `ALTER TABLE ${tableOf(command.table, places.home)} SET ("write_quorum" = ${doubleQuoted(command.writeQuorum)})`;
     case 'alterReplicationNum':

@@ -48,6 +48,11 @@ export class Reader {
     for (const table of this.#tableReaders.values()) table.forgetProperties();
   }
 
+  /** A database that is dropped and created again has another id; whoever does that says so here. */
+  forgetDatabase(): void {
+    this.#databaseId = undefined;
+  }
+
   /** Disks and load change by some commands and with time; whoever sends such a command says so here. */
   forgetDisks(): void {
     this.#capacity.forget();
@@ -125,7 +130,7 @@ export class Reader {
   }
 }
 
-/** The id of the scenario's database, which lives as long as the cluster. */
+/** The id of the scenario's database. */
 async function databaseId(wire: Wire, home: string): Promise<string> {
   const sql = "SHOW PROC '/dbs'";
   const databases = createRowReader(databasesView, ['DbId', 'DbName'])(sql, await askRows(wire, sql));

@@ -17,6 +17,8 @@ export interface KnownDeviation {
   readonly withinRuns?: number;
   /** What a target must be able to do for it to show, beside what the property needs; where it is not, nobody expects it. */
   readonly needs?: readonly Capability[];
+  /** On a target that lacks what it `needs`, the same failure has another cause and is not tolerated. */
+  readonly onlyThere?: boolean;
 }
 
 /** What a target cannot do by its nature, so that properties which need it are not judged. */
@@ -59,6 +61,15 @@ export interface JudgedDeviations {
 /** Kinds that were reported as a part of another one: lists that name the older kind mean both. */
 const formerKinds: Readonly<Record<string, readonly string[]>> = {
   'taken by moves': ['slots do not add up', 'slot not released', 'slot lost in an attempt'],
+  'surplus while balancing': [
+    'too many clones',
+    'slots do not add up',
+    'no slot at the source',
+    'no slot at the destination',
+    'started above the limit',
+  ],
+  'id of a dropped tablet': ['id without a task'],
+  'task of a dropped tablet lost': ['not in the history'],
   'forgotten during the repair': ['ends early'],
 };
 
@@ -81,6 +92,13 @@ export function toleranceOf(
   today: string,
 ): KnownDeviation | undefined {
   return deviations.find((known) => known.property === property && names(known, kind) && !isExpired(known, today));
+}
+
+/** The list without the entries that are only about other kinds of targets. */
+export function applyingTo(capabilities: ReadonlySet<Capability>, list: Deviations): Deviations {
+  const applies = ({ onlyThere, needs = [] }: KnownDeviation): boolean =>
+    onlyThere !== true || needs.every((need) => capabilities.has(need));
+  return { ...list, deviations: list.deviations.filter(applies) };
 }
 
 /** Whether the last day of a deviation is over. Dates of this form are in order as texts. */

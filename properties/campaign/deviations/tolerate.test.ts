@@ -28,7 +28,7 @@ function campaign(kinds: readonly string[], rest: readonly PropertyResult[] = [p
     profile: 'documented-3.4',
     seed: 1,
     runs: 100,
-    commands: 100,
+    commands: 15_000,
   } as const;
   const leaking = property('SL-4', { verdict: kinds.length > 0 ? 'fail' : 'pass' });
   return {
@@ -87,6 +87,16 @@ describe('a known deviation', () => {
     const { deviations } = tolerate(campaign([]), needing('laws', 'virtualTime'), circumstances);
     expect(deviations?.known).toMatchObject([{ seen: false, lacking: ['virtualTime'] }]);
     expect(judged(campaign(['slot not released']), needing('virtualTime'))).toEqual(['conforms']);
+  });
+
+  test('is not missed after many short scenarios in real time', () => {
+    expect(judged({ ...campaign([]), commands: 1_500 }, known([{ ...leak, withinRuns: 100 }]))).toEqual(['conforms']);
+  });
+
+  test('with onlyThere hides nothing on a target that lacks what it needs', () => {
+    const only = (need: Capability) => known([{ ...leak, needs: [need], onlyThere: true }]);
+    expect(judged(campaign(['slot not released']), only('laws'))).toEqual(['conforms']);
+    expect(judged(campaign(['slot not released']), only('virtualTime'))).toEqual(['violates']);
   });
 
   test('counts as a violation from the day after the last one', () => {

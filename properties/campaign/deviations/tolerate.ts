@@ -1,8 +1,9 @@
 import type { Capability } from '../../../adapters/adapter.ts';
+import { campaignDefaults } from '../defaults.ts';
 import { reasonOf } from '../repetition.ts';
 import type { CampaignResult, Counterexample, PropertyResult } from '../types.ts';
 import type { Deviations, Inability, JudgedDeviation, JudgedDeviations, KnownDeviation } from './deviation.ts';
-import { isExpired, names, toleranceOf } from './deviation.ts';
+import { applyingTo, isExpired, names, toleranceOf } from './deviation.ts';
 
 /** On what day, and whether the campaign has ended. */
 export interface Circumstances {
@@ -25,8 +26,9 @@ export interface Circumstances {
  * @param deviations what is known.
  */
 export function tolerate(result: CampaignResult, deviations: Deviations, circumstances: Circumstances): CampaignResult {
-  const { today } = circumstances;
-  const counterexamples = result.counterexamples.map((each) => markedIfKnown(each, deviations, today));
+  const { today, capabilities } = circumstances;
+  const applying = applyingTo(capabilities, deviations);
+  const counterexamples = result.counterexamples.map((each) => markedIfKnown(each, applying, today));
   const properties = result.properties.map((each) => tolerated(each, counterexamples, deviations.unable));
   const judged = judgedDeviations({ ...result, properties }, deviations, circumstances);
   return { ...result, verdict: overall(properties, judged), properties, counterexamples, deviations: judged };
@@ -75,8 +77,14 @@ function judgedDeviations(
     const reason = inabilityOf(property, unable);
     return reason === undefined ? [] : [{ property: property.id, unable: property.unable ?? [], reason }];
   });
-  const outdated = complete ? known.flatMap((each) => whyOutdated(each, result, today) ?? []) : [];
+  const counted = { ...result, runs: fullRuns(result, capabilities) };
+  const outdated = complete ? known.flatMap((each) => whyOutdated(each, counted, today) ?? []) : [];
   return { known, notJudged, outdated };
+}
+
+/** Scenarios in real time are many and short, so they count toward `withinRuns` by their commands. */
+function fullRuns({ runs, commands }: CampaignResult, capabilities: ReadonlySet<Capability>): number {
+  return capabilities.has('virtualTime') ? runs : Math.min(runs, Math.ceil(commands / campaignDefaults.length));
 }
 
 function isSeen(known: KnownDeviation, { counterexamples }: CampaignResult): boolean {

@@ -13,7 +13,7 @@ import { type WalkOptions, walk } from './walk.ts';
  * few, because the target waits for it.
  */
 const CANDIDATES = 40;
-const FRESH_CANDIDATES = 16;
+const FRESH_CANDIDATES = 8;
 const FIRST_CANDIDATES = 8;
 /** So often, and the first time soon, snapshots are switched off in the middle of one. */
 const EPISODE_EVERY = 20;

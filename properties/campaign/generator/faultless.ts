@@ -1,0 +1,35 @@
+import { type Capability, showKinds } from '../../../adapters/adapter.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
+import type { Random } from './random.ts';
+import { type WalkOptions, walk } from './walk.ts';
+
+/** Commands that reach no further than the tables of their scenario. */
+const ownKinds: readonly Capability[] = [
+  ...showKinds,
+  'createTable',
+  'dropTable',
+  'alterWriteQuorum',
+  'alterReplicationNum',
+  'load',
+  'query',
+  'readReplica',
+  'setReplicaStatus',
+  'repairTable',
+  'cancelRepair',
+  'advance',
+];
+
+/** Scenarios that run side by side wait for the slowest of them, so all are short. */
+const MOST_COMMANDS = 16;
+const MOST_WAITS = 2;
+
+/** Draws a short scenario that breaks no backend and changes no setting, so that it can share a running cluster with others. */
+export function drawFaultless(options: WalkOptions, random: Random): Scenario {
+  const capabilities = new Set(ownKinds.filter((kind) => options.capabilities.has(kind)));
+  const scenario = walk({ ...options, capabilities, length: Math.min(options.length, MOST_COMMANDS) }, random);
+  const seconds = Math.ceil(options.profile.schedulerIntervalMs / 1000);
+  const brief = (command: Command): Command => (command.do === 'advance' ? { ...command, seconds } : command);
+  const waits = scenario.commands.flatMap((command, nth) => (command.do === 'advance' ? [nth] : []));
+  const commands = scenario.commands.filter((_, nth) => !waits.includes(nth, MOST_WAITS)).map(brief);
+  return { ...scenario, commands, choices: commands.map(() => []) };
+}
