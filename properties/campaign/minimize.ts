@@ -13,8 +13,14 @@ import { yielding } from './yielding.ts';
 /** Shrinks what was found and tells it as a counterexample. */
 export async function minimize(found: Found, options: MinimizeOptions): Promise<Counterexample> {
   const start = cutAfter(found.scenario, found.failure.index);
-  const { scenario, executions } = await shrunk(start, found, options);
+  const { scenario, executions } = await shrunk(start, found, narrowed(options, found));
   return { ...(await witnessed(scenario, found, options)), shrinkExecutions: executions };
+}
+
+/** In memory, judging costs more than running: candidates are judged by the failed property alone, and only the last by all. */
+function narrowed(options: MinimizeOptions, { failure }: Found): MinimizeOptions {
+  if (options.adapter.mode === 'async') return options;
+  return { ...options, properties: options.properties.filter(({ id }) => id === failure.property) };
 }
 
 /** Runs a failing scenario once more, to tell it step by step; behind a wire only while there is time for it. */
@@ -26,10 +32,12 @@ export async function witnessed(scenario: Scenario, found: Found, options: Minim
       ? { scenario, trace: [], interrupted: undefined }
       : await witness(adapter, scenario, judge);
   const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;
+  const others = judge.failures.filter((other) => other !== failure);
+  for (const other of others) options.onOther?.({ failure: other, scenario, run: found.run });
   return {
     ...unshrunk({ ...found, failure }, properties),
     evidence: { form: 'scenario', ...seen },
-    alsoShows: judge.failures.filter((other) => other !== failure).map(({ property, kind }) => ({ property, kind })),
+    alsoShows: others.map(({ property, kind }) => ({ property, kind })),
   };
 }
 

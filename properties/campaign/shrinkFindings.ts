@@ -3,13 +3,15 @@ import type { Property } from '../judging/index.ts';
 import { campaignDefaults } from './defaults.ts';
 import { interruption } from './execute.ts';
 import { inLanes } from './lanes.ts';
-import { minimize } from './minimize.ts';
+import { minimize, witnessed } from './minimize.ts';
 import { minimizeIfRepeated } from './repetition.ts';
 import type { Gathered } from './result.ts';
+import { cutAfter } from './shrinker/scenarios.ts';
 import { findingKey } from './tally.ts';
 import { type EndMs, fairEnd, isOver } from './timeLimit.ts';
 import type { CampaignOptions, Counterexample, Found, Tally } from './types.ts';
 import { unshrunk } from './unshrunk.ts';
+import { withWorst } from './worst.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;
@@ -71,11 +73,30 @@ async function shrinkOne(
   const isTried = isNew(options, found);
   const counts = { done, of: all.length, commands: gathered.commands, failures: all.length };
   options.onProgress?.({ phase: 'shrinking', ...counts, ...(isTried ? { finding: { property, kind } } : {}) });
-  if (!isTried) return { counterexamples: [unshrunk(found, judged)], found: [] };
+  if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
   const waiting = all.slice(done).filter((other) => isNew(options, other));
   const untilMs = fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
   if (pool !== undefined && gathered.interrupted === undefined) return pool.run({ do: 'shrink', found }, untilMs);
   return { counterexamples: [await shrunk(options, judged, gathered, found, untilMs)], found: [] };
+}
+
+/** A failure that is not shrunk. Where running it again costs nothing, it is told step by step all the same. */
+async function asMet(
+  { adapter, profile }: CampaignOptions,
+  properties: readonly Property[],
+  found: Found,
+): Promise<Counterexample> {
+  let told = unshrunk(found, properties);
+  if (adapter.mode === 'async') return told;
+  await interruption(async () => {
+    told = await witnessed(cutAfter(found.scenario, found.failure.index), found, {
+      adapter,
+      profile,
+      properties,
+      executions: 0,
+    });
+  });
+  return told;
 }
 
 function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interrupted }: Gathered): number {
@@ -97,7 +118,7 @@ export async function shrunk(
   const executions = executionsFor(options, gathered);
   const isStill = adapter.capabilities.has('virtualTime');
   let best = unshrunk(found, judged);
-  if (isStill && (executions === 0 || isOver(endMs))) return best;
+  if (isStill && (executions === 0 || isOver(endMs))) return asMet(options, judged, found);
   const onBetter = (scenario: Scenario): void => {
     best = { ...best, evidence: { form: 'scenario', scenario, trace: [] } };
     if (adapter.mode === 'async') options.onCounterexample?.(best);
@@ -110,8 +131,9 @@ export async function shrunk(
     best = counterexample;
   };
   await interruption(async () => {
-    if (isStill) learn(await minimize(found, minimizing));
-    else await minimizeIfRepeated(best, found, minimizing, learn);
+    if (!isStill) return minimizeIfRepeated(best, found, minimizing, learn);
+    learn(await minimize(found, minimizing));
+    learn(await withWorst(best, found, minimizing));
   });
   return best;
 }

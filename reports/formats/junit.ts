@@ -33,7 +33,13 @@ export function junitXml(findings: Findings): string {
   }
   const warnings = warningsOf(findings.result).map((warning) => plain(warning));
   if (warnings.length > 0 && findings.result.verdict !== 'conforms') {
-    builder.testSuite().name('run').testCase().className('tabletproof').name('the run').error(warnings.join(' '));
+    builder
+      .testSuite()
+      .name('run')
+      .testCase()
+      .className('tabletproof')
+      .name('the run')
+      .error(warnings.join(' '), 'run');
   }
   // The schema of Jenkins has no count of skipped tests at the root.
   return `${builder.build().replace(/(<testsuites [^>]*) skipped="\d+"/, '$1')}\n`;
@@ -47,7 +53,12 @@ function conclude(testCase: TestCase, property: PropertyResult, { stories }: Fin
     const own = stories.filter(
       ({ counterexample }) => counterexample.property === property.id && counterexample.tolerated !== true,
     );
-    testCase.failure(plain(own[0]?.seen ?? reason), 'violation').stacktrace(own.map(storyText).join('\n\n'));
+    testCase.failure(plain(own[0]?.seen ?? reason), 'violation').stacktrace(forCdata(own.map(storyText).join('\n\n')));
   } else if (property.level === 'must' && property.tolerated !== true) testCase.error(reason, verdict);
-  else testCase.skipped().standardOutput(`${verdict}: ${reason}`);
+  else testCase.skipped().standardOutput(forCdata(`${verdict}: ${reason}`));
+}
+
+/** The library escapes only the first end of a CDATA section in a text. */
+function forCdata(text: string): string {
+  return text.replaceAll(']]>', ']] >');
 }

@@ -4,6 +4,7 @@ import { renamed } from './rename.ts';
 import { meaningOf, repaired } from './repair.ts';
 import { identityOf, replaced, without } from './scenarios.ts';
 import { simplerScenarios } from './simpler.ts';
+import { smallerClusters } from './smaller.ts';
 
 /** Of longer scenarios not every two commands are left out. */
 export const pairsUpTo = 40;
@@ -38,6 +39,7 @@ export function* sameLength(scenario: Scenario): Generator<Scenario> {
   yield renamed(scenario);
   yield* simplerScenarios(scenario);
   yield* lowerBackends(scenario);
+  yield* smallerClusters(scenario);
 }
 
 /** Leaves out stretches of commands, from halves down to single ones, the later ones first. */

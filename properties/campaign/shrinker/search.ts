@@ -1,54 +1,75 @@
-import { plainDisk } from '../../../model/plainCluster.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
-import { without } from './scenarios.ts';
+import { oneIn, oneOf, type Random } from '../generator/random.ts';
+import { seeded } from '../generator/seeded.ts';
+import { replaced, without } from './scenarios.ts';
 import { sharedDataInsertions } from './searchSharedData.ts';
+import { variationsOf, waitsFor, withSpareNode } from './variations.ts';
 
-/**
- * Scenarios that are one command shorter because a single command takes the place of two: what deletion alone cannot
- * reach. The commands to insert are made of the names that the scenario uses; the table may be another one, because a
- * fault often needs fewer commands with more replicas or a weaker quorum.
- */
-export function* shorterBySearch(scenario: Scenario): Generator<Scenario> {
-  for (const base of otherTables(scenario)) {
-    for (const [left, right] of pairsOf(base.commands.length)) {
-      const rest = without(base, new Set([left, right]));
-      yield rest;
-      for (const place of new Set([left, right - 1])) {
-        for (const command of insertionsFor(base)) yield inserted(rest, place, command);
-      }
-    }
+/** How many scenarios the last search draws, for each command beyond the second. */
+const DRAWS_A_COMMAND = 400;
+
+/** Scenarios without one command in which another has other arguments: what deletion alone cannot reach. */
+export function* droppedAndVaried(scenario: Scenario): Generator<Scenario> {
+  for (const place of dispensable(scenario)) yield* variationsOf(without(scenario, new Set([place])));
+}
+
+/** Scenarios in which a single command, made of the names that the scenario uses, takes the place of two. */
+export function* droppedAndReplaced(scenario: Scenario): Generator<Scenario> {
+  yield* replacedPairs(scenario, 1);
+  yield* replacedPairs(withSpareNode(scenario), 1);
+  yield* replacedPairs(scenario, 2);
+  yield* replacedPairs(withTabletsEverywhere(withSpareNode(scenario)), 1);
+}
+
+/** With several tablets it hardly matters which backend a command names. */
+function withTabletsEverywhere(scenario: Scenario): Scenario {
+  const spread = (command: Command): Command =>
+    command.do === 'createTable' ? { ...command, buckets: command.buckets + 2 } : command;
+  return { ...scenario, commands: scenario.commands.map(spread) };
+}
+
+/** @param gap how far apart the two are: those that do one thing together are mostly close. */
+function* replacedPairs(scenario: Scenario, gap: number): Generator<Scenario> {
+  const places = dispensable(scenario);
+  const insertions = insertionsFor(scenario);
+  for (const left of places.filter((place) => places.includes(place + gap))) {
+    const rest = without(scenario, new Set([left, left + gap]));
+    for (const place of new Set([left, left + gap - 1]))
+      for (const command of insertions) yield inserted(rest, place, command);
   }
 }
 
-function* pairsOf(length: number): Generator<readonly [number, number]> {
-  for (let right = length - 1; right > 0; right -= 1)
-    for (let left = right - 1; left >= 0; left -= 1) yield [left, right];
+/** The last search: shorter scenarios that are several changes away. There are too many to try all, so a fixed sample is drawn. */
+export function* shorterByChance(scenario: Scenario): Generator<Scenario> {
+  const random = seeded(scenario.commands.length);
+  const insertions = insertionsFor(scenario);
+  for (let draw = DRAWS_A_COMMAND * Math.min(4, scenario.commands.length - 2); draw > 0; draw -= 1) {
+    let candidate = withoutAny(oneIn(random, 3) ? withSpareNode(scenario) : scenario, random);
+    if (oneIn(random, 3)) candidate = withoutAny(candidate, random);
+    for (let changes = 1 + random.below(4); changes > 0; changes -= 1)
+      candidate = changed(candidate, [insertions, insertions, scenario.commands], random);
+    if (candidate.commands.length < scenario.commands.length) yield candidate;
+  }
 }
 
-/** The scenario as it is and with plain tables of three replicas, on enough backends for a spare one. */
-function otherTables(scenario: Scenario): Scenario[] {
-  if (scenario.topology.sharedData !== undefined) return [scenario];
-  const { backends } = scenario.topology;
-  const names = ['b1', 'b2', 'b3', 'b4'].filter((name) => !backends.some((backend) => backend.name === name));
-  const roomy = { backends: [...backends, ...names.map((name) => ({ name, disks: [plainDisk] }))] };
-  const withTables = (change: (table: CreateTable) => CreateTable): Scenario => ({
-    ...scenario,
-    topology: roomy,
-    commands: scenario.commands.map((command) => (command.do === 'createTable' ? change(command) : command)),
-  });
-  const plain = ({ table, partitions, buckets }: CreateTable): CreateTable => ({
-    do: 'createTable',
-    table,
-    replicationNum: 3,
-    partitions,
-    buckets,
-  });
-  return [
-    scenario,
-    withTables(plain),
-    withTables((table) => ({ ...plain(table), writeQuorum: 'ONE' })),
-    withTables((table) => ({ ...plain(table), replicationNum: 1 })),
-  ];
+function withoutAny(scenario: Scenario, random: Random): Scenario {
+  const places = dispensable(scenario);
+  return places.length === 0 ? scenario : without(scenario, new Set([oneOf(random, places)]));
+}
+
+function changed(scenario: Scenario, stocks: readonly (readonly Command[])[], random: Random): Scenario {
+  if (!oneIn(random, 3)) return oneOf(random, [scenario, ...variationsOf(scenario)]);
+  const command = oneOf(random, oneOf(random, stocks));
+  const places = dispensable(scenario);
+  if (places.length > 0 && !oneIn(random, 3)) return replaced(scenario, oneOf(random, places), command);
+  const rest = withoutAny(scenario, random);
+  return inserted(rest, random.below(rest.commands.length + 1), command);
+}
+
+/** The places of all commands but the only one that creates a table, without which nothing happens. */
+function dispensable({ commands }: Scenario): number[] {
+  const isOnlyTable = commands.filter((command) => command.do === 'createTable').length === 1;
+  return commands.flatMap((command, place) => (isOnlyTable && command.do === 'createTable' ? [] : [place]));
 }
 
 function inserted(scenario: Scenario, place: number, command: Command): Scenario {
@@ -60,13 +81,16 @@ function inserted(scenario: Scenario, place: number, command: Command): Scenario
 }
 
 function insertionsFor(scenario: Scenario): Command[] {
-  if (scenario.topology.sharedData !== undefined) return sharedDataInsertions(scenario);
+  if (scenario.topology.sharedData !== undefined) return [...waitsFor(scenario), ...sharedDataInsertions(scenario)];
   const backends = scenario.topology.backends.map((backend) => backend.name).slice(0, 4);
   const tables = scenario.commands.filter((command) => command.do === 'createTable');
   return [
-    ...[1, 5, 20, 25, 45, 61, 225].map((seconds): Command => ({ do: 'advance', seconds })),
+    ...waitsFor(scenario),
     ...tables.flatMap((table): Command[] => [
       { do: 'load', load: 'l99', table: table.table, partitions: table.partitions },
+      ...[1, 2, 3].map(
+        (replicationNum): Command => ({ do: 'alterReplicationNum', table: table.table, replicationNum }),
+      ),
       { do: 'query', table: table.table },
       { do: 'repairTable', table: table.table },
     ]),
@@ -95,7 +119,6 @@ function onReplica(table: CreateTable, backend: string): Command[] {
   return [
     { do: 'setReplicaStatus', ...place, status: 'bad' },
     { do: 'loseReplica', ...place },
-    { do: 'compact', ...place },
     { do: 'readReplica', ...place },
   ];
 }

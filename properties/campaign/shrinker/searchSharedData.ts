@@ -5,7 +5,7 @@ export function sharedDataInsertions({ topology, commands }: Scenario): Command[
   const tables = new Set(commands.flatMap(tablesIn));
   const volumes = (topology.sharedData?.volumes ?? []).map(({ name }) => name);
   return [
-    ...[1, 5, 10, 15, 20, 61].map((seconds): Command => ({ do: 'advance', seconds })),
+    ...[10, 15, 61].map((seconds): Command => ({ do: 'advance', seconds })),
     { do: 'enableSnapshots' },
     { do: 'disableSnapshots' },
     { do: 'changeLeader' },

@@ -3,7 +3,7 @@ import { mergedTimes, pairs, pairsUpTo, placesFrom, sameLength } from './candida
 import { atDefaultInterval } from './defaultInterval.ts';
 import { learn, type Meaning, meaningOf, repaired } from './repair.ts';
 import { identityOf, without } from './scenarios.ts';
-import { shorterBySearch } from './search.ts';
+import { droppedAndReplaced, droppedAndVaried, shorterByChance } from './search.ts';
 
 const searchUpTo = 24;
 
@@ -23,6 +23,7 @@ export function* shrinking(failing: Scenario): Shrinking {
     const before = best;
     best = yield* shortest(best, meaning, tried);
     best = yield* firstFailing(best, sameLength, tried);
+    if (best === before) best = yield* searched(best, tried);
     if (best === before) return best;
     learn(meaning, best);
   }
@@ -39,9 +40,17 @@ function* shortest(failing: Scenario, meaning: Meaning, tried: Set<string>): Shr
     if (best.commands.length <= pairsUpTo) {
       best = yield* firstFailing(best, (scenario) => repairedPairs(scenario, meaning), tried);
     }
-    if (best === before && best.commands.length <= searchUpTo) best = yield* firstFailing(best, shorterBySearch, tried);
     if (best === before) return best;
   }
+}
+
+/** The first shorter scenario that a search finds. Searching comes last, so that a small budget is spent on what is sure to help. */
+function* searched(failing: Scenario, tried: Set<string>): Shrinking {
+  if (failing.commands.length > searchUpTo) return failing;
+  for (const search of [droppedAndVaried, droppedAndReplaced, shorterByChance]) {
+    for (const candidate of search(failing)) if (yield* fails(candidate, tried)) return candidate;
+  }
+  return failing;
 }
 
 /** Leaves out stretches of commands, halving their size whenever no stretch of this size can go. */

@@ -1,0 +1,153 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { writeReport } from '../../reports/folder.ts';
+import { planted } from '../../reports/testing/planted.ts';
+import { progressText } from '../progress.ts';
+import { colorsOf, wrappedCommand } from '../terminal.ts';
+import { tabletproof } from '../testing/judging.ts';
+
+let folder = '';
+let out = '';
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+  out = join(folder, 'out');
+  writeReport(out, await planted('lagging-replica-read'), true);
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+/** Too short to find the bug that the report already holds. */
+function certify(more: readonly string[] = [], env = {}) {
+  const drawn = ['--suite', 'replication', '--runs', '1', '--length', '1', '--shrink', '0'];
+  return tabletproof(['certify', '--target', 'memory:lagging-replica-read', ...drawn, '--out', out, ...more], env);
+}
+
+describe('history', () => {
+  test('finds a bug again, also after a run that has missed it', async () => {
+    expect((await certify(['--no-history'])).code).toBe(2);
+    expect(JSON.parse((await certify(['--format', 'json'])).out).counterexamples).toMatchObject([
+      { property: 'DU-1', foundRun: 0 },
+    ]);
+  });
+
+  test('is not tried on another target', async () => {
+    expect((await certify(['--target', 'memory:publish-advances-all'])).code).toBe(2);
+  });
+
+  test('skips a broken file, and says so', async () => {
+    writeFileSync(join(out, 'counterexamples', 'DU-1', 'fixture.json'), '{');
+    expect(await certify()).toMatchObject({ code: 2, err: expect.stringMatching(/^not tried again: .*fixture\.json/) });
+  });
+
+  test('promote keeps a finding once, and overwrites nothing', async () => {
+    const promote = (name: string) => tabletproof(['promote', name, '--from', out, '--to', folder]);
+    const kept = join(folder, 'DU-1-acknowledged-load-is-gone');
+    await promote('DU-1');
+    expect((await promote(join(out, 'counterexamples', 'DU-1'))).out).toBe(`kept in ${kept}\n`);
+    expect(readdirSync(kept)).toEqual(['fixture.json', 'package.json', 'regression.test.ts']);
+    expect(
+      (await tabletproof(['replay', join(kept, 'fixture.json'), '--target', 'memory:lagging-replica-read'])).code,
+    ).toBe(1);
+    writeFileSync(join(kept, 'regression.test.ts'), 'edited');
+    expect((await promote('DU-1')).out).toBe(`kept in ${kept}-2\n`);
+    expect(await promote('DU-2')).toMatchObject({ code: 66, err: expect.stringContaining('DU-1') });
+  });
+});
+
+describe('the terminal', () => {
+  test('has failures first, in 80 columns, and no table', async () => {
+    const { out: text } = await certify();
+    expect(text).toMatch(/^FAIL /);
+    expect(text).not.toContain('exercised');
+    expect(text.split('\n').filter((line) => line.length > 80 && !line.includes(out))).toEqual([]);
+    expect((await certify(['--quiet'])).out).toMatch(/^violates: .*\n$/);
+  });
+
+  test.each([
+    [true, {}, true],
+    [false, {}, false],
+    [true, { NO_COLOR: '1' }, false],
+    [false, { FORCE_COLOR: '1' }, true],
+    [true, { FORCE_COLOR: '0' }, false],
+  ])('on a terminal: %s, with %o, has colours: %s', (isTTY, env, isColored) => {
+    const stream = { isTTY, write: () => true };
+    expect(colorsOf({ stdout: stream, stderr: stream, env }).isColorSupported).toBe(isColored);
+  });
+
+  test('breaks a command so that a shell reads the same words', () => {
+    const command = `printf '%s|' ${"--target 'stdio:it'\\''s  mine' ".repeat(5)}`;
+    expect(execFileSync('sh', ['-c', wrappedCommand(command)], { encoding: 'utf8' })).toBe(
+      "--target|stdio:it's  mine|".repeat(5),
+    );
+  });
+
+  test('tells rate, time left and findings', () => {
+    const progress = { phase: 'scenarios', done: 100, of: 300, commands: 15_000, failures: 1 } as const;
+    expect(progressText(progress, 10_000)).toBe('runs 100/300, 1,500 commands/s, 20 s left, 1 finding');
+    expect(progressText(progress, 10_000, 12_000)).toContain(' 2 s left');
+  });
+
+  test('--list says why something would not be judged, and leaves the report alone', async () => {
+    const { notJudged } = JSON.parse((await certify(['--list', '--without', 'query', '--format', 'json'])).out);
+    expect(notJudged).toContainEqual(expect.objectContaining({ id: 'DU-1', reason: 'the target cannot do query' }));
+    expect(notJudged).toContainEqual(
+      expect.objectContaining({ id: 'SN-1', reason: 'the suite snapshot was not chosen' }),
+    );
+    expect(readdirSync(out)).toEqual(['counterexamples', 'report.json', 'report.md']);
+  });
+
+  test.each([
+    ['cer', 'certify'],
+    ['certify --repo', '--reporter'],
+    ['certify --reporter html,ju', 'html,junit'],
+  ])('bash completes %s', { tags: 'long' }, async (typed, completed) => {
+    const { out: script } = await tabletproof(['completion', 'bash']);
+    const tab = `COMP_WORDS=(tabletproof ${typed}); COMP_CWORD=${typed.split(' ').length}; _tabletproof; printf %s "\${COMPREPLY[*]}"`;
+    expect(execFileSync('bash', ['-c', script + tab], { encoding: 'utf8' })).toBe(completed);
+  });
+});
+
+test('inside GitHub Actions there are annotations, a summary, JUnit and SARIF, unless reporters are chosen', async () => {
+  const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(folder, 'summary') };
+  expect((await certify([], env)).err).toMatch(/^::error file=/);
+  expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toContain('--target memory:lagging-replica-read');
+  expect(readdirSync(out)).toEqual(expect.arrayContaining(['junit.xml', 'report.sarif', 'report.html']));
+  expect((await certify(['--reporter', 'badge', '--reporter', 'itf'], env)).err).toBe('');
+  expect(readdirSync(out)).toEqual(['badge.svg', 'counterexamples', 'report.json', 'report.md']);
+});
+
+describe('a configuration file', () => {
+  function listed(name: string, text: string | Buffer, ...more: readonly string[]) {
+    writeFileSync(join(folder, name), text);
+    return tabletproof(['certify', '--list', '--out', out, '--config', join(folder, name), ...more]);
+  }
+
+  test.each([
+    ['c.ts', "const target: string = 'memory:quorums-swapped'; export default { target, suites: ['restore'] };"],
+    ['c.cjs', "module.exports = { target: 'memory:quorums-swapped', suite: 'restore', tune: false };"],
+    ['c.json', '{ "target": "memory:quorums-swapped", "suites": ["restore"], "time": 30 }'],
+    ['c.yaml', Buffer.from('\ufefftarget: memory:quorums-swapped\r\nsuites: [restore]\r\nreporters:\r\n', 'utf16le')],
+  ])('%s gives the options', async (name, text) => {
+    expect((await listed(name, text)).out).toMatch(/^(RS|YM)-.* on memory:quorums-swapped\n$/s);
+  });
+
+  test('may be empty', async () => {
+    expect(await listed('c.yaml', '# nothing yet\n')).toMatchObject({ code: 0, err: '' });
+  });
+
+  test.each([
+    ['runs: 3\ntaget: memory', /c\.yaml.*2.*did you mean.*target/],
+    ['reporters: [junitt]', /unknown reporter 'junitt'/],
+    ['allowDestructive: "false"', /neither true nor false/],
+  ])('is refused with %j', async (text, message) => {
+    expect(await listed('c.yaml', text)).toMatchObject({ code: 65, err: expect.stringMatching(message) });
+  });
+
+  test('does not pass what it says of its own target to another', async () => {
+    const text = 'target: memory\nwithout: [query]';
+    expect((await listed('c.yaml', text)).out).not.toMatch(/^DU-1 {2}/m);
+    expect((await listed('c.yaml', text, '--target', 'memory:quorums-swapped')).out).toMatch(/^DU-1 {2}/m);
+  });
+});

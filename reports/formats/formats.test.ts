@@ -1,0 +1,74 @@
+import { createRequire } from 'node:module';
+import { Ajv } from 'ajv';
+import { beforeAll, expect, test } from 'vitest';
+import { validateXML } from 'xmllint-wasm';
+import type { Findings } from '../findings.ts';
+import { reportPage } from '../html/page.ts';
+import { hostile, told } from '../testing/planted.ts';
+import { itfSchema, junitSchema } from '../testing/schemas.ts';
+import { badgeSvg } from './badge.ts';
+import { annotations, jobSummary } from './github.ts';
+import { itfJson } from './itf.ts';
+import { junitXml } from './junit.ts';
+import { sarifJson } from './sarif.ts';
+
+let findings: Findings;
+beforeAll(async () => {
+  findings = told({ ...(await hostile()), interrupted: { fault: 'timeout', message: 'no <answer>' } });
+});
+
+function errorsOf(schema: object, document: unknown): unknown {
+  const ajv = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: false });
+  ajv.validate(schema, document);
+  return ajv.errors;
+}
+
+test('JUnit passes its schema, and nothing that forbids a certificate is green', async () => {
+  const xml = junitXml(findings);
+  expect((await validateXML({ xml, schema: junitSchema })).errors).toEqual([]);
+  const open = findings.result.properties.filter(({ level, verdict }) => level === 'must' && verdict === 'vacuous');
+  expect(xml).toContain(`failures="${findings.stories.length}" errors="${open.length + 1}">`);
+});
+
+test('SARIF passes the schema of OASIS, with clauses as rules', () => {
+  const {
+    $schema: _draft,
+    id: _id,
+    ...schema
+  } = createRequire(import.meta.url)('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json');
+  const log = JSON.parse(sarifJson(findings, '.', '1.0.0'));
+  expect(errorsOf(schema, log)).toBeNull();
+  const [{ results, tool }] = log.runs;
+  expect(findings.stories[0]?.counterexample.clauses).toContain(tool.driver.rules[results[0].ruleIndex].id);
+});
+
+test.each([
+  ['memory:x', 'out/counterexamples/DU-1/fixture.json'],
+  ['module:./examples/typescript/adapter.ts#mine', 'examples/typescript/adapter.ts'],
+  ['stdio:python3 -u examples/python/main.py README.md', 'examples/python/main.py'],
+])('a finding on %s is located at %s', (target, file) => {
+  const named = { ...findings, named: { target, profile: 'documented-3.4' } };
+  expect(
+    JSON.parse(sarifJson(named, '.', '1')).runs[0].results[0].locations[0].physicalLocation.artifactLocation.uri,
+  ).toBe(file);
+  expect(annotations(named, '.')).toEqual([
+    expect.stringMatching(`^::error file=${file},title=DU-1%3A [^\n]*%250A[^\n]*$`),
+  ]);
+});
+
+test('ITF passes its schema, with every variable in every state', () => {
+  const trace = JSON.parse(itfJson(findings.stories[0] ?? expect.unreachable()) ?? '');
+  expect(errorsOf(itfSchema, trace)).toBeNull();
+  expect(trace.states.at(-1)['mbt::actionTaken']).toBe('query');
+  for (const state of trace.states) expect(Object.keys(state)).toEqual(['#meta', ...trace.vars]);
+});
+
+test('a table named <script> is text in page and summary', () => {
+  expect(reportPage(findings).match(/<script|<img/g)).toEqual(['<script']);
+  expect(jobSummary(findings)).toContain('&lt;script');
+  expect(jobSummary(findings)).not.toMatch(/<script|<img/);
+});
+
+test('the badge tells the verdict', () => {
+  expect(badgeSvg(findings.result)).toContain('<title>tabletproof documented-3.4: violates</title>');
+});

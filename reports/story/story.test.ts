@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import { plainDisk } from '../../model/plainCluster.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Command, Scenario } from '../../model/scenario.ts';
+import { clauses } from '../../properties/clauses.ts';
+import { planted, told } from '../testing/planted.ts';
+import { causeText } from './causes.ts';
+import { courseOf } from './course.ts';
+import { questionsOf } from './laws.ts';
+import { naming } from './names.ts';
+import { quotationsOf } from './quotations.ts';
+
+function scenario(replicationNum: number, ...rest: readonly Command[]): Scenario {
+  const commands: Command[] = [
+    { do: 'createTable', table: 't1', replicationNum, partitions: ['p1'], buckets: 1 },
+    ...rest,
+  ];
+  const backends = ['b1', 'b2', 'b3'].map((name) => ({ name, disks: [plainDisk] }));
+  return {
+    profile: 'documented-3.4',
+    suite: 'replication',
+    topology: { backends },
+    commands,
+    choices: commands.map(() => []),
+  };
+}
+
+const load = (name: string): Command => ({ do: 'load', load: name, table: 't1', partitions: ['p1'] });
+const timeout = scenario(
+  2,
+  { do: 'stallClones', backend: 'b3', on: true },
+  { do: 'crashBackend', backend: 'b1' },
+  { do: 'advance', seconds: 205 },
+  { do: 'advance', seconds: 20 },
+);
+
+test('every clause has a quotation', () => {
+  expect(quotationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.length);
+});
+
+test('a leaked slot is one cause, told at the second of the timeout', async () => {
+  const { causes, stories } = told(await planted('slot-kept-on-timeout', timeout));
+  expect(causes.map(causeText)).toEqual([
+    expect.stringMatching(/one cause: when task 1 .* TIMEOUT, disk 0 of b\d has 1 of 2 slots free instead of 2/),
+  ]);
+  for (const { seen, proof, course } of stories) {
+    expect(seen).not.toMatch(/\d{5}/);
+    expect(proof[0]).toMatchObject({ subject: 'slots', differing: ['AvailSlots'] });
+    expect(course?.parting).toMatchObject({ step: 4, atMs: 201_000 });
+  }
+});
+
+test('two bugs are two causes, and a known finding hides no new one', async () => {
+  const slots = await planted('slot-kept-on-timeout', timeout);
+  expect(told(slots, await planted('lagging-replica-read')).causes).toHaveLength(2);
+  const counterexamples = slots.counterexamples.map((each, nth) =>
+    nth === 0 ? { ...each, tolerated: true as const } : each,
+  );
+  expect(told({ ...slots, counterexamples }).causes.map(([first]) => first.counterexample.tolerated)).toEqual([
+    undefined,
+    true,
+  ]);
+});
+
+test('a target that places replicas as it likes does not part from the reference for that', async () => {
+  const seen = told(await planted('slot-kept-on-timeout', timeout)).stories[0]?.course?.seen ?? expect.unreachable();
+  const ignored = { ...seen, scenario: { ...timeout, choices: [[1], [], [], []] } };
+  expect(courseOf(ignored, profiles['documented-3.4'], 'slot').parting?.step).toBe(4);
+});
+
+test('the worst case loses more loads than the shortest', async () => {
+  const lossy = scenario(3, { do: 'failWrites', backend: 'b1', on: true }, ...['l1', 'l2', 'l3'].map(load), {
+    do: 'query',
+    table: 't1',
+  });
+  const [found] = (await planted('lagging-replica-read', lossy, 100)).counterexamples;
+  expect(found).toMatchObject({ evidence: { trace: { length: 4 } }, worst: { harm: { lostLoads: 3, outageMs: 0 } } });
+  expect((await planted('lagging-replica-read', undefined, 100)).counterexamples[0]).not.toHaveProperty('worst');
+});
+
+test('the worst case refuses loads for longer', async () => {
+  const refusing = scenario(
+    3,
+    { do: 'failWrites', backend: 'b1', on: true },
+    load('l1'),
+    { do: 'advance', seconds: 9 },
+    load('l2'),
+  );
+  const [found] = (await planted('any-failure-fails-the-load', refusing, 100)).counterexamples;
+  expect(found?.worst?.harm).toEqual({ lostLoads: 0, outageMs: 9_000 });
+});
+
+test('a wrong decision stands beside that of the reference', () => {
+  expect(questionsOf([{ law: 'quorumSize', args: [3, 'ALL'], answer: 1 }], profiles['documented-3.4'])).toMatchObject([
+    {
+      given: { replicationNum: '3', writeQuorum: 'ALL' },
+      answers: { expected: { answer: '3' }, seen: { answer: '1' } },
+    },
+  ]);
+});
+
+test.each([
+  ['path 7 of backend 10001 has 7 slots', 'disk 0 of b1 has 7 slots'],
+  ['from backend 2 to 10001, 2 times in 10001 ms', 'from b2 to b1, 2 times in 10001 ms'],
+  ['backend 10009 at /dbs/10001', 'backend 10009 at /dbs/10001'],
+])('ids get names, and other numbers stay: %s', (text, named) => {
+  const aliases = [
+    { noun: 'backend', id: '10001', name: 'b1' },
+    { noun: 'backend', id: '2', name: 'b2' },
+    { noun: 'path', id: '10001/7', name: 'disk 0 of b1' },
+  ] as const;
+  expect(naming(aliases)(text)).toBe(named);
+});
