@@ -272,6 +272,8 @@ function holders(draft: Draft, table: Table, transaction: LoadTransaction): Succ
   const { rules, state } = draft;
   return successesOf(draft, table, transaction, (replica, tablet, written) => {
     if (!hasPublished(replica, versionIn(transaction, tablet)) || !rules.countsForPublication(written)) return false;
+    // What a dropped backend had published has left with it.
+    if (backendById(state, replica.backendId) === undefined) return false;
     return state.config.publishedBy === 'flawless'
       ? rules.countsAsSuccess(replica)
       : rules.countsAsSuccess(withoutFailure(replica));

@@ -241,7 +241,7 @@ function judgeLeftover(step: Step, say: Say, task: TaskRow): boolean {
   const finished = tablet.replicas.filter((row) => row.State !== 'CLONE');
   if (finished.length > tablet.replicationNum) return false;
   say.exercised();
-  if (Tablets.rowOn(tablet, task.SrcBe) === undefined) return true;
+  if (Tablets.rowOn(tablet, task.SrcBe) === undefined || mayHaveGivenUp(step, tablet, task)) return true;
   if (Tablets.rowOn(tablet, task.DestBe) === undefined) {
     const text = `was moved from backend ${task.SrcBe} to ${task.DestBe}, and the new copy was removed`;
     say.violated('new copy removed', `${Tablets.describe(tablet)} ${text}`);
@@ -250,6 +250,14 @@ function judgeLeftover(step: Step, say: Say, task: TaskRow): boolean {
     say.violated('another copy removed', `${Tablets.describe(tablet)} ${text}`);
   }
   return true;
+}
+
+/** A new copy that has missed a load gets at least so long to catch up. After that it may go like any lagging replica. */
+const CATCH_UP_MS = 60_000;
+
+function mayHaveGivenUp({ after }: Step, tablet: TabletView, move: TaskRow): boolean {
+  const removal = after.ended.findLast((task) => task.TabletId === move.TabletId && Tasks.removesReplica(task));
+  return tablet.visibleVersion > move.VisibleVer && (removal?.Finished ?? 0) - (move.Finished ?? 0) >= CATCH_UP_MS;
 }
 
 /** Whether nothing was wrong with any of the replicas before the step in which one of them went. */

@@ -24,7 +24,7 @@ export {
   verdicts,
   type Watcher,
 } from './property.ts';
-export { canBeWhole, repairWatcher, roomsIn, settleBoundMs, settleMs } from './settling.ts';
+export { canBeWhole, overtimeMs, repairWatcher, roomsIn, settleBoundMs, settleMs } from './settling.ts';
 export { enterStory } from './sharedData/bookkeeping.ts';
 export * as Folders from './sharedData/folders.ts';
 export * as Jobs from './sharedData/jobs.ts';

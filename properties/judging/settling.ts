@@ -22,6 +22,16 @@ export function settleMs(profile: Profile, timeoutMs: number): number {
   return profile.backendDownToleranceMs + 3 * profile.repairDelayMs + timeoutMs + rounds;
 }
 
+/** How much longer than in the reference the repairs took that finished in this step, since faults ended. Nothing promises a speed, so this is added to the bound. */
+export function overtimeMs({ after, profile }: Step, sinceMs: number): number {
+  let sum = 0;
+  for (const { Type, State, LstSched, Finished } of after.ended) {
+    if (Type === 'REPAIR' && State === 'FINISHED' && LstSched !== null && Finished !== null)
+      sum += Math.max(0, Finished - Math.max(LstSched, sinceMs) - profile.cloneDurationMs);
+  }
+  return sum;
+}
+
 /** What a quiet period began with. */
 interface Quiet {
   readonly first: Step;
@@ -29,6 +39,8 @@ interface Quiet {
   readonly busyTables: ReadonlySet<string>;
   /** The latest finished move of each tablet, by the id of that. */
   readonly moves: Map<string, TaskRow>;
+  /** See `overtimeMs`. */
+  overtimeMs: number;
   judged: boolean;
 }
 
@@ -43,12 +55,13 @@ export function repairWatcher(kind: string, concerns: (step: Step, tablet: Table
       quiet = undefined;
       return;
     }
-    quiet ??= { first: step, busyTables: busyTables(step), moves: new Map(), judged: false };
+    quiet ??= { first: step, busyTables: busyTables(step), moves: new Map(), overtimeMs: 0, judged: false };
+    quiet.overtimeMs += overtimeMs(step, quiet.first.before.nowMs);
     for (const task of step.after.ended) {
       if (task.Type === 'BALANCE' && task.State === 'FINISHED') quiet.moves.set(task.TabletId, task);
     }
     if (hasSettled(step)) tellRepaired(quiet, step, say, concerns);
-    if (quiet.judged || step.after.nowMs - quiet.first.before.nowMs < settleBoundMs(step)) return;
+    if (quiet.judged || step.after.nowMs - quiet.first.before.nowMs < settleBoundMs(step) + quiet.overtimeMs) return;
     quiet.judged = true;
     for (const index of repairableIn(quiet, concerns))
       judgeTablet(step, say, kind, quiet, at(step.after.tablets, index));

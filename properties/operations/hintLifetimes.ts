@@ -40,10 +40,12 @@ export function watchLifetimes(): Watcher {
 
 function hintOf(step: Step, row: HintRow, known: Hint | undefined): Hint {
   const { command, after, isRunning } = step;
-  // These commands may also have replaced a hint that ended a moment before.
-  const isRough = isRunning === true && (command.do === 'repairTable' || command.do === 'setReplicaStatus');
+  // These commands may renew a hint, or replace one that ended a moment before.
+  const givesHint = command.do === 'repairTable' || command.do === 'setReplicaStatus';
+  const isRough = isRunning === true && givesHint;
   const end = { untilMs: after.nowMs + row.RemainingTimeMs, isRough };
-  if (known !== undefined) return known.isRough ? { ...known, ...end } : { ...known, isRough };
+  if (known !== undefined)
+    return known.isRough || (givesHint && !isRough) ? { ...known, ...end } : { ...known, isRough };
   const table = command.do === 'repairTable' ? command.table : '';
   return { ...end, table, partitions: namedIn(step) };
 }

@@ -1,7 +1,7 @@
 import type { TabletView, TableView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, canBeWhole, Faults, settleBoundMs, Tablets } from '../judging/index.ts';
+import { Cluster, canBeWhole, Faults, overtimeMs, settleBoundMs, Tablets } from '../judging/index.ts';
 import { couldStore, isVisible, loadingOf } from './loading.ts';
 import { quorumOf } from './quorum.ts';
 
@@ -135,16 +135,18 @@ function isStuckByProfile({ profile }: Step, { replicas, visibleVersion }: Table
 function watchCommitted(canPublish: CanPublish): Watcher {
   const waiting = new Map<string, Committed>();
   let quietSinceMs = 0;
+  let extraMs = 0;
   return (step, say) => {
     note(step, waiting);
     if (!Faults.isQuiet(step.command) || !Faults.areNone(step.ledger)) quietSinceMs = step.after.nowMs;
+    extraMs = quietSinceMs === step.after.nowMs ? 0 : extraMs + overtimeMs(step, quietSinceMs);
     if (waiting.size === 0) return;
     for (const [label, load] of waiting) {
       if (!isOver(step, label, load)) continue;
       say.exercised();
       waiting.delete(label);
     }
-    if (step.after.nowMs - quietSinceMs < settleBoundMs(step)) return;
+    if (step.after.nowMs - quietSinceMs < settleBoundMs(step) + extraMs) return;
     quietSinceMs = step.after.nowMs;
     judgeWaiting(step, say, waiting, canPublish);
   };

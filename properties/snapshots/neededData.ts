@@ -52,7 +52,7 @@ function isLive({ SNAPSHOT_NAME: name, STATE }: SharedDataStep['after']['jobs'][
 }
 
 function judgeTable(
-  { after, before }: SharedDataStep,
+  { after, before, story }: SharedDataStep,
   say: Say,
   name: string,
   moments: readonly Moment[],
@@ -61,14 +61,24 @@ function judgeTable(
   const isInAll = moments.every(({ catalog }) =>
     catalog.tables.some((other) => other.path === table.path && other.loads !== undefined),
   );
-  // A table that was still empty may have had no object, and then needs none of those that came later.
-  const mayNeedNothing = table.loads?.length === 0 && objectsOf(moments.slice(0, 1), table).length === 0;
-  if (!isInAll || mayNeedNothing) return;
+  if (!isInAll || mayNeedNothing(story, moments, table)) return;
   const needed = objectsOf(moments, table);
   const isLost = needed.length > 0 && needed.every((key) => !after.bucket.data.has(key));
   // If a restore has moved the volume, its data and its snapshots are elsewhere.
   if (isLost && needed.some((key) => before.bucket.data.has(key)))
     say.violated('needed data deleted', `${name} is live and needs ${table.name}, but all objects of that are gone`);
+}
+
+/** An empty table may have no objects of its own: none at all, or only those of loads that were not visible or that a restore undid. */
+function mayNeedNothing(
+  { generation, hadLoadJobs }: SharedDataStep['story'],
+  moments: readonly Moment[],
+  table: SharedTableView,
+): boolean {
+  const [first] = moments;
+  if (first === undefined || table.loads?.length !== 0) return false;
+  const hadLoads = generation > 0 || hadLoadJobs || first.committed.size + first.possible.size > 0;
+  return hadLoads || objectsOf([first], table).length === 0;
 }
 
 /** The objects of a table that there were at any of the moments. */

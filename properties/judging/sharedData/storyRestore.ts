@@ -128,7 +128,7 @@ function enterLostLoads(story: Story, { catalog }: SharedDataView, { moments }: 
 function enterCapturedState(
   story: Story,
   { before, after, afterMs }: SharedDataStep,
-  { moments = [] }: Restoration,
+  { moments = [], source = '' }: Restoration,
 ): void {
   story.automation = Restores.agreedAutomation(moments.map(({ automation }) => automation));
   story.onSinceMs = afterMs;
@@ -143,6 +143,10 @@ function enterCapturedState(
   if (moments.length === 0) for (const load of story.written.keys()) story.possible.add(load);
   for (const { possible } of moments) for (const load of possible) story.possible.add(load);
   for (const { committed } of moments) for (const [load, path] of committed) story.committed.set(load, path);
+  if (!story.unkept.has(source)) return;
+  // Nothing has kept the data of a snapshot that was given up, so its loads may never be published.
+  for (const load of story.committed.keys()) story.possible.add(load);
+  story.committed.clear();
 }
 
 /**
