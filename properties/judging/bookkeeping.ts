@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { unreachable } from '../../model/exhaustive.ts';
 import type { Profile } from '../../model/profile.ts';
+import { clampSlotsPerPath } from '../../model/replication/decisions/slots.ts';
 import type { Command, CreateTable, Outcome, TabletCommand } from '../../model/scenario.ts';
 import { isSnapshotCommand } from '../../model/snapshot/commands.ts';
 import * as Cluster from './cluster.ts';
@@ -257,5 +258,5 @@ function lowersSlots(command: Command, after: Observation): boolean {
   const configured = Limits.slotsSetBy(command);
   if (configured === undefined) return false;
   if (after.slots.some((path) => path.TotalSlots - path.AvailSlots > configured)) return true;
-  return after.slots.some((path) => path.TotalSlots > configured) && after.tables.length > 0;
+  return after.slots.some((path) => path.TotalSlots > clampSlotsPerPath(configured)) && after.tables.length > 0;
 }
