@@ -78,7 +78,8 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
     isPart: options.shard !== undefined,
     run: async (campaign) => {
       const result = await runInThreads({ ...continued(campaign, resumed), shard, onCheckpoint }, threads, order);
-      tally = { ...tally, counterexamples: result.counterexamples };
+      const { counterexamples, interrupted } = result;
+      tally = { ...tally, counterexamples, ...(interrupted === undefined ? {} : { interrupted }) };
       return result;
     },
     finish: (code) => {
