@@ -24,6 +24,15 @@ const header = `-- The SQL that reproduces the case, as it can be given to 'tabl
  * @param scenario what happens; under an unknown profile nothing is known of the ids, and the transcript says so.
  */
 export function transcriptOf(scenario: Scenario): string {
+  const transcript = transcripts.get(scenario) ?? transcribe(scenario);
+  transcripts.set(scenario, transcript);
+  return transcript;
+}
+
+/** A report is written anew with each finding, and a transcript costs a run of the reference. */
+const transcripts = new WeakMap<Scenario, string>();
+
+function transcribe(scenario: Scenario): string {
   const profile = profileNamed(scenario.profile);
   if (profile === undefined)
     return `-- There is no profile ${plain(scenario.profile)}, so nothing is known of the ids.\n`;

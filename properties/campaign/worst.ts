@@ -8,8 +8,8 @@ import { isOver, never } from './timeLimit.ts';
 import { witness } from './timeline/witness.ts';
 import type { Counterexample, Found, Harm, MinimizeOptions, TraceStep } from './types.ts';
 
-/** The worst case gets this share of the executions of the shortest. */
-const SHARE = 1 / 100;
+/** The worst case gets this share of the executions of the shortest: each of its own is thirty times as long. */
+const SHARE = 1 / 500;
 
 type Answered = Omit<TraceStep, 'changes'>;
 

@@ -1,11 +1,11 @@
 import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
 import type { Course } from '../story/course.ts';
-import type { Question } from '../story/laws.ts';
 import { partingCaveat, partingText } from '../story/parting.ts';
 import type { Quotation } from '../story/quotations.ts';
 import { harmText, originText, topicOf } from '../story/story.ts';
 import { type Content, folded, html, type Markup, table } from './markup.ts';
 import { picture } from './picture.ts';
+import { questionTables } from './questions.ts';
 import { comparisonTable } from './rows.ts';
 import { scorePlot } from './scores.ts';
 import { stepList } from './steps.ts';
@@ -23,7 +23,7 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const { evidence } = counterexample;
   const isBalancing = counterexample.clauses.some((clause) => balancingClauses.has(clause));
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${story.quotations.map(quotation)}${story.questions.map(question)}
+    ${quotations(story.quotations)}${questionTables(story.questions)}
     ${course && [parting(course, topicOf(story)), picture(course, topicOf(story), anchorOf(story)), isBalancing && scorePlot(course)]}
     ${story.proof.length > 0 && html`<h4>${course ? 'Rows at the violation' : 'Answers'}</h4>${comparisonTable(story.proof)}`}
     ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topicOf(story), anchorOf(story))}`}
@@ -35,9 +35,13 @@ function quotation({ clause, english, original, url }: Quotation): Markup {
   return html`<blockquote><p><a href="${url}">${clause}</a> ${english}</p><p class="soft" lang="ja">${original}</p></blockquote>`;
 }
 
-function question({ answers, given }: Question): Markup {
-  const rows = Object.entries(given).map(([name, value]) => [name, html`<code>${value}</code>`]);
-  return html`<h4>The target was asked: ${answers.name}</h4>${table('Arguments', ['Argument', 'Value'], rows)}`;
+/** The two nearest are shown; some properties cite seven clauses. */
+function quotations(all: readonly Quotation[]): Content {
+  const more = all.slice(2);
+  return [
+    all.slice(0, 2).map(quotation),
+    more.length > 0 && folded(`Also ${more.map(({ clause }) => clause).join(', ')}`, more.map(quotation)),
+  ];
 }
 
 function parting(course: Course, topic: string): Markup {

@@ -18,7 +18,9 @@ function side(cells: Cells | undefined, { differing, expected, seen }: Compariso
   if (cells === undefined) return html`<mark>not there</mark>`;
   return Object.keys({ ...seen, ...expected }).map((column) => {
     const isMarked = expected !== undefined && seen !== undefined && differing.includes(column);
-    const value = Object.hasOwn(cells, column) ? clip(cells[column] ?? '', 300) : undefined;
+    const value = Object.hasOwn(cells, column)
+      ? clip(cells[column] ?? '', isMarked || column === 'Error' ? 300 : 80)
+      : undefined;
     if (value === undefined && !isMarked) return false;
     return html`<span class="cell"><small>${column}</small> ${isMarked ? html`<mark>${value || '(none)'}</mark>` : value}</span> `;
   });

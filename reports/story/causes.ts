@@ -76,7 +76,7 @@ function cluesOf(story: Story, lawClauses: ReadonlySet<string>): string[] {
   ];
 }
 
-/** On which kind of command the target first differs, and in which columns. */
+/** On which kind of command the target first differs, in which columns, and with which wrong states. */
 function partingClues({ course }: Story): string[] {
   if (course?.parting === undefined || !course.seen.timeline?.isFine) return [];
   const { step, comparisons } = course.parting;
@@ -84,5 +84,8 @@ function partingClues({ course }: Story): string[] {
     if (expected === undefined || seen === undefined) return `${subject} ${seen === undefined ? 'missing' : 'extra'}`;
     return `${subject} ${differing.map((column) => column.split(' ')[0])}`;
   });
-  return [`parts on ${course.seen.scenario.commands[step - 1]?.do} in ${[...new Set(ways)].sort()}`];
+  const states = comparisons
+    .filter(({ expected, seen, differing }) => expected && seen && differing.includes('State'))
+    .map(({ subject, expected, seen }) => `${subject} is ${seen?.State} for ${expected?.State}`);
+  return [...states, `parts on ${course.seen.scenario.commands[step - 1]?.do} in ${[...new Set(ways)].sort()}`];
 }

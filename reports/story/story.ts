@@ -1,5 +1,7 @@
 import type { Profile } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
 import type { Counterexample, Harm, Witness } from '../../properties/campaign/index.ts';
+import { narrate } from '../narrate.ts';
 import { counted } from '../text.ts';
 import { type Comparison, differs } from './comparison.ts';
 import { type Course, courseOf } from './course.ts';
@@ -51,7 +53,7 @@ export function storyOf(counterexample: Counterexample, expected: string, profil
       worst: undefined,
     };
   }
-  const seen = naming(evidence.timeline?.aliases ?? [])(message);
+  const seen = naming(evidence.timeline?.aliases ?? [])(withNarrated(message, evidence.scenario.commands.at(-1)));
   const compared = (witness: Witness | undefined): Course | undefined =>
     witness?.timeline && profile && witness.trace.length > 0
       ? courseOf(witness, profile, `${kind}: ${seen}`)
@@ -59,6 +61,11 @@ export function storyOf(counterexample: Counterexample, expected: string, profil
   const course = compared(evidence);
   const proof = mostRelevant(course?.frames.at(-1)?.comparisons ?? [], `${kind}: ${seen}`, PROOF_ROWS);
   return { ...told, seen, proof, questions: [], course, worst: compared(worst) };
+}
+
+/** Some messages quote their command as JSON. */
+function withNarrated(message: string, command: Command | undefined): string {
+  return command === undefined ? message : message.replace(JSON.stringify(command), () => `"${narrate(command)}"`);
 }
 
 /** A property may cite several clauses: the one that shares most words with the finding comes first. */

@@ -5,7 +5,10 @@ import { learn, type Meaning, meaningOf, repaired } from './repair.ts';
 import { identityOf, without } from './scenarios.ts';
 import { droppedAndReplaced, droppedAndVaried, shorterByChance } from './search.ts';
 
-const searchUpTo = 24;
+/** How many candidates a search may try. In longer scenarios each costs more, and fewer of them help. */
+function searchBudget({ commands }: Scenario): number {
+  return 150_000 / commands.length ** 3;
+}
 
 /**
  * Shrinking as a conversation: yields scenarios and is told of each whether it still fails in the same way; returns the
@@ -46,9 +49,12 @@ function* shortest(failing: Scenario, meaning: Meaning, tried: Set<string>): Shr
 
 /** The first shorter scenario that a search finds. Searching comes last, so that a small budget is spent on what is sure to help. */
 function* searched(failing: Scenario, tried: Set<string>): Shrinking {
-  if (failing.commands.length > searchUpTo) return failing;
+  const most = tried.size + searchBudget(failing);
   for (const search of [droppedAndVaried, droppedAndReplaced, shorterByChance]) {
-    for (const candidate of search(failing)) if (yield* fails(candidate, tried)) return candidate;
+    for (const candidate of search(failing)) {
+      if (tried.size >= most) return failing;
+      if (yield* fails(candidate, tried)) return candidate;
+    }
   }
   return failing;
 }

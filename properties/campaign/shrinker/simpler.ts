@@ -3,6 +3,7 @@ import { replaced } from './scenarios.ts';
 import { simplerCommands } from './simplerCommands.ts';
 import { shorterTimes } from './simplerSnapshotCommands.ts';
 import { simplerTopologies } from './simplerTopologies.ts';
+import { waitsFor } from './variations.ts';
 
 /** Scenarios of the same length with one simpler command, fewer backends, or fewer decisions. */
 export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
@@ -14,6 +15,9 @@ export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
   for (const [place, command] of scenario.commands.entries()) {
     for (const simpler of simplerCommands(command)) yield replaced(scenario, place, simpler);
     if (scenario.topology.sharedData === undefined) continue;
+    // A wait of many intervals would take hundreds of executions to come down step by step.
+    for (const wait of waitsFor(scenario))
+      if (command.do === 'advance' && wait.seconds < command.seconds - 60) yield replaced(scenario, place, wait);
     for (const shorter of shorterTimes(command)) yield replaced(scenario, place, shorter);
   }
 }

@@ -1,5 +1,5 @@
 import { plainDisk } from '../../../model/plainCluster.ts';
-import type { BackendSpec, Command, CreateTable, Scenario } from '../../../model/scenario.ts';
+import type { Advance, BackendSpec, Command, CreateTable, Scenario } from '../../../model/scenario.ts';
 import { replaced } from './scenarios.ts';
 import { everyPlacement } from './smaller.ts';
 
@@ -10,7 +10,7 @@ const snapshotWaits = [
 ];
 
 /** Waits that are worth trying in this scenario. */
-export function waitsFor({ topology }: Scenario): Command[] {
+export function waitsFor({ topology }: Scenario): Advance[] {
   return (topology.sharedData === undefined ? tabletWaits : snapshotWaits).map((seconds) => ({
     do: 'advance',
     seconds,
