@@ -30,6 +30,7 @@ export class Conversation {
     const id = this.#asked;
     const line = await this.#program.exchange(JSON.stringify({ id, ...request }), timeoutMs);
     const value = this.#parse(line);
+    if (isLogRecord(value)) throw this.#program.giveUp('nonsense', strayLine('has no field of an answer', line));
     const answered = typeof value === 'object' && value !== null && 'id' in value ? value.id : undefined;
     if (answered !== undefined && answered !== id) {
       throw this.#program.giveUp(
@@ -55,6 +56,14 @@ export class Conversation {
       throw this.#program.giveUp('nonsense', line.startsWith('{') ? brokenJson(line) : strayLine('is no JSON', line));
     }
   }
+}
+
+const answerFields = ['id', 'protocol', 'outcome', 'observation', 'answer', 'error'];
+
+/** Loggers write JSON, too. */
+function isLogRecord(value: unknown): boolean {
+  const fields = typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
+  return fields.length > 0 && !fields.some((field) => answerFields.includes(field));
 }
 
 /** Where an answer stops to be JSON, and what stands there. */

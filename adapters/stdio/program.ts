@@ -130,7 +130,8 @@ class RunningProgram implements Program {
 
   #take(line: string): void {
     const waiting = this.#takeWaiting();
-    if (waiting === undefined) this.giveUp('nonsense', strayLine('nobody had asked for', line));
+    // This may be the true answer, after a log line that was taken for it. That one gets the time to be blamed first.
+    if (waiting === undefined) setImmediate(() => this.giveUp('nonsense', strayLine('nobody had asked for', line)));
     else waiting.resolve(line);
   }
 
@@ -152,5 +153,5 @@ class RunningProgram implements Program {
 /** What is said of a line that is no answer, such as a note for somebody who reads along. */
 export function strayLine(why: string, line: string): string {
   const told = line.length > 200 ? `${line.slice(0, 200)}...` : line;
-  return `the program wrote what ${why}: ${told} (standard output is for answers only, notes belong on standard error)`;
+  return `the program wrote what ${why}: ${told} (standard output is for answers only, log lines and notes belong on standard error)`;
 }

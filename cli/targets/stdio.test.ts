@@ -262,6 +262,20 @@ describe('a program that', () => {
     await expect(stating({ tablet_sched_checker_interval_seconds: 0 })).rejects.toThrow(/int from 1 on/);
   });
 
+  it.each(['INFO started', '{"level":"info"}'])(
+    'writes %s right before an answer is told of that line',
+    async (log) => {
+      const hello = JSON.stringify({ id: 1, protocol: 1, name: 'a test', capabilities: [] });
+      const code = `process.stdin.once('data', () => console.log(${JSON.stringify(`${log}\n${hello}`)}))`;
+      const connecting = connectProgram([process.execPath, '-e', code], {
+        profile,
+        target: 'stdio:',
+        timeoutMs: patient,
+      });
+      await expect(connecting).rejects.toThrow(`${log} (standard output is for answers only, log lines`);
+    },
+  );
+
   it.each(broken)('%s gets what it deserves', async (_does, target, code, says) => {
     const said = await certify(target, replication, {
       TABLETPROOF_STDIO_TIMEOUT_MS: /no answer/.test(says.source) ? '4000' : '60000',

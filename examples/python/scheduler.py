@@ -139,6 +139,8 @@ class Scheduler:
         visible = tablet.partition.visible
         behind = [each for each in tablet.replicas if self._is_repairable(tablet, each)]
         lagging = [each for each in behind if each.version < visible or each.failed <= visible]
+        # The one furthest behind goes first, or one that misses every load would take every turn.
+        lagging.sort(key=lambda each: each.version)
         if task.status in ("VERSION_INCOMPLETE", "REPLICA_RELOCATING"):
             ends = [(each, source) for each in lagging for source in self._sources_of_single_versions(tablet, each)]
         if not ends and task.status != "VERSION_INCOMPLETE":

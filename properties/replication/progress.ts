@@ -72,14 +72,15 @@ function tellVain({ after }: Step, say: Say, tablet: TabletView, { DestBe, Visib
 /** By replica how often it was passed over since a clone last went to it. Loads go on meanwhile, so each repair has its effect. */
 function watchTurns(): Watcher {
   const passedOver = new Map<string, number>();
+  const keyOf = (row: ReplicaStatusRow | undefined): string => `${row?.ReplicaId} at ${row?.Version}`;
   return (step, say) => {
     for (const task of step.after.ended) {
       const tablet = Cluster.tabletWithId(step.before, task.TabletId);
       if (tablet === undefined || task.Status !== 'VERSION_INCOMPLETE') continue;
-      passedOver.delete(Tablets.rowOn(tablet, task.DestBe)?.ReplicaId ?? '');
+      passedOver.delete(keyOf(Tablets.rowOn(tablet, task.DestBe)));
       for (const row of isFinishedRepair(task) ? waitingBeside(step, tablet, task) : []) {
-        const times = (passedOver.get(row.ReplicaId) ?? 0) + 1;
-        passedOver.set(row.ReplicaId, times);
+        const times = (passedOver.get(keyOf(row)) ?? 0) + 1;
+        passedOver.set(keyOf(row), times);
         judgeTurns(step, say, tablet, row, times);
       }
     }
