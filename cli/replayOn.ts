@@ -72,7 +72,7 @@ export async function replayNamed(
       adapter.inForce ?? profile,
       options.trace && follow,
     );
-    const named = naming((evidence?.form === 'scenario' && evidence.timeline?.aliases) || []);
+    const named = evidence?.form === 'scenario' ? naming(evidence.timeline?.aliases ?? []) : (text: string) => text;
     return {
       verdict,
       failures: failures.map((failure) => ({ ...failure, message: named(redact(failure.message)) })),

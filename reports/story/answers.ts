@@ -1,5 +1,5 @@
 import type { Outcome, ResultSet } from '../../model/scenario.ts';
-import { type Cells, type Comparison, compare, everything, type Matters } from './comparison.ts';
+import { type Cells, CONTENT, type Comparison, compare, everything, type Matters } from './comparison.ts';
 import { mentions, type Naming } from './names.ts';
 
 const COLUMNS_SHOWN = 6;
@@ -24,7 +24,7 @@ function cellsOf({ outcome, named }: Answer): Cells {
       return { Outcome: outcome.status };
     case 'answered': {
       const tablets = outcome.contents.map(({ table, partition, bucket, loads }) => [
-        `content of ${table}.${partition}[${bucket}]`,
+        `${CONTENT}${table}.${partition}[${bucket}]`,
         loads.toSorted().join(', ') || 'nothing',
       ]);
       return { Outcome: 'answered', ...Object.fromEntries(tablets) };

@@ -1,6 +1,6 @@
 import type { Finding } from '../../properties/campaign/index.ts';
 import { counted } from '../text.ts';
-import { differenceText, differs } from './comparison.ts';
+import { CONTENT, differenceText, differs } from './comparison.ts';
 import { firstDifferences, occasionOf } from './parting.ts';
 import { differsFromStart, lengthOf, type Story, topicOf } from './story.ts';
 
@@ -87,5 +87,12 @@ function partingClues({ course }: Story): string[] {
   const states = comparisons
     .filter(({ expected, seen, differing }) => expected && seen && differing.includes('State'))
     .map(({ subject, expected, seen }) => `${subject} is ${seen?.State} for ${expected?.State}`);
-  return [...states, `parts on ${course.seen.scenario.commands[step - 1]?.do} in ${[...new Set(ways)].sort()}`];
+  const reads = comparisons.some(({ seen, differing }) =>
+    differing.some((column) => column.startsWith(CONTENT) && seen?.[column]),
+  );
+  return [
+    ...states,
+    ...(reads ? ['reads other rows'] : []),
+    `parts on ${course.seen.scenario.commands[step - 1]?.do} in ${[...new Set(ways)].sort()}`,
+  ];
 }

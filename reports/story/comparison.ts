@@ -14,6 +14,9 @@ export interface Comparison {
   readonly differing: readonly string[];
 }
 
+/** How the columns begin that hold what a query has read from a tablet. */
+export const CONTENT = 'content of ';
+
 /** Whether a difference in a column is worth telling. */
 export type Matters = (subject: Comparison['subject'], column: string) => boolean;
 
@@ -62,8 +65,10 @@ export function differenceText({ subject, name, owners, expected, seen, differin
   const instead = (column: string): string => `${seen[column] ?? 'none'} instead of ${expected[column] ?? 'none'}`;
   if (subject === 'slots')
     return `${owners[1]} has ${seen.AvailSlots} of ${seen.TotalSlots} slots free instead of ${expected.AvailSlots} of ${expected.TotalSlots}`;
-  const state = ['State', 'Outcome'].find((column) => differing.includes(column));
-  if (state !== undefined) return `${name} is ${instead(state)}`;
+  const [first = ''] = differing;
+  if (differing.includes('Outcome')) return `the statement is ${instead('Outcome')}`;
+  if (differing.includes('State')) return `${name} is ${instead('State')}`;
+  if (first.startsWith(CONTENT)) return `tablet ${first.slice(CONTENT.length)} returns ${instead(first)}`;
   return `${name} has ${differing
     .slice(0, 2)
     .map((column) => `${column} = ${instead(column)}`)

@@ -18,6 +18,7 @@ export function naming(aliases: readonly Alias[]): Naming {
   return (text) =>
     text
       .replace(/path (-?\d+) of backend (\d+)/g, (all, path, backend) => byNoun.get(`path ${backend}/${path}`) ?? all)
+      .replace(/bucket (\d+) of (\w+\.\w+)/g, 'tablet $2[$1]')
       .replace(/tablet \d+ \(([^()]+\[\d+\])\)/g, 'tablet $1')
       .replace(/(?<![\w/])(\d+)\/(\d+)(?![\w/])/g, (all, tablet, id) =>
         byNoun.has(`tablet ${tablet}`) ? (byNoun.get(`replica ${id}`) ?? all) : all,
