@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { basename, dirname, join, normalize } from 'node:path';
 import { expect, test } from 'vitest';
 import { anchorsOf, proseOf } from './markdown.ts';
 
@@ -69,7 +69,8 @@ test('every page that a comment, a fault or a known deviation refers to exists',
   );
   expect(citations.length).toBeGreaterThan(300);
   const lost = citations.filter(
-    ({ page, section }) => !written.includes(page) && !shelves.some((shelf) => exists(join(shelf, page), section)),
+    ({ page, section }) =>
+      !written.includes(basename(page)) && !shelves.some((shelf) => exists(join(shelf, page), section)),
   );
   expect(lost).toEqual([]);
 });

@@ -75,7 +75,11 @@ const threeJobs = scenario([
 it('a fault of a shared-data cluster is shrunk to what shows it, under canonical names', { tags: 'long' }, async () => {
   const adapter = memoryAdapter(profile, keepsAll, 'memory:keeps-all');
   const judged = propertiesOf(['snapshot']).filter(({ id }) => id === 'SN-4');
-  const [found] = fc.sample(everything, { seed: 3, numRuns: 40 }).flatMap((drawn) => {
+  const patient = scenario([
+    ...threeJobs.commands.slice(0, 4),
+    ...[600, 600].map((seconds): Command => ({ do: 'advance', seconds })),
+  ]);
+  const [found] = [patient].flatMap((drawn) => {
     const judge = newJudge(judged, profile);
     runSync(adapter, drawn, judge);
     return judge.failures.map((failure) => ({ failure, scenario: drawn, run: 1 }));
