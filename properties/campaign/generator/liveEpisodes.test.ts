@@ -31,7 +31,7 @@ test('episodes exercise what walks seldom reach, and accuse the reference of not
 test('an episode is left out where the target cannot play it, or would wait for minutes', () => {
   const able = new Set([...capabilities].filter((capability) => capability !== 'stallPublish'));
   const episodes = drawEpisodes({ ...options, profile: untuned, capabilities: able }, seeded(1));
-  expect(episodes).toHaveLength(2);
+  expect(episodes).toHaveLength(1);
   expect(drawEpisodes({ ...options, topology: plainCluster(3) }, seeded(1))).toEqual([]);
 });
 

@@ -25,10 +25,10 @@ const FEWEST_BACKENDS = 4;
 const STATISTICS_MS = 20_000;
 
 const episodes: readonly (readonly [readonly Suite[], (cast: Cast) => readonly Command[]])[] = [
-  [['replication'], stalledPublication],
   [['replication', 'operations', 'balancing'], competingRepairs],
-  [['replication', 'balancing'], returningBackend],
+  [['replication', 'balancing'], emptiedBackend],
   [['replication'], readCopies],
+  [['replication'], stalledPublication],
   [['replication'], droppedDatabase],
   [['operations', 'balancing'], backlog],
 ];
@@ -76,10 +76,12 @@ function competingRepairs({ one, other, all, profile }: Cast): readonly Command[
     wait(profile.checkerIntervalMs),
     ...rounds(5, profile),
     ...fault('stallClones', [one, other], true),
+    ...rounds(1, profile),
+    wait(3 * profile.schedulerIntervalMs),
     ...fault('stallPublish', [other], true),
     load('l2', 't2'),
     wait(profile.checkerIntervalMs),
-    ...rounds(2, profile),
+    wait(3 * profile.schedulerIntervalMs),
     { do: 'showProc', path: '/cluster_balance' },
     { do: 'showProc', path: '/cluster_balance/pending_tablets' },
     { do: 'repairTable', table: 't2' },
@@ -106,6 +108,8 @@ function droppedDatabase({ all, profile }: Cast): readonly Command[] {
   return [
     fewSlots,
     table('t1', 2, 8 * all.length),
+    { do: 'repairTable', table: 't1' },
+    { do: 'cancelRepair', table: 't1' },
     { do: 'alterReplicationNum', table: 't1', replicationNum: 3 },
     { do: 'showReplicaStatus', table: 't1' },
     { do: 'repairTable', table: 't1' },
@@ -115,16 +119,17 @@ function droppedDatabase({ all, profile }: Cast): readonly Command[] {
   ];
 }
 
-/** A table is created while a backend is dead. When it returns, tablets move to it, and repairs come in between. */
-function returningBackend({ one, other, all, profile }: Cast): readonly Command[] {
+/** A backend loses its replicas of a table. Tablets then move to it, and repairs come in between. */
+function emptiedBackend({ one, other, all, profile }: Cast): readonly Command[] {
   return [
     fewSlots,
-    { do: 'crashBackend', backend: one },
-    wait(deathMs(profile)),
-    table('t1', 2, 3 * all.length),
+    noBalance,
+    table('t1', 2, 2 * all.length),
     load('l1', 't1'),
-    { do: 'restartBackend', backend: one },
+    ...Array.from({ length: 2 * all.length }, (_, bucket) => setBad('t1', bucket, one)),
+    wait(queueingMs(profile) + 10 * profile.schedulerIntervalMs),
     ...fault('stallClones', all, true),
+    setting('tablet_sched_disable_balance', false),
     wait(STATISTICS_MS),
     ...rounds(2, profile),
     { do: 'showProc', path: '/cluster_balance/balance_stat' },
