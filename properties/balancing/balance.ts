@@ -1,7 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, isRelease, type Property, type Say, type Step } from '../judging/index.ts';
+import { Cluster, isRelease, Limits, type Property, type Say, type Step } from '../judging/index.ts';
 import { gapProperties } from './gaps.ts';
 import { loadLaws } from './loadLaws.ts';
 import type { Ends } from './moves.ts';
@@ -10,7 +10,6 @@ import {
   described,
   endsOf,
   isCalm,
-  isDisabled,
   isFresh,
   judgeMoves,
   mediumBalanced,
@@ -79,7 +78,7 @@ export const balanceProperties: readonly Property[] = [
 
 function judgeNeedlessMoves(step: Step, say: Say): void {
   if (step.command.do !== 'advance') return;
-  const isOff = isDisabled(step.ledger);
+  const isOff = Limits.isBalancingOff(step.ledger);
   if (isOff) say.exercised();
   for (const task of newMoves(step)) {
     if (isOff) say.violated('moved while disabled', `${described(task)} was picked, but balancing is switched off`);

@@ -3,7 +3,7 @@ import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Step, Watcher } from '../judging/index.ts';
 import { Cluster, Faults, isRelease, Limits, Tablets } from '../judging/index.ts';
-import { countedOn, isDisabled, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
+import { countedOn, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -64,7 +64,11 @@ function gapSinceMs(step: Step): number | undefined {
 }
 
 function mayBalance({ ledger }: Step): boolean {
-  return !isDisabled(ledger) && (movesAllowed(ledger) ?? 1) > 0 && ledger.inFlight.size + ledger.waiting.size === 0;
+  return (
+    !Limits.isBalancingOff(ledger) &&
+    (movesAllowed(ledger) ?? 1) > 0 &&
+    ledger.inFlight.size + ledger.waiting.size === 0
+  );
 }
 
 function isRepairing({ before, after }: Step): boolean {

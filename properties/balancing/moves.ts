@@ -174,11 +174,6 @@ export function offers(backend: BackendView, medium: Medium): boolean {
   );
 }
 
-/** Whether balancing was switched off. */
-export function isDisabled(ledger: Ledger): boolean {
-  return Limits.isBalancingOff(ledger);
-}
-
 /** How many moves the configuration allows, or undefined when nobody has said. */
 export function movesAllowed(ledger: Ledger): number | undefined {
   const text = Limits.configured(ledger, ['tablet_sched_max_balancing_tablets', 'max_balancing_tablets']);

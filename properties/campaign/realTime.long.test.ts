@@ -36,7 +36,8 @@ describe('a target whose time passes by itself', () => {
   });
 
   it('is convicted of what was seen once, with that number', async () => {
-    const adapter = lyingOnce(drifting(memoryAdapter(profile), drift));
+    // A lie is not judged when a round happens to fall into the same step.
+    const adapter = lyingOnce(drifting(memoryAdapter(profile), { ...drift, commands: Number.MAX_SAFE_INTEGER }));
     const { verdict, properties, counterexamples } = await judged(adapter, 5);
     expect(counterexamples.map(({ repetition }) => repetition)).toContainEqual({ runs: 3, failures: 0 });
     expect(properties.find(({ id }) => id === 'WQ-6')).toMatchObject({
@@ -52,6 +53,8 @@ function lyingOnce(adapter: AsyncAdapter): AsyncAdapter {
   let hasLied = false;
   return {
     ...adapter,
+    // After a crash a refusal would be left open.
+    capabilities: new Set([...adapter.capabilities].filter((capability) => capability !== 'crashBackend')),
     open: async (topology) => {
       const session = await adapter.open(topology);
       return {

@@ -27,6 +27,9 @@ import { strangersOf } from './strangers.ts';
 /** Nothing comes to rest sooner than in a round of the scheduler. */
 const POLL_MS = 500;
 
+/** A long wait reads the history at every fourth poll: with dead backends it turns over in seconds. */
+const HISTORY_EVERY = 4;
+
 /** Within so many rounds of the scheduler a changed setting shows. */
 const SETTLING_ROUNDS = 3;
 
@@ -196,7 +199,10 @@ class LiveSession implements AsyncSession {
     const isRunning = (id: string): boolean => !this.#stopped.has(this.#names.nameOf(id));
     // The balancer only acts on new statistics, so only a wait of that length is one for moves.
     const movesUntilMs = seconds * 1000 < STATISTICS_MS ? 0 : performance.now() + STATISTICS_MS;
+    let polls = 0;
     const rest = async (): Promise<'rest' | undefined> => {
+      polls += 1;
+      if (polls % HISTORY_EVERY === 0) await patiently(() => this.#readCostly());
       const look = await patiently(() => this.#look());
       const mayMove = performance.now() < movesUntilMs && isSkewed(look);
       return isAtRest(look, isRunning) && !mayMove ? 'rest' : undefined;

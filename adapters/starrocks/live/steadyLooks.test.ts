@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { profiles } from '../../../model/profile.ts';
+import { memoryAdapter } from '../../memory.ts';
 import type { SqlLook } from '../views/look.ts';
 import { SteadyLooks } from './steadyLooks.ts';
 
@@ -23,6 +26,19 @@ test('history and disks are read again until the glances around them agree', asy
   const { looks, read } = showing(idle, busy);
   expect(await looks.take()).toBe(busy);
   expect(read).toEqual(['glance', 'costly', 'glance', 'costly', 'glance']);
+});
+
+test('a round that only retries the waiting tasks does not spoil a look', async () => {
+  const session = memoryAdapter(profiles['documented-3.4']).open(plainCluster(3));
+  session.apply({ do: 'createTable', table: 't1', replicationNum: 2, partitions: ['p1'], buckets: 16 }, []);
+  session.apply({ do: 'alterReplicationNum', table: 't1', replicationNum: 3 }, []);
+  session.apply({ do: 'advance', seconds: 20 }, []);
+  const { pending } = session.observe();
+  expect(pending.length).toBeGreaterThan(1);
+  const retried = pending.map((task) => ({ ...task, FailedSched: task.FailedSched + 1 })).reverse();
+  const { looks, read } = showing({ ...idle, pending }, { ...idle, pending: retried });
+  await looks.take();
+  expect(read).toEqual(['glance', 'costly', 'glance']);
 });
 
 test.each([

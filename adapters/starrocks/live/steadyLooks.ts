@@ -9,8 +9,8 @@ const MOMENT_MS = 100;
 /** How long history and disks may go unread while nothing else changes: a round of the scheduler. */
 const IDLE_MS = 1_000;
 
-/** How long the views may go on changing while they are read. */
-const UNREST_MS = 30_000;
+/** How long the views may go on changing while they are read. Over a slow connection a whole backlog may have to drain first. */
+const UNREST_MS = 120_000;
 
 /** The views of a running cluster, by what they cost. */
 export interface Views {

@@ -1,4 +1,4 @@
-import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
+import type { ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
 import { sameElements } from '../../observing/same.ts';
 import type { SqlLook } from '../views/look.ts';
 
@@ -18,7 +18,7 @@ export function isSameMoment(left: SqlLook, right: SqlLook): boolean {
 export function hasSameOwnPart(left: SqlLook, right: SqlLook): boolean {
   return (
     left.tables === right.tables &&
-    sameElements(left.pending, right.pending) &&
+    hasSame(left, right, ({ pending }) => pending.map(withoutAttempts).sort()) &&
     sameElements(left.scheduled, right.scheduled) &&
     hasSame(left, right, ({ running }) => running.map(({ Rate: _, ...task }) => Object.values(task))) &&
     hasSame(left, right, ({ hints }) => hints.map(({ RemainingTimeMs: _, ...hint }) => Object.values(hint))) &&
@@ -26,6 +26,11 @@ export function hasSameOwnPart(left: SqlLook, right: SqlLook): boolean {
       backends.map(({ BackendId, Alive, SystemDecommissioned }) => [BackendId, Alive, SystemDecommissioned]),
     )
   );
+}
+
+/** Every round tries all waiting tasks again. If that counted, a look that takes longer than a round would never be confirmed. */
+function withoutAttempts(task: TaskRow): string {
+  return JSON.stringify({ ...task, FailedSched: 0, LstSched: null, LstVisit: null });
 }
 
 function hasSame(left: SqlLook, right: SqlLook, part: (look: SqlLook) => readonly unknown[]): boolean {

@@ -78,7 +78,10 @@ export class Reader {
     const answer = await askRows(wire, sql);
     const at = answer.columns.indexOf('TabletId');
     const rows = answer.rows.filter((row) => at < 0 || tablets.has(row[at] ?? ''));
-    this.#ended = this.#history(sql, { ...answer, rows });
+    const listed = this.#history(sql, { ...answer, rows });
+    // The tasks of others may push a row out before anybody has judged it.
+    const still = new Set(listed);
+    this.#ended = unlessSame(this.#ended, [...this.#ended.filter((row) => !still.has(row)), ...listed]);
   }
 
   /** Reads disks and load statistics now, for the looks that follow. */

@@ -24,7 +24,7 @@ test('episodes exercise what walks seldom reach, and accuse the reference of not
     expect(seen.failures.filter(({ property }) => property !== 'SQL-1')).toEqual([]);
     for (const [id, times] of seen.exercised) if (times > 0) exercised.push(id);
   }
-  const rare = ['WQ-16', 'SC-2', 'SC-3', 'SC-5', 'SC-8', 'SL-6', 'SL-12', 'CK-4', 'CL-4', 'LB-18', 'SQL-20'];
+  const rare = ['WQ-16', 'SC-2', 'SC-3', 'SC-5', 'SC-8', 'SL-6', 'SL-12', 'CK-4', 'CL-4', 'CL-8', 'LB-18', 'SQL-20'];
   expect(rare.filter((id) => !exercised.includes(id))).toEqual([]);
 });
 

@@ -92,13 +92,18 @@ function competingRepairs({ one, other, all, profile }: Cast): readonly Command[
   ];
 }
 
-/** One tablet gets another replica, and all of them are read. */
+/** One tablet gets two more replicas and is loaded during the first clone. Then all of its replicas are read. */
 function readCopies({ all, profile }: Cast): readonly Command[] {
   return [
-    table('t1', 2, 1),
+    table('t1', 1, 1),
     load('l1', 't1'),
+    ...fault('stallClones', all, true),
     { do: 'alterReplicationNum', table: 't1', replicationNum: 3 },
-    wait(queueingMs(profile) + 10 * profile.schedulerIntervalMs),
+    { do: 'repairTable', table: 't1' },
+    wait(profile.checkerIntervalMs + 2 * profile.schedulerIntervalMs),
+    load('l2', 't1'),
+    { do: 'heal' },
+    wait(2 * queueingMs(profile) + 10 * profile.schedulerIntervalMs),
     ...all.map((backend): Command => ({ do: 'readReplica', table: 't1', partition: 'p1', bucket: 0, backend })),
   ];
 }

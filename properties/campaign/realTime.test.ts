@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { Observation } from '../../adapters/adapter.ts';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { plainCluster } from '../../model/plainCluster.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
+import { hasIntervened } from './realTime.ts';
+
+const hint: Command = { do: 'repairTable', table: 't1' };
+
+function create(table: string): Command {
+  return { do: 'createTable', table, replicationNum: 2, partitions: ['p1'], buckets: 1 };
+}
+
+function seenAfter(...commands: readonly Command[]): Observation {
+  const session = memoryAdapter(profiles['documented-3.4']).open(plainCluster(3));
+  for (const command of commands) session.apply(command, []);
+  return session.observe();
+}
+
+test('the checker may have dropped a new hint, but only if no unhealthy tablet waits for a task', () => {
+  const waiting = seenAfter(create('t1'), { do: 'alterReplicationNum', table: 't1', replicationNum: 3 });
+  const queued = { ...waiting, scheduled: [...waiting.indices.keys()] };
+  expect(hasIntervened(hint, waiting, waiting)).toBe(false);
+  expect(hasIntervened(hint, queued, queued)).toBe(true);
+});
+
+test("a hint that goes during a cancellation may be the checker's doing, if it can be another table's", () => {
+  const two = seenAfter(create('t1'), create('t2'), hint);
+  const one = seenAfter(create('t1'), hint);
+  expect(hasIntervened({ do: 'cancelRepair', table: 't2' }, two, { ...two, hints: [] })).toBe(true);
+  expect(hasIntervened({ do: 'cancelRepair', table: 't1' }, one, { ...one, hints: [] })).toBe(false);
+});
