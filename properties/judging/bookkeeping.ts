@@ -147,7 +147,7 @@ function enterSuccess(
       // Deleted first, so that it comes last: of the names of one item the one that was set last counts.
       ledger.config.delete(command.name);
       ledger.config.set(command.name, command.value);
-      ledger.slotsLowered ||= lowersSlots(command, after);
+      ledger.slotsLowered ||= lowersSlots(command, after) || setsHiddenSlots(command, after);
       return;
     case 'beginSchemaChange':
       ledger.altering.add(command.table);
@@ -259,4 +259,12 @@ function lowersSlots(command: Command, after: Observation): boolean {
   if (configured === undefined) return false;
   if (after.slots.some((path) => path.TotalSlots - path.AvailSlots > configured)) return true;
   return after.slots.some((path) => path.TotalSlots > clampSlotsPerPath(configured)) && after.tables.length > 0;
+}
+
+/** A running cluster's slots are left out of a look while they change, so nobody can tell whether the new number is too low for what runs. */
+function setsHiddenSlots(command: Command, { backends, tables, slots }: Observation): boolean {
+  if (Limits.slotsSetBy(command) === undefined || tables.length === 0) return false;
+  return backends.some(
+    ({ id, foreignReplicas }) => foreignReplicas !== undefined && !slots.some(({ BeId }) => BeId === id),
+  );
 }
