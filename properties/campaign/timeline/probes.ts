@@ -25,18 +25,19 @@ export function probesBefore(end: Sample, adapter: SyncAdapter, scenario: Scenar
   const probe = (second: number): Probe => probeOf(second, seenAfter(adapter, scenario, step - 1, second));
   const spans: [Probe, Probe][] = [[probe(0), probeOf(command.seconds, end.seen)]];
   const changes: Probe[] = [];
-  for (const [from, to] of spans) {
+  let probes = 0;
+  // The earliest first: where probes run out, times are vague, and that must not look like the first difference from the reference.
+  for (let span = spans.shift(); span !== undefined; span = spans.shift()) {
+    const [from, to] = span;
     if (from.rows === to.rows) continue;
-    if (to.second - from.second < 2 || spans.length > 2 * PROBES_A_WAIT) changes.push(to);
+    if (to.second - from.second < 2 || probes >= PROBES_A_WAIT) changes.push(to);
     else {
       const middle = probe(Math.floor((from.second + to.second) / 2));
-      spans.push([from, middle], [middle, to]);
+      probes += 1;
+      spans.unshift([from, middle], [middle, to]);
     }
   }
-  return changes
-    .filter(({ second }) => second < command.seconds)
-    .sort((left, right) => left.second - right.second)
-    .map(({ seen }) => ({ step, seen, isProbe: true }));
+  return changes.filter(({ second }) => second < command.seconds).map(({ seen }) => ({ step, seen, isProbe: true }));
 }
 
 function probeOf(second: number, seen: Observation): Probe {

@@ -1,5 +1,6 @@
 import type { BucketView, CatalogView, SharedDataView, SnapshotFolderView } from '../../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../../model/views/snapshot.ts';
+import { Folders } from '../../judging/index.ts';
 import type { Aliases } from './aliases.ts';
 import { row, seconds } from './row.ts';
 import type { Row } from './types.ts';
@@ -49,7 +50,7 @@ function snapshotRow(snapshot: ClusterSnapshotRow, names: Aliases): Row {
 function folderRow(folder: SnapshotFolderView, names: Aliases): Row {
   const name = names.of('snapshot', folder.name);
   return row('folder', `folder of ${name} on ${folder.volume}`, [name], {
-    State: folder.isIntact ? 'intact' : 'incomplete',
+    State: Folders.isRestorable(folder) ? 'intact' : 'incomplete',
     Files: folder.files.map(({ path }) => path).join(' '),
   });
 }
