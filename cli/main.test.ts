@@ -25,7 +25,7 @@ interface Running {
 }
 
 describe('the process', () => {
-  test('ends with the code, says one sentence and shows no stack', async () => {
+  test('ends with the code, says one sentence and shows no stack', { tags: 'long' }, async () => {
     const { ended, text } = start('replay', join(folder, 'nowhere.json'));
     expect(await ended).toBe(66);
     expect(text).toEqual({
@@ -34,7 +34,7 @@ describe('the process', () => {
     });
   });
 
-  test('does not mind a reader that has seen enough', async () => {
+  test('does not mind a reader that has seen enough', { tags: 'long' }, async () => {
     const { child, ended, text } = start('spec', '--format', 'json');
     child.stdout?.destroy();
     expect(await ended).toBe(0);
@@ -102,7 +102,7 @@ describe('over the wire', { tags: 'long' }, () => {
   });
 });
 
-test('a port that is taken is 78', async () => {
+test('a port that is taken is 78', { tags: 'long' }, async () => {
   const server = start('serve', '--port', '0');
   const port = /:(\d+)\//.exec(await said(server, /listening on .*\n/))?.[1] ?? '';
   const second = start('serve', '--port', port);

@@ -97,7 +97,7 @@ test('help and version are no errors', async () => {
   }
 });
 
-test('mutants tells who caught what, as a table and as JSON', async () => {
+test('mutants tells who caught what, as a table and as JSON', { tags: 'long' }, async () => {
   const { code, out } = await tabletproof([
     'mutants',
     'queued-twice',

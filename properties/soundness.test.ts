@@ -24,12 +24,12 @@ async function accusations(variants: readonly SoundVariant[], runs: number, comb
   );
 }
 
-test('a variant that the documents do not allow is accused', async () => {
+test('a variant that the documents do not allow is accused', { tags: 'long' }, async () => {
   const unsound: SoundVariant = { name: 'any', clauses: ['R03'], story: '', rules: { loadSucceeds: () => true } };
   expect(await accusations([unsound], 10, 0)).toEqual(expect.arrayContaining([expect.stringContaining('WQ-3')]));
 });
 
-test('no property objects to several variants at once', async () => {
+test('no property objects to several variants at once', { tags: 'long' }, async () => {
   expect(await accusations(soundVariants, 1, 6)).toEqual([]);
 });
 

@@ -26,7 +26,7 @@ const profile = profiles['documented-3.4'];
 const broken: Rules = { ...referenceRules, quorumSize: () => 1 };
 
 describe('the report of a faulty system', () => {
-  test('is made of valid documents, and each counterexample replays', async () => {
+  test('is made of valid documents, and each counterexample replays', { tags: 'long' }, async () => {
     const out = join(folder, 'out');
     writeReport(out, await judged(broken), true);
     const report = parsed(out, 'report.json');
@@ -116,7 +116,7 @@ describe('a report in the place of an earlier one', () => {
 });
 
 describe('while the campaign runs', () => {
-  test('what was found is a valid report that says it is not complete', async () => {
+  test('what was found is a valid report that says it is not complete', { tags: 'long' }, async () => {
     const options = campaign(broken);
     const out = join(folder, 'out');
     let counterexamples: readonly Counterexample[] = [];

@@ -10,7 +10,7 @@ const examples = readdirSync(folder)
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each(examples)('examples/library/$name prints what it says', async ({ name, text }) => {
+test.each(examples)('examples/library/$name prints what it says', { tags: 'long' }, async ({ name, text }) => {
   const printed: string[] = [];
   vi.spyOn(console, 'log').mockImplementation((...values) => void printed.push(values.join(' ')));
   await import(join(folder, name));

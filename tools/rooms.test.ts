@@ -120,9 +120,13 @@ describe('no import goes round the linter', () => {
   test('there is something to look at', () => expect(sources.length).toBeGreaterThan(100));
 
   test.each([
-    ['import types', /(?<!await )\bimport\s*\(/, []],
-    // The user's own adapter and the examples are no modules of any room.
-    ['computed specifiers', /\bimport\s*\(\s*(?!')/, ['cli/targets/loadModule.ts', 'tools/examples.test.ts']],
+    ['import types', /(?<!await |\.)\bimport\s*\(/, []],
+    // The user's own adapter, another commit and the examples are no modules of any room.
+    [
+      'computed specifiers',
+      /(?<!\.)\bimport\s*\(\s*(?!')/,
+      ['cli/targets/loadModule.ts', 'bench/earlier.ts', 'tools/examples.test.ts'],
+    ],
     ['require', /\brequire\s*\(/, []],
   ])('%s', (_what, form, allowed) => {
     expect(sources.filter((path) => form.test(readFileSync(join(root, path), 'utf8')))).toEqual(allowed);

@@ -34,7 +34,7 @@ describe('the main branch judged by the documents', () => {
     expect((await tabletproof(['validate', join(report, 'report.json')])).code).toBe(0);
   });
 
-  test('violates them without', async () => {
+  test('violates them without', { tags: 'long' }, async () => {
     const { code, out } = await certify([...main, '--runs', '3']);
     expect(out).toMatch(/\nviolates: \d+ pass, .*\d+ fail\n/);
     expect(code).toBe(1);
@@ -44,7 +44,9 @@ describe('the main branch judged by the documents', () => {
 describe('a fault that is known', () => {
   const faulty = ['--target', 'memory:quorums-swapped', '--suite', 'replication', '--runs', '1', '--length', '5'];
 
-  test('becomes a first list, which is refused until it has reasons and is never replaced unasked', async () => {
+  test('becomes a first list, which is refused until it has reasons and is never replaced unasked', {
+    tags: 'long',
+  }, async () => {
     const file = join(folder, 'first.yaml');
     const write = [...faulty, '--write-deviations', file];
     expect(await certify(write)).toMatchObject({ code: 1, err: expect.stringContaining('first.yaml was written') });

@@ -25,7 +25,7 @@ function certify(more: readonly string[] = [], env = {}) {
 }
 
 describe('history', () => {
-  test('finds a bug again, also after a run that has missed it', async () => {
+  test('finds a bug again, also after a run that has missed it', { tags: 'long' }, async () => {
     expect((await certify(['--no-history'])).code).toBe(2);
     expect(JSON.parse((await certify(['--format', 'json'])).out).counterexamples).toMatchObject([
       { property: 'DU-1', foundRun: 0 },
@@ -57,7 +57,7 @@ describe('history', () => {
 });
 
 describe('the terminal', () => {
-  test('has failures first, in 80 columns, and no table', async () => {
+  test('has failures first, in 80 columns, and no table', { tags: 'long' }, async () => {
     const { out: text } = await certify();
     expect(text).toMatch(/^FAIL /);
     expect(text).not.toContain('exercised');
@@ -109,7 +109,9 @@ describe('the terminal', () => {
   });
 });
 
-test('inside GitHub Actions there are annotations, a summary, JUnit and SARIF, unless reporters are chosen', async () => {
+test('inside GitHub Actions there are annotations, a summary, JUnit and SARIF, unless reporters are chosen', {
+  tags: 'long',
+}, async () => {
   const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(folder, 'summary') };
   expect((await certify([], env)).err).toMatch(/^::error file=/);
   expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toContain('--target memory:lagging-replica-read');
@@ -129,7 +131,7 @@ describe('a configuration file', () => {
     ['c.cjs', "module.exports = { target: 'memory:quorums-swapped', suite: 'restore', tune: false };"],
     ['c.json', '{ "target": "memory:quorums-swapped", "suites": ["restore"], "time": 30 }'],
     ['c.yaml', Buffer.from('\ufefftarget: memory:quorums-swapped\r\nsuites: [restore]\r\nreporters:\r\n', 'utf16le')],
-  ])('%s gives the options', async (name, text) => {
+  ])('%s gives the options', { tags: 'long' }, async (name, text) => {
     expect((await listed(name, text)).out).toMatch(/^(RS|YM)-.* on memory:quorums-swapped\n$/s);
   });
 

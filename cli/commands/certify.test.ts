@@ -16,7 +16,7 @@ const short = ['--runs', '2', '--length', '30', '--shrink', '20'];
 const faulty = 'memory:quorums-swapped';
 
 describe('certify', () => {
-  test('of the reference prints every property and writes a report', async () => {
+  test('of the reference prints every property and writes a report', { tags: 'long' }, async () => {
     const out = join(folder, 'reference');
     const { code, out: text, err } = await tabletproof(['certify', ...short, '--verbose', '--out', out]);
     expect(text).toMatch(/^property +level +verdict +exercised +clauses +promise\n/);
@@ -75,7 +75,7 @@ describe('certify', () => {
     expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ kind: 'tabletproof-law', property: 'WQ-1' });
   });
 
-  test('with the same seed writes the same bytes', async () => {
+  test('with the same seed writes the same bytes', { tags: 'long' }, async () => {
     const bytes = async (name: string, seed: string) => {
       const out = join(folder, name);
       await tabletproof([

@@ -34,7 +34,7 @@ describe('explore', () => {
     expect(out).not.toContain('4. ');
   });
 
-  it('shows what a planted fault in snapshots leads to, in the scopes where it can', async () => {
+  it('shows what a planted fault in snapshots leads to, in the scopes where it can', { tags: 'long' }, async () => {
     const { code, out } = await explore('--mutant', 'dropped-volume-poisons', '--max-states', '60', '--format', 'json');
     expect(code).toBe(exits.violates);
     const reports: readonly { scope: string; target: string; violations: readonly { property: string }[] }[] =

@@ -11,7 +11,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('replay', () => {
-  test('of several files tells each and ends with the worst', async () => {
+  test('of several files tells each and ends with the worst', { tags: 'long' }, async () => {
     const generated = join(folder, 'generated');
     const made = await tabletproof([
       'generate',
@@ -60,7 +60,7 @@ describe('replay', () => {
     expect(await tabletproof(['replay', empty])).toMatchObject({ code: 2, out: expect.stringContaining('vacuous') });
   });
 
-  test('shows with --trace what trace.md tells of a counterexample', async () => {
+  test('shows with --trace what trace.md tells of a counterexample', { tags: 'long' }, async () => {
     const target = ['--target', 'memory:lagging-replica-read'];
     const out = join(folder, 'traced');
     const drawn = ['--suite', 'replication', '--runs', '3', '--shrink', '60'];

@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('vectors', () => {
   const recorded = join(import.meta.dirname, '../..', 'fixtures', 'vectors');
 
-  test('agree with the rules of the release that they were recorded from', async () => {
+  test('agree with the rules of the release that they were recorded from', { tags: 'long' }, async () => {
     const { code, out } = await tabletproof(['vectors', recorded, '--profile', 'starrocks-main', '--format', 'json']);
     const { profile, files } = JSON.parse(out);
     expect(profile).toBe('starrocks-main');

@@ -15,7 +15,7 @@ function found(results: readonly SearchResult[]): readonly Omit<SearchResult, 'e
   return results.map(({ elapsedMs, ...result }) => result);
 }
 
-it('finds the same with one thread and with several', async () => {
+it('finds the same with one thread and with several', { tags: 'long' }, async () => {
   const orders = [
     orderOf('slots', 'slot-change-ignored'),
     orderOf('off-race', 'dropped-volume-poisons'),
@@ -29,7 +29,7 @@ it('finds the same with one thread and with several', async () => {
   expect([...depths].sort()).toEqual(['off-race', 'repair', 'slots']);
 });
 
-it('says what went wrong in a thread', async () => {
+it('says what went wrong in a thread', { tags: 'long' }, async () => {
   const orders = [orderOf('repair'), orderOf('nowhere')];
   await expect(searchAll(orders, 2, () => undefined)).rejects.toThrow(/unknown scope 'nowhere'/);
 });

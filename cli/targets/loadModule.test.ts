@@ -31,7 +31,7 @@ const commands: Command[] = [];
 export default { mode: Mode.Sync, target: 'mine', profile: 'documented-3.4', law: () => 1, capabilities: new Set(commands), open: () => undefined };
 `;
 
-it.each(['module', 'commonjs'])('TypeScript in a package of the type %s is read whole', (type) => {
+it.each(['module', 'commonjs'])('TypeScript in a package of the type %s is read whole', { tags: 'long' }, (type) => {
   const project = join(folder, type);
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), JSON.stringify({ type }));

@@ -79,7 +79,7 @@ it('the cluster that an adapter has, and the numbers in force, are what counts',
   expect(withUserCode(adapter)).toMatchObject({ topology, inForce, target: 'memory' });
 });
 
-it('a system that shows itself in plain rows is judged like any other', async () => {
+it('a system that shows itself in plain rows is judged like any other', { tags: 'long' }, async () => {
   const profile = profiles['documented-3.4'];
   const memory = memoryAdapter(profile);
   const adapter = plainAdapter(

@@ -238,7 +238,7 @@ const broken: readonly (readonly [does: string, target: string, code: number, sa
 ];
 
 describe('a program that', () => {
-  it('takes whatever it is told violates what it promises', async () => {
+  it('takes whatever it is told violates what it promises', { tags: 'long' }, async () => {
     const takesAll = answering(
       "say(q.ask === 'hello' ? hello : {observation: seen, ...(q.ask === 'apply' ? {outcome: {kind: 'done'}} : {})})",
     );
@@ -247,7 +247,7 @@ describe('a program that', () => {
     expect(code).toBe(exits.violates);
   });
 
-  it('states numbers of its configuration is judged by them', async () => {
+  it('states numbers of its configuration is judged by them', { tags: 'long' }, async () => {
     const stating = (config: object): Promise<AsyncAdapter> => {
       const hello = JSON.stringify({ id: 1, protocol: 1, name: 'a test', capabilities: [], config });
       const code = `process.stdin.once('data', () => console.log('${hello}'))`;
@@ -264,6 +264,7 @@ describe('a program that', () => {
 
   it.each(['INFO started', '{"level":"info"}'])(
     'writes %s right before an answer is told of that line',
+    { tags: 'long' },
     async (log) => {
       const hello = JSON.stringify({ id: 1, protocol: 1, name: 'a test', capabilities: [] });
       const code = `process.stdin.once('data', () => console.log(${JSON.stringify(`${log}\n${hello}`)}))`;
@@ -276,7 +277,7 @@ describe('a program that', () => {
     },
   );
 
-  it.each(broken)('%s gets what it deserves', async (_does, target, code, says) => {
+  it.each(broken)('%s gets what it deserves', { tags: 'long' }, async (_does, target, code, says) => {
     const said = await certify(target, replication, {
       TABLETPROOF_STDIO_TIMEOUT_MS: /no answer/.test(says.source) ? '4000' : '60000',
     });
@@ -292,20 +293,24 @@ describe('a program that', () => {
     expect(err).not.toMatch(/hush-hush|quite-secret|TABLETPROOF/);
   });
 
-  it.each(['SIGINT', 'SIGTERM'] as const)('never ends by itself ends with the kit (%s)', async (signal) => {
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-stubborn-'));
-    const note = join(folder, 'pid');
-    const stubborn = `import {writeFileSync} from "node:fs"; setInterval(() => {}, 1000); writeFileSync("${note}", String(process.pid))`;
-    const certifying = [builtProgram, 'certify', '--target', `stdio:node --input-type=module -e '${stubborn}'`];
-    const kit = spawn(process.execPath, certifying, { stdio: 'ignore' });
-    await expect.poll(() => existsSync(note) && readFileSync(note, 'utf8') !== '', { timeout: 30_000 }).toBe(true);
-    const program = Number(readFileSync(note, 'utf8'));
-    expect(isRunning(program)).toBe(true);
-    kit.kill(signal);
-    await once(kit, 'exit');
-    await expect.poll(() => isRunning(program), { timeout: 30_000 }).toBe(false);
-    rmSync(folder, { recursive: true });
-  });
+  it.each(['SIGINT', 'SIGTERM'] as const)(
+    'never ends by itself ends with the kit (%s)',
+    { tags: 'long' },
+    async (signal) => {
+      const folder = mkdtempSync(join(tmpdir(), 'tabletproof-stubborn-'));
+      const note = join(folder, 'pid');
+      const stubborn = `import {writeFileSync} from "node:fs"; setInterval(() => {}, 1000); writeFileSync("${note}", String(process.pid))`;
+      const certifying = [builtProgram, 'certify', '--target', `stdio:node --input-type=module -e '${stubborn}'`];
+      const kit = spawn(process.execPath, certifying, { stdio: 'ignore' });
+      await expect.poll(() => existsSync(note) && readFileSync(note, 'utf8') !== '', { timeout: 30_000 }).toBe(true);
+      const program = Number(readFileSync(note, 'utf8'));
+      expect(isRunning(program)).toBe(true);
+      kit.kill(signal);
+      await once(kit, 'exit');
+      await expect.poll(() => isRunning(program), { timeout: 30_000 }).toBe(false);
+      rmSync(folder, { recursive: true });
+    },
+  );
 });
 
 function isRunning(processId: number): boolean {

@@ -36,7 +36,7 @@ describe('campaign', () => {
     expect(result.verdict).toBe('conforms');
   });
 
-  it('gives the same result for the same seed', async () => {
+  it('gives the same result for the same seed', { tags: 'long' }, async () => {
     const once = await runCampaign(options({ runs: 3 }));
     const twice = await runCampaign(options({ runs: 3 }));
     expect(JSON.stringify(twice)).toBe(JSON.stringify(once));
@@ -92,7 +92,7 @@ describe('campaign', () => {
     expect(await verdictOn({ ...able, capabilities })).toMatchObject({ verdict: 'unknown', unable: faults });
   });
 
-  it('tells of every counterexample at once', async () => {
+  it('tells of every counterexample at once', { tags: 'long' }, async () => {
     const told: string[] = [];
     const adapter = mutantAdapter('unknown-quorum-becomes-majority');
     const onCounterexample = ({ property }: { property: string }): number => told.push(property);

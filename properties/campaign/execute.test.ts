@@ -74,17 +74,17 @@ function breakingAfter(answers: number, fault: 'disconnected' | 'timeout' | 'non
 }
 
 describe('an adapter', () => {
-  it('that refuses everything is not certified', async () => {
+  it('that refuses everything is not certified', { tags: 'long' }, async () => {
     const result = await certify(bent(() => ({ kind: 'refused', message: 'no' })));
     expect(result.verdict).toBe('violates');
   });
 
-  it('that accepts everything is not certified', async () => {
+  it('that accepts everything is not certified', { tags: 'long' }, async () => {
     const result = await certify(bent((outcome) => (outcome.kind === 'refused' ? { kind: 'done' } : outcome)));
     expect(result.verdict).toBe('violates');
   });
 
-  it('that loses answers is not certified', async () => {
+  it('that loses answers is not certified', { tags: 'long' }, async () => {
     const result = await certify(
       bent((outcome) =>
         outcome.kind === 'answered'
@@ -105,6 +105,7 @@ describe('an adapter', () => {
 
   it.each(['disconnected', 'timeout', 'nonsense'] as const)(
     'that breaks the conversation (%s) leaves the verdict unknown',
+    { tags: 'long' },
     async (fault) => {
       const result = await certify(breakingAfter(1500, fault), 30, scenarioProperties);
       expect(result.verdict).toBe('unknown');
@@ -114,7 +115,7 @@ describe('an adapter', () => {
     },
   );
 
-  it('that answers indefinitely raises no false alarm', async () => {
+  it('that answers indefinitely raises no false alarm', { tags: 'long' }, async () => {
     let nth = 0;
     const result = await certify(
       bent((outcome) => {
@@ -132,7 +133,7 @@ describe('an adapter', () => {
 });
 
 describe('the reference in memory', () => {
-  it('shows what it would show without the steps that it recalls from the walk', () => {
+  it('shows what it would show without the steps that it recalls from the walk', { tags: 'long' }, () => {
     const arbitrary = new ScenarioArbitrary({
       profile,
       suite: 'replication',

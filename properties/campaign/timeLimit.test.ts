@@ -60,14 +60,18 @@ test.each([
   ['in memory', lying],
   ['behind a wire', lyingBehindWire(true)],
   ['where time passes by itself', lyingBehindWire(false)],
-])('the time limit holds for the whole campaign %s, and what was found is reported', async (_, adapter) => {
-  const startedMs = performance.now();
-  const drawing = { seed: 7, runs: 100_000, length: 20, timeLimitMs: 3_000, shrinkExecutions: 1_000_000 };
-  const result = await runCampaign({ adapter, profile, suites: ['replication'], properties, ...drawing });
-  expect(result.counterexamples.map(({ property }) => property)).toContain('WQ-6');
-  // Much room for a machine that has other things to do; without a limit this takes minutes.
-  expect(performance.now() - startedMs).toBeLessThan(15_000);
-});
+])(
+  'the time limit holds for the whole campaign %s, and what was found is reported',
+  { tags: 'long' },
+  async (_, adapter) => {
+    const startedMs = performance.now();
+    const drawing = { seed: 7, runs: 100_000, length: 20, timeLimitMs: 3_000, shrinkExecutions: 1_000_000 };
+    const result = await runCampaign({ adapter, profile, suites: ['replication'], properties, ...drawing });
+    expect(result.counterexamples.map(({ property }) => property)).toContain('WQ-6');
+    // Much room for a machine that has other things to do; without a limit this takes minutes.
+    expect(performance.now() - startedMs).toBeLessThan(15_000);
+  },
+);
 
 test('where time passes by itself nobody waits beyond the end', async () => {
   const told: Command[] = [];

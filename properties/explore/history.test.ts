@@ -13,7 +13,7 @@ const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile')
 
 describe('histories', () => {
   for (const scope of scopes) {
-    it(`tell in '${scope.name}' what a ledger tells, and are never changed`, () => {
+    it(`tell in '${scope.name}' what a ledger tells, and are never changed`, { tags: 'long' }, () => {
       const letters = scope.alphabet.flatMap(({ commands }) => commands);
       const prints = new Map<string, History['print']>();
       fc.assert(

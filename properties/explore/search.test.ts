@@ -42,7 +42,7 @@ describe('search of the reference', () => {
     expect({ states, transitions, depth }).toEqual(pins.get(name));
   }
 
-  it("finds every state of 'two-loads', and nothing wrong", () => findsEveryState('two-loads'));
+  it("finds every state of 'two-loads', and nothing wrong", { tags: 'long' }, () => findsEveryState('two-loads'));
 
   it.each(pinned)("finds every state of '%s', and nothing wrong", { tags: 'long' }, findsEveryState);
 
@@ -70,7 +70,7 @@ describe('search of a mutant', () => {
     { name: 'cancelled-clone-leaves-replica', commands: 4 },
     { name: 'slot-change-ignored', commands: 2 },
   ];
-  it.each(known)('finds $commands commands for $name, which replay', ({ name, commands }) => {
+  it.each(known)('finds $commands commands for $name, which replay', { tags: 'long' }, ({ name, commands }) => {
     const mutant = planted(name);
     const found = shortestOf(mutant, { properties, profile, mostCommands: 5, maxStates: 20_000 });
     const { violation } = found ?? expect.fail('nothing found');

@@ -59,7 +59,7 @@ describe('what a client sees', () => {
     );
   });
 
-  it.each(scopes)("is the same where its prints are in '$name'", (scope) => {
+  it.each(scopes)("is the same where its prints are in '$name'", { tags: 'long' }, (scope) => {
     const start = initialState(profile, scope.topology);
     const shown = firstLook(start);
     const known = new Map<string, string>();

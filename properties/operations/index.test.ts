@@ -75,6 +75,7 @@ const shows: readonly Command[] = [
   { do: 'showTablets', table: 't1', where: { state: 'NORMAL', version: 2 }, limit: 0 },
   { do: 'showTablet', table: 't1', partition: 'p2', bucket: 1 },
   { do: 'showStatistic' },
+  { do: 'showProc', path: '/cluster_balance' },
   { do: 'showProc', path: '/cluster_balance/pending_tablets' },
   { do: 'showProc', path: '/cluster_balance/history_tablets' },
 ];

@@ -24,12 +24,9 @@ function commandsOf({ fences }: Page): readonly Shown[] {
  * @param chosen which blocks of a page are run, in their order.
  * @param isWanted which pages are looked at, by their paths; all when absent.
  */
-export function testCommands(
-  chosen: (commands: readonly Shown[]) => readonly Shown[],
-  isWanted: (path: string) => boolean = () => true,
-): void {
+export function testCommands(isWanted: (path: string) => boolean): void {
   const wanted = pages.filter(({ path }) => isWanted(path));
-  const shown = wanted.map((page) => ({ path: page.path, commands: chosen(commandsOf(page)) }));
+  const shown = wanted.map((page) => ({ path: page.path, commands: commandsOf(page) }));
   let sandbox: Sandbox;
   beforeAll(async () => {
     sandbox = await openSandbox();

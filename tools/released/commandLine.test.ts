@@ -30,6 +30,7 @@ test.each(commandLine.accepted.map((args) => ({ line: args.join(' '), args })))(
 
 test.each(commandLine.answered.map((then) => ({ line: then.args.join(' '), ...then })))(
   '$line ends with $code',
+  { tags: 'long' },
   async ({ args, code, document }) => {
     const said = await tabletproof(args.map((arg) => (arg === 'OUT' ? join(folder, 'out') : arg)));
     expect(said.code).toBe(code);

@@ -59,7 +59,9 @@ test('a process that has just ended stores nothing any more, although nobody has
   expect(await client.column('SELECT k FROM d.t')).toEqual(['1']);
 });
 
-test('a process that hangs stores nothing, is dead when its heartbeat is overdue, and lives when it goes on', async () => {
+test('a process that hangs stores nothing, is dead when its heartbeat is overdue, and lives when it goes on', {
+  tags: 'long',
+}, async () => {
   let hangs = false;
   const held: ServerResponse[] = [];
   const hanging = createServer((_request, response) => {

@@ -10,7 +10,7 @@ const { client, server } = useServer('starrocks-main', {
   settings: [{ name: 'automated_cluster_snapshot_interval_seconds', value: '1' }],
 });
 
-test('snapshots are made by themselves, at the time of the wall', async () => {
+test('snapshots are made by themselves, at the time of the wall', { tags: 'long' }, async () => {
   expect(await client.refusal('CALL chaos.now()')).toContain("Unexpected input 'CALL'");
   expect((await client.query("ADMIN SHOW FRONTEND CONFIG LIKE 'run_mode'")).rows[0]?.[2]).toBe('shared_data');
   await client.query('ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON');
@@ -58,7 +58,9 @@ test('the file has no place in the path', async () => {
   );
 });
 
-test('a cluster_snapshot.yaml that is posted takes the cluster back, and every connection ends', async () => {
+test('a cluster_snapshot.yaml that is posted takes the cluster back, and every connection ends', {
+  tags: 'long',
+}, async () => {
   await client.query('ADMIN SET FRONTEND CONFIG ("automated_cluster_snapshot_interval_seconds" = "3600")');
   const underWay = async () => {
     const states = await client.column('SELECT state FROM information_schema.cluster_snapshot_jobs');

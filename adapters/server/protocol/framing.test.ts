@@ -45,6 +45,7 @@ test('what follows a packet stays untouched until it is asked for', () => {
 
 test.each([MAX_FRAGMENT_BYTES - 1, MAX_FRAGMENT_BYTES, MAX_FRAGMENT_BYTES + 1, 2 * MAX_FRAGMENT_BYTES])(
   'a payload of %i bytes is split by the writer and joined by the reader',
+  { tags: 'long' },
   (bytes) => {
     const payload = Buffer.alloc(bytes);
     payload.write('end', bytes - 3);

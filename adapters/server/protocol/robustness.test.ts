@@ -166,7 +166,7 @@ test('a handler that throws answers 1105 without its stack', async () => {
   expect(await client.next()).toBe('1: ok');
 });
 
-test('a statement above 64 MiB is refused with 1153, and the connection goes on', async () => {
+test('a statement above 64 MiB is refused with 1153, and the connection goes on', { tags: 'long' }, async () => {
   const client = await loggedIn(await start(() => OK));
   client.send(query('x'.repeat(64 * 1024 * 1024)), ping);
   expect(await client.next()).toMatch(/^5: error 1153 #08S01/);

@@ -121,7 +121,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
     const execute = (sql: string, params: (string | number | bigint | boolean | null | Date | Buffer)[] = []) =>
       connected(async (connection) => (await connection.execute({ sql, rowsAsArray: true }, params))[0]);
 
-    test('connects, names its database and pings', async () => {
+    test('connects, names its database and pings', { tags: 'long' }, async () => {
       await connected((connection) => connection.ping());
       expect(used).toContain('db1');
     });
@@ -155,7 +155,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
     });
 
     const large = plugin === 'mysql_native_password' ? test : undefined;
-    large?.('a value and a statement above 16 MiB', async () => {
+    large?.('a value and a statement above 16 MiB', { tags: 'long' }, async () => {
       const rows = await query('LARGE');
       expect(Array.isArray(rows) && rows.map((row) => Object.values(row).join().length)).toEqual([LARGE_BYTES, 3]);
       expect(await query(`INSERT ${'y'.repeat(LARGE_BYTES)}`)).toMatchObject({ info: `${LARGE_BYTES + 7} characters` });
@@ -206,7 +206,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
         ['\u0001\u0005\u0000x', '\u0001\u0001\u0000', 'z'],
       ],
       ['text above 64 KiB', ['ü'.repeat(70_000)], ['ü'.repeat(70_000)]],
-    ])('binds %s', async (_name, params, row) => {
+    ])('binds %s', { tags: 'long' }, async (_name, params, row) => {
       expect(await execute(`ECHO '?' ${params.map(() => '?').join()}`, params)).toEqual([row]);
     });
 
@@ -237,7 +237,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
       });
     });
 
-    test('20 connections, 500 statements', async () => {
+    test('20 connections, 500 statements', { tags: 'long' }, async () => {
       const pool = mysql.createPool({ ...options, connectionLimit: 20 });
       const texts = Array.from({ length: 500 }, (_, index) => `q${index}`);
       const results = await Promise.all(texts.map((text) => pool.execute('ECHO ?', [text])));

@@ -53,7 +53,7 @@ const pieces = [
 ];
 
 describe('hostile input', () => {
-  test('any bytes read as text', () => {
+  test('any bytes read as text', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         judge(Buffer.from(bytes).toString('latin1'));
@@ -63,7 +63,7 @@ describe('hostile input', () => {
     );
   });
 
-  test('any text', () => {
+  test('any text', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 100 }), (text) => {
         judge(text);
@@ -72,7 +72,7 @@ describe('hostile input', () => {
     );
   });
 
-  test('tokens of the language in any order', () => {
+  test('tokens of the language in any order', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), (tokens) => {
         judge(tokens.join(' '));
@@ -81,7 +81,7 @@ describe('hostile input', () => {
     );
   });
 
-  test('good statements with a token dropped, doubled, moved or replaced', () => {
+  test('good statements with a token dropped, doubled, moved or replaced', { tags: 'long' }, () => {
     const edit = fc.record({ at: fc.nat(60), to: fc.nat(60), piece: fc.constantFrom(...pieces), how: fc.nat(3) });
     let accepted = 0;
     fc.assert(
@@ -105,7 +105,7 @@ describe('hostile input', () => {
     expect(accepted).toBeLessThan(0.95 * 2 * samples);
   });
 
-  test('every prefix of a good statement', () => {
+  test('every prefix of a good statement', { tags: 'long' }, () => {
     for (const seed of seeds) {
       expect(judge(seed)).toBe(true);
       for (let end = 0; end < seed.length; end += 1) judge(seed.slice(0, end));

@@ -135,7 +135,7 @@ describe('a target that', () => {
     return { session, target };
   }
 
-  test('hangs', async () => {
+  test('hangs', { tags: 'long' }, async () => {
     const { session, target } = await sessionWith(/pending_tablets/, 'hang', { timeoutMs: 2_000 });
     await expect(session.observe()).rejects.toMatchObject({
       fault: 'timeout',
@@ -234,7 +234,7 @@ describe('a target that', () => {
     ['working_slots', /working_slots/, rows(['BeId'], [['1']]), 'column PathHash: the column is missing'],
     ['chaos.now', /chaos\.now/, rows(['NowMs'], [['later']]), 'expected milliseconds as a whole number, got "later"'],
     ['chaos.now', /chaos\.now/, rows(['NowMs'], []), 'it has 0 rows, expected one'],
-  ] as const)('answers %s with nonsense', async (_what, statement, reply, message) => {
+  ] as const)('answers %s with nonsense', { tags: 'long' }, async (_what, statement, reply, message) => {
     const { session } = await sessionWith(statement, reply);
     // After this disks and the properties of tables are read again, too.
     await session.apply({ ...smallTable, table: 't2' }, []);

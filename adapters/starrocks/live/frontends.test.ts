@@ -51,7 +51,7 @@ function frontendList(): Reply {
   };
 }
 
-test('the leader is found from any frontend, and again when another one becomes it', async () => {
+test('the leader is found from any frontend, and again when another one becomes it', { tags: 'long' }, async () => {
   const [follower] = frontends;
   const url = `mysql://root@${follower?.host}:${follower?.port}/`;
   const adapter = await connect(url, { profile, allowDestructive: true });
@@ -68,7 +68,9 @@ test('the leader is found from any frontend, and again when another one becomes 
   await adapter.close();
 });
 
-test('an address that nobody answers at is waited for once, and the frontend that was named is the leader all the same', async () => {
+test('an address that nobody answers at is waited for once, and the frontend that was named is the leader all the same', {
+  tags: 'long',
+}, async () => {
   const sockets = new Set<Socket>();
   const silent = createServer((socket) => void sockets.add(socket));
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));

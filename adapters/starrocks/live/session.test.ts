@@ -72,7 +72,7 @@ describe('a StarRocks that runs', () => {
     expect(told.join('\n')).toContain('nothing makes these faults: crashBackend');
   });
 
-  test('repairs in its own time, which is told from the start of the scenario', async () => {
+  test('repairs in its own time, which is told from the start of the scenario', { tags: 'long' }, async () => {
     const session = await sessionOn(await adapterAt(server));
     expect(await does(session, createTable, load)).toEqual({ kind: 'loaded', status: 'VISIBLE' });
     // Which backends have a replica the target decides.
@@ -90,7 +90,7 @@ describe('a StarRocks that runs', () => {
     expect(await does(session, { do: 'readReplica', ...place, backend: sound })).toMatchObject({ kind: 'answered' });
   });
 
-  test('tells the times of tasks by the clock, in whatever zone the target shows them', async () => {
+  test('tells the times of tasks by the clock, in whatever zone the target shows them', { tags: 'long' }, async () => {
     // StarRocks 4.1.0 shows them at +08:00 to every session.
     const eastern = await faultyTarget(server, (sql) =>
       sql.startsWith('SET time_zone') ? { instead: "SET time_zone = '+08:00'" } : 'pass',

@@ -60,7 +60,7 @@ test('a value that somebody else has changed meanwhile is left and said', async 
   await wire.ask(`ADMIN SET FRONTEND CONFIG ("${delay}" = "60")`);
 });
 
-test('the next run puts back what a killed one has left, and no run disturbs another', async () => {
+test('the next run puts back what a killed one has left, and no run disturbs another', { tags: 'long' }, async () => {
   const before = await config();
   const script = join(import.meta.dirname, '..', '..', 'testing', 'tuneAndWait.ts');
   const other = spawn(process.execPath, ['--import', 'tsx', script, String(server.port), folder]);

@@ -71,7 +71,7 @@ describe('answers that make no sense', () => {
     [/SHOW DATABASES/, { kind: 'error', errno: 1064, sqlState: 'HY000', message: 'no' }, /^unable: .*refused/],
     [/SHOW DATABASES/, 'hang', /^timeout: /],
     [/SHOW DATABASES/, { kind: 'disconnect' }, /^disconnected: /],
-  ])('%s', async (statement, wrong, message) => {
+  ])('%s', { tags: 'long' }, async (statement, wrong, message) => {
     const { session, target } = await sessionOn(statement, wrong);
     expect(await faultOf(() => session.observe())).toMatch(message);
     await target.close();

@@ -79,7 +79,9 @@ function soundReplica(backend: BackendFacts): ReplicaFacts {
 }
 
 describe('diagnose', () => {
-  it('calls a tablet healthy exactly when it has as many records as wanted, all of them sound, on hosts of their own', () => {
+  it('calls a tablet healthy exactly when it has as many records as wanted, all of them sound, on hosts of their own', {
+    tags: 'long',
+  }, () => {
     fc.assert(
       fc.property(crowded, rules, (facts, judge) => {
         const sound = facts.replicas.every((replica) => isSound(replica, judge.forceRedundantBy === 'count'));
@@ -139,7 +141,7 @@ describe('diagnose', () => {
 describe('diagnose by backend', () => {
   const judge: HealthRules = { backendDownToleranceMs: 0, forceRedundantBy: 'backend' };
 
-  it('makes room only when a complete copy lives and no backend is spare', () => {
+  it('makes room only when a complete copy lives and no backend is spare', { tags: 'long' }, () => {
     let forced = 0;
     fc.assert(
       fc.property(apart, (facts) => {

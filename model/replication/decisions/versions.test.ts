@@ -37,7 +37,7 @@ function byTheNotes(current: ReplicaVersions, nv: number, lfv: number, reported:
 }
 
 describe('updateVersions', () => {
-  it('follows the rule as it is written down', () => {
+  it('follows the rule as it is written down', { tags: 'long' }, () => {
     fc.assert(
       fc.property(reached, update, (current, numbers) => {
         expect(updateVersions(current, ...numbers)).toEqual(byTheNotes(current, ...numbers));

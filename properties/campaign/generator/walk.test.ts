@@ -28,7 +28,7 @@ function drawn(suite: string, profileName: ProfileName, seed: number, numRuns: n
 }
 
 describe('scenarios', () => {
-  it('are the same for the same seed', () => {
+  it('are the same for the same seed', { tags: 'long' }, () => {
     const draw = (): unknown => fc.sample(arbitrary(100), { seed: 3, numRuns: 5 });
     expect(draw()).toEqual(draw());
   });
@@ -39,7 +39,7 @@ describe('scenarios', () => {
     }
   });
 
-  it('use every kind of command, and refused ones too', () => {
+  it('use every kind of command, and refused ones too', { tags: 'long' }, () => {
     const kinds = new Set<CommandKind>();
     let refused = 0;
     for (const scenario of fc.sample(arbitrary(150, adapter.capabilities, suites.join()), {
@@ -57,7 +57,7 @@ describe('scenarios', () => {
     expect(refused).toBeGreaterThan(50);
   });
 
-  it('of several suites are about each of them', () => {
+  it('of several suites are about each of them', { tags: 'long' }, () => {
     expect(drawn('balancing', profile.name, 9, 8).some(isCompacted)).toBe(false);
     expect(new Set(drawn('replication,balancing', profile.name, 9, 12).map(isCompacted))).toEqual(
       new Set([true, false]),
@@ -92,7 +92,7 @@ describe('scenarios', () => {
     expect(ended.every(({ commands }) => commands.length > 0 && commands.length < 10)).toBe(true);
   });
 
-  it.each(['documented-3.4', 'starrocks-main'] as const)('end at rest and whole under %s', (name) => {
+  it.each(['documented-3.4', 'starrocks-main'] as const)('end at rest and whole under %s', { tags: 'long' }, (name) => {
     const settled = drawn('balancing', name, 10, 20).filter(isSettled);
     expect(settled.length).toBeGreaterThan(3);
     for (const scenario of settled) {

@@ -37,7 +37,7 @@ function shrunkOneByOne(): { readonly best: Scenario; readonly tried: number } {
   return { best, tried };
 }
 
-test.each([1, 2, 3, 7])('%i at a time find what one by one finds', (most) => {
+test.each([1, 2, 3, 7])('%i at a time find what one by one finds', { tags: 'long' }, (most) => {
   const one = shrunkOneByOne();
   const ahead = lookingAhead(scenario);
   let [best, rounds] = [scenario, 0];

@@ -91,7 +91,7 @@ describe('shrinking', () => {
     expect(counterexample.shrinkExecutions).toBeGreaterThan(0);
   });
 
-  it('never leaves the failure that it started from', async () => {
+  it('never leaves the failure that it started from', { tags: 'long' }, async () => {
     const mutant = mutantNamed('failed-load-published-in-part') ?? expect.unreachable();
     const adapter = memoryAdapter(profile, mutant);
     const start = scenario([

@@ -52,7 +52,7 @@ describe('search of the reference', () => {
     expect([...sharedDataPins.keys()]).toEqual(sharedDataScopes.map(({ name }) => name));
   });
 
-  it.each(sharedDataScopes)("finds nothing wrong when runs end in '$name'", (scope) => {
+  it.each(sharedDataScopes)("finds nothing wrong when runs end in '$name'", { tags: 'long' }, (scope) => {
     const exercised = new Map<string, number>();
     const result = searchSharedData({ scope: { ...scope, depth: 3 }, profile, rules, properties, maxStates: 1000 });
     expect(result).toMatchObject({ violations: [], complete: true, depth: 3 });
@@ -123,7 +123,7 @@ describe('search of the main branch, judged by the documents', () => {
     { id: 'SN-14', name: 'off-race', way: ['disableSnapshots', 'enableSnapshots', 'dropVolume'] },
     // 7.9: a folder that lacks something is restored all the same.
     { id: 'RS-6', name: 'restore', way: ['advance', 'advance', 'advance', 'advance', 'restore'] },
-  ])('finds the shortest way to break $id', ({ id, name, isWatched = false, way }) => {
+  ])('finds the shortest way to break $id', { tags: 'long' }, ({ id, name, isWatched = false, way }) => {
     const scope = isWatched ? withoutEnd(scopeNamed(name)) : scopeNamed(name);
     const { scenario, property, kind, message } = found(scope, propertyNamed(id));
     expect(between(scenario, scope)).toEqual(way);
@@ -161,7 +161,7 @@ describe('search of a mutant', () => {
     { name: 'deletion-of-a-part-stuck', scope: 'retention' },
     { name: 'history-is-only-in-memory', scope: 'retention' },
     { name: 'snapshot-type-manual', scope: 'retention' },
-  ])('finds a counterexample of $name, which replays', ({ name, scope }) => {
+  ])('finds a counterexample of $name, which replays', { tags: 'long' }, ({ name, scope }) => {
     const { snapshotRules = rules, expected } = mutantNamed(name) ?? expect.fail('no such mutant');
     const mine = properties.filter(({ id }) => expected.includes(id));
     const options = { scope: scopeNamed(scope), profile, rules: snapshotRules, properties: mine, maxStates: 5_000 };

@@ -26,7 +26,9 @@ afterAll(() => rmSync(memoryFolder, { recursive: true, force: true }));
 
 const url = () => `mysql://root@${server.host}:${server.port}/`;
 
-test('snapshots of a running cluster are seen as they come, and all is off and gone afterwards', async () => {
+test('snapshots of a running cluster are seen as they come, and all is off and gone afterwards', {
+  tags: 'long',
+}, async () => {
   const before = await client.query('ADMIN SHOW FRONTEND CONFIG');
   const told: string[] = [];
   const live = { isTuned: true, memoryFolder, tell: (line: string) => void told.push(line) };

@@ -87,7 +87,7 @@ describe.each(profileNames)('scenarios of shared-data clusters under %s', { tags
   });
 });
 
-it('scenarios of shared-data clusters are the same for the same seed, and plain JSON', () => {
+it('scenarios of shared-data clusters are the same for the same seed, and plain JSON', { tags: 'long' }, () => {
   const draw = (): readonly Scenario[] => drawn('snapshot,restore', 'documented-3.4', 6, 10);
   expect(draw()).toEqual(draw());
   for (const scenario of draw()) expect(JSON.parse(JSON.stringify(scenario))).toEqual(scenario);

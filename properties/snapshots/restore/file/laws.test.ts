@@ -48,6 +48,7 @@ const noticed = new Set<string>();
 
 test.each(restoreFileMutants.map((mutant) => [mutant.name, mutant] as const))(
   '%s is noticed',
+  { tags: 'long' },
   (_, { expected, restoreFileRules: rules = referenceRestoreFileRules }) => {
     const by = noticedBy(rules, expected, 100);
     expect(by).not.toEqual([]);
@@ -74,7 +75,7 @@ describe('what the documents leave open is no alarm', () => {
           typeof value === 'string' ? referenceRestoreFileRules.propertyOf(key, value) : undefined,
       },
     ],
-  ])('%s', (_, lenient) => {
+  ])('%s', { tags: 'long' }, (_, lenient) => {
     expect(noticedBy({ ...referenceRestoreFileRules, ...lenient }, all, 15)).toEqual([]);
   });
 

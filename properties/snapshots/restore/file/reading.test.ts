@@ -19,7 +19,7 @@ function told(text: string): readonly PlacedFlaw[] {
   return 'flaws' in read ? said : [];
 }
 
-test('good files are accepted and say what was written', () => {
+test('good files are accepted and say what was written', { tags: 'long' }, () => {
   const property = fc.property(documents(false), styles, fc.constantFrom('', '\uFEFF'), (document, style, mark) => {
     const text = `${mark}${render(document, style)}`;
     expect(told(text), text).toEqual([]);
@@ -29,20 +29,24 @@ test('good files are accepted and say what was written', () => {
   fc.assert(property, { numRuns: 200 });
 });
 
-test.each(flaws.map((flaw) => [flaw.name, flaw] as const))('a flaw is refused where it is: %s', (_, { plant }) => {
-  const property = fc.property(documents(true), fc.nat(20), styles, (document, nth, style) => {
-    const { document: broken, path } = plant(document, nth);
-    const place = path.map((step) => `/${step}`).join('');
-    const text = render(broken, style);
-    const pointers = told(text).map(({ pointer }) => pointer);
-    const isBeside = pointers.some((pointer) => pointer.startsWith(place) || place.startsWith(pointer));
-    // A volume that is not listed any more is noticed where it is named.
-    expect(isBeside || pointers.some((pointer) => pointer.startsWith('/cluster_snapshot')), text).toBe(true);
-  });
-  fc.assert(property, { numRuns: 4 });
-});
+test.each(flaws.map((flaw) => [flaw.name, flaw] as const))(
+  'a flaw is refused where it is: %s',
+  { tags: 'long' },
+  (_, { plant }) => {
+    const property = fc.property(documents(true), fc.nat(20), styles, (document, nth, style) => {
+      const { document: broken, path } = plant(document, nth);
+      const place = path.map((step) => `/${step}`).join('');
+      const text = render(broken, style);
+      const pointers = told(text).map(({ pointer }) => pointer);
+      const isBeside = pointers.some((pointer) => pointer.startsWith(place) || place.startsWith(pointer));
+      // A volume that is not listed any more is noticed where it is named.
+      expect(isBeside || pointers.some((pointer) => pointer.startsWith('/cluster_snapshot')), text).toBe(true);
+    });
+    fc.assert(property, { numRuns: 4 });
+  },
+);
 
-test('whatever is in a file, the reading ends with an answer and keeps secrets', () => {
+test('whatever is in a file, the reading ends with an answer and keeps secrets', { tags: 'long' }, () => {
   const marks = [
     '\n',
     '\r',

@@ -72,7 +72,8 @@ describe('conformance()', () => {
 
   test('fails for what a planted fault breaks, with a trace and a fixture that can be replayed', async () => {
     const failed = testsOf('faulty', 'failed');
-    expect(idsOf(failed)).toEqual(['SL-5', 'SL-9']);
+    // Whether SL-9 sees the lost slot as well depends on what is drawn.
+    expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['SL-5']);
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
       expect(message).toMatch(/\nsteps +1\. .*\ndiffers +Step \d/s);

@@ -1,3 +1,0 @@
-import { testCommands } from './commands.ts';
-
-testCommands((commands) => commands.filter(({ remark }) => remark !== 'slow'));
