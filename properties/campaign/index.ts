@@ -4,11 +4,12 @@ export { changesBetween } from './changes/changes.ts';
 export { coverageFirst } from './coverageFirst.ts';
 export { campaignDefaults } from './defaults.ts';
 export {
+  applyingTo,
   type Deviations,
   type JudgedDeviation,
   type JudgedDeviations,
   type KnownDeviation,
-  applyingTo, toleranceOf,
+  toleranceOf,
 } from './deviations/deviation.ts';
 export { tolerate } from './deviations/tolerate.ts';
 export { type Execution, executeScenario, interruption, runAsync, runSync } from './execute.ts';
@@ -25,7 +26,7 @@ export { addShrunk, mergeShards } from './merging.ts';
 export { minimize } from './minimize.ts';
 export { type Gathered, nothingGathered, resultOf } from './result.ts';
 export { cutAfter } from './shrinker/scenarios.ts';
-export { findingKey, sumOf, tallyOf } from './tally.ts';
+export { byStep, findingKey, putInOrder, sumOf, tallyOf } from './tally.ts';
 export { rowsOf } from './timeline/timeline.ts';
 export type { Alias, Moment, Row, Subject, Timeline } from './timeline/types.ts';
 export { witness, witnessSync } from './timeline/witness.ts';

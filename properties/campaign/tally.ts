@@ -1,3 +1,4 @@
+import type { Failure } from '../judging/index.ts';
 import { type Gathered, nothingGathered } from './result.ts';
 import type { Finding, Found, Tally } from './types.ts';
 
@@ -59,7 +60,12 @@ export function putInOrder({ found, counterexamples }: Gathered): void {
 }
 
 function byPlace(one: Found, other: Found): number {
-  return one.run - other.run || one.failure.index - other.failure.index || byKey(one.failure, other.failure);
+  return one.run - other.run || byStep(one.failure, other.failure);
+}
+
+/** The order in which the failures of one run are reported. */
+export function byStep(one: Failure, other: Failure): number {
+  return one.index - other.index || byKey(one, other);
 }
 
 function byKey(one: Finding, other: Finding): number {

@@ -21,8 +21,7 @@ function commandsOf({ fences }: Page): readonly Shown[] {
 /**
  * Declares a test for each block of commands: it must end with the exit code that it names, or else with 0, and say what the page shows.
  *
- * @param chosen which blocks of a page are run, in their order.
- * @param isWanted which pages are looked at, by their paths; all when absent.
+ * @param isWanted which pages are looked at, by their paths.
  */
 export function testCommands(isWanted: (path: string) => boolean): void {
   const wanted = pages.filter(({ path }) => isWanted(path));
