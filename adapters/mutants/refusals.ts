@@ -64,14 +64,14 @@ export const refusalMutants: readonly Mutant[] = [
   {
     name: 'new-quorum-ignored',
     clauses: ['R04'],
-    expected: ['RF-5'],
+    expected: ['DDL-1'],
     story: 'A change of write_quorum to ALL is answered with success, and the table keeps the old one.',
     rules: withFault({ ignores: (command) => command.do === 'alterWriteQuorum' && command.writeQuorum === 'ALL' }),
   },
   {
     name: 'decommission-ignored',
     clauses: ['R01'],
-    expected: ['RF-5'],
+    expected: ['DDL-1'],
     story: 'DECOMMISSION BACKEND is answered with success, and nothing comes of it.',
     rules: withFault({ ignores: (command) => command.do === 'decommissionBackend' }),
   },

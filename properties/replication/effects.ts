@@ -6,7 +6,7 @@ import { judgePermitted } from '../operations/index.ts';
 /** Everything else in this suite is judged on tables and backends as they are shown, so these must be as the client asked (R01, R04). */
 export const effectProperties: readonly Property[] = [
   {
-    id: 'RF-5',
+    id: 'DDL-1',
     title: 'tables and backends can be created, changed and dropped, and are then as the statement said',
     clauses: ['R01', 'R04'],
     level: 'should',
