@@ -213,9 +213,20 @@ function publish(draft: Draft, transaction: LoadTransaction): boolean {
     draft.rules.publicationCovers('quorum', transaction.partitions.indexOf(tablet.partition)),
   );
   if (!draft.rules.loadSucceeds(counted.map((success) => success.counts))) return false;
+  if (counted.some((success) => strandsTablet(draft, success))) return false;
   makeVisible(draft, table, transaction, ready);
   forget(draft, transaction);
   return true;
+}
+
+/**
+ * Whether every holder has missed a later load, while the replicas that have missed nothing are still to publish. Marking those as
+ * late would leave no replica to read or to repair the others from, so the load waits for them.
+ */
+function strandsTablet({ state }: Draft, { tablet, replicas: holding }: Success): boolean {
+  const isFlawless = ({ lastFailedVersion, bad, state: stage, backendId }: Replica): boolean =>
+    lastFailedVersion < 0 && !bad && stage !== 'CLONE' && backendById(state, backendId) !== undefined;
+  return holding.length > 0 && !holding.some(isFlawless) && tablet.replicas.some(isFlawless);
 }
 
 function isNext(draft: Draft, table: Table, transaction: LoadTransaction): boolean {
