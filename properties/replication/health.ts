@@ -44,12 +44,13 @@ export const tabletFacts: fc.Arbitrary<TabletFacts> = fc
     replicas: fc.array(replica, { maxLength: 6 }),
   })
   .map(({ replicationNum, backends: drawn, replicas }) => {
+    // Recordings find a question by its JSON, so the order of these fields must stay.
     const backends = drawn.map((facts, nth) => ({
       alive: facts.alive,
       decommissioned: facts.decommissioned,
+      downMs: facts.alive ? 0 : facts.downMs,
       id: String(10_001 + nth),
       host: `10.0.0.${nth + 1}`,
-      downMs: facts.alive ? 0 : facts.downMs,
     }));
     const apart = replicas.filter((one, nth) => replicas.findIndex((other) => other.at === one.at) === nth);
     return {
