@@ -1,4 +1,5 @@
 import { memoryAdapter } from '../../adapters/memory.ts';
+import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { type Judge, newJudge, type Property, type Suite, suites } from '../judging/index.ts';
 import { runSync } from './execute.ts';
@@ -28,8 +29,14 @@ export interface Chooser {
  * not shown yet. Every later scenario follows from the seed and its number alone, so that anybody can run it.
  *
  * @param properties those that the judges of the runs are made of, in the same order.
+ * @param behaviour the profile that the target behaves by. A release waits before it repairs, so other scenarios make its tasks compete.
  */
-export function coverageFirst(options: WalkOptions, properties: readonly Property[], seed: number): Chooser {
+export function coverageFirst(
+  options: WalkOptions,
+  properties: readonly Property[],
+  seed: number,
+  behaviour = options.profile,
+): Chooser {
   const named = suites.filter((suite) => options.suite.split(',').includes(suite));
   const drawable = drawableSuites(named, options.capabilities);
   const sought: Sought = new Map(
@@ -38,7 +45,9 @@ export function coverageFirst(options: WalkOptions, properties: readonly Propert
   return {
     scenarioOf: (run) => {
       const random = seededForRun(seed, run);
-      return run > OPENING_RUNS || sought.size === 0 ? walk(options, random) : bestCandidate(options, sought, random);
+      return run > OPENING_RUNS || sought.size === 0
+        ? walk(options, random)
+        : bestCandidate(options, behaviour, sought, random);
     },
     note: (judge) => {
       for (const property of exercisedBy(judge, properties)) sought.delete(property);
@@ -49,10 +58,11 @@ export function coverageFirst(options: WalkOptions, properties: readonly Propert
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */
 type Sought = Map<Property, number>;
 
-function bestCandidate(options: WalkOptions, sought: Sought, random: Random): Scenario {
+function bestCandidate(options: WalkOptions, behaviour: Profile, sought: Sought, random: Random): Scenario {
   const suite = neediestSuite(sought);
   const wanted = [...sought.keys()];
-  const draw = () => previewed(walk({ ...options, suite }, random), wanted, options);
+  const draw = () =>
+    previewed(walk({ ...options, profile: behaviour, suite }, random), wanted, options.profile, behaviour);
   let best = draw();
   let drawn = 1;
   for (; drawn < (best.gain > 0 ? candidates.fewest : candidates.most); drawn += 1) {
@@ -60,12 +70,12 @@ function bestCandidate(options: WalkOptions, sought: Sought, random: Random): Sc
     if (next.gain > best.gain) best = next;
   }
   losePatience(sought, suite, drawn);
-  return { ...best.scenario, suite: options.suite };
+  return { ...best.scenario, profile: options.profile.name, suite: options.suite };
 }
 
-function previewed(scenario: Scenario, wanted: readonly Property[], { profile }: WalkOptions) {
+function previewed(scenario: Scenario, wanted: readonly Property[], profile: Profile, behaviour: Profile) {
   const judge = newJudge(wanted, profile);
-  runSync(memoryAdapter(profile), scenario, judge);
+  runSync(memoryAdapter(behaviour), scenario, judge);
   return { scenario, gain: exercisedBy(judge, wanted).reduce((sum, { level }) => sum + worth[level], 0) };
 }
 

@@ -1,3 +1,4 @@
+import { profileNamed } from '../../model/profile.ts';
 import { coverageFirst } from './coverageFirst.ts';
 import { interruption } from './execute.ts';
 import { judgedOf, lawsOf } from './jobs.ts';
@@ -57,7 +58,14 @@ function samplesOf({ adapter, runs }: CampaignOptions): number {
 
 async function judgeRuns(underway: Underway, first: number, last: number): Promise<void> {
   const { options, judged } = underway;
-  const chooser = coverageFirst(walkOptionsOf(options), options.coverageFirst === false ? [] : judged, options.seed);
+  const behaviour =
+    options.adapter.profile === options.profile.name ? undefined : profileNamed(options.adapter.profile);
+  const chooser = coverageFirst(
+    walkOptionsOf(options),
+    options.coverageFirst === false ? [] : judged,
+    options.seed,
+    behaviour,
+  );
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run));
     await yieldNowAndThen();
