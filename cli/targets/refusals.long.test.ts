@@ -17,7 +17,7 @@ test.each(refusalMutants.filter(({ snapshotRules }) => snapshotRules === undefin
   '$name is caught over MySQL',
   async ({ name, rules }) => {
     const { code, out } = await replayOn(await startServer('documented-3.4', { rules }), name);
-    expect(out).toMatch(/RF-[35] after command/);
+    expect(out).toMatch(/(?:RF-3|DDL-1) after command/);
     expect(code).toBe(exits.violates);
   },
 );

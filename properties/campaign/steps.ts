@@ -41,11 +41,7 @@ function isUnknowable({ do: kind }: Command, outcome: Outcome): boolean {
 /** Nothing happens but the command. */
 export const stepInVirtualTime: TakeStep = async (session, command, choices, before, judge) => {
   const outcome = await session.apply(command, choices);
-  if (outcome.kind === 'indefinite' && isUnknowable(command, outcome)) {
-    // The scenario cannot go on. But nothing times out where time stands still, so the error needs a cause like any refusal.
-    judge.feed(command, { ...outcome, kind: 'refused' }, before, { ...before, touched: [], ended: [] });
-    return undefined;
-  }
+  if (isUnknowable(command, outcome)) return undefined;
   const after = await session.observe();
   judge.feed(command, outcome, before, after);
   return { outcome, before, after };

@@ -54,6 +54,20 @@ const sparesDisks: ReadonlySet<CommandKind> = new Set<CommandKind>([
   'repeatReports',
 ]);
 
+/** Kinds of commands whose outcome an error may leave open. */
+const mayStayOpen: ReadonlySet<CommandKind> = new Set<CommandKind>([
+  'load',
+  'commitLoad',
+  'query',
+  'readReplica',
+  'advance',
+]);
+
+/** Nothing times out where time stands still, so an error that the target answers is a refusal, whatever its number. */
+function definite(command: Command, outcome: Outcome): Outcome {
+  return outcome.kind === 'indefinite' && !mayStayOpen.has(command.do) ? { ...outcome, kind: 'refused' } : outcome;
+}
+
 /** One scenario on a private cluster of a target. */
 class StarrocksSession implements AsyncSession {
   readonly #pool: Pool;
@@ -113,7 +127,9 @@ class StarrocksSession implements AsyncSession {
 
   #send(command: Command, choices: readonly number[], wire: Wire = this.#cluster.wire): Promise<Outcome> {
     const decisions = isShow(command) ? [] : choices;
-    return this.#cluster.command(decisions, (prelude) => carryOut(wire, command, this.#names, prelude));
+    return this.#cluster.command(decisions, async (prelude) =>
+      definite(command, await carryOut(wire, command, this.#names, prelude)),
+    );
   }
 
   async #beginLoad(command: Extract<Command, { do: 'beginLoad' }>, choices: readonly number[]): Promise<Outcome> {
