@@ -17,6 +17,7 @@ import type { OpenTarget } from '../targets/target.ts';
 import { type Watching, watchCampaign } from './campaign.ts';
 import { type DeviationOptions, type Knowledge, writeFound } from './deviations.ts';
 import type { Recorder } from './recorder.ts';
+import { throttled } from './throttle.ts';
 
 /** The options of `certify` that decide what is drawn and where the report goes. */
 export type JudgeOptions = ProfileOptions &
@@ -47,7 +48,9 @@ export async function judge(
     const judged = knowledge.judge(withoutSecrets(result, target.redact), false);
     writeReport(options.out, judged, false, recorder?.path, named);
   };
+  const saving = throttled(save);
   const calm = onInterrupt(async () => {
+    saving.flush();
     const kept =
       found === 0 ? 'nothing was found' : `${counted(found, 'counterexample')} can be found in ${options.out}`;
     stderr.write(`\ninterrupted; ${kept}\n`);
@@ -58,7 +61,7 @@ export async function judge(
   try {
     const watching = {
       progress: options.quiet ? silent : progressLine(stderr),
-      onFinding: save,
+      onFinding: saving.call,
       onShrinking: (finding: Finding | undefined) => recorder?.startShrinking(finding),
       judge: division.run,
       ...judgeOf(target),
@@ -74,7 +77,11 @@ export async function judge(
     const shown = withoutSecrets(result, target.redact);
     writeFound(shown, options, io);
     return knowledge.judge(shown, !division.isPart);
+  } catch (error) {
+    saving.flush();
+    throw error;
   } finally {
+    saving.cancel();
     calm();
   }
 }
