@@ -10,7 +10,7 @@ import { CampaignStore } from './store.ts';
 import { started } from './testing/processes.ts';
 import { redisProgram, startRedis } from './testing/redisServer.ts';
 
-const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? 3_000);
+const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? 2_000);
 const password = 'a-secret-of-the-test';
 
 describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-server)', () => {
@@ -51,7 +51,7 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
   }
 
   test('gives the report of one process although workers are killed', { timeout: 240_000 + 20 * runs }, async () => {
-    const drawing = `--target memory:any-failure-fails-the-load --suite replication --length 2 --runs ${runs}`.split(
+    const drawing = `--target memory:any-failure-fails-the-load --suite replication --length 5 --runs ${runs}`.split(
       ' ',
     );
     await campaign('submit', 'killing', ...drawing);

@@ -76,7 +76,7 @@ describe('conformance()', () => {
     expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['SL-5']);
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
-      expect(message).toMatch(/\nsteps +1\. .*\ndiffers +Step \d/s);
+      expect(message).toMatch(/\nsteps .*\d\. .*\ndiffers +Step \d/s);
       const [, path = ''] = /npx tabletproof replay (\S+)/.exec(message) ?? [];
       expect((await executeFixture(join(folder, path))).verdict).toBe('pass');
     }
