@@ -316,7 +316,13 @@ export const profiles: Readonly<Record<ProfileName, Profile>> = {
   'starrocks-3.5': { ...may2025, name: 'starrocks-3.5' },
   // statements.md#answers: only later versions show moments in one zone.
   // snapshots.md#hand-over: the main branch still did it the old way when 4.0.0 was released.
-  'starrocks-4.0': { ...starrocksMain, name: 'starrocks-4.0', showsTimesIn: 'session', handOver: 'showFirst', stampsFinishTwice: false },
+  'starrocks-4.0': {
+    ...starrocksMain,
+    name: 'starrocks-4.0',
+    showsTimesIn: 'session',
+    handOver: 'showFirst',
+    stampsFinishTwice: false,
+  },
   'starrocks-main': starrocksMain,
 };
 

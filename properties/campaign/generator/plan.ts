@@ -4,6 +4,7 @@ import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import type { Emphasis, Letter, Start } from './alphabet.ts';
+import { lagByStalling } from './draws/rush.ts';
 import { emphases, type TabletSuite, withShows } from './emphasis.ts';
 import { drawEpisode } from './episodes.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
@@ -56,7 +57,10 @@ export function drawPlan(suite: string, options: PlanOptions, random: Random): P
   const emphasis = capabilities.has('virtualTime')
     ? inVirtualTime(drawn, options)
     : inRealTime(emphases[drawn], profile);
-  return planOf(topology === undefined ? emphasis : onCluster(emphasis, topology), length, capabilities, random);
+  const plan = planOf(topology === undefined ? emphasis : onCluster(emphasis, topology), length, capabilities, random);
+  const stalls =
+    profile.loadsThrough !== 'eachReplica' && capabilities.has('virtualTime') && capabilities.has('stallPublish');
+  return stalls ? { ...plan, opening: plan.opening.map(lagByStalling) } : plan;
 }
 
 /** Where time costs nothing, scenarios also play rare events, and show their states to the properties of statements. */

@@ -125,3 +125,18 @@ const approach: Letter = {
     return { do: 'advance', seconds: stepMs / 1000 };
   },
 };
+
+/**
+ * The same letter of an opening for a release. There a load fails as a whole when its primary replica cannot write, so replicas are
+ * left behind by stalling their publication instead.
+ */
+export function lagByStalling(letter: Letter): Letter {
+  if (letter !== failingWrites && letter !== workingWrites) return letter;
+  const on = letter === failingWrites;
+  const switchable = ({ backends }: State) => backends.filter(({ faults }) => faults.publishStalls !== on);
+  return {
+    kind: 'stallPublish',
+    isEnabled: (state) => switchable(state).length > 0,
+    draw: (state, random) => ({ do: 'stallPublish', backend: oneOf(random, switchable(state)).name, on }),
+  };
+}
