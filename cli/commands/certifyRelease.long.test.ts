@@ -51,22 +51,20 @@ const certify = (...more: readonly string[]) => tabletproof(certifying(...more),
 const short = ['--suite', 'operations', '--runs', '1', '--length', '12', '--shrink', '0'];
 
 // The checker drops the hint in its next round, which may come before the kit has looked: then there is nothing to judge.
-test(
-  'what a release does otherwise than documented is a violation, and none by the shipped list',
-  { retry: 6 },
-  async () => {
-    const before = await config();
-    const unlisted = await certify(...short, '--profile', 'documented-3.4');
-    expect(unlisted.out).toContain('CK-6: another lifetime');
-    expect(unlisted.code).toBe(exits.violates);
-    const listed = await certify(...short, '--deviations', 'starrocks-main');
-    expect(listed.out).toContain('CK-6 (another lifetime) is known, seen');
-    // So short a run leaves much open, but finds no violation.
-    expect(listed.code).toBe(exits.unknown);
-    expect(await config()).toEqual(before);
-  },
-  60_000,
-);
+test('what a release does otherwise than documented is a violation, and none by the shipped list', {
+  retry: 6,
+  timeout: 60_000,
+}, async () => {
+  const before = await config();
+  const unlisted = await certify(...short, '--profile', 'documented-3.4');
+  expect(unlisted.out).toContain('CK-6: another lifetime');
+  expect(unlisted.code).toBe(exits.violates);
+  const listed = await certify(...short, '--deviations', 'starrocks-main');
+  expect(listed.out).toContain('CK-6 (another lifetime) is known, seen');
+  // So short a run leaves much open, but finds no violation.
+  expect(listed.code).toBe(exits.unknown);
+  expect(await config()).toEqual(before);
+});
 
 test(
   'the configuration is what it was after the next run, when the kit was killed',
