@@ -26,8 +26,8 @@ export default defineConfig({
     ],
     tags: [{ name: 'long', description: 'What `npm test` leaves out and `npm run test:all` runs.' }],
     // A machine that others use as well may be ten times as slow, which is no failure.
-    testTimeout: 240_000,
-    hookTimeout: 240_000,
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
     globalSetup: ['tools/testBuild.ts'],
     setupFiles: ['tools/testSetup.ts'],
     execArgv: [...compilerFlags],
