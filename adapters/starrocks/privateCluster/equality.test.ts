@@ -51,10 +51,9 @@ describe.each(cases.map((each, nth) => ({ ...each, nth })))(
       await server.close();
     });
 
-    const tags = place === 0 ? [] : ['long'];
     const seeds = Array.from({ length: seedsOfSystem }, (_, nth) => place * seedsOfSystem + nth + 1);
 
-    test.each(seeds)('over the wire a run is what it is in memory (seed %i)', { tags }, async (seed) => {
+    test.each(seeds)('over the wire a run is what it is in memory (seed %i)', { tags: 'long' }, async (seed) => {
       const draw = seeded(seed * 7919);
       const topology = drawTopology(draw);
       const memory = memoryAdapter(profile, { rules }).open(topology);

@@ -56,7 +56,7 @@ test.each(restoreFileMutants.map((mutant) => [mutant.name, mutant] as const))(
   },
 );
 
-test('every property notices a fault that it is meant for', () => {
+test('every property notices a fault that it is meant for', { tags: 'long' }, () => {
   expect([...noticed].sort()).toEqual([...all].sort());
 });
 
