@@ -34,12 +34,19 @@ export const startProperties: readonly Property[] = [
         // After the first round of the step it is unknown which task was visited when.
         const isFirstRound = step.isRunning
           ? rival?.FailedSched === before?.FailedSched
-          : (rival?.LstSched ?? 0) - step.before.nowMs <= step.profile.schedulerIntervalMs;
+          : (rival?.LstSched ?? 0) - step.before.nowMs <= step.profile.schedulerIntervalMs &&
+            !hadExtraRound(step, waiting);
         const isLonger = before !== undefined && visitedMs(waiting.was) < visitedMs(before);
         return isFirstRound && isLonger && new Set(priorities).size === 1 ? 'later one first' : undefined;
       }),
   },
 ];
+
+/** Whether a task was tried more often than the profile has rounds. One of these tries may have put it behind its rival. */
+function hadExtraRound({ before, profile }: Step, { task, was }: Slots.WaitingRepair): boolean {
+  const rounds = Math.ceil(Math.max(0, visitedMs(task) - before.nowMs) / profile.schedulerIntervalMs);
+  return task.FailedSched - was.FailedSched > rounds;
+}
 
 function visitedMs({ LstVisit }: TaskRow): number {
   return LstVisit ?? -1;
