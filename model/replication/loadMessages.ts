@@ -1,6 +1,6 @@
 import { backendById } from './draft.ts';
 import { nameOf } from './names.ts';
-import type { Acknowledgements } from './rules.ts';
+import type { Acknowledgements } from './rules/writes.ts';
 import type { Backend, LoadTransaction, Replica, State, Table, Tablet } from './state.ts';
 
 /** A tablet of a load with the replicas that hold the data. */

@@ -2,7 +2,7 @@ import { mixScore } from '../decisions/clusterLoad.ts';
 import { asksForLocation, locationsOffered, matchingLocation, type RequiredLocation } from '../decisions/location.ts';
 import type { ComparedReason, RedundancyReason } from '../decisions/redundancyReasons.ts';
 import { backendById, type Draft, tableById } from '../draft.ts';
-import type { RedundancyCandidate } from '../rules.ts';
+import type { RedundancyCandidate } from '../rules/removal.ts';
 import { isAvailable, isHealthy, type Replica, type Tablet } from '../state.ts';
 
 /** The replicas of which any may go first, and why. */

@@ -1,5 +1,5 @@
-import { type Cited, cited } from '../clauses.ts';
-import type { Backend, Replica, State } from './state.ts';
+import { type Cited, cited } from '../../clauses.ts';
+import type { Backend, Replica, State } from '../state.ts';
 
 /** What a change of leader or the restart of a backend does to what the cluster knows. The reference changes none of it (R22). */
 export interface RestartRules {
@@ -13,6 +13,12 @@ export interface RestartRules {
   changesWithRestart(state: State, backend: Backend): Partial<State> | undefined;
   /** The record of a replica once its backend has restarted. */
   replicaAfterRestart(replica: Replica): Replica;
+  /** Whether a new leader knows which replicas are bad. */
+  keepsBadMarks(): boolean;
+  /** Whether a new leader knows which backends are being decommissioned. */
+  keepsDecommissions(): boolean;
+  /** Whether the tablets are checked anew by a new leader. */
+  newLeaderChecks(): boolean;
 }
 
 export const referenceRestartRules: Cited<RestartRules> = {
@@ -21,4 +27,7 @@ export const referenceRestartRules: Cited<RestartRules> = {
   dropsOrphans: cited(['R10', 'R22'], () => true),
   changesWithRestart: cited(['R06'], () => undefined),
   replicaAfterRestart: cited(['R05', 'R06'], (replica) => replica),
+  keepsBadMarks: cited(['R12', 'R22'], () => true),
+  keepsDecommissions: cited(['R14', 'R22'], () => true),
+  newLeaderChecks: cited(['R22'], () => true),
 };
