@@ -34,6 +34,8 @@ export function changeLeader(draft: Draft): Outcome {
   }
   if (!rules.newLeaderChecks()) state.suspects = noOrdinals;
   makeStatistics(draft);
+  // The new leader has not looked for moves yet, so it must do so even if nothing changes any more.
+  state.statistics = { ...state.statistics, seen: undefined };
   draft.changes += 1;
   return done;
 }
