@@ -8,8 +8,11 @@ import { setFlagsFromString } from 'node:v8';
 export const compilerFlags: readonly string[] = [
   '--max-inlined-bytecode-size-cumulative=100',
   '--no-turbo-loop-peeling',
-  '--no-turbo-escape',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
+  // A full collection throws away the compiled code of closures, which every run makes anew: so it should be rare.
+  '--heap-growing-percent=300',
+  // Little survives a step, and the other cores have work of their own.
+  '--no-parallel-scavenge',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=400000'] : []),
 ];
 
 /** Sets them for all threads of this process. Only programs call this: a library has no business doing so. */

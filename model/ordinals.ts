@@ -47,7 +47,7 @@ export function ordinalsIn(set: OrdinalSet): number[] {
 }
 
 function capacityOf({ depth }: OrdinalSet): number {
-  return 32 * 2 ** (depth * BITS);
+  return depth < 5 ? 32 << (depth * BITS) : 32 * 2 ** (depth * BITS);
 }
 
 function bitOf(ordinal: number): number {

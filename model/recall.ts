@@ -21,7 +21,7 @@ export interface RecordedRun<State, Result> {
 
 /** The runs of one state machine. */
 export interface Recall<State, Result> {
-  /** Keeps a run of the reference for as long as its topology is in use. */
+  /** Keeps a run of the reference until the next one. A weak map would keep all of them until a full garbage collection. */
   remember(topology: Topology, run: RecordedRun<State, Result>): void;
   /** The run that was recorded from this topology under this profile, or undefined. */
   recall(topology: Topology, profile: Profile): RecordedRun<State, Result> | undefined;
@@ -29,13 +29,13 @@ export interface Recall<State, Result> {
 
 /** A memory without runs. */
 export function newRecall<State, Result>(): Recall<State, Result> {
-  const runs = new WeakMap<Topology, RecordedRun<State, Result>>();
+  let latest: { readonly topology: Topology; readonly run: RecordedRun<State, Result> } | undefined;
   return {
     remember: (topology, run) => {
-      runs.set(topology, run);
+      latest = { topology, run };
     },
     recall: (topology, profile) => {
-      const run = runs.get(topology);
+      const run = latest?.topology === topology ? latest.run : undefined;
       return run?.profile === profile ? run : undefined;
     },
   };

@@ -1,5 +1,5 @@
 import type { ReplicaVersions } from './decisions/versions.ts';
-import type { Backend, Replica, State, Tablet, Task } from './state.ts';
+import type { Backend, Disk, Partition, Replica, State, Tablet, Task } from './state.ts';
 
 /**
  * Copies with some fields changed, for the values that a step copies all the time. They name every field, because that
@@ -150,4 +150,18 @@ export function openState(state: State): Mutable<State> {
     garbage: state.garbage,
     nextId: state.nextId,
   };
+}
+
+/** The partition with other values in some fields. */
+export function partitionWith(partition: Partition, change: Partial<Partition>): Partition {
+  const { id, indexId, name, replicationNum, visibleVersion, committedVersion, firstTablet, buckets } = partition;
+  return Object.assign(
+    { id, indexId, name, replicationNum, visibleVersion, committedVersion, firstTablet, buckets },
+    change,
+  );
+}
+
+/** The disk with other values in some fields. */
+export function diskWith({ path, pathHash, medium, totalBytes, usedBytes, online }: Disk, change: Partial<Disk>): Disk {
+  return Object.assign({ path, pathHash, medium, totalBytes, usedBytes, online }, change);
 }

@@ -41,8 +41,8 @@ function remainsSuspect(draft: Draft, tablet: Tablet, waiting: Set<number>): boo
   setUnhealthySince(draft, tablet, sinceMs);
   const isWaiting = !isQueued(draft, tablet);
   if (isWaiting && draft.state.hints.length > 0) waiting.add(homeOf(draft.state, tablet)?.partition.id ?? -1);
-  const isDue = draft.rules.checks(tablet.bucket) && isReady(draft, tablet, diagnosis, sinceMs);
-  if (isDue && isWaiting && mayHaveSource(draft, tablet, diagnosis)) enqueue(draft, tablet, diagnosis);
+  const isDue = isWaiting && draft.rules.checks(tablet.bucket) && isReady(draft, tablet, diagnosis, sinceMs);
+  if (isDue && mayHaveSource(draft, tablet, diagnosis)) enqueue(draft, tablet, diagnosis);
   return true;
 }
 

@@ -30,7 +30,7 @@ function tick(draft: Draft, mayGoOn: boolean): void {
   const { nowMs, config } = draft.state;
   const before = draft.changes;
   if (nowMs % config.heartbeatIntervalMs === 0 && hasNews(draft)) heartbeat(draft);
-  if (draft.state.loads.length > 0) publishCommitted(draft);
+  if (draft.state.loads.length > 0 && (mayGoOn || draft.changes !== before)) publishCommitted(draft);
   if (draft.state.running.length > 0 || draft.state.abandoned.length > 0) progressClones(draft);
   if (nowMs % config.checkerIntervalMs === 0 && hasToCheck(draft.state)) checkTablets(draft);
   if (nowMs % config.statisticsIntervalMs === 0 && canDismiss(draft)) dismissEmptied(draft);

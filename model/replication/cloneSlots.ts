@@ -9,8 +9,10 @@ export function slotKey({ backendId, pathHash }: CloneEnd): string {
 
 /** The end of a clone that a key of the pool names. */
 export function endOfKey(key: string | number): CloneEnd {
-  const [backendId, pathHash] = String(key).split('/');
-  return { backendId: Number(backendId), pathHash: pathHash ?? '-1' };
+  const text = String(key);
+  const slash = text.indexOf('/');
+  if (slash < 0) return { backendId: Number(text), pathHash: '-1' };
+  return { backendId: Number(text.slice(0, slash)), pathHash: text.slice(slash + 1) };
 }
 
 type NamedPath = Pick<Disk, 'pathHash'>;

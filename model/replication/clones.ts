@@ -9,8 +9,14 @@ import { end, putTask } from './tasks.ts';
 /** Lets every running clone go on to the present: reports arrive, silent ones time out (R10, R28). */
 export function progressClones(draft: Draft): void {
   for (const task of draft.state.running) progress(draft, task);
-  for (const task of draft.state.abandoned) reportLate(draft, task);
+  const { abandoned, backends } = draft.state;
+  if (abandoned.length === 0 || (silent?.abandoned === abandoned && silent.backends === backends)) return;
+  for (const task of abandoned) reportLate(draft, task);
+  if (draft.state.abandoned === abandoned) silent = { abandoned, backends };
 }
+
+/** Abandoned clones of which none reports. A stalled backend gathers hundreds, and they need not be asked again in every round. */
+let silent: Pick<Draft['state'], 'abandoned' | 'backends'> | undefined;
 
 /** When the next running clone reports or runs out of time. */
 export function nextReportMs(draft: Draft): number {

@@ -13,11 +13,18 @@ export function newCopy(backendId: number): Copy {
 /** The copy with one more rowset; versions that it already holds are not stored twice. */
 export function withRowset(copy: Copy, rowset: Rowset): Copy {
   if (rowset.last <= copy.version) return copy;
+  if (isNext(copy, rowset))
+    return { backendId: copy.backendId, version: rowset.last, rowsets: [...copy.rowsets, rowset] };
   if (copy.rowsets.some((other) => other.first <= rowset.first && rowset.last <= other.last)) return copy;
   const kept = copy.rowsets.filter((other) => other.first < rowset.first || other.last > rowset.last);
   const rowsets = [...kept, rowset];
   if (kept.length > 0) rowsets.sort((left, right) => left.first - right.first);
   return { backendId: copy.backendId, version: contiguousFrom(copy.version, rowsets), rowsets };
+}
+
+/** The usual case, which needs no sorting: the copy has no gap, and the rowset continues it. */
+function isNext({ version, rowsets }: Copy, { first }: Rowset): boolean {
+  return first === version + 1 && (rowsets.at(-1)?.last ?? 0) === version;
 }
 
 /**

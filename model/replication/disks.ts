@@ -1,6 +1,6 @@
 import { ordinalsIn } from '../ordinals.ts';
 import type { FillDisk, OnDisk, Outcome } from '../scenario.ts';
-import { backendWith } from './change.ts';
+import { backendWith, diskWith } from './change.ts';
 import { addPaths, removePaths } from './cloneSlots.ts';
 import { cancelClonesOn } from './clones.ts';
 import { backendNamed, copyOn, type Draft, putBackend, putTablet, tabletAt, withoutCopy } from './draft.ts';
@@ -12,7 +12,7 @@ export function failDisk(draft: Draft, command: OnDisk<'failDisk'>): Outcome {
   const found = diskAt(draft, command, true);
   if (typeof found === 'string') return refused(found);
   const { backend, disk } = found;
-  putDisk(draft, backend, { ...disk, online: false });
+  putDisk(draft, backend, diskWith(disk, { online: false }));
   cancelClonesOn(draft, { backendId: backend.id, pathHash: disk.pathHash });
   removePaths(draft, backend, [disk]);
   destroyCopies(draft, backend, disk);
@@ -24,7 +24,7 @@ export function replaceDisk(draft: Draft, command: OnDisk<'replaceDisk'>): Outco
   const found = diskAt(draft, command, false);
   if (typeof found === 'string') return refused(found);
   const { backend, disk } = found;
-  putDisk(draft, backend, { ...disk, online: true, usedBytes: 0 });
+  putDisk(draft, backend, diskWith(disk, { online: true, usedBytes: 0 }));
   addPaths(draft, backend, [disk]);
   return done;
 }
@@ -37,7 +37,7 @@ export function fillDisk(draft: Draft, command: FillDisk): Outcome {
   if (command.usedBytes < 0 || command.usedBytes > disk.totalBytes) {
     return refused(`the disk has ${disk.totalBytes} bytes, of which ${command.usedBytes} cannot be used`);
   }
-  putDisk(draft, backend, { ...disk, usedBytes: command.usedBytes });
+  putDisk(draft, backend, diskWith(disk, { usedBytes: command.usedBytes }));
   return done;
 }
 

@@ -2,7 +2,7 @@ import { addOrdinal, noOrdinals, type OrdinalSet, ordinalsIn, removeOrdinal } fr
 import { at, set } from '../vector.ts';
 import { type Mutable, openState, tabletWith } from './change.ts';
 import type { Rules } from './rules.ts';
-import type { Backend, Copy, Partition, Replica, State, Table, Tablet } from './state.ts';
+import type { Backend, Copy, Partition, Replica, State, Table, Tablet, Task } from './state.ts';
 import { account } from './usage.ts';
 
 /** Picks one of `count` allowed continuations, 0 up to `count` - 1. */
@@ -24,10 +24,13 @@ export interface Draft {
   changes: number;
 }
 
-/** Maps that a step copies when it first changes them. */
+/** Collections that a step copies when it first changes them. */
 export interface OwnMaps {
   usedBytes: Map<string, number> | undefined;
   replicaCounts: Map<string, number> | undefined;
+  holdings: Map<number, OrdinalSet> | undefined;
+  scheduled: Set<number> | undefined;
+  history: Task[] | undefined;
 }
 
 /** Opens a step over `state`. */
@@ -37,7 +40,13 @@ export function open(rules: Rules, state: State, choose: Choose): Draft {
     choose,
     state: openState(state),
     touched: new Set(),
-    own: { usedBytes: undefined, replicaCounts: undefined },
+    own: {
+      usedBytes: undefined,
+      replicaCounts: undefined,
+      holdings: undefined,
+      scheduled: undefined,
+      history: undefined,
+    },
     changes: 0,
   };
 }
@@ -87,6 +96,7 @@ function updateHoldings(
   before: readonly Replica[] | undefined,
   after: readonly Replica[],
 ): void {
+  if (before?.length === after.length && before.every((was, nth) => was.backendId === after[nth]?.backendId)) return;
   for (const { backendId } of before ?? []) {
     if (!isOn(after, backendId)) putHolding(draft, backendId, removeOrdinal(holdingOf(draft, backendId), ordinal));
   }
@@ -105,8 +115,9 @@ function holdingOf(draft: Draft, backendId: number): OrdinalSet {
   return draft.state.holdings.get(backendId) ?? noOrdinals;
 }
 
-function putHolding(draft: Draft, backendId: number, holding: OrdinalSet): void {
-  draft.state.holdings = new Map(draft.state.holdings).set(backendId, holding);
+function putHolding({ own, state }: Draft, backendId: number, holding: OrdinalSet): void {
+  if (own.holdings === undefined || own.holdings !== state.holdings) own.holdings = new Map(state.holdings);
+  state.holdings = own.holdings.set(backendId, holding);
 }
 
 /** Tells the checker to look at a tablet. */
@@ -139,8 +150,15 @@ export function withoutCopy(tablet: Tablet, backendId: number): Tablet {
   return tabletWith(tablet, { copies: tablet.copies.filter((copy) => copy.backendId !== backendId) });
 }
 
-export function backendById(state: State, id: number): Backend | undefined {
-  return state.backends.find((backend) => backend.id === id);
+export function backendById({ backends }: State, id: number): Backend | undefined {
+  const place = placeOfBackend(backends, id);
+  return place < 0 ? undefined : backends[place];
+}
+
+/** Where a backend is listed, or -1. A loop, because nothing is asked more often, and `findIndex` needs a new function each time. */
+export function placeOfBackend(backends: readonly Backend[], id: number): number {
+  for (let place = 0; place < backends.length; place += 1) if (backends[place]?.id === id) return place;
+  return -1;
 }
 
 export function backendNamed(state: State, name: string): Backend | undefined {
@@ -152,13 +170,21 @@ export function putBackend(draft: Draft, backend: Backend): void {
   draft.state.backends = draft.state.backends.map((other) => (other.id === backend.id ? backend : other));
 }
 
-export function tableById(state: State, id: number): Table | undefined {
-  return state.tables.find((table) => table.id === id);
+export function tableById({ tables }: State, id: number): Table | undefined {
+  if (tables[lastTable]?.id !== id) lastTable = Math.max(0, placeOfTable(tables, id));
+  return tables[lastTable]?.id === id ? tables[lastTable] : undefined;
+}
+
+/** Where a table was found last. A step mostly asks for the same one, and there may be thousands. */
+let lastTable = 0;
+
+function placeOfTable(tables: readonly Table[], id: number): number {
+  return tables.findIndex((table) => table.id === id);
 }
 
 export function putTable(draft: Draft, table: Table): void {
   const tables = draft.state.tables.slice();
-  const nth = tables.findIndex(({ id }) => id === table.id);
+  const nth = tables[lastTable]?.id === table.id ? lastTable : placeOfTable(tables, table.id);
   if (nth >= 0) tables[nth] = table;
   draft.state.tables = tables;
 }

@@ -1,5 +1,12 @@
-import type { BackendFacts, Diagnosis, ReplicaFacts, TabletFacts } from './decisions/health.ts';
-import { type Draft, tableById } from './draft.ts';
+import {
+  type BackendFacts,
+  type Diagnosis,
+  diagnose,
+  type ReplicaFacts,
+  type TabletFacts,
+} from './decisions/health.ts';
+import { keepDiagnosis, knownDiagnosis } from './diagnoses.ts';
+import { type Draft, placeOfBackend, tableById } from './draft.ts';
 import type { Backend, Partition, Replica, State, Table, Tablet } from './state.ts';
 
 /** A tablet's table and partition. */
@@ -28,9 +35,15 @@ export function factsOf(state: State, tablet: Tablet): TabletFacts | undefined {
 }
 
 /** The diagnosis of a tablet, or undefined when its table is gone. */
-export function diagnosisOf(draft: Draft, tablet: Tablet): Diagnosis | undefined {
-  const facts = factsOf(draft.state, tablet);
-  return facts === undefined ? undefined : draft.rules.diagnose(facts, draft.state.config);
+export function diagnosisOf({ rules, state }: Draft, tablet: Tablet): Diagnosis | undefined {
+  // Another diagnosis than the reference's may depend on the time in any way.
+  const isUsual = rules.diagnose === diagnose;
+  const known = isUsual ? knownDiagnosis(state, tablet) : undefined;
+  if (known !== undefined) return known;
+  const facts = factsOf(state, tablet);
+  const diagnosis = facts === undefined ? undefined : rules.diagnose(facts, state.config);
+  if (isUsual && diagnosis !== undefined) keepDiagnosis(state, tablet, diagnosis);
+  return diagnosis;
 }
 
 /** Whether somebody wants this tablet to be repaired first. */
@@ -47,7 +60,7 @@ let latest:
 
 /** The facts of all backends; a round judges many tablets at the same moment, so the latest ones are kept. */
 function clusterFacts({ backends, nowMs }: State): readonly BackendFacts[] {
-  if (latest?.of !== backends || latest.nowMs !== nowMs) {
+  if (latest?.of !== backends || (latest.nowMs !== nowMs && !latest.facts.every(({ alive }) => alive))) {
     latest = { of: backends, nowMs, facts: backends.map((backend) => backendFacts(nowMs, backend)) };
   }
   return latest.facts;
@@ -65,8 +78,9 @@ function backendFacts(nowMs: number, backend: Backend): BackendFacts {
 }
 
 function replicaFacts(replica: Replica, facts: readonly BackendFacts[], { backends, nowMs }: State): ReplicaFacts {
+  const place = placeOfBackend(backends, replica.backendId);
   return {
-    backend: facts.find((_, nth) => backends[nth]?.id === replica.backendId),
+    backend: place < 0 ? undefined : facts[place],
     version: replica.version,
     lastFailedVersion: replica.lastFailedVersion,
     lastSuccessVersion: replica.lastSuccessVersion,

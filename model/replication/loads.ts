@@ -1,5 +1,5 @@
 import type { BeginLoad, Load, Outcome } from '../scenario.ts';
-import { replicaWith, tabletWith } from './change.ts';
+import { partitionWith, replicaWith, tabletWith } from './change.ts';
 import { withRowset } from './copies.ts';
 import { hasPublished, type ReplicaVersions } from './decisions/versions.ts';
 import {
@@ -14,7 +14,6 @@ import {
   tabletAt,
   tabletsOf,
   takeId,
-  withCopy,
 } from './draft.ts';
 import { lostReplicas, quorumFailure, type Success } from './loadMessages.ts';
 import { splitName, tableNamed } from './names.ts';
@@ -23,12 +22,12 @@ import type { Backend, Copy, LoadTransaction, Replica, Rowset, Table, Tablet, Ta
 
 /** A load from plan to publish (R02, R03). */
 export function load(draft: Draft, command: Load): Outcome {
-  const begun = beginLoad(draft, { ...command, do: 'beginLoad' });
+  const begun = beginLoad(draft, command);
   return begun.kind === 'done' ? commitLoad(draft, command.load) : begun;
 }
 
 /** Plan and distribution: the targets are fixed and the data is written to them, invisible so far. */
-export function beginLoad(draft: Draft, command: BeginLoad): Outcome {
+export function beginLoad(draft: Draft, command: BeginLoad | Load): Outcome {
   const { state, rules } = draft;
   const table = tableNamed(state, command.table);
   if (table === undefined) return refused(`Unknown table '${splitName(command.table).table}'`);
@@ -180,7 +179,7 @@ function commit(
     const partition = current.partitions[index];
     if (partition === undefined) return 0;
     const version = draft.rules.nextVersion(partition.committedVersion, draft.state.loads.length);
-    current = putPartition(draft, current, index, { ...partition, committedVersion: version });
+    current = putPartition(draft, current, index, partitionWith(partition, { committedVersion: version }));
     return version;
   });
   for (const { tablet, replicas } of successes) {
@@ -247,17 +246,20 @@ function publishWhereStored(draft: Draft, transaction: LoadTransaction, { ordina
   const tablet = tabletAt(draft, ordinal);
   if (tablet === undefined) return;
   const version = versionIn(transaction, tablet);
-  let changed = tablet;
+  const rowset = { first: version, last: version, loads: [transaction.label] };
+  let { copies } = tablet;
   const replicas = tablet.replicas.map((replica) => {
     if (!written.includes(replica.id)) return replica;
-    const copy = publishedCopy(draft, tablet, replica, { first: version, last: version, loads: [transaction.label] });
+    const copy = publishedCopy(draft, tablet, replica, rowset);
     if (copy === undefined) return replica;
-    if (copy !== copyOn(tablet, replica.backendId)) changed = withCopy(changed, copy);
+    if (copy !== copyOn(tablet, replica.backendId))
+      copies = copies.map((other) => (other.backendId === copy.backendId ? copy : other));
     const isNew = hasAllBefore(draft, replica, version) && !hasPublished(replica, version);
     return isNew ? withVersions(replica, draft.rules.afterPublish(replica, version, true)) : replica;
   });
-  if (replicas.some((replica, nth) => replica !== tablet.replicas[nth])) changed = tabletWith(changed, { replicas });
-  if (changed !== tablet) putTablet(draft, changed);
+  if (replicas.some((replica, nth) => replica !== tablet.replicas[nth]))
+    putTablet(draft, tabletWith(tablet, { replicas, copies }));
+  else if (copies !== tablet.copies) putTablet(draft, tabletWith(tablet, { copies }));
 }
 
 /** Whether a replica lacks nothing that was committed before this version; what it has missed since does not matter here. */
@@ -266,7 +268,7 @@ function hasAllBefore({ rules }: Draft, replica: Replica, version: number): bool
 }
 
 function withoutFailure(replica: Replica): Replica {
-  return replicaWith(replica, { lastFailedVersion: -1 });
+  return replica.lastFailedVersion === -1 ? replica : replicaWith(replica, { lastFailedVersion: -1 });
 }
 
 /** What the backend of a replica holds once it has put the rowset in place; undefined when it cannot. */
@@ -297,7 +299,7 @@ function makeVisible(draft: Draft, table: Table, transaction: LoadTransaction, r
     const partition = current.partitions[index];
     const version = transaction.versions[nth];
     if (partition === undefined || version === undefined || !draft.rules.publicationCovers('version', nth)) return;
-    current = putPartition(draft, current, index, { ...partition, visibleVersion: version });
+    current = putPartition(draft, current, index, partitionWith(partition, { visibleVersion: version }));
   });
   for (const success of ready) markLate(draft, success, versionIn(transaction, success.tablet));
 }
@@ -319,7 +321,12 @@ function publishInPart(draft: Draft, table: Table, transaction: LoadTransaction,
     const partition = current.partitions[index];
     const version = versions[nth] ?? 0;
     if (partition === undefined) return;
-    current = putPartition(draft, current, index, { ...partition, committedVersion: version, visibleVersion: version });
+    current = putPartition(
+      draft,
+      current,
+      index,
+      partitionWith(partition, { committedVersion: version, visibleVersion: version }),
+    );
   });
   const part = { ...transaction, partitions, versions };
   for (const write of transaction.writes) {

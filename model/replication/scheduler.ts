@@ -70,13 +70,12 @@ function visit(draft: Draft, waiting: Task): void {
   }
   const { visibleVersion, committedVersion } = home.partition;
   const nowMs = draft.state.nowMs;
-  const { status } = diagnosis;
-  const visited = taskWith(waiting, { lastVisitedMs: nowMs, visibleVersion, committedVersion });
+  const { status } = waiting.type === 'BALANCE' ? waiting : diagnosis;
+  const task = taskWith(waiting, { lastVisitedMs: nowMs, visibleVersion, committedVersion, status });
   if (waiting.type === 'BALANCE') {
-    moveReplica(draft, visited, tablet, diagnosis, home);
+    moveReplica(draft, task, tablet, diagnosis, home);
     return;
   }
-  const task = taskWith(visited, { status });
   if (home.table.altering && !draft.rules.repairsDuringSchemaChange(status)) {
     retry(draft, task, `table is in alter process, but tablet status is ${status}`);
     return;

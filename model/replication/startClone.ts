@@ -16,7 +16,11 @@ export function startFullClone(
   destination: CloneEnd,
 ): void {
   const versions = { version: -1, lastFailedVersion: partition.committedVersion, lastSuccessVersion: -1 };
-  const replica = newReplica({ id: takeId(draft), ...destination }, versions, 'CLONE');
+  const replica = newReplica(
+    { id: takeId(draft), backendId: destination.backendId, pathHash: destination.pathHash },
+    versions,
+    'CLONE',
+  );
   const grown = tabletWith(tablet, { replicas: [...tablet.replicas, replica] });
   putTablet(draft, withCopy(grown, blankCopy(destination.backendId)));
   suspect(draft, tablet.ordinal);

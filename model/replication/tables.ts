@@ -1,5 +1,5 @@
 import type { AlterReplicationNum, AlterWriteQuorum, CreateTable, DropTable, Medium, Outcome } from '../scenario.ts';
-import { newReplica } from './change.ts';
+import { newReplica, partitionWith } from './change.ts';
 import { newCopy } from './copies.ts';
 import type { WriteQuorum } from './decisions/quorum.ts';
 import { INITIAL_VERSION, newVersions } from './decisions/versions.ts';
@@ -83,7 +83,7 @@ export function alterReplicationNum(draft: Draft, command: AlterReplicationNum):
   const refusal = unfitReplicationNum(draft, replicationNum);
   if (refusal !== undefined) return refused(refusal);
   const partitions = table.partitions.map((partition) =>
-    named === undefined || partition.name === named ? { ...partition, replicationNum } : partition,
+    named === undefined || partition.name === named ? partitionWith(partition, { replicationNum }) : partition,
   );
   putTable(draft, {
     ...table,
@@ -149,7 +149,7 @@ function unfitReplicationNum(draft: Draft, replicationNum: number): string | und
 function createPartition(draft: Draft, tableId: number, name: string, index: number, table: CreateTable): Partition {
   const firstTablet = draft.state.tablets.size;
   const { buckets, replicationNum } = table;
-  const partition = { id: takeId(draft), indexId: takeId(draft), name, replicationNum, firstTablet, buckets };
+  const [id, indexId] = [takeId(draft), takeId(draft)];
   const available = draft.state.backends.filter((backend) => takesReplicas(draft, backend));
   const start = available.length > 1 ? draft.choose(available.length) : 0;
   for (let bucket = 0; bucket < table.buckets; bucket += 1) {
@@ -169,7 +169,7 @@ function createPartition(draft: Draft, tableId: number, name: string, index: num
       hosts.filter((host) => host !== undefined),
     );
   }
-  return { visibleVersion: 1, committedVersion: 1, ...partition };
+  return { id, indexId, name, replicationNum, visibleVersion: 1, committedVersion: 1, firstTablet, buckets };
 }
 
 type NewTablet = Pick<Tablet, 'tableId' | 'partition' | 'bucket' | 'medium' | 'rowBytes'>;

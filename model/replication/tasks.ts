@@ -15,12 +15,12 @@ export function enqueue(draft: Draft, tablet: Tablet, { status, priority }: Diag
   const queued = Math.max(state.pending.length, state.running.length);
   if (!rules.admitsTask(queued, state.config.maxSchedulingTablets, urgent)) return;
   const origin = urgent ? rules.hintedPriority(priority) : priority;
-  queue(draft, { ...newTask(draft, tablet), status, originalPriority: origin, priority: origin });
+  queue(draft, Object.assign(newTask(draft, tablet), { status, originalPriority: origin, priority: origin }));
 }
 
 /** Puts a move into the queue (R27). */
-export function enqueueMove(draft: Draft, tablet: Tablet, move: Move): void {
-  queue(draft, { ...newTask(draft, tablet), type: 'BALANCE', ...move });
+export function enqueueMove(draft: Draft, tablet: Tablet, { balance, source, destination }: Move): void {
+  queue(draft, taskWith(newTask(draft, tablet), { type: 'BALANCE', balance, source, destination }));
 }
 
 /** Which replica a move is about, where it goes, and what that evens out. */
@@ -34,7 +34,20 @@ function queue(draft: Draft, task: Task): void {
   const { state } = draft;
   state.pending = [...state.pending, task];
   draft.changes += 1;
-  state.scheduled = new Set(state.scheduled).add(task.ordinal);
+  ownScheduled(draft).add(task.ordinal);
+}
+
+function ownScheduled({ own, state }: Draft): Set<number> {
+  if (own.scheduled === undefined || own.scheduled !== state.scheduled) own.scheduled = new Set(state.scheduled);
+  state.scheduled = own.scheduled;
+  return own.scheduled;
+}
+
+function addToHistory({ own, state, rules }: Draft, task: Task): void {
+  if (own.history === undefined || own.history !== state.history) own.history = state.history.slice();
+  state.history = own.history;
+  if (own.history.length >= rules.historyLength(state.config.historyLimit)) own.history.shift();
+  own.history.push(task);
 }
 
 /** A repair task about which nothing is known yet. */
@@ -109,16 +122,10 @@ export function end(draft: Draft, task: Task, ended: TaskState, message: string)
   if (task.state === 'PENDING' && ended !== 'FINISHED' && !rules.purgeKeepsSlots()) freeAllSlots(draft);
   state.pending = state.pending.filter((other) => other.id !== task.id);
   state.running = state.running.filter((other) => other.id !== task.id);
-  if (rules.freesTablet(ended, task.type)) {
-    const scheduled = new Set(state.scheduled);
-    scheduled.delete(task.ordinal);
-    state.scheduled = scheduled;
-  }
+  if (rules.freesTablet(ended, task.type)) ownScheduled(draft).delete(task.ordinal);
   if (ended !== 'FINISHED' && rules.removesUnfinishedCopy(ended, task.type)) removeUnfinishedCopy(draft, task);
   const row = taskWith(task, { state: ended, finishedMs: state.nowMs, message: rules.reasonFor(ended, message) });
-  const { history } = state;
-  const most = rules.historyLength(state.config.historyLimit);
-  state.history = [...(history.length < most ? history : history.slice(1)), row];
+  addToHistory(draft, row);
   suspect(draft, task.ordinal);
 }
 

@@ -64,8 +64,7 @@ function watchHistory(): Watcher {
     }
     if (command.do === 'showProc' && command.path === '/cluster_balance/history_tablets')
       judgeListing(step, say, ended);
-    const { before } = step;
-    if (before.pending === after.pending && before.running === after.running && after.ended.length === 0) return;
+    if (Tasks.areUnchanged(step)) return;
     ended += after.ended.length;
     for (const task of Tasks.allIn(after)) judgeState(say, task);
     judgeVanished(step, say);

@@ -62,7 +62,7 @@ function judgeWholeness(step: Step, say: Say, before: TabletView, after: TabletV
 
 /** Where no backend is free a lost replica makes room first (health.md#what-the-kit-demands). */
 function wasForced({ after }: Step, { tabletId }: TabletView): boolean {
-  return after.ended.some((task) => task.TabletId === tabletId && task.Status === 'FORCE_REDUNDANT');
+  return Tasks.endedFor(after, tabletId).some((task) => task.Status === 'FORCE_REDUNDANT');
 }
 
 /** Whether the tablet has all of its replicas, on backends that nothing ails, and none beyond those but an unfinished one. */
@@ -173,14 +173,13 @@ function watchLeftovers(): Watcher {
   const sound = new Set<string>();
   return (step, say) => {
     if (!isUndisturbed(step)) {
-      moved.clear();
-      sound.clear();
+      if (moved.size > 0) moved.clear();
+      if (sound.size > 0) sound.clear();
       return;
     }
     const { before, after } = step;
-    const running = new Set(before.running.map(Tasks.identity));
     for (const task of Tasks.allIn(after).filter(Tasks.isMove)) {
-      if (!running.has(Tasks.identity(task))) sound.add(Tasks.identity(task));
+      if (Tasks.sameIn(before.running, task) === undefined) sound.add(Tasks.identity(task));
       if (task.State === 'FINISHED' && sound.has(Tasks.identity(task))) moved.set(task.TabletId, task);
     }
     for (const [tabletId, task] of moved) if (judgeLeftover(step, say, task)) moved.delete(tabletId);
@@ -193,6 +192,7 @@ function watchInheritedMoves(): Watcher {
   let inherited: readonly TaskRow[] = [];
   return (step, say) => {
     const { command, after } = step;
+    if (finished.length + inherited.length + after.ended.length === 0) return;
     if (command.do === 'changeLeader') [finished, inherited] = [[], finished];
     else if (!Faults.areAbsent(step)) [finished, inherited] = [[], []];
     else if (after.ended.length > 0) {

@@ -134,8 +134,8 @@ function otherPlace({ before, after }: Step, tablet: TabletView, medium: Medium)
 
 /** Each medium is balanced by itself, and a release rounds the share of every backend up (balancing.md#moves-by-disk-use). */
 function judgeNumber(step: Step, say: Say): void {
-  const limit = movesAllowed(step.ledger);
-  if (step.command.do !== 'advance' || limit === undefined) return;
+  const limit = step.command.do === 'advance' ? movesAllowed(step.ledger) : undefined;
+  if (limit === undefined) return;
   const isOpen = ({ State }: TaskRow): boolean => State === 'PENDING' || State === 'RUNNING';
   const open = movesIn(step).filter(isOpen);
   if (open.length === 0) return;

@@ -2,7 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import type { Medium } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
-import { Cluster, type Property, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, type Property, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 import { documentedCoefficient } from './loadLaws.ts';
 import { mediums, offers, shareOf } from './moves.ts';
 
@@ -105,9 +105,8 @@ function oldestMs({ profile }: Step): number {
 }
 
 /** With a mark above 75 % the documented line rises above 1; a system may cut it off there. */
-function coefficientsAt(share: number, highWater: number): readonly number[] {
-  const coefficient = documentedCoefficient(share, highWater);
-  return [coefficient, Math.min(1, coefficient)];
+function isOnLine(shown: number, documented: number): boolean {
+  return isClose(shown, documented, 2 * PRINTED) || isClose(shown, Math.min(1, documented), 2 * PRINTED);
 }
 
 /** The documents speak of the disks of a backend as a whole, so one with several media says nothing. */
@@ -125,8 +124,8 @@ function judgeCoefficients(
     say.exercised();
     if (!isClose(CapCoeff + ReplCoeff, 1, PRINTED))
       say.violated('coefficients do not sum to 1', `backend ${BeId} has the coefficients ${CapCoeff} and ${ReplCoeff}`);
-    const expected = marks.flatMap((mark) => coefficientsAt(shareOf(row), mark));
-    if (!expected.some((each) => isClose(CapCoeff, each, 2 * PRINTED)))
+    const expected = marks.map((mark) => documentedCoefficient(shareOf(row), mark));
+    if (!expected.some((each) => isOnLine(CapCoeff, each)))
       say.violated(
         'off the curve',
         `backend ${BeId} uses ${shareOf(row)} with coefficient ${CapCoeff}, expected ${expected[0]}`,
@@ -138,7 +137,7 @@ function judgeCoefficients(
 interface Counts {
   readonly of: Map<string, number>;
   readonly mediums: Map<number, Medium>;
-  places: string;
+  backends: readonly BackendView[];
   changedMs: number;
   judged: boolean;
   /** Whether a table was dropped, whose replicas a target may count until they are erased. */
@@ -146,7 +145,14 @@ interface Counts {
 }
 
 function watchCounts(): Watcher {
-  const counts: Counts = { of: new Map(), mediums: new Map(), places: '', changedMs: 0, judged: false, dropped: false };
+  const counts: Counts = {
+    of: new Map(),
+    mediums: new Map(),
+    backends: [],
+    changedMs: 0,
+    judged: false,
+    dropped: false,
+  };
   return (step, say) => {
     follow(step, counts);
     const { nowMs } = step.after;
@@ -239,17 +245,16 @@ function judgeCount(seen: Observation, say: Say, counts: Counts, medium: Medium,
 
 function follow({ command, before, after }: Step, counts: Counts): void {
   if (command.do === 'dropTable') counts.dropped = true;
-  const places = before.backends === after.backends && counts.places !== '' ? counts.places : placesOf(after.backends);
   // A failed clone has left no replica, but the statistics may have counted it while it ran.
-  let isChanged = places !== counts.places || after.ended.length > 0;
-  counts.places = places;
+  let isChanged = !hasSamePlaces(counts.backends, after.backends) || after.ended.length > 0;
+  counts.backends = after.backends;
   for (const index of after.touched) {
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
     const medium = (is === undefined ? undefined : Cluster.table(after, is.table)?.medium) ?? counts.mediums.get(index);
     if (medium === undefined) continue;
     counts.mediums.set(index, medium);
-    if (placementOf(was) === placementOf(is)) continue;
+    if (Tablets.agreeIn('ReplicaId', was, is)) continue;
     isChanged = true;
     enter(counts, was, medium, -1);
     enter(counts, is, medium, 1);
@@ -266,20 +271,19 @@ function enter({ of }: Counts, tablet: TabletView | undefined, medium: Medium, b
   }
 }
 
-function placementOf(tablet: TabletView | undefined): string {
-  return tablet?.replicas.map((row) => `${row.ReplicaId}@${row.BackendId}`).join() ?? '';
-}
-
 function mediumOnBackend(backendId: string, medium: Medium): string {
   return `${backendId}/${medium}`;
 }
 
-/** Which paths there are, and what others have there: how full they are does not matter here. */
-function placesOf(backends: readonly BackendView[]): string {
-  return backends
-    .map(({ id, alive, decommissioned, disks, foreignReplicas = 0 }) => {
-      const paths = disks.map(({ pathHash, online }) => `${pathHash}${online ? '' : '!'}`);
-      return `${id} ${alive} ${decommissioned} +${foreignReplicas}:${paths.join()}`;
-    })
-    .join(';');
+/** Whether the same paths are there, and others have as much on them: how full they are does not matter here. */
+function hasSamePlaces(before: readonly BackendView[], after: readonly BackendView[]): boolean {
+  return before === after || (before.length === after.length && after.every((is, nth) => isSamePlace(before[nth], is)));
+}
+
+function isSamePlace(was: BackendView | undefined, is: BackendView): boolean {
+  if (was?.id !== is.id || was.alive !== is.alive || was.decommissioned !== is.decommissioned) return false;
+  if ((was.foreignReplicas ?? 0) !== (is.foreignReplicas ?? 0) || was.disks.length !== is.disks.length) return false;
+  return is.disks.every(
+    ({ pathHash, online }, nth) => was.disks[nth]?.pathHash === pathHash && was.disks[nth].online === online,
+  );
 }

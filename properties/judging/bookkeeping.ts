@@ -18,16 +18,18 @@ import * as Tablets from './tablets.ts';
  * @param profile gives the lifetime of hints.
  */
 export function enter(ledger: Ledger, command: Command, outcome: Outcome, after: Observation, profile: Profile): void {
-  if (!Faults.isQuiet(command)) for (const load of ledger.inFlight.values()) load.disturbed = true;
+  if (ledger.inFlight.size > 0 && !Faults.isQuiet(command))
+    for (const load of ledger.inFlight.values()) load.disturbed = true;
   if (outcome.kind === 'refused') enterFailure(ledger, command);
   else if (outcome.kind === 'indefinite') enterUncertainty(ledger, command);
   else if (!isSnapshotCommand(command)) enterSuccess(ledger, command, outcome, after, profile);
-  forgetDeparted(ledger, after);
+  if (!Faults.areNone(ledger)) forgetDeparted(ledger, after);
 }
 
 /** A backend that was decommissioned may leave by itself, and its faults with it. */
 function forgetDeparted(ledger: Ledger, after: Observation): void {
   for (const faults of Faults.inForce(ledger)) {
+    if (faults.size === 0) continue;
     for (const name of faults) if (Cluster.backendNamed(after, name) === undefined) faults.delete(name);
   }
 }

@@ -79,9 +79,11 @@ export function backendName(observation: Observation, id: string): string {
 
 /** Whether the same backends are there, each as alive as before; how full their disks are changes all the time. */
 export function hasSameBackends(before: Observation, after: Observation): boolean {
-  const standing = ({ backends }: Observation): string =>
-    backends.map(({ id, alive, decommissioned }) => `${id} ${alive} ${decommissioned}`).join();
-  return before.backends === after.backends || standing(before) === standing(after);
+  const isAsBefore = ({ id, alive, decommissioned }: BackendView, nth: number): boolean => {
+    const was = before.backends[nth];
+    return was?.id === id && was.alive === alive && was.decommissioned === decommissioned;
+  };
+  return before.backends.length === after.backends.length && after.backends.every(isAsBefore);
 }
 
 /** Whether the schema of the table is being changed, as far as the kit or the target knows. */

@@ -28,8 +28,17 @@ export function isQuiet(command: Command): boolean {
 }
 
 /** Whether no fault is in force. */
-export function areNone(ledger: Ledger): boolean {
-  return inForce(ledger).every((backends) => backends.size === 0);
+export function areNone({
+  crashed,
+  writesFail,
+  clonesFail,
+  clonesStall,
+  publishStalls,
+  repeatReports,
+}: Ledger): boolean {
+  return (
+    crashed.size + writesFail.size + clonesFail.size + clonesStall.size + publishStalls.size + repeatReports.size === 0
+  );
 }
 
 /** The faults that last until they are switched off, each as the backends that show it. */

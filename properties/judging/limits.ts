@@ -1,5 +1,4 @@
 import type { Observation, TableView } from '../../adapters/adapter.ts';
-import { memoized, memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { Ledger } from './ledger.ts';
@@ -11,9 +10,10 @@ const maxTimeoutNames = ['tablet_sched_max_clone_task_timeout_sec', 'max_clone_t
 
 /** The value that was configured last under any of these names: older names and newer ones mean the same item. */
 export function configured({ config }: Ledger, names: readonly string[]): string | undefined {
-  let latest: string | undefined;
-  for (const [name, value] of config) if (names.includes(name)) latest = value;
-  return latest;
+  if (config.size === 0) return undefined;
+  const used = names.filter((name) => config.has(name));
+  const latest = used.length > 1 ? [...config.keys()].findLast((name) => used.includes(name)) : used[0];
+  return latest === undefined ? undefined : config.get(latest);
 }
 
 /** Whether balancing was switched off. */
@@ -62,10 +62,21 @@ export function mostBytes({ rowBytes }: Ledger, { tables, tablets }: Observation
 }
 
 // Kept, because many properties ask for it in each step, and most tables are the same objects as in the step before.
-const highestVersionOf = memoizedLatest((tables: readonly TableView[]) =>
-  tables.reduce((highest, table) => Math.max(highest, highestVersionIn(table)), 1),
-);
+let known: { tables: readonly TableView[]; versions: readonly number[]; highest: number } = {
+  tables: [],
+  versions: [],
+  highest: 1,
+};
 
-const highestVersionIn = memoized(({ partitions }: TableView) =>
-  partitions.reduce((highest, { visibleVersion }) => Math.max(highest, visibleVersion), 1),
-);
+function highestVersionOf(tables: readonly TableView[]): number {
+  if (tables === known.tables) return known.highest;
+  const versions = tables.map(
+    (table, nth) => (known.tables[nth] === table && known.versions[nth]) || highestVersionIn(table),
+  );
+  known = { tables, versions, highest: versions.reduce((one, other) => Math.max(one, other), 1) };
+  return known.highest;
+}
+
+function highestVersionIn({ partitions }: TableView): number {
+  return partitions.reduce((highest, { visibleVersion }) => Math.max(highest, visibleVersion), 1);
+}

@@ -137,7 +137,10 @@ class Outcomes<S extends { readonly command: Command }> {
 
   add(property: { readonly judge: Watcher<S>; readonly on: readonly CommandKind[] }, say: Say): void {
     const entry = { judge: property.judge.bind(property), say };
-    for (const kind of property.on) this.#byKind.set(kind, [...(this.#byKind.get(kind) ?? []), entry]);
+    for (const kind of property.on) {
+      if (!this.#byKind.has(kind)) this.#byKind.set(kind, []);
+      this.#byKind.get(kind)?.push(entry);
+    }
   }
 
   judge(step: S): void {

@@ -24,6 +24,7 @@ export function settleMs(profile: Profile, timeoutMs: number): number {
 
 /** How much longer than in the reference the repairs took that finished in this step, since faults ended. Nothing promises a speed, so this is added to the bound. */
 export function overtimeMs({ after, profile }: Step, sinceMs: number): number {
+  if (after.ended.length === 0) return 0;
   let sum = 0;
   for (const { Type, State, LstSched, Finished } of after.ended) {
     if (Type === 'REPAIR' && State === 'FINISHED' && LstSched !== null && Finished !== null)

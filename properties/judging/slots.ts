@@ -96,7 +96,7 @@ export function waitedFor(step: Step): WaitingRepair[] {
   const { before, after, command, profile } = step;
   if (command.do !== 'advance' || command.seconds * 1000 < profile.schedulerIntervalMs) return [];
   if (before.pending.length === 0 || !Cluster.hasSameBackends(before, after)) return [];
-  return after.pending.flatMap((task) => waitingRepair(step, task) ?? []);
+  return after.pending.map((task) => waitingRepair(step, task)).filter((repair) => repair !== undefined);
 }
 
 function waitingRepair(step: Step, task: TaskRow): WaitingRepair | undefined {

@@ -28,11 +28,25 @@ export function isComplete(row: ReplicaStatusRow, visibleVersion: number): boole
 }
 
 export function isBad(row: ReplicaStatusRow): boolean {
-  return row.IsBad.toLowerCase() === 'true';
+  return row.IsBad !== 'false' && row.IsBad.toLowerCase() === 'true';
 }
 
 export function completeRows(tablet: TabletView): ReplicaStatusRow[] {
   return tablet.replicas.filter((row) => isComplete(row, tablet.visibleVersion));
+}
+
+/** Whether two views of a tablet list replicas on the same backends, and agree in one more column. */
+export function agreeIn(
+  column: 'ReplicaId' | 'Status',
+  one: TabletView | undefined,
+  other: TabletView | undefined,
+): boolean {
+  const left = one?.replicas ?? [];
+  const right = other?.replicas ?? [];
+  return (
+    left.length === right.length &&
+    left.every((row, nth) => row.BackendId === right[nth]?.BackendId && row[column] === right[nth][column])
+  );
 }
 
 /** Whether nothing is wrong with a tablet: exactly its replicas, all OK, on backends that stay. */

@@ -1,5 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import { memoized } from '../../model/memo.ts';
+import { memoized, memoizedLatest } from '../../model/memo.ts';
 import { priorities } from '../../model/replication/decisions/priority.ts';
 import type { HintRow, TaskRow } from '../../model/views/replication.ts';
 import type { Step } from './property.ts';
@@ -13,14 +13,51 @@ export function sameIn(tasks: readonly TaskRow[], task: TaskRow): TaskRow | unde
 }
 
 /** Tasks that wait or run. */
-export function openIn({ pending, running }: Observation): TaskRow[] {
-  return [...pending, ...running];
+export function openIn({ pending, running }: Observation): readonly TaskRow[] {
+  return joined(pending, running);
 }
 
 /** Tasks that wait, run, or ended in the latest step. */
-export function allIn({ pending, running, ended }: Observation): TaskRow[] {
-  return [...pending, ...running, ...ended];
+export function allIn({ pending, running, ended }: Observation): readonly TaskRow[] {
+  return joined(joined(pending, running), ended);
 }
+
+function joined(first: readonly TaskRow[], second: readonly TaskRow[]): readonly TaskRow[] {
+  if (second.length === 0) return first;
+  return first.length === 0 ? second : first.concat(second);
+}
+
+/** Whether a step has left all lists of tasks as they were. */
+export function areUnchanged({ before, after }: Step): boolean {
+  return before.pending === after.pending && before.running === after.running && after.ended.length === 0;
+}
+
+/**
+ * For watchers that note each task once: tells of one observation after the other whether it lists anything else than the last.
+ * Unlike `areUnchanged` it counts the first as new.
+ */
+export function newsDetector(): (seen: Observation) => boolean {
+  let last: Observation | undefined;
+  return (seen) => {
+    const isNew = seen.ended.length > 0 || seen.pending !== last?.pending || seen.running !== last.running;
+    last = seen;
+    return isNew;
+  };
+}
+
+/** The tasks of a tablet that ended in the latest step. A long wait ends hundreds, and touches every tablet. */
+export function endedFor({ ended }: Observation, tabletId: string): readonly TaskRow[] {
+  return ended.length === 0 ? ended : (byTablet(ended).get(tabletId) ?? []);
+}
+
+const byTablet = memoizedLatest((tasks: readonly TaskRow[]) => {
+  const groups = new Map<string, TaskRow[]>();
+  for (const task of tasks) {
+    if (!groups.has(task.TabletId)) groups.set(task.TabletId, []);
+    groups.get(task.TabletId)?.push(task);
+  }
+  return groups;
+});
 
 /** The place of a priority among all: the more urgent, the higher; -1 for a name that none has. */
 export function urgency(priority: string): number {

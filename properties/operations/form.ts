@@ -187,9 +187,9 @@ function judgePartition({ before, after }: Step, say: Say): void {
   const both = running.find(({ TabletId }) => waiting?.has(TabletId));
   if (both !== undefined) say.violated('waits and runs', `a task of tablet ${both.TabletId} waits and one runs`);
   if (ended.length === 0) return;
-  const open = new Set([...pending, ...running].map(Tasks.identity));
-  const known = new Set(Tasks.openIn(before).map(Tasks.identity));
-  const undead = ended.find((task) => open.has(Tasks.identity(task)) && known.has(Tasks.identity(task)));
+  const undead = Tasks.openIn(after).find(
+    (task) => Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) && Tasks.sameIn(Tasks.openIn(before), task),
+  );
   if (undead !== undefined)
     say.violated('ended and open', `the task of tablet ${undead.TabletId} is in the history and waits or runs`);
   const early = ended.find(({ State }) => State === 'PENDING' || State === 'RUNNING');

@@ -43,11 +43,11 @@ function hintOf(step: Step, row: HintRow, known: Hint | undefined): Hint {
   // These commands may renew a hint, or replace one that ended a moment before.
   const givesHint = command.do === 'repairTable' || command.do === 'setReplicaStatus';
   const isRough = isRunning === true && givesHint;
-  const end = { untilMs: after.nowMs + row.RemainingTimeMs, isRough };
-  if (known !== undefined)
-    return known.isRough || (givesHint && !isRough) ? { ...known, ...end } : { ...known, isRough };
-  const table = command.do === 'repairTable' ? command.table : '';
-  return { ...end, table, partitions: namedIn(step) };
+  const untilMs = after.nowMs + row.RemainingTimeMs;
+  if (known === undefined)
+    return { untilMs, isRough, table: command.do === 'repairTable' ? command.table : '', partitions: namedIn(step) };
+  const isRenewed = known.isRough || (givesHint && !isRough);
+  return { untilMs: isRenewed ? untilMs : known.untilMs, isRough, table: known.table, partitions: known.partitions };
 }
 
 /** A hint that was given just now; on a running system it has grown older while the views were read. */
@@ -83,6 +83,7 @@ function judgeOld(step: Step, say: Say, known: ReadonlyMap<string, Hint>): void 
   const { after, profile } = step;
   const slackMs = 2 * profile.checkerIntervalMs + profile.schedulerIntervalMs;
   for (const row of after.hints) {
+    if (after.nowMs <= (known.get(Tasks.hintedPartition(row))?.untilMs ?? after.nowMs)) continue;
     const siblings = after.hints.filter((other) => other.Table === row.Table);
     const latest = Math.max(
       ...siblings.map((other) => known.get(Tasks.hintedPartition(other))?.untilMs ?? after.nowMs),

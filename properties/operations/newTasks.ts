@@ -1,14 +1,16 @@
+import { memoizedLatest } from '../../model/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { Cluster, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 
 /** Repair tasks that this step has brought, whether they wait still or not. */
-export function newTasks({ before, after }: Step): TaskRow[] {
-  if (before.pending === after.pending && before.running === after.running && after.ended.length === 0) return [];
+export const newTasks = memoizedLatest((step: Step): readonly TaskRow[] => {
+  if (Tasks.areUnchanged(step)) return [];
+  const { before, after } = step;
   const known = new Set(Tasks.openIn(before).map(Tasks.identity));
   return Tasks.allIn(after).filter(
     (task) => task.Type === 'REPAIR' && (task.Create ?? 0) > before.nowMs && !known.has(Tasks.identity(task)),
   );
-}
+});
 
 /**
  * Watches for repairs that are queued as VERY_HIGH although the hint for them is over (CK-6). A target may have reasons of

@@ -121,7 +121,7 @@ function watchFullQueue(): Watcher {
       !isFull(step, before) ||
       !isFull(step, after)
     ) {
-      sinceMs.clear();
+      if (sinceMs.size > 0) sinceMs.clear();
       return;
     }
     const busy = new Set(Tasks.allIn(after).map((task) => task.TabletId));
@@ -159,6 +159,7 @@ function isFull({ ledger, profile }: Step, { pending, running }: Observation): b
 
 /** Of the repairs that wait, all but the newest were waiting when that was queued. Moves that became repairs do not count. */
 function judgeLimit(step: Step, say: Say): void {
+  if (Tasks.areUnchanged(step)) return;
   const limit = Limits.queue(step.ledger, step.profile);
   const { before, after } = step;
   if (limit >= after.tablets.size) return;

@@ -56,8 +56,10 @@ function watchQueueing(): Watcher {
     if (sinceMs.size === 0) return;
     if (startsAnew(step)) for (const index of sinceMs.keys()) sinceMs.set(index, step.after.nowMs);
     if (step.before.backends !== step.after.backends) for (const index of sinceMs.keys()) arm(step, sinceMs, index);
-    const tasks = tasksOf(step);
-    for (const [index, since] of sinceMs) judgeWaiting(step, say, sinceMs, index, since, tasks);
+    const tasks = tabletsWithTasks(step.after);
+    sinceMs.forEach((since, index) => {
+      judgeWaiting(step, say, sinceMs, index, since, tasks);
+    });
   };
 }
 
@@ -83,11 +85,7 @@ function arm(step: Step, sinceMs: Map<number, number>, index: number): void {
 
 /** Whether other replicas are in trouble than before: then the time that is tolerated has begun anew. */
 function hasOtherTrouble(before: TabletView | undefined, after: TabletView): boolean {
-  return before === undefined || troubleOf(before) !== troubleOf(after);
-}
-
-function troubleOf(tablet: TabletView): string {
-  return tablet.replicas.map((row) => `${row.BackendId} ${row.Status}`).join();
+  return before === undefined || !Tablets.agreeIn('Status', before, after);
 }
 
 function judgeWaiting(
@@ -130,16 +128,16 @@ function isRepairable(tablet: TabletView): boolean {
   return complete.length > 0 && complete.length < tablet.replicationNum;
 }
 
-function tasksOf(step: Step): ReadonlySet<string> {
-  const { pending, running, ended } = step.after;
+function tabletsWithTasks(seen: Observation): ReadonlySet<string> {
   const ids = new Set<string>();
-  for (const rows of [pending, running, ended]) for (const { TabletId } of rows) ids.add(TabletId);
+  for (const { TabletId } of Tasks.allIn(seen)) ids.add(TabletId);
   return ids;
 }
 
 /** Tasks that appear for tablets which nothing touched and which are healthy before and after. */
 function watchHealthyTablets(): Watcher {
   const known = new Set<string>();
+  const hasNews = Tasks.newsDetector();
   return (step, say) => {
     const { pending, running, ended } = step.after;
     const quiet = pending.length + running.length + ended.length === 0;
@@ -148,15 +146,14 @@ function watchHealthyTablets(): Watcher {
         say.exercised();
       return;
     }
-    for (const rows of [pending, running, ended]) {
-      for (const task of rows) {
-        const key = Tasks.identity(task);
-        if (known.has(key)) continue;
-        known.add(key);
-        if (task.Type !== 'REPAIR') continue;
-        say.exercised();
-        judgeNewTask(step, say, task);
-      }
+    if (!hasNews(step.after)) return;
+    for (const task of Tasks.allIn(step.after)) {
+      const key = Tasks.identity(task);
+      if (known.has(key)) continue;
+      known.add(key);
+      if (task.Type !== 'REPAIR') continue;
+      say.exercised();
+      judgeNewTask(step, say, task);
     }
   };
 }

@@ -67,8 +67,8 @@ export const cloneProperties: readonly Property[] = [
   },
 ];
 
-function endedFor(step: Step, tablet: TabletView): TaskRow[] {
-  return step.after.ended.filter((task) => task.TabletId === tablet.tabletId);
+function endedFor(step: Step, tablet: TabletView): readonly TaskRow[] {
+  return Tasks.endedFor(step.after, tablet.tabletId);
 }
 
 function isFinishedClone(task: TaskRow): boolean {
@@ -94,6 +94,7 @@ function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletVie
 }
 
 function judgeReplacement(step: Step, say: Say, before: TabletView, after: TabletView): void {
+  if (Tablets.agreeIn('ReplicaId', before, after)) return;
   const ended = endedFor(step, after);
   if (ended.some(Tasks.removesReplica)) return;
   const running = step.after.running.filter((task) => task.TabletId === after.tabletId);

@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Say, Step, TabletProperty, Watcher } from '../judging/index.ts';
 import { Cluster, Faults, Tablets, Tasks } from '../judging/index.ts';
@@ -107,12 +108,14 @@ function isFinishedClone(task: TaskRow): boolean {
 }
 
 /** Clones that have finished in this step, with the replica that each has made or repaired. */
-function finishedIn({ after }: Step): { readonly task: TaskRow; readonly replicaId: string }[] {
-  return after.ended.filter(isFinishedClone).flatMap((task) => {
+const finishedIn = memoizedLatest(({ after }: Step) => {
+  const finished: { readonly task: TaskRow; readonly replicaId: string }[] = [];
+  for (const task of after.ended.filter(isFinishedClone)) {
     const row = Tablets.rowOn(Cluster.tabletWithId(after, task.TabletId), task.DestBe);
-    return row === undefined ? [] : [{ task, replicaId: row.ReplicaId }];
-  });
-}
+    if (row !== undefined) finished.push({ task, replicaId: row.ReplicaId });
+  }
+  return finished;
+});
 
 function watchCloned(): Watcher {
   const cloned = new Set<string>();

@@ -14,11 +14,12 @@ export function watchDestinations(): Watcher {
     for (const { id, alive, decommissioned } of step.before.backends)
       if (alive && !decommissioned) availableUntilMs.set(id, step.after.nowMs);
     // Removals come first, because they may have made room for the new replicas of the same step.
-    for (const index of step.after.touched) {
+    for (const index of fullSinceMs.size === 0 ? [] : step.after.touched) {
       noteRemovals(step, at(step.before.tablets, index), at(step.after.tablets, index), fullSinceMs);
     }
     for (const index of step.after.touched) {
-      const [before, after] = [at(step.before.tablets, index), at(step.after.tablets, index)];
+      const before = at(step.before.tablets, index);
+      const after = at(step.after.tablets, index);
       if (before !== undefined && after !== undefined)
         judgeTablet(step, say, before, after, fullSinceMs, availableUntilMs);
     }
@@ -62,10 +63,12 @@ function judgeTablet(
   for (const row of after.replicas) {
     if (Tablets.has(before, row.ReplicaId)) continue;
     say.exercised();
-    if (!maySeemAvailable(step, row, availableUntilMs.get(row.BackendId))) judgeBackend(step, say, after, row);
+    const backend = Cluster.backendWithId(step.after, row.BackendId);
+    const isAvailable = backend?.alive === true && !backend.decommissioned;
+    if (!isAvailable && !maySeemAvailable(step, row, availableUntilMs.get(row.BackendId)))
+      judgeBackend(step, say, after, row);
     const fullMs = step.before.nowMs - (fullSinceMs.get(row.BackendId) ?? step.before.nowMs);
-    const isFull =
-      Cluster.backendWithId(step.after, row.BackendId)?.freeBytes === 0 && fullMs > step.profile.statisticsIntervalMs;
+    const isFull = backend?.freeBytes === 0 && fullMs > step.profile.statisticsIntervalMs;
     if (isFull && before.visibleVersion > 1) {
       const name = Cluster.backendName(step.after, row.BackendId);
       say.violated('full destination', `a new replica of ${Tablets.describe(after)} is on ${name}, which has no room`);

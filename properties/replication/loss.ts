@@ -39,6 +39,7 @@ function watchLosses(): Watcher {
     const { command, after } = step;
     if (!Faults.isQuiet(command) || !Faults.areNone(step.ledger)) quietSinceMs = after.nowMs;
     for (const loss of lossesBy(step)) losses.set(loss.replicaId, loss);
+    if (losses.size === 0) return;
     const isOver = after.nowMs - quietSinceMs >= settleBoundMs(step);
     for (const [id, loss] of losses) {
       if (!isUnnoticed(after, loss)) say.exercised();

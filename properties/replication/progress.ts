@@ -33,7 +33,7 @@ export const progressProperties: readonly Property[] = [
 function watchRepairs(): Watcher {
   const finished = new Map<string, Set<string>>();
   return (step, say) => {
-    if (!Faults.isQuiet(step.command)) finished.clear();
+    if (finished.size > 0 && !Faults.isQuiet(step.command)) finished.clear();
     for (const task of step.after.ended) {
       const tablet = Cluster.tabletWithId(step.after, task.TabletId);
       if (tablet === undefined || !isFinishedRepair(task)) continue;

@@ -86,15 +86,10 @@ function uselessness(
 }
 
 function judgeOrder(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  const { ended, pending } = step.after;
-  if (ended.length + pending.length === 0) return;
-  if (!isCalm(step, before, after)) return;
-  const task = [...ended, ...pending].find((row) => row.TabletId === after.tabletId && row.Status === 'REDUNDANT');
-  if (
-    task === undefined ||
-    [...ended].some((row) => row.TabletId === after.tabletId && row.Status === 'FORCE_REDUNDANT')
-  )
-    return;
+  const ended = Tasks.endedFor(step.after, after.tabletId);
+  const isRemoval = (row: TaskRow): boolean => row.Status === 'REDUNDANT' && row.TabletId === after.tabletId;
+  if (!ended.some(isRemoval) && !step.after.pending.some(isRemoval)) return;
+  if (ended.some((row) => row.Status === 'FORCE_REDUNDANT') || !isCalm(step, before, after)) return;
   for (const chosen of before.replicas) {
     if (chosen.State === 'NORMAL' && hasGone(chosen, after)) judgeChoice(step, say, before, after, chosen);
   }
@@ -134,7 +129,7 @@ function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView
 /** Loads that began after the mark are not waited for, so a replica that was marked when they began does not count. */
 function judgeLoads(step: Step, say: Say, before: TabletView, after: TabletView): void {
   if (step.command.do !== 'advance') return;
-  if (!isBeingReduced(step, after) || step.ledger.inFlight.size === 0) return;
+  if (step.ledger.inFlight.size === 0 || !isBeingReduced(step, after)) return;
   for (const row of before.replicas) {
     if (!isSound(step, before, row)) continue;
     const load = [...step.ledger.inFlight].find(
@@ -290,7 +285,7 @@ function watchRepetition(): Watcher {
   const clones = new Map<string, Set<string>>();
   return (step, say) => {
     if (!Faults.isQuiet(step.command)) {
-      clones.clear();
+      if (clones.size > 0) clones.clear();
       return;
     }
     for (const task of step.after.ended) {

@@ -145,10 +145,12 @@ function judgeTaskLists(step: Step, say: Say): void {
 /** The last state in which each task was seen. */
 function watchTaskStates(): Watcher {
   const states = new Map<string, string>();
+  const hasNews = Tasks.newsDetector();
   return (step, say) => {
     const { pending, running, ended } = step.after;
     // Tasks are in the memory of the leader alone, so a new one begins without them.
     if (step.command.do === 'changeLeader') states.clear();
+    if (!hasNews(step.after) && states.size > 0) return;
     for (const task of [...ended, ...pending, ...running]) {
       // The type belongs to the key, because a move may follow a repair of its tablet within the same moment.
       const key = `${Tasks.identity(task)} ${task.Type}`;
@@ -290,8 +292,8 @@ function mayForceOut({ after: { ended }, profile }: Step, { tabletId }: TabletVi
 
 function judgeRemovals(step: Step, say: Say, before: TabletView, after: TabletView): void {
   if (step.command.do !== 'advance') return;
-  const removals = step.after.ended.filter(
-    (task) => task.TabletId === after.tabletId && task.State === 'FINISHED' && Tasks.removesReplica(task),
+  const removals = Tasks.endedFor(step.after, after.tabletId).filter(
+    (task) => task.State === 'FINISHED' && Tasks.removesReplica(task),
   );
   const removed = before.replicas.filter((row) => row.State !== 'CLONE' && !Tablets.has(after, row.ReplicaId));
   if (removals.length === 0 && removed.length === 0) return;

@@ -29,5 +29,5 @@ function selectMoves(draft: Draft): void {
   if (!rules.balancesAfter(failed.length)) return;
   const most = rules.mostMoves(state.config.maxBalancingTablets);
   const moves = state.config.balanceBy === 'loadScore' ? movesByScore(draft, most) : movesByDiskAndTablet(draft, most);
-  for (const { tablet, ...move } of moves) enqueueMove(draft, tablet, move);
+  for (const move of moves) enqueueMove(draft, move.tablet, move);
 }

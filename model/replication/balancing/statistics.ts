@@ -71,6 +71,7 @@ export function rememberInputs(draft: Draft): void {
 function inputsOf({ state, own }: Draft): BalanceInputs {
   own.usedBytes = undefined;
   own.replicaCounts = undefined;
+  own.scheduled = undefined;
   const { backends, tables, usedBytes, replicaCounts, scheduled, suspects, config } = state;
   return { backends, tables, usedBytes, replicaCounts, scheduled, suspects, config };
 }

@@ -59,12 +59,13 @@ export function destinationsFor(
   const { rules, state } = draft;
   const isAny = state.config.destinationBy === 'any';
   const anyMedium = replacesLostReplica(status) || !state.config.strictMedium;
-  const paths = state.backends
-    .filter((backend) => isDestination(draft, tablet, asKnown(draft, backend)))
-    .filter((backend) => status !== 'LOCATION_MISMATCH' || addsLocation(draft, tablet, backend))
-    .flatMap((backend) =>
-      isAny ? pathsFor(draft, backend, bytes) : (pathOn(draft, backend, tablet.medium, bytes, anyMedium) ?? []),
-    );
+  const paths: Path[] = [];
+  for (const backend of state.backends) {
+    if (!isDestination(draft, tablet, asKnown(draft, backend))) continue;
+    if (status === 'LOCATION_MISMATCH' && !addsLocation(draft, tablet, backend)) continue;
+    const offered = isAny ? pathsFor(draft, backend, bytes) : [pathOn(draft, backend, tablet.medium, bytes, anyMedium)];
+    paths.push(...offered.filter((path) => path !== undefined));
+  }
   if (paths.length === 0) return 'unable to find dest path for new replica';
   const free = paths.filter((path) => isFree(draft, path, 'REPAIR'));
   if (free.length === 0) return PATH_BUSY;

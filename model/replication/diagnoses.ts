@@ -1,0 +1,54 @@
+import type { Diagnosis } from './decisions/health.ts';
+import { backendById } from './draft.ts';
+import type { State, Tablet } from './state.ts';
+
+/**
+ * A diagnosis by the reference, with everything that it depends on. The checker and the scheduler ask about the same tablets in
+ * every round, and mostly nothing has changed.
+ */
+interface Kept extends Pick<State, 'tables' | 'backends' | 'config'> {
+  readonly tablet: Tablet;
+  readonly fromMs: number;
+  readonly untilMs: number;
+  readonly diagnosis: Diagnosis;
+}
+
+/** Tablets share these places by their ordinals, so memory stays bounded. */
+const PLACES = 128;
+const kept = new Array<Kept | undefined>(PLACES).fill(undefined);
+
+/** The diagnosis that was kept for this tablet, if it still holds. */
+export function knownDiagnosis({ tables, backends, config, nowMs }: State, tablet: Tablet): Diagnosis | undefined {
+  const entry = kept[tablet.ordinal % PLACES];
+  if (entry === undefined || !isAlike(entry.tablet, tablet)) return undefined;
+  const isSameCluster = entry.tables === tables && entry.backends === backends && entry.config === config;
+  return isSameCluster && entry.fromMs <= nowMs && nowMs < entry.untilMs ? entry.diagnosis : undefined;
+}
+
+/** Keeps what the reference has found of a tablet in this state. */
+export function keepDiagnosis(state: State, tablet: Tablet, diagnosis: Diagnosis): void {
+  const { tables, backends, config, nowMs: fromMs } = state;
+  kept[tablet.ordinal % PLACES] = {
+    tablet,
+    tables,
+    backends,
+    config,
+    fromMs,
+    untilMs: expiryMs(state, tablet),
+    diagnosis,
+  };
+}
+
+function isAlike(one: Tablet, other: Tablet): boolean {
+  return one.replicas === other.replicas && one.tableId === other.tableId && one.partition === other.partition;
+}
+
+/** Time alone changes a diagnosis when a mark for further repair ends, and when a backend has been silent for too long. */
+function expiryMs(state: State, { replicas }: Tablet): number {
+  const coming = (ms: number): number => (ms >= state.nowMs ? ms : Number.POSITIVE_INFINITY);
+  return replicas.reduce((soonestMs, { backendId, furtherRepairUntilMs }) => {
+    const backend = backendById(state, backendId);
+    const deadMs = backend?.alive === false ? backend.lastHeartbeatMs + state.config.backendDownToleranceMs : -1;
+    return Math.min(soonestMs, coming(furtherRepairUntilMs), coming(deadMs));
+  }, Number.POSITIVE_INFINITY);
+}
