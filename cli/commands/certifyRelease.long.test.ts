@@ -47,20 +47,18 @@ function certifying(...more: readonly string[]): readonly string[] {
 
 const certify = (...more: readonly string[]) => tabletproof(certifying(...more), { XDG_STATE_HOME: folder });
 
-/** Few commands, among them a repair hint, which a release lets end too early. */
-const short = ['--suite', 'operations', '--runs', '1', '--length', '12', '--shrink', '0'];
+/** The fourth scenario is the scripted one about statements. What it finds of LIMIT does not depend on timing. */
+const short = ['--suite', 'operations', '--runs', '4', '--length', '1', '--shrink', '0'];
 
-// The checker drops the hint in its next round, which may come before the kit has looked: then there is nothing to judge.
 test('what a release does otherwise than documented is a violation, and none by the shipped list', {
-  retry: 6,
-  timeout: 60_000,
+  timeout: 300_000,
 }, async () => {
   const before = await config();
   const unlisted = await certify(...short, '--profile', 'documented-3.4');
-  expect(unlisted.out).toContain('CK-6: another lifetime');
+  expect(unlisted.out).toContain('SQL-11: wrong number of rows');
   expect(unlisted.code).toBe(exits.violates);
   const listed = await certify(...short, '--deviations', 'starrocks-main');
-  expect(listed.out).toContain('CK-6 (another lifetime) is known, seen');
+  expect(listed.out).toContain('SQL-11 (wrong number of rows) is known, seen');
   // So short a run leaves much open, but finds no violation.
   expect(listed.code).toBe(exits.unknown);
   expect(await config()).toEqual(before);

@@ -19,7 +19,7 @@ const ownKinds: readonly Capability[] = [
   'advance',
 ];
 
-/** Scenarios that run side by side wait for the slowest of them, so all are short. */
+/** Scenarios with faults wait until the last of these has ended, so all are short. */
 const MOST_COMMANDS = 16;
 const MOST_WAITS = 2;
 

@@ -31,8 +31,21 @@ test('episodes exercise what walks seldom reach, and accuse the reference of not
 test('an episode is left out where the target cannot play it, or would wait for minutes', () => {
   const able = new Set([...capabilities].filter((capability) => capability !== 'stallPublish'));
   const episodes = drawEpisodes({ ...options, profile: untuned, capabilities: able }, seeded(1));
-  expect(episodes).toHaveLength(1);
+  const commands = episodes.flatMap((episode) => episode.commands);
+  expect(commands.length).toBeGreaterThan(0);
+  expect(
+    commands.filter((each) => each.do === 'stallPublish' || (each.do === 'advance' && each.seconds > 120)),
+  ).toEqual([]);
   expect(drawEpisodes({ ...options, topology: plainCluster(3) }, seeded(1))).toEqual([]);
+});
+
+test.each(['WQ-7', 'WQ-20', 'CK-5', 'SL-6', 'SQL-14'])('one episode aims at %s, and exercises it', async (id) => {
+  const [episode = expect.fail('none'), ...others] = drawEpisodes(options, seeded(1), [id]);
+  const documented = { ...profiles['documented-3.4'], ...short };
+  const judged = propertiesOf(suites).filter((property) => property.id === id);
+  const { exercised } = await executeScenario(memoryAdapter(documented), episode, judged, documented);
+  expect(exercised.get(id)).toBeGreaterThan(0);
+  expect(others).toEqual([]);
 });
 
 test('scenarios that share a cluster touch nothing but their own tables', () => {
