@@ -176,6 +176,17 @@ export interface AsyncAdapter extends Described {
 /** How the kit reaches the system that it judges. */
 export type Adapter = SyncAdapter | AsyncAdapter;
 
+/** Commands after which a lost answer leaves nothing open but their outcome. */
+export const mayStayOpen: ReadonlySet<CommandKind> = new Set<CommandKind>([
+  'load',
+  'commitLoad',
+  'query',
+  'readReplica',
+  'advance',
+  'writeTable',
+  'readTable',
+]);
+
 /** Commands that only show something: they decide nothing, and their outcome is what they showed. */
 export const showKinds: readonly CommandKind[] = [
   'showReplicaStatus',
@@ -272,5 +283,12 @@ export class TargetError extends Error {
     super(message, { cause });
     this.name = 'TargetError';
     this.fault = fault;
+  }
+}
+
+/** The views of a running cluster kept changing while they were read. That ends the scenario; the next one has other tables. */
+export class UnrestError extends TargetError {
+  constructor(message: string) {
+    super('timeout', message);
   }
 }

@@ -1,20 +1,25 @@
-import type { SyncAdapter } from '../../adapters/adapter.ts';
+import { type SyncAdapter, UnrestError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { coverageGuided } from './generator/coverageGuided.ts';
 import { drawFaultless } from './generator/faultless.ts';
 import { drawEpisodes } from './generator/liveEpisodes.ts';
 import { seeded } from './generator/seeded.ts';
+import { inLanes } from './lanes.ts';
 import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
 import { isOver } from './timeLimit.ts';
 import type { CampaignOptions } from './types.ts';
 
 /** So many scenarios without faults share the cluster at a time, for this part of the campaign's time. */
-const SIDE_BY_SIDE = 8;
-const SHARED_TIME = 0.3;
+const SIDE_BY_SIDE = 12;
+const SHARED_TIME = 0.35;
+/** They come in batches, at whose end the cluster waits for the slowest. */
+const BATCH = 4 * SIDE_BY_SIDE;
 
 /** The scripted episodes are slow. They begin after the first few chosen scenarios, and are repeated after so many. */
 const EPISODES_AT = 2;
 const EPISODES_EVERY = 40;
+/** An episode can miss its moment. While a MUST that it aims at is unexercised, it is played again this often. */
+const RETRIES_EVERY = 4;
 
 /** A chosen scenario is cut where it has shown most, nearly always before this length. Drawing more only makes choosing slow. */
 const MOST_COMMANDS = 60;
@@ -36,16 +41,19 @@ export async function judgeLiveScenarios(underway: Underway, reference: SyncAdap
   const seek = coverageGuided({ ...drawing, length }, reference, judged, isExercised);
   const random = seeded(options.seed);
   const runsLeft = (): number => (isOver(scenariosEnd(underway)) ? 0 : options.runs - gathered.runs);
-  const hasRunsToSpare = (): boolean => canShare(options) && runsLeft() >= RUNS_KEPT + SIDE_BY_SIDE;
+  const runsToSpare = (): number => (canShare(options) ? runsLeft() - RUNS_KEPT : 0);
+  const unexercised = (): string[] => judged.map(({ id }) => id).filter((id) => !isExercised(id));
   const sharing = timeShare(SHARED_TIME);
   let episodes: Scenario[] = [];
   let chosen = await seek(random);
   for (let turn = 0; runsLeft() > 0; turn += 1) {
     [chosen] = await Promise.all([runsLeft() > 1 ? seek(random) : chosen, judgeTogether(underway, [chosen])]);
     if (turn % EPISODES_EVERY === EPISODES_AT) episodes = drawEpisodes(drawing, random);
+    else if (turn % RETRIES_EVERY === EPISODES_AT && episodes.length === 0)
+      episodes = drawEpisodes(drawing, random, unexercised());
     if (runsLeft() > 0) await judgeTogether(underway, episodes.splice(0, 1));
-    while (hasRunsToSpare() && sharing.isDue()) {
-      const faultless = Array.from({ length: SIDE_BY_SIDE }, () => drawFaultless(drawing, random));
+    while (runsToSpare() > 0 && sharing.isDue()) {
+      const faultless = Array.from({ length: Math.min(BATCH, runsToSpare()) }, () => drawFaultless(drawing, random));
       await sharing.spend(() => judgeTogether(underway, faultless));
     }
   }
@@ -73,6 +81,12 @@ function canShare({ adapter: { topology } }: CampaignOptions): boolean {
 /** When one scenario breaks off, the others still end and clean up before the campaign does. */
 async function judgeTogether(underway: Underway, scenarios: readonly Scenario[]): Promise<void> {
   const first = underway.gathered.runs + 1;
-  const ends = await Promise.allSettled(scenarios.map((each, nth) => judgeScenario(underway, each, first + nth)));
-  for (const end of ends) if (end.status === 'rejected') throw end.reason;
+  const errors: unknown[] = [];
+  await inLanes(SIDE_BY_SIDE, scenarios.entries(), async ([nth, scenario]) => {
+    if (errors.length > 0 || isOver(scenariosEnd(underway))) return;
+    await judgeScenario(underway, scenario, first + nth).catch((error: unknown) => {
+      if (!(error instanceof UnrestError)) errors.push(error);
+    });
+  });
+  if (errors.length > 0) throw errors[0];
 }

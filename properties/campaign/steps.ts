@@ -1,5 +1,5 @@
-import type { AsyncSession, Observation } from '../../adapters/adapter.ts';
-import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
+import { type AsyncSession, mayStayOpen, type Observation } from '../../adapters/adapter.ts';
+import type { Command, Outcome } from '../../model/scenario.ts';
 import type { Judge } from '../judging/index.ts';
 import type { Crashes } from './crashes.ts';
 import { atOnce, hasIntervened } from './realTime.ts';
@@ -23,19 +23,8 @@ export type TakeStep = (
   judge: Judge,
 ) => Promise<TakenStep | undefined>;
 
-/** Commands after which a lost answer leaves nothing open but their outcome. */
-const mayBeOpen: ReadonlySet<CommandKind> = new Set<CommandKind>([
-  'load',
-  'commitLoad',
-  'query',
-  'readReplica',
-  'advance',
-  'writeTable',
-  'readTable',
-]);
-
 function isUnknowable({ do: kind }: Command, outcome: Outcome): boolean {
-  return outcome.kind === 'indefinite' && !mayBeOpen.has(kind);
+  return outcome.kind === 'indefinite' && !mayStayOpen.has(kind);
 }
 
 /** Nothing happens but the command. */

@@ -1,6 +1,7 @@
 import type { Profile } from '../../../model/profile.ts';
 import { type AsyncAdapter, TargetError } from '../../adapter.ts';
 import { createPool, type Pool } from '../connection/pool.ts';
+import { sharedViews } from '../connection/sharedViews.ts';
 import { nameOfTarget, type Target } from '../connection/target.ts';
 import type { OnAnswer, Wire } from '../connection/wire.ts';
 import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
@@ -129,8 +130,8 @@ async function siteOn(
   const homes = newHomes(clock() / 1000);
   const known = bucket === undefined ? {} : { bucket };
   const { profile } = discovery;
-  const left = newLeftovers(profile.slotsPerPath, tell);
-  return { pool, clock, homes, faults, profile, capabilities, memory, isAlone, discovery, leftovers: left, ...known };
+  const common = { leftovers: newLeftovers(profile.slotsPerPath, tell), shareViews: sharedViews(), tell };
+  return { pool, clock, homes, faults, profile, capabilities, memory, isAlone, discovery, ...common, ...known };
 }
 
 /** What is told of snapshots can only be judged where they are the kit's alone, and by the bucket. */

@@ -33,7 +33,7 @@ export class LiveConnection {
     const wire = await this.open();
     this.#beside = this.#beside.filter((each) => each.isOpen());
     while (this.#beside.length < BESIDE) this.#beside.push(await this.#site.pool.take());
-    return spread([wire, ...this.#beside]);
+    return this.#site.shareViews(spread([wire, ...this.#beside]));
   }
 
   /** The system was started anew: this connection takes the place of the one before. */

@@ -2,7 +2,7 @@ import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, Outcome, ResultSet, Topology } from '../../../model/scenario.ts';
 import { EPOCH_MS } from '../../../model/views/columns.ts';
 import type { BackendRow } from '../../../model/views/replication.ts';
-import { type AsyncSession, type Capability, type Observation, TargetError } from '../../adapter.ts';
+import { type AsyncSession, type Capability, type Observation, TargetError, UnrestError } from '../../adapter.ts';
 import { type Memory, newMemory, remember } from '../../observing/remember.ts';
 import { zoneEastMs } from '../../observing/timeZone.ts';
 import { mustDo } from '../connection/ask.ts';
@@ -162,7 +162,10 @@ class LiveSession implements AsyncSession {
   }
 
   async observe(): Promise<Observation> {
-    const moment = await this.#looks.take();
+    const moment = await this.#looks.take().catch((error: unknown) => {
+      if (error instanceof UnrestError) this.#site.tell(`a scenario was cut short: ${error.message}`);
+      throw error;
+    });
     const known = this.#memory.observation.backends;
     this.#memory = remember(
       this.#memory,

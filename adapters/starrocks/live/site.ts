@@ -1,6 +1,7 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { Capability } from '../../adapter.ts';
 import type { Pool } from '../connection/pool.ts';
+import type { Wire } from '../connection/wire.ts';
 import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import type { FaultInjector } from './faultInjector.ts';
 import type { Homes } from './homes.ts';
@@ -28,6 +29,10 @@ export interface Site {
   readonly isAlone: boolean;
   /** What scenarios have left behind. */
   readonly leftovers: Leftovers;
+  /** Lets scenarios that run side by side read the views of the whole cluster together. */
+  readonly shareViews: (wire: Wire) => Wire;
+  /** Tells the user something in one line. */
+  readonly tell: (line: string) => void;
   /** What was shortened for the run, which a frontend forgets that is started anew. */
   readonly tuned?: Tuned | undefined;
 }

@@ -1,7 +1,7 @@
-import { TargetError } from '../../adapter.ts';
+import { setTimeout } from 'node:timers/promises';
+import { UnrestError } from '../../adapter.ts';
 import type { SqlLook } from '../views/look.ts';
-import { eventually } from './patience.ts';
-import { hasSameOwnPart, isIdle, isSameMoment } from './stillness.ts';
+import { hasSameOwnPart, isIdle, isSameMoment, looseEnds } from './stillness.ts';
 
 /** How long a look counts as current when nobody has done anything: much less than a round of the scheduler. */
 const MOMENT_MS = 100;
@@ -11,6 +11,10 @@ const IDLE_MS = 1_000;
 
 /** How long the views may go on changing while they are read. Over a slow connection a whole backlog may have to drain first. */
 const UNREST_MS = 120_000;
+
+/** How long a loose end must last until it is believed, and how often it is looked at meanwhile. */
+const LOOSE_MS = 2_000;
+const LOOSE_POLL_MS = 50;
 
 /** The views of a running cluster, by what they cost. */
 export interface Views {
@@ -28,6 +32,8 @@ export class SteadyLooks {
   #full: { readonly look: SqlLook; readonly atMs: number } | undefined;
   /** The last look, until it is used again or a command is sent. */
   #fresh: { readonly look: SqlLook; readonly atMs: number } | undefined;
+  /** Since when each loose end of the last look has been there. */
+  #looseSinceMs: ReadonlyMap<string, number> = new Map();
 
   constructor(views: Views, now: () => number = () => performance.now()) {
     this.#views = views;
@@ -42,7 +48,7 @@ export class SteadyLooks {
 
   /**
    * What there is now. The look after one command also serves as the look before the next, but only once, so that polling sees changes.
-   * @throws TargetError `timeout` when the views never stand still
+   * @throws UnrestError when the views never stand still
    */
   async take(): Promise<SqlLook> {
     const fresh = this.#fresh;
@@ -59,20 +65,33 @@ export class SteadyLooks {
     return full !== undefined && this.#now() - full.atMs < IDLE_MS && isIdle(look) && isSameMoment(full.look, look);
   }
 
+  #isBelievable(look: SqlLook): boolean {
+    const nowMs = this.#now();
+    this.#looseSinceMs = new Map(looseEnds(look).map((end) => [end, this.#looseSinceMs.get(end) ?? nowMs]));
+    return [...this.#looseSinceMs.values()].every((sinceMs) => nowMs - sinceMs >= LOOSE_MS);
+  }
+
   /** What is read between two glances that agree belongs to the same moment. */
   async #confirmed(first: SqlLook): Promise<SqlLook> {
-    let last = first;
-    const look = await eventually(UNREST_MS, async () => {
-      const before = last;
+    const endMs = this.#now() + UNREST_MS;
+    // Pauses must not grow: the further apart two glances are, the likelier a round falls between them.
+    for (let before = first; this.#now() < endMs; ) {
       await this.#views.readCostly();
-      last = await this.#views.glance();
-      if (isSameMoment(before, last)) return last;
-      // Others may never pause. What they keep changing is left out, so that nobody judges it.
-      return hasSameOwnPart(before, last) ? { ...last, slots: [], load: { HDD: [], SSD: [] } } : undefined;
-    });
-    if (look === undefined)
-      throw new TargetError('timeout', `no two readings of the views agreed within ${UNREST_MS / 1000} s`);
-    this.#full = { look, atMs: this.#now() };
-    return look;
+      const after = await this.#views.glance();
+      const look = agreed(before, after);
+      if (look !== undefined && this.#isBelievable(look)) {
+        this.#full = { look, atMs: this.#now() };
+        return look;
+      }
+      if (look !== undefined) await setTimeout(LOOSE_POLL_MS);
+      before = after;
+    }
+    throw new UnrestError(`no two readings of the views agreed within ${UNREST_MS / 1000} s`);
   }
+}
+
+/** Others may never pause. What they keep changing is left out, so that nobody judges it. */
+function agreed(before: SqlLook, after: SqlLook): SqlLook | undefined {
+  if (isSameMoment(before, after)) return after;
+  return hasSameOwnPart(before, after) ? { ...after, slots: [], load: { HDD: [], SSD: [] } } : undefined;
 }

@@ -74,6 +74,20 @@ export function isSkewed({ backends, tables }: SqlLook): boolean {
     });
 }
 
+/**
+ * The tablets that are held as scheduled without a task, and the paths whose slots do not match their clones. Both are normal for a moment:
+ * a frontend takes a task out of its lists while it works on it, and may wait for a lock meanwhile.
+ */
+export function looseEnds({ pending, running, scheduled, slots }: SqlLook): readonly string[] {
+  const listed = new Set([...pending, ...running].map(({ TabletId }) => TabletId));
+  const ends = running.flatMap((task) => [`${task.SrcBe}/${task.SrcPath}`, `${task.DestBe}/${task.DestPath}`]);
+  const paths = slots.flatMap(({ BeId, PathHash, TotalSlots, AvailSlots }) => {
+    const path = `${BeId}/${PathHash}`;
+    return ends.filter((end) => end === path).length === TotalSlots - AvailSlots ? [] : [path];
+  });
+  return [...scheduled.filter((id) => !listed.has(id)), ...paths];
+}
+
 /** Whether the scheduler has no task and no hint. */
 export function isIdle({ pending, running, scheduled, hints }: SqlLook): boolean {
   return pending.length + running.length + scheduled.length + hints.length === 0;

@@ -1,6 +1,6 @@
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, Topology } from '../../../model/scenario.ts';
-import { type AsyncSession, type Observation, showKinds } from '../../adapter.ts';
+import { type AsyncSession, mayStayOpen, type Observation, showKinds } from '../../adapter.ts';
 import { type Memory, newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../connection/ask.ts';
 import { unlessLost } from '../connection/lastingWire.ts';
@@ -52,15 +52,6 @@ const sparesDisks: ReadonlySet<CommandKind> = new Set<CommandKind>([
   'stallClones',
   'stallPublish',
   'repeatReports',
-]);
-
-/** Kinds of commands whose outcome an error may leave open. */
-const mayStayOpen: ReadonlySet<CommandKind> = new Set<CommandKind>([
-  'load',
-  'commitLoad',
-  'query',
-  'readReplica',
-  'advance',
 ]);
 
 /** Nothing times out where time stands still, so an error that the target answers is a refusal, whatever its number. */
