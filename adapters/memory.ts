@@ -1,11 +1,11 @@
-import { choiceTape } from '../model/choiceTape.ts';
 import type { Profile } from '../model/profile.ts';
-import { followed } from '../model/recall.ts';
-import { tabletRuns } from '../model/replication/recall.ts';
+import type { Run } from '../model/recall.ts';
+import { tabletRuns, tabletRunsBy } from '../model/replication/recall.ts';
 import { type Rules, referenceRules } from '../model/replication/rules.ts';
 import type { State } from '../model/replication/state.ts';
-import { initialState, type StepResult, step } from '../model/replication/step.ts';
-import type { Command, Outcome, Topology } from '../model/scenario.ts';
+import type { StepResult } from '../model/replication/step.ts';
+import type { Command, Outcome } from '../model/scenario.ts';
+import { sharedDataRuns, sharedDataRunsBy } from '../model/snapshot/recall.ts';
 import { type RestoreFileRules, referenceRestoreFileRules } from '../model/snapshot/restoreFile/rules.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../model/snapshot/rules.ts';
 import { at } from '../model/vector.ts';
@@ -38,9 +38,16 @@ export interface Behaviour {
  */
 export function memoryAdapter(
   profile: Profile,
-  { rules = referenceRules, snapshotRules, restoreFileRules }: Behaviour = {},
+  {
+    rules = referenceRules,
+    snapshotRules = referenceSnapshotRules,
+    restoreFileRules = referenceRestoreFileRules,
+  }: Behaviour = {},
   target = 'memory',
 ): SyncAdapter {
+  const tablets = rules === referenceRules ? tabletRuns : tabletRunsBy(rules);
+  const sharedData = snapshotRules === referenceSnapshotRules ? sharedDataRuns : sharedDataRunsBy(snapshotRules);
+  let laws: Laws | undefined;
   return {
     mode: 'sync',
     target,
@@ -48,10 +55,12 @@ export function memoryAdapter(
     capabilities: everything,
     open: (topology) =>
       topology.sharedData === undefined
-        ? new MemorySession(profile, rules, topology)
-        : sharedDataSession(profile, snapshotRules ?? referenceSnapshotRules, topology, choiceTape),
-    law: (call) =>
-      answer({ ...rules, readRestoreFile: readerOf(restoreFileRules ?? referenceRestoreFileRules, profile) }, call),
+        ? new MemorySession(tablets.begin(topology, profile))
+        : sharedDataSession(snapshotRules, sharedData.begin(topology, profile)),
+    law: (call) => {
+      laws ??= { ...rules, readRestoreFile: readerOf(restoreFileRules, profile) };
+      return answer(laws, call);
+    },
   };
 }
 
@@ -70,24 +79,20 @@ export function readerOf(rules: RestoreFileRules, profile: Profile): ReadRestore
 class MemorySession implements SyncSession {
   #state: State;
   #shown: State;
-  readonly #rules: Rules;
+  readonly #run: Run<State, StepResult>;
   #touched = new Set<number>();
   #observation: Observation;
   readonly #indices = new Map<string, number>();
-  /** The same run as it was taken when the scenario was drawn, while this one follows it. */
-  readonly #recalled: ReturnType<typeof followed<State, StepResult>>;
 
-  constructor(profile: Profile, rules: Rules, topology: Topology) {
-    const recorded = rules === referenceRules ? tabletRuns.recall(topology, profile) : undefined;
-    this.#recalled = followed(recorded);
-    this.#state = recorded?.start ?? initialState(profile, topology);
-    this.#shown = this.#state;
-    this.#rules = rules;
+  constructor(run: Run<State, StepResult>) {
+    this.#run = run;
+    this.#state = run.start;
+    this.#shown = run.start;
     this.#observation = firstObservation(this.#state, this.#indices);
   }
 
   apply(command: Command, choices: readonly number[]): Outcome {
-    const result = this.#recalled(command, choices) ?? step(this.#rules, this.#state, command, choiceTape(choices));
+    const result = this.#run.keep(this.#run.attempt(command, choices));
     this.#state = result.state;
     for (const ordinal of result.touched) this.#touched.add(ordinal);
     return result.outcome;

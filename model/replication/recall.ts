@@ -1,6 +1,11 @@
 import { newRecall } from '../recall.ts';
-import type { State } from './state.ts';
-import type { StepResult } from './step.ts';
+import { type Rules, referenceRules } from './rules.ts';
+import { initialState, step } from './step.ts';
 
-/** Runs of clusters that keep replicated tablets. */
-export const tabletRuns = newRecall<State, StepResult>();
+/** Runs of clusters that keep replicated tablets by these rules. */
+export function tabletRunsBy(rules: Rules) {
+  return newRecall(initialState, step.bind(undefined, rules));
+}
+
+/** Those of the reference. */
+export const tabletRuns = tabletRunsBy(referenceRules);

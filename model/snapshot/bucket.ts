@@ -1,3 +1,4 @@
+import { memoizedLatest } from '../memo.ts';
 import type { Bucket, Content, StoredObject } from './state.ts';
 
 /** A bucket without objects. */
@@ -40,6 +41,16 @@ export function withoutObjects(bucket: Bucket, folder: string, keys: readonly st
 
 /** The keys that begin with the prefix, ascending. */
 export function keysUnder(bucket: Bucket, prefix: string): readonly string[] {
+  const known = listingsOf(bucket);
+  const keys = known.get(prefix) ?? listed(bucket, prefix);
+  known.set(prefix, keys);
+  return keys;
+}
+
+/** While the store fails, the same folders are listed in every round. */
+const listingsOf = memoizedLatest((_bucket: Bucket) => new Map<string, readonly string[]>());
+
+function listed(bucket: Bucket, prefix: string): readonly string[] {
   const keys: string[] = [];
   for (const [folder, objects] of bucket) {
     // Folders share long beginnings, so their last common place tells most of them apart at once.

@@ -16,11 +16,13 @@ export type Done = 'done' | 'poisoned';
 export function planCleanUp({ rules, state }: SharedDataDraft, jobId: number | undefined): readonly Task[] {
   const { jobs } = state.meta.manager;
   const keep = jobOf(state, jobId) ?? newestFinished(jobs);
-  return jobs.flatMap((job) => {
+  const tasks: Task[] = [];
+  for (const job of jobs) {
     const facts = { job, keep };
-    if (rules.expires(facts)) return tasksFor(job, jobId, true);
-    return rules.deletesFolder(facts, state.profile) ? tasksFor(job, jobId, false) : [];
-  });
+    const expires = rules.expires(facts);
+    if (expires || rules.deletesFolder(facts, state.profile)) tasks.push(...tasksFor(job, jobId, expires));
+  }
+  return tasks;
 }
 
 /** What OFF has to expire and delete. */
@@ -60,7 +62,8 @@ export function deleteNext(draft: SharedDataDraft, task: Deletion): Done {
   if (key === undefined) return 'done';
   if (asks(draft, 'delete')) state.bucket = withoutObject(state.bucket, key);
   else if (rules.noticesFailedDelete()) return failedDelete(draft, task, job);
-  if (rest.length > 0) state.work = [{ ...task, keys: rest }, ...state.work];
+  if (rest.length > 0)
+    state.work = [{ do: 'delete', jobId: task.jobId, target: task.target, keys: rest }, ...state.work];
   return 'done';
 }
 

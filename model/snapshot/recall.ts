@@ -1,6 +1,11 @@
 import { newRecall } from '../recall.ts';
-import type { SharedDataState } from './state.ts';
-import type { SharedDataStepResult } from './step.ts';
+import { referenceSnapshotRules, type SnapshotRules } from './rules.ts';
+import { initialSharedDataState, sharedDataStep } from './step.ts';
 
-/** Runs of shared-data clusters. */
-export const sharedDataRuns = newRecall<SharedDataState, SharedDataStepResult>();
+/** Runs of shared-data clusters that work by these rules. */
+export function sharedDataRunsBy(rules: SnapshotRules) {
+  return newRecall(initialSharedDataState, sharedDataStep.bind(undefined, rules));
+}
+
+/** Those of the reference. */
+export const sharedDataRuns = sharedDataRunsBy(referenceSnapshotRules);

@@ -11,9 +11,9 @@ export function doNextTask(draft: SharedDataDraft): void {
   const { state } = draft;
   state.nextTaskMs = state.nowMs + state.profile.snapshotStepMs;
   planNext(draft);
-  const [task, ...rest] = state.work;
+  const task = state.work[0];
   if (task === undefined) return;
-  state.work = rest;
+  state.work = state.work.slice(1);
   if (perform(draft, task) === 'poisoned') jam(draft, task);
   planNext(draft);
 }
@@ -21,8 +21,8 @@ export function doNextTask(draft: SharedDataDraft): void {
 /** A clean-up that has nothing to do takes no time. */
 function planNext(draft: SharedDataDraft): void {
   const { state } = draft;
-  for (let [task, ...rest] = state.work; task?.do === 'cleanUp'; [task, ...rest] = state.work) {
-    state.work = [...planCleanUp(draft, task.jobId), ...rest];
+  for (let task = state.work[0]; task?.do === 'cleanUp'; task = state.work[0]) {
+    state.work = planCleanUp(draft, task.jobId).concat(state.work.slice(1));
   }
 }
 

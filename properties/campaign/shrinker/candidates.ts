@@ -64,8 +64,14 @@ export function* mergedTimes(scenario: Scenario): Generator<Scenario> {
     const right = times[nth + 1];
     if (right === undefined) return;
     const seconds = left.command.seconds + right.command.seconds;
-    yield without(replaced(scenario, right.place, { do: 'advance', seconds }), new Set([left.place]));
-    yield without(replaced(scenario, left.place, { do: 'advance', seconds }), new Set([right.place]));
+    const places = [left.place, right.place];
+    const decisions = places.flatMap((place) => scenario.choices[place] ?? []);
+    const joined = {
+      ...scenario,
+      choices: scenario.choices.map((own, place) => (places.includes(place) ? decisions : own)),
+    };
+    yield without(replaced(joined, right.place, { do: 'advance', seconds }), new Set([left.place]));
+    yield without(replaced(joined, left.place, { do: 'advance', seconds }), new Set([right.place]));
   }
 }
 

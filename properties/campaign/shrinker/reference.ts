@@ -1,10 +1,8 @@
-import { choiceTape } from '../../../model/choiceTape.ts';
 import { profileNamed } from '../../../model/profile.ts';
-import { referenceRules } from '../../../model/replication/rules.ts';
-import { initialState, step } from '../../../model/replication/step.ts';
+import type { RecordedStep, Run } from '../../../model/recall.ts';
+import { tabletRuns } from '../../../model/replication/recall.ts';
 import type { Command, Outcome, Scenario } from '../../../model/scenario.ts';
-import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
-import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
+import { sharedDataRuns } from '../../../model/snapshot/recall.ts';
 
 /** The reference while it walks along a scenario. */
 export interface Reference {
@@ -20,29 +18,24 @@ export interface Reference {
 export function referenceAt({ profile: name, topology }: Scenario): Reference | undefined {
   const profile = profileNamed(name);
   if (profile === undefined) return undefined;
-  if (topology.sharedData === undefined)
-    return along(initialState(profile, topology), step.bind(undefined, referenceRules), () => 0);
-  const start = initialSharedDataState(profile, topology);
-  return along(start, sharedDataStep.bind(undefined, referenceSnapshotRules), ({ launched }) => launched.length);
+  if (topology.sharedData === undefined) return along(tabletRuns.begin(topology, profile), () => 0);
+  return along(sharedDataRuns.begin(topology, profile), ({ launched }) => launched.length);
 }
 
-type Take<State> = (
-  state: State,
-  command: Command,
-  choose: (count: number) => number,
-) => { readonly state: State; readonly outcome: Outcome };
-
-function along<State>(start: State, take: Take<State>, jobsIn: (state: State) => number): Reference {
-  let state = start;
-  let next = start;
+function along<State, Result extends { readonly state: State; readonly outcome: Outcome }>(
+  run: Run<State, Result>,
+  jobsIn: (state: State) => number,
+): Reference {
+  let state = run.start;
+  let asked: RecordedStep<Result> | undefined;
   return {
     outcomeOf: (command, choices) => {
-      const result = take(state, command, choiceTape(choices));
-      next = result.state;
-      return result.outcome;
+      asked = run.attempt(command, choices);
+      return asked.result.outcome;
     },
     keep: () => {
-      state = next;
+      if (asked !== undefined) state = run.keep(asked).state;
+      asked = undefined;
     },
     jobs: () => jobsIn(state),
   };

@@ -70,10 +70,12 @@ function visit(
 ): void {
   const reference = referenceAt(scenario);
   if (reference === undefined) return;
+  // Waits cost the most, and are never refused: those at the end need not be taken.
+  const last = scenario.commands.findLastIndex((command) => command.do !== 'advance');
   scenario.commands.forEach((original, nth) => {
     const jobs = reference.jobs();
     const command = change(original, jobs);
-    const outcome = reference.outcomeOf(command, scenario.choices[nth] ?? []);
-    if (keep(command, outcome.kind === 'refused', nth, jobs)) reference.keep();
+    const isRefused = nth <= last && reference.outcomeOf(command, scenario.choices[nth] ?? []).kind === 'refused';
+    if (keep(command, isRefused, nth, jobs) && nth <= last) reference.keep();
   });
 }

@@ -1,9 +1,11 @@
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../generator/random.ts';
 import { seeded } from '../generator/seeded.ts';
+import { mergedTimes } from './candidates.ts';
+import { richerScenarios, withBuckets } from './richer.ts';
 import { replaced, without } from './scenarios.ts';
 import { sharedDataInsertions } from './searchSharedData.ts';
-import { variationsOf, waitsFor, withSpareNode } from './variations.ts';
+import { anyVariationOf, variationsOf, waitsFor, withSpareNode } from './variations.ts';
 
 /** How many scenarios the last search draws, for each command beyond the second. */
 const DRAWS_A_COMMAND = 400;
@@ -11,6 +13,7 @@ const DRAWS_A_COMMAND = 400;
 /** Scenarios without one command in which another has other arguments: what deletion alone cannot reach. */
 export function* droppedAndVaried(scenario: Scenario): Generator<Scenario> {
   for (const place of dispensable(scenario)) yield* variationsOf(without(scenario, new Set([place])));
+  for (const merged of mergedTimes(scenario)) yield* variationsOf(merged);
 }
 
 /** Scenarios in which a single command, made of the names that the scenario uses, takes the place of two. */
@@ -18,14 +21,15 @@ export function* droppedAndReplaced(scenario: Scenario): Generator<Scenario> {
   yield* replacedPairs(scenario, 1);
   yield* replacedPairs(withSpareNode(scenario), 1);
   yield* replacedPairs(scenario, 2);
-  yield* replacedPairs(withTabletsEverywhere(withSpareNode(scenario)), 1);
+  yield* replacedPairs(withBuckets(withSpareNode(scenario), 3), 1);
 }
 
-/** With several tablets it hardly matters which backend a command names. */
-function withTabletsEverywhere(scenario: Scenario): Scenario {
-  const spread = (command: Command): Command =>
-    command.do === 'createTable' ? { ...command, buckets: command.buckets + 2 } : command;
-  return { ...scenario, commands: scenario.commands.map(spread) };
+/** Scenarios without one command or two neighbours, in a cluster where more happens by itself. */
+export function* droppedAndEnriched(scenario: Scenario): Generator<Scenario> {
+  const places = dispensable(scenario);
+  const neighbours = places.filter((place) => places.includes(place + 1)).map((place) => [place, place + 1]);
+  for (const dropped of [...places.map((place) => [place]), ...neighbours])
+    yield* richerScenarios(without(scenario, new Set(dropped)));
 }
 
 /** @param gap how far apart the two are: those that do one thing together are mostly close. */
@@ -58,7 +62,7 @@ function withoutAny(scenario: Scenario, random: Random): Scenario {
 }
 
 function changed(scenario: Scenario, stocks: readonly (readonly Command[])[], random: Random): Scenario {
-  if (!oneIn(random, 3)) return oneOf(random, [scenario, ...variationsOf(scenario)]);
+  if (!oneIn(random, 3)) return anyVariationOf(scenario, random);
   const command = oneOf(random, oneOf(random, stocks));
   const places = dispensable(scenario);
   if (places.length > 0 && !oneIn(random, 3)) return replaced(scenario, oneOf(random, places), command);

@@ -2,12 +2,16 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { mergedTimes, pairs, pairsUpTo, placesFrom, sameLength } from './candidates.ts';
 import { atDefaultInterval } from './defaultInterval.ts';
 import { learn, type Meaning, meaningOf, repaired } from './repair.ts';
+import { withoutPreparation } from './richer.ts';
 import { identityOf, without } from './scenarios.ts';
-import { droppedAndReplaced, droppedAndVaried, shorterByChance } from './search.ts';
+import { droppedAndEnriched, droppedAndReplaced, droppedAndVaried, shorterByChance } from './search.ts';
+
+/** Longer scenarios are made simpler before pairs of commands are left out: there are many pairs, and simple commands cost less. */
+const EARLY_PAIRS = 10;
 
 /** How many candidates a search may try. In longer scenarios each costs more, and fewer of them help. */
 function searchBudget({ commands }: Scenario): number {
-  return 150_000 / commands.length ** 3;
+  return 7_000 / commands.length;
 }
 
 /**
@@ -26,6 +30,7 @@ export function* shrinking(failing: Scenario): Shrinking {
     const before = best;
     best = yield* shortest(best, meaning, tried);
     best = yield* firstFailing(best, sameLength, tried);
+    if (best === before && best.commands.length <= pairsUpTo) best = yield* withoutPairs(best, meaning, tried);
     if (best === before) best = yield* searched(best, tried);
     if (best === before) return best;
     learn(meaning, best);
@@ -40,9 +45,7 @@ function* shortest(failing: Scenario, meaning: Meaning, tried: Set<string>): Shr
     best = yield* dropChunks(best, meaning, tried);
     best = yield* firstFailing(best, mergedTimes, tried);
     best = yield* firstFailing(best, atDefaultInterval, tried);
-    if (best.commands.length <= pairsUpTo) {
-      best = yield* firstFailing(best, (scenario) => repairedPairs(scenario, meaning), tried);
-    }
+    if (best === before && best.commands.length <= EARLY_PAIRS) best = yield* withoutPairs(best, meaning, tried);
     if (best === before) return best;
   }
 }
@@ -50,7 +53,13 @@ function* shortest(failing: Scenario, meaning: Meaning, tried: Set<string>): Shr
 /** The first shorter scenario that a search finds. Searching comes last, so that a small budget is spent on what is sure to help. */
 function* searched(failing: Scenario, tried: Set<string>): Shrinking {
   const most = tried.size + searchBudget(failing);
-  for (const search of [droppedAndVaried, droppedAndReplaced, shorterByChance]) {
+  for (const search of [
+    withoutPreparation,
+    droppedAndVaried,
+    droppedAndEnriched,
+    droppedAndReplaced,
+    shorterByChance,
+  ]) {
     for (const candidate of search(failing)) {
       if (tried.size >= most) return failing;
       if (yield* fails(candidate, tried)) return candidate;
@@ -65,32 +74,31 @@ function* dropChunks(failing: Scenario, meaning: Meaning, tried: Set<string>): S
   for (let size = Math.ceil(best.commands.length / 2); size >= 1; size = Math.floor(size / 2)) {
     for (let end = best.commands.length; end > 0; ) {
       const candidate = repaired(without(best, placesFrom(Math.max(0, end - size), end)), meaning);
-      if (yield* fails(candidate, tried)) {
-        best = candidate;
-        end = Math.min(end, best.commands.length);
-      } else {
-        end -= size;
-      }
+      if (yield* fails(candidate, tried)) best = candidate;
+      end = Math.min(end - size, best.commands.length);
     }
   }
   return best;
 }
 
-/** Takes the first candidate that still fails and starts again from it, until none does. */
+/**
+ * Takes the first candidate that still fails, and goes on with its candidates from the same place in the list: those before it have
+ * just been tried in vain, and get their next turn in the next pass.
+ *
+ * @param prepared what becomes of a candidate before it is tried.
+ */
 function* firstFailing(
   failing: Scenario,
   candidates: (scenario: Scenario) => Iterable<Scenario>,
   tried: Set<string>,
+  prepared = (candidate: Scenario): Scenario => candidate,
 ): Shrinking {
   let best = failing;
-  for (let improved = true; improved; ) {
-    improved = false;
-    for (const candidate of candidates(best)) {
-      if (!(yield* fails(candidate, tried))) continue;
-      best = candidate;
-      improved = true;
-      break;
-    }
+  let list = [...candidates(best)];
+  for (let place = 0, next = list[0]; next !== undefined; next = list[place]) {
+    const candidate = prepared(next);
+    if (yield* fails(candidate, tried)) [best, list] = [candidate, [...candidates(candidate)]];
+    else place += 1;
   }
   return best;
 }
@@ -102,6 +110,6 @@ function* fails(candidate: Scenario, tried: Set<string>): Generator<Scenario, bo
   return yield candidate;
 }
 
-function* repairedPairs(scenario: Scenario, meaning: Meaning): Generator<Scenario> {
-  for (const candidate of pairs(scenario)) yield repaired(candidate, meaning);
+function withoutPairs(failing: Scenario, meaning: Meaning, tried: Set<string>): Shrinking {
+  return firstFailing(failing, pairs, tried, (candidate) => repaired(candidate, meaning));
 }

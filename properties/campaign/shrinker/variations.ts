@@ -1,5 +1,6 @@
 import { plainDisk } from '../../../model/plainCluster.ts';
 import type { Advance, BackendSpec, Command, CreateTable, Scenario } from '../../../model/scenario.ts';
+import { oneOf, type Random } from '../generator/random.ts';
 import { replaced } from './scenarios.ts';
 import { everyPlacement } from './smaller.ts';
 
@@ -22,13 +23,34 @@ export function variationsOf(scenario: Scenario): Scenario[] {
   const commands = scenario.commands.flatMap((command, place) =>
     otherForms(command, scenario).map((other) => replaced(scenario, place, other)),
   );
-  return [...commands, ...otherClusters(scenario), ...everyPlacement(scenario)];
+  return [...commands, ...otherClusters(scenario), ...everyPlacement(scenario), ...otherOrders(scenario)];
+}
+
+/** Two neighbours change places. */
+function otherOrders(scenario: Scenario): Scenario[] {
+  const swapped = <T>(list: readonly T[], place: number): T[] =>
+    list.toSpliced(place, 2, ...list.slice(place, place + 2).reverse());
+  const { commands, choices } = scenario;
+  return commands
+    .slice(1)
+    .map((_, place) => ({ ...scenario, commands: swapped(commands, place), choices: swapped(choices, place) }));
+}
+
+/** One of the variations, by chance, without making all of them. */
+export function anyVariationOf(scenario: Scenario, random: Random): Scenario {
+  const place = random.below(scenario.commands.length + 2);
+  const command = scenario.commands[place];
+  if (command !== undefined)
+    return replaced(scenario, place, oneOf(random, [command, ...otherForms(command, scenario)]));
+  return oneOf(random, [scenario, ...oneOf(random, [otherClusters, everyPlacement, otherOrders])(scenario)]);
 }
 
 function otherForms(command: Command, scenario: Scenario): Command[] {
-  if (command.do === 'advance') return waitsFor(scenario);
+  if (command.do === 'advance') return [{ do: 'advance', seconds: command.seconds + 1 }, ...waitsFor(scenario)];
   if (command.do === 'createTable') return otherTables(command);
   if (command.do === 'failStore') return [1, 2, 6].map((nth) => ({ ...command, nth }));
+  if (command.do === 'breakStore')
+    return (['put', 'delete'] as const).map((request) => ({ do: 'failStore', request, nth: 1 }));
   if (command.do === 'beginLoad') return [{ ...command, do: 'load' }];
   if (command.do === 'enableSnapshots') return [{ do: 'enableSnapshots' }];
   if (command.do === 'loseReplica') return [{ ...command, do: 'setReplicaStatus', status: 'bad' }];

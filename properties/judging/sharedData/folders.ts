@@ -75,8 +75,10 @@ const MOST_PATHS = 1_000;
 
 /** A path with neither a slash at its end nor empty segments (storage.md#location). */
 export function normalised(path: string): string {
+  const known = normalPaths.get(path);
+  if (known !== undefined) return known;
   if (normalPaths.size > MOST_PATHS) normalPaths.clear();
-  const normal = normalPaths.get(path) ?? withoutEmptySegments(path);
+  const normal = withoutEmptySegments(path);
   normalPaths.set(path, normal);
   return normal;
 }
