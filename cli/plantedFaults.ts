@@ -2,7 +2,7 @@ import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import { shortestInCorpus } from '../fixtures/corpus.ts';
 import { properties } from '../properties/catalog.ts';
 import type { Suite } from '../properties/judging/index.ts';
-import type { MutantReport } from '../properties/mutation.ts';
+import type { MutantReport, Planting } from '../properties/mutation.ts';
 import type { Io } from './context.ts';
 import { namedAmong } from './names.ts';
 import type { DrawOptions, ProfileOptions } from './options.ts';
@@ -35,7 +35,10 @@ function suitesOf({ expected }: Mutant): readonly Suite[] {
 }
 
 /** Options of commands that plant faults. */
-export type PlantOptions = DrawOptions & ProfileOptions & JobsOptions & { readonly shortest?: true };
+export type PlantOptions = DrawOptions &
+  ProfileOptions &
+  JobsOptions &
+  Pick<Planting, 'stopsAtShortestKnown'> & { readonly shortest?: true };
 
 /** States of a scope that a search for one shortest counterexample may visit: a few seconds. */
 const SHORTEST_STATES = 30_000;
@@ -45,7 +48,7 @@ const FAULTS_OF_A_THREAD = 10;
 
 /** Plants faults, each by itself, and shows how far that has come. */
 export async function plant(chosen: readonly Mutant[], options: PlantOptions, { stderr }: Io): Promise<MutantReport> {
-  const { profile, seed, runs, length, shrink: shrinkExecutions } = options;
+  const { profile, seed, runs, length, shrink: shrinkExecutions, stopsAtShortestKnown = false } = options;
   const search = options.shortest === true ? { shortestStates: SHORTEST_STATES } : {};
   const suites = suitesFor(chosen, options.suite);
   const planting = { suites, profile, seed, runs, length, shrinkExecutions, shortestKnown: shortestInCorpus() };
@@ -53,7 +56,7 @@ export async function plant(chosen: readonly Mutant[], options: PlantOptions, { 
   const results = await mapInThreads(
     threadCount(options, chosen.length / FAULTS_OF_A_THREAD),
     ['plantAsOrdered', plantAsOrdered],
-    chosen.map(({ name }) => ({ ...planting, ...search, mutant: name })),
+    chosen.map(({ name }) => ({ ...planting, ...search, stopsAtShortestKnown, mutant: name })),
     (done) => progress.show(`${done}/${chosen.length} faults planted`),
   ).finally(() => progress.clear());
   return { total: results.length, caught: results.filter(({ caught }) => caught).length, mutants: results };

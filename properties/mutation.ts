@@ -25,6 +25,8 @@ export interface Planting {
   readonly shrinkExecutions: number;
   /** The shortest counterexample that is known of a mutant, in commands. */
   readonly shortestKnown: ReadonlyMap<string, number>;
+  /** Shrinking ends when it has reached that length, for those who want to know whether it does, and keep no case. */
+  readonly stopsAtShortestKnown?: boolean;
   /** The most states of a scope that a search for the shortest counterexample may visit; no search when absent. */
   readonly shortestStates?: number;
 }
@@ -35,7 +37,7 @@ export interface MutantResult {
   readonly clauses: readonly string[];
   readonly expected: readonly string[];
   readonly caught: boolean;
-  /** Properties that failed until it was caught. */
+  /** Properties that fail in the scenario that caught it; in any scenario, when none did. */
   readonly by: readonly string[];
   /** Scenarios until an expected property failed; 0 when a law did before any. */
   readonly runs: number;
@@ -68,6 +70,7 @@ export async function runMutant(given: Planting, mutant: Mutant): Promise<Mutant
     profile: options.profile,
     properties: options.properties.filter((property) => property.id === search.found?.failure.property),
     executions: options.shrinkExecutions,
+    shortEnough: options.stopsAtShortestKnown === true ? (options.shortestKnown.get(mutant.name) ?? 0) : 0,
   });
   return resultOf(options, mutant, search.by, search.runs, counterexample);
 }
@@ -102,16 +105,30 @@ interface Hunt {
 function hunt(options: Planting, mutant: Mutant, adapter: ReturnType<typeof memoryAdapter>): Hunt {
   const judged = options.properties.filter((property) => property.form !== 'law');
   const scenarioOf = scenariosFor(options, suitesOf(options, mutant), judged);
-  const by = new Set<string>();
+  const expected = judged.filter(({ id }) => mutant.expected.includes(id));
   for (let run = 1; run <= options.runs; run += 1) {
     const scenario = scenarioOf(run);
-    const judge = newJudge(judged, options.profile);
-    runSync(adapter, scenario, judge);
-    for (const failure of judge.failures) by.add(failure.property);
-    const failure = judge.failures.find(({ property }) => mutant.expected.includes(property));
-    if (failure !== undefined) return { found: { failure, scenario, run }, by: [...by], runs: run };
+    const watching = newJudge(expected, options.profile);
+    runSync(adapter, scenario, watching, () => (watching.failures.length > 0 ? 'stop' : undefined));
+    const [failure] = watching.failures;
+    if (failure !== undefined)
+      return { found: { failure, scenario, run }, by: objectors(options, adapter, scenario), runs: run };
   }
+  const by = new Set<string>();
+  for (let run = 1; run <= options.runs; run += 1)
+    for (const id of objectors(options, adapter, scenarioOf(run))) by.add(id);
   return { found: undefined, by: [...by], runs: options.runs };
+}
+
+/** All properties that fail in a scenario. Asking them costs as much as running it, so the hunt itself does without. */
+function objectors(
+  { properties, profile }: Planting,
+  adapter: ReturnType<typeof memoryAdapter>,
+  scenario: Scenario,
+): string[] {
+  const judge = newJudge(properties, profile);
+  runSync(adapter, scenario, judge);
+  return judge.failures.map(({ property }) => property);
 }
 
 /** Gives the scenario of a run, counted from 1. */
@@ -142,8 +159,7 @@ function scenariosOnReference(
     const judge = newJudge(judged, profile);
     if (run < OPENING_RUNS) runSync(reference, scenario, judge);
     chooser.note(judge);
-    // With another topology, the states that were passed while it was drawn can be forgotten.
-    if (run <= SHARED_RUNS) kept[run] = { ...scenario, topology: { ...scenario.topology } };
+    if (run <= SHARED_RUNS) kept[run] = scenario;
     return scenario;
   };
   return (run) => kept[run] ?? draw(run);

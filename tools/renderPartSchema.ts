@@ -31,6 +31,7 @@ const evidence = {
     record({ form: { const: 'law' }, calls: arrayOf(recorded('law')) }),
   ],
 };
+const harm = record({ lostLoads: count, outageMs: number });
 const counterexample = record(
   {
     ...finding,
@@ -43,14 +44,17 @@ const counterexample = record(
   },
   {
     alsoShows: arrayOf(record(finding)),
-    worst: { allOf: [own('witness'), record({ harm: record({ lostLoads: count, outageMs: number }) })] },
+    worst: { allOf: [own('witness'), record({ harm })] },
   },
 );
-const found = record({
-  failure: record({ ...finding, message: text, index: { type: 'integer' } }),
-  scenario,
-  run: count,
-});
+const found = record(
+  {
+    failure: record({ ...finding, message: text, index: { type: 'integer' } }),
+    scenario,
+    run: count,
+  },
+  { worst: record({ scenario, run: count, harm }) },
+);
 const ofShards = { type: 'integer', minimum: 1, maximum: 9_999 };
 const part = {
   version: { const: 1 },

@@ -58,7 +58,7 @@ function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, cont
 }
 
 async function tellMutants(chosen: readonly Mutant[], options: MutantsOptions, context: Context): Promise<number> {
-  const report = await plant(chosen, options, context);
+  const report = await plant(chosen, { ...options, stopsAtShortestKnown: options.shortest !== true }, context);
   const document = { ...report, mutants: report.mutants.map(shown) };
   print(context, options.format, document, () => mutantsText(report));
   return report.mutants.every(isCaughtAsExpected) ? exits.conforms : exits.violates;

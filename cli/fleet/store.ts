@@ -22,10 +22,14 @@ const COUNT_ONCE = `
 if redis.call('SETBIT', KEYS[1], ARGV[1], 1) == 1 then return end
 for nth = 2, #ARGV, 2 do redis.call('HINCRBY', KEYS[2], ARGV[nth], ARGV[nth + 1]) end`;
 
-/** Stores a value unless one of a lower or equal rank is there under its name. */
+/** Stores a value unless one of a lower or equal rank is there under its name. A rank is some numbers, the weightiest first. */
 const KEEP_LOWEST = `
 local rank = redis.call('HGET', KEYS[1], ARGV[1])
-if rank and tonumber(rank) <= tonumber(ARGV[2]) then return end
+if rank then
+  local old, new, nth = cjson.decode('[' .. rank .. ']'), cjson.decode('[' .. ARGV[2] .. ']'), 1
+  while nth < #old and old[nth] == new[nth] do nth = nth + 1 end
+  if old[nth] <= new[nth] then return end
+end
 redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
 redis.call('HSET', KEYS[2], ARGV[1], ARGV[3])
 redis.call('INCR', KEYS[3])`;
@@ -83,22 +87,28 @@ export class CampaignStore {
     const { runs, commands, exercised, counterexamples, unanswered, interrupted } = tally;
     await this.addFailures(tally.found);
     if (counterexamples.length + Object.keys(unanswered).length > 0) {
-      await this.#keep('findings', `law ${job}`, job, { counterexamples, unanswered });
+      await this.#keep('findings', `law ${job}`, [job], { counterexamples, unanswered });
     }
-    if (interrupted !== undefined) await this.#keep('findings', 'interrupted', job, { interrupted });
+    if (interrupted !== undefined) await this.#keep('findings', 'interrupted', [job], { interrupted });
     const counts = Object.entries({ ...exercised, runs, commands }).filter(([, count]) => count > 0);
     await this.redis.eval(COUNT_ONCE, 2, this.#key('done'), this.#key('counts'), job, ...counts.flat());
   }
 
-  /** Of each property and kind, the failure of the earliest run stays. */
+  /** Of each property and kind, the failure of the earliest run stays, and that with the most harm. */
   async addFailures(failures: readonly Found[]): Promise<void> {
-    await Promise.all(
-      failures.map((each) => this.#keep('findings', findingKey(each.failure), each.run, { found: [each] })),
-    );
+    await Promise.all(failures.map((found) => this.#addFailure(found)));
+  }
+
+  async #addFailure(found: Found): Promise<void> {
+    const key = findingKey(found.failure);
+    await this.#keep('findings', key, [found.run], { found: [found] });
+    if (found.worst === undefined) return;
+    const { harm, run } = found.worst;
+    await this.#keep('findings', `worst ${key}`, [-harm.lostLoads, -harm.outageMs, run], { found: [found] });
   }
 
   async addShrunk(found: Found, tally: Tally): Promise<void> {
-    await this.#keep('shrunk', shrinkingId(found), 0, tally);
+    await this.#keep('shrunk', shrinkingId(found), [0], tally);
   }
 
   async standing(): Promise<Standing> {
@@ -118,9 +128,21 @@ export class CampaignStore {
     return (await this.redis.del(parts.map((part) => this.#key(part)))) > 0;
   }
 
-  async #keep(part: 'findings' | 'shrunk', name: string, rank: number, tally: Partial<Tally>): Promise<void> {
+  async #keep(
+    part: 'findings' | 'shrunk',
+    name: string,
+    rank: readonly number[],
+    tally: Partial<Tally>,
+  ): Promise<void> {
     const keys = [this.#key('ranks'), this.#key(part), this.#key('revision')];
-    await this.redis.eval(KEEP_LOWEST, keys.length, ...keys, name, rank, JSON.stringify({ ...nothing, ...tally }));
+    await this.redis.eval(
+      KEEP_LOWEST,
+      keys.length,
+      ...keys,
+      name,
+      rank.join(),
+      JSON.stringify({ ...nothing, ...tally }),
+    );
   }
 
   async #counts(): Promise<Tally> {

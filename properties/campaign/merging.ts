@@ -1,6 +1,6 @@
 import type { Gathered } from './result.ts';
 import { findingKey, sumOf } from './tally.ts';
-import type { Found, Tally } from './types.ts';
+import type { Counterexample, Found, Tally } from './types.ts';
 
 /**
  * What the shards of a campaign have gathered together. Each has shrunk its own failures; for each property and kind the
@@ -10,13 +10,25 @@ export function mergeShards(shards: readonly Tally[]): Gathered {
   const gathered = sumOf(shards);
   const all = gathered.counterexamples;
   const laws = all.filter(({ evidence }) => evidence.form === 'law');
-  const earliest = [...gathered.found].flatMap(([key, { run }]) =>
-    all.filter((each) => findingKey(each) === key && each.foundRun === run),
+  const earliest = [...gathered.found].flatMap(([key, { run, worst }]) =>
+    all
+      .filter((each) => findingKey(each) === key && each.foundRun === run)
+      .map((each) => withWorstOf(worst?.run, each, shards)),
   );
   // Failures that were only met while others were shrunk come last.
   const ranked = [...laws, ...earliest, ...all.toSorted((one, other) => one.foundRun - other.foundRun)];
   const keys = ranked.map(findingKey);
   return { ...gathered, counterexamples: ranked.filter((each, nth) => keys.indexOf(findingKey(each)) === nth) };
+}
+
+/** The most harmful run may have been that of another shard. */
+function withWorstOf(run: number | undefined, shortest: Counterexample, shards: readonly Tally[]): Counterexample {
+  const key = findingKey(shortest);
+  const owner = shards.find(({ found }) =>
+    found.some((each) => findingKey(each.failure) === key && each.worst?.run === run),
+  );
+  const worst = owner?.counterexamples.find((each) => findingKey(each) === key)?.worst;
+  return worst === undefined || run === undefined ? shortest : { ...shortest, worst };
 }
 
 /**

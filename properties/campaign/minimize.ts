@@ -52,7 +52,7 @@ async function shrunk(
   const endMs = Math.min(options.endMs ?? never, performance.now() + limitMs);
   let best = start;
   let executions = 0;
-  while (executions < options.executions && !isOver(endMs)) {
+  while (executions < options.executions && best.commands.length > (options.shortEnough ?? 0) && !isOver(endMs)) {
     const candidates = ahead.next(Math.min(most, options.executions - executions));
     if (candidates.length === 0) break;
     const tried = candidates.map((candidate) => isPromising(candidate));

@@ -2,6 +2,7 @@ import type { Scenario } from '../../model/scenario.ts';
 import { type Judge, newJudge, type Property } from '../judging/index.ts';
 import { runAsync, runSync } from './execute.ts';
 import type { WalkOptions } from './generator/walk.ts';
+import { type Answered, harmOf, notingIn } from './harm.ts';
 import type { Gathered } from './result.ts';
 import { isNew, keep } from './shrinkFindings.ts';
 import { addExercised, addFound } from './tally.ts';
@@ -45,22 +46,26 @@ export function scenariosEnd({ options, gathered, endMs }: Underway): EndMs {
 export async function judgeScenario(underway: Underway, scenario: Scenario, run: number): Promise<Judge> {
   const { adapter, profile } = underway.options;
   const judge = newJudge(underway.judged, profile);
+  const steps: Answered[] = [];
   try {
-    if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
-    else await runAsync(adapter, scenario, judge, undefined, scenariosEnd(underway));
+    if (adapter.mode === 'sync') runSync(adapter, scenario, judge, notingIn(steps));
+    else await runAsync(adapter, scenario, judge, notingIn(steps), scenariosEnd(underway));
     return judge;
   } finally {
-    gather(underway, scenario, run, judge);
+    gather(underway, scenario, run, judge, steps);
   }
 }
 
-function gather(underway: Underway, scenario: Scenario, run: number, judge: Judge): void {
+function gather(underway: Underway, scenario: Scenario, run: number, judge: Judge, steps: readonly Answered[]): void {
   const { options, judged, gathered } = underway;
   gathered.runs += 1;
   gathered.commands += scenario.commands.length;
   for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
+  const isComparable = judge.failures.length > 0 && options.adapter.capabilities.has('virtualTime');
+  const harm = isComparable ? harmOf(scenario, steps) : undefined;
+  const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
   for (const failure of judge.failures) {
-    const found = { failure, scenario, run };
+    const found = { failure, scenario, run, ...worst };
     keep(options, gathered, found);
     addFound(gathered, found);
   }

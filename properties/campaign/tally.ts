@@ -1,4 +1,5 @@
 import type { Failure } from '../judging/index.ts';
+import { worseOf } from './harm.ts';
 import { type Gathered, nothingGathered } from './result.ts';
 import type { Finding, Found, Tally } from './types.ts';
 
@@ -32,10 +33,13 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const found of tally.found) addFound(gathered, found);
 }
 
-/** Of two failures of one kind, that of the earlier run stays, whichever is added first. */
+/** Of two failures of one kind, that of the earlier run stays, with the worse harm, whichever is added first. */
 export function addFound(gathered: Gathered, found: Found): void {
   const key = findingKey(found.failure);
-  if (found.run < (gathered.found.get(key)?.run ?? Number.POSITIVE_INFINITY)) gathered.found.set(key, found);
+  const known = gathered.found.get(key) ?? found;
+  const { failure, scenario, run } = found.run < known.run ? found : known;
+  const worst = worseOf(known.worst, found.worst);
+  gathered.found.set(key, worst === undefined ? { failure, scenario, run } : { failure, scenario, run, worst });
 }
 
 /** Notes that a property had something to judge so many more times. */

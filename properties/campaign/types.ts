@@ -184,6 +184,15 @@ export interface Found {
   readonly failure: Failure;
   readonly scenario: Scenario;
   readonly run: number;
+  /** Of all runs with this failure, the one that did the most harm; absent while none did any. */
+  readonly worst?: Harmful;
+}
+
+/** A run in which clients suffered. */
+export interface Harmful {
+  readonly scenario: Scenario;
+  readonly run: number;
+  readonly harm: Harm;
 }
 
 /** What shrinking may cost and whom it tells. */
@@ -196,6 +205,8 @@ export interface MinimizeOptions {
   readonly endMs?: number;
   /** The reference, which sorts out what need not be tried where time passes by itself. */
   readonly reference?: SyncAdapter;
+  /** Shrinking ends as soon as the scenario has no more commands than this. */
+  readonly shortEnough?: number;
   /** Told of every better scenario. */
   readonly onBetter?: (scenario: Scenario) => void;
   /** Told of failures of other kinds that candidates show. */
