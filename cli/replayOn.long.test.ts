@@ -62,13 +62,14 @@ test(
     expect(node(builtProgram, 'certify', '--target', 'module:adapter.mjs', ...drawn).code).toBe(1);
     const count = readdirSync(join(folder, 'tabletproof-report', 'counterexamples')).length;
     expect(count).toBeGreaterThan(0);
-    writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }');
-    expect(node(join(modules, 'typescript', 'bin', 'tsc'))).toEqual({ code: 0, said: '' });
-    expect(runTests()).toEqual([0, count]);
-    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-    expect(node(join(modules, 'typescript', 'bin', 'tsc'))).toEqual({ code: 0, said: '' });
-    writeAdapter('{}');
-    expect(runTests()).toEqual([count, 0]);
+    for (const type of ['commonjs', 'module']) {
+      writeFileSync(join(folder, 'package.json'), JSON.stringify({ type }));
+      expect(node(join(modules, 'typescript', 'bin', 'tsc'))).toEqual({ code: 0, said: '' });
+      writeAdapter("mutantNamed('checker-skips-tablets')");
+      expect(runTests()).toEqual([0, count]);
+      writeAdapter('{}');
+      expect(runTests()).toEqual([count, 0]);
+    }
   },
   TIMEOUT_MS,
 );

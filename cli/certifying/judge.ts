@@ -102,6 +102,9 @@ function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
   };
 }
 
+/** The part of `--time` that is kept for starting, for the command that is under way at the end, and for the report. */
+const reserve = { share: 0.15, mostMs: 10_000 };
+
 function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget): CampaignOptions {
   const profile = adapter.inForce ?? options.profile;
   const likely = memoryAdapter(adapter.behaviour ?? profile, {}, 'memory');
@@ -114,7 +117,7 @@ function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget): Campai
     seed: options.seed,
     runs: options.runs,
     length: options.length,
-    timeLimitMs: options.time,
+    timeLimitMs: options.time && options.time - Math.min(reserve.share * options.time, reserve.mostMs),
     shrinkExecutions: options.shrink,
   };
 }

@@ -42,7 +42,7 @@ async function replayFiles(paths: readonly string[], options: ReplayOptions, con
   // All files are read before any of them is run, so that a broken one costs nothing.
   const inputs = paths.map((path) => ({ path, replayable: readReplayable(path) }));
   const fixtures = await replayInputs(inputs, options, context);
-  print(context, options.format, { fixtures }, () => textOf(fixtures));
+  print(context, options.format, { fixtures }, () => replayText(fixtures));
   return exitOf(worstOf(fixtures.map(({ verdict }) => verdict)));
 }
 
@@ -64,18 +64,18 @@ async function replayInputs(
   return results;
 }
 
-/** A table of the files, then the trace of each where it was asked for. */
-function textOf(fixtures: readonly ReplayedFile[]): string {
+/** A table of the files, then traces where they were asked for, and all failures of a file that has several. */
+function replayText(fixtures: readonly ReplayedFile[]): string {
   const rows = fixtures.map(({ path, verdict, reason }) => [verdict, path, reason ?? '']);
   const table = alignedTable([{ head: 'verdict' }, { head: 'file' }, { head: 'reason' }], rows);
-  return [table, ...fixtures.flatMap(traceOf)].join('\n\n');
+  return [table, ...fixtures.flatMap(detailsOf)].join('\n\n');
 }
 
-function traceOf({ path, failures, trace }: ReplayedFile): readonly string[] {
-  if (trace === undefined) return [];
+function detailsOf({ path, failures, trace }: ReplayedFile): readonly string[] {
+  if (trace === undefined && failures.length < 2) return [];
   const seen = failures.map(({ property, kind, message, index }) => {
     const place = index < 0 ? '' : ` after command ${index + 1}`;
     return plain(`${property} (${kind})${place}: ${message}`);
   });
-  return [[plain(path), trace, ...seen].join('\n')];
+  return [[plain(path), ...(trace === undefined ? [] : [trace]), ...seen].join('\n')];
 }

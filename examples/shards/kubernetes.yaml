@@ -19,7 +19,7 @@ spec:
           args:
             - |
               shard=$(expr "$JOB_COMPLETION_INDEX" + 1)
-              npx tabletproof certify --target stdio:./build/my-scheduler --runs 80000 \
+              npx tabletproof certify --target stdio:./build/my-scheduler --runs 80000 --jobs 2 \
                 --shard "$shard/8" --resume --out "/reports/$shard/report" || [ $? -eq 1 ]
           resources:
             requests: { cpu: "2", memory: 1Gi }

@@ -7,8 +7,8 @@ import { nothingGathered, resultOf } from './result.ts';
 import { scenariosEnd, tellProgress, type Underway } from './scenarios.ts';
 import { keep, shrinkFindings } from './shrinkFindings.ts';
 import { addTally, putInOrder, tallyOf } from './tally.ts';
-import { endAfter, isOver } from './timeLimit.ts';
-import type { CampaignOptions, CampaignResult, Tally } from './types.ts';
+import { type EndMs, endAfter, fairEnd, isOver } from './timeLimit.ts';
+import type { CampaignOptions, CampaignResult, Job, Tally } from './types.ts';
 import { work } from './work.ts';
 
 /**
@@ -36,6 +36,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
 async function workThrough(underway: Underway, jobs: Jobs): Promise<void> {
   const { options, gathered } = underway;
   const { pool, resumed, shard = { index: 1, count: 1 } } = options;
+  const lawsEndMs = fairEnd(underway.endMs, 4);
   const open = new Set(resumed?.open);
   let next = resumed?.next ?? shard.index - 1;
   function* numbers(): Generator<number> {
@@ -47,11 +48,17 @@ async function workThrough(underway: Underway, jobs: Jobs): Promise<void> {
     }
   }
   await inLanes(pool?.size ?? 1, numbers(), async (number) => {
-    if (pool === undefined) await work(underway, jobs.at(number));
-    else receive(underway, await pool.run(jobs.at(number), scenariosEnd(underway)));
+    const job = inTime(jobs.at(number), lawsEndMs);
+    if (pool === undefined) await work(underway, job);
+    else receive(underway, await pool.run(job, scenariosEnd(underway)));
     open.delete(number);
     options.onCheckpoint?.({ next, open: [...open], tally: tallyOf(gathered) });
   });
+}
+
+/** Laws come first, and must not use up a short time: after their part of it, each is asked only a few questions. */
+function inTime(job: Job, lawsEndMs: EndMs): Job {
+  return job.do === 'law' && isOver(lawsEndMs) ? { ...job, isHurried: true } : job;
 }
 
 /** Adds what was gathered elsewhere, and tells of it as if it had happened here. */

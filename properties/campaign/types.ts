@@ -60,7 +60,7 @@ export interface Campaign extends Pick<CampaignOptions, 'profile' | 'suites' | '
  * the campaign. Jobs and tallies, with the failures and counterexamples in them, travel as JSON.
  */
 export type Job =
-  | { readonly do: 'law'; readonly property: string }
+  | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
   | { readonly do: 'scenarios'; readonly first: number; readonly last: number }
   | { readonly do: 'shrink'; readonly found: Found };
 

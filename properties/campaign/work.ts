@@ -29,17 +29,17 @@ export async function runJob(options: CampaignOptions, job: Job, endMs: EndMs = 
 /** Does a job, and adds what it shows to what was gathered. */
 export async function work(underway: Underway, job: Job): Promise<void> {
   const { options, judged, gathered, endMs } = underway;
-  if (job.do === 'law') await askAbout(underway, job.property);
+  if (job.do === 'law') await askAbout(underway, job.property, job.isHurried ? lawSamples.fewest : samplesOf(options));
   else if (job.do === 'shrink')
     gathered.counterexamples.push(await shrunk(options, judged, gathered, job.found, endMs));
   else gathered.interrupted ??= await interruption(() => judgeRuns(underway, job.first, job.last));
 }
 
-async function askAbout({ options, gathered, endMs }: Underway, id: string): Promise<void> {
+async function askAbout({ options, gathered, endMs }: Underway, id: string, samples: number): Promise<void> {
   const laws = lawsOf(options);
   const law = laws.find((each) => each.id === id);
   if (law === undefined) throw new RangeError(`the campaign has no law ${id}`);
-  const result = await judgeLaw(law, options.adapter, options.profile, options.seed, samplesOf(options), endMs);
+  const result = await judgeLaw(law, options.adapter, options.profile, options.seed, samples, endMs);
   gathered.exercised.set(id, result.exercised);
   if (result.counterexample !== undefined) {
     gathered.counterexamples.push(result.counterexample);

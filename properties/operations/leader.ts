@@ -2,6 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, Limits, type Property, type Say, Slots, type Step, Tablets } from '../judging/index.ts';
+import { surplus } from './results.ts';
 
 /** What an ordinary restart or another leader leaves as it was (R22). */
 export const leaderProperties: readonly Property[] = [
@@ -29,8 +30,8 @@ function judgeKept(step: Step, say: Say): void {
     replica: changedReplica(step),
     slots: changedSlots(step),
   };
-  for (const [kind, name] of Object.entries(changes))
-    if (name !== undefined) say.violated(`${kind} changed`, `${name} is not what it was before ${event}`);
+  for (const [kind, change] of Object.entries(changes))
+    if (change !== undefined) say.violated(`${kind} changed`, `when ${event}, ${change}`);
 }
 
 function changedTable({ before, after }: Step): string | undefined {
@@ -38,11 +39,14 @@ function changedTable({ before, after }: Step): string | undefined {
   const table = [...before.tables, ...after.tables].find(
     ({ name }) => definition(before, name) !== definition(after, name),
   );
-  return table && `the table ${table.name}`;
+  return table && became(`the table ${table.name}`, definition(before, table.name), definition(after, table.name));
 }
 
 function changedBackend({ before, after }: Step): string | undefined {
-  return [...before.backends, ...after.backends].find(({ id }) => standing(before, id) !== standing(after, id))?.name;
+  const backend = [...before.backends, ...after.backends].find(
+    ({ id }) => standing(before, id) !== standing(after, id),
+  );
+  return backend && became(backend.name, standing(before, backend.id), standing(after, backend.id));
 }
 
 function changedReplica(step: Step): string | undefined {
@@ -52,8 +56,9 @@ function changedReplica(step: Step): string | undefined {
     const now = Cluster.tabletWithId(step.after, tablet.tabletId);
     if (now === undefined || now === tablet) continue;
     const changed = tablet.replicas.find((row) => !isKept(step, row, Tablets.rowWithId(now, row.ReplicaId)));
-    if (changed !== undefined)
-      return `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(step.before, changed.BackendId)}`;
+    if (changed === undefined) continue;
+    const name = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(step.before, changed.BackendId)}`;
+    return became(name, condition(changed), condition(Tablets.rowWithId(now, changed.ReplicaId)));
   }
   return undefined;
 }
@@ -74,17 +79,39 @@ function changedSlots({ before, after, ledger }: Step): string | undefined {
   const path = before.slots.find(({ BeId, PathHash, TotalSlots }) =>
     after.slots.some((now) => now.BeId === BeId && now.PathHash === PathHash && now.TotalSlots !== TotalSlots),
   );
-  return path && `the number of slots of ${Slots.pathName(path)}`;
+  return path && `${Slots.pathName(path)} got another number of slots than its ${path.TotalSlots}`;
 }
 
 /** What a client has decided about a table. Loads go on meanwhile, so that its versions may be higher. */
 function definition(observation: Observation, name: string): string {
   const table = Cluster.table(observation, name);
-  const partitions = table?.partitions.map((each) => [each.name, each.replicationNum, each.buckets]);
-  return JSON.stringify([table?.replicationNum, table?.writeQuorum, table?.medium, partitions]);
+  if (table === undefined) return ABSENT;
+  const partitions = table.partitions.map(
+    (each) => `${each.name} with ${each.buckets} x ${each.replicationNum} replicas`,
+  );
+  return [
+    `replication_num ${table.replicationNum}`,
+    `write_quorum ${table.writeQuorum}`,
+    table.medium,
+    ...partitions,
+  ].join(', ');
 }
 
 function standing(observation: Observation, id: string): string {
   const backend = Cluster.backendWithId(observation, id);
-  return JSON.stringify([backend?.name, backend?.decommissioned, backend?.disks.map(({ pathHash }) => pathHash)]);
+  if (backend === undefined) return ABSENT;
+  const paths = backend.disks.map(({ pathHash }) => `path ${pathHash}`);
+  return [backend.name, backend.decommissioned ? 'decommissioned' : 'in service', ...paths].join(', ');
+}
+
+function condition(row: ReplicaStatusRow | undefined): string {
+  return row === undefined ? ABSENT : `${row.State}, ${Tablets.isBad(row) ? 'bad' : 'not bad'}, version ${row.Version}`;
+}
+
+const ABSENT = 'absent';
+
+/** Tells only those parts of two descriptions that differ. */
+function became(name: string, was: string, is: string): string {
+  const own = (one: string, other: string): string => surplus(one.split(', '), other.split(', ')).join(', ') || one;
+  return `${name} went from "${own(was, is)}" to "${own(is, was)}"`;
 }

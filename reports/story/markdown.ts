@@ -8,8 +8,8 @@ import { partingCaveat, partingText } from './parting.ts';
 import { harmText, originText, type Story, topicOf } from './story.ts';
 
 /** For example `SL-4: slot not released`. */
-export function headingOf({ counterexample: { property, kind } }: Story): string {
-  return `${property}: ${kind}`;
+export function headingOf({ counterexample: { property, kind }, questions: [question] }: Story): string {
+  return `${property}: ${question === undefined ? kind : `wrong answer of ${question.law}`}`;
 }
 
 /** `trace.md`: the whole story of a finding. It names no path, so that it stays right wherever its folder goes. */

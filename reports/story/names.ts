@@ -24,7 +24,10 @@ export function naming(aliases: readonly Alias[]): Naming {
         byNoun.has(`tablet ${tablet}`) ? (byNoun.get(`replica ${id}`) ?? all) : all,
       )
       .replace(/\b(backend|tablet|replica|job|path) (-?\d+)\b/g, withNoun)
-      .replace(/(?<![\w/])automated_cluster_snapshot_\d+/g, (id) => byNoun.get(`snapshot ${id}`) ?? id)
+      .replace(
+        /(?<![\w/])(?:snapshot )?(automated_cluster_snapshot_\d+)/g,
+        (all, id) => byNoun.get(`snapshot ${id}`) ?? all,
+      )
       .replace(BARE_ID, (id) => byId.get(id) ?? id);
 }
 
