@@ -9,7 +9,7 @@ import { fcCommands } from './commands/variant.ts';
 import { largeCluster } from './largeCluster.ts';
 import { runBench } from './program.ts';
 import { type Measured, measure, median, ratioOf } from './rounds.ts';
-import { stepCost } from './stepCost.ts';
+import { stepCosts } from './stepCost.ts';
 import { tablesOf } from './tables.ts';
 import { type Limit, settingOf } from './variant.ts';
 
@@ -67,7 +67,7 @@ describe('the cost of a step', () => {
   });
 
   it('is a time, and nothing is wrong with the reference', () => {
-    const { stepUs, judgedUs, failures } = stepCost(settingOf(profile), 100, 20);
+    const { stepUs, judgedUs, failures } = stepCosts(settingOf(profile), [100], 20)[0] ?? expect.unreachable();
     expect(stepUs).toBeGreaterThan(0);
     expect(judgedUs).toBeGreaterThan(stepUs);
     expect(failures).toEqual([]);

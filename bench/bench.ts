@@ -5,7 +5,7 @@ import { type BenchDocument, documentOf } from './document.ts';
 import { earlierCampaign } from './earlier.ts';
 import { exploreSpeed } from './explore.ts';
 import { measure } from './rounds.ts';
-import { stepCost } from './stepCost.ts';
+import { stepCosts } from './stepCost.ts';
 import { threadSpeedUp } from './threads.ts';
 import type { Setting, Variant } from './variant.ts';
 
@@ -28,8 +28,8 @@ export interface Effort {
 /** Turns before the first one that counts: the compiler needs seconds until such code is as fast as it gets. */
 const warmUpTurns = 20;
 
-/** How many turns long the cost of a step is measured in each cluster. */
-const stepCostTurns = 15;
+/** How many turns long the cost of a step is measured. */
+const stepCostTurns = 20;
 
 /** The ways of testing that are compared. */
 export function variantsOf(setting: Setting): readonly Variant[] {
@@ -43,10 +43,8 @@ export async function bench(setting: Setting, effort: Effort): Promise<BenchDocu
   const variants = [...variantsOf(setting), ...earlier];
   onPhase(variants.map(({ name }) => name).join(', '));
   const measured = await measure(variants, { rounds, roundMs, warmUpMs: warmUpTurns * roundMs, seed });
-  const costs = tablets.map((count) => {
-    onPhase(`steps in a cluster of ${count} tablets`);
-    return stepCost(setting, count, stepCostTurns * roundMs);
-  });
+  onPhase('steps in small and large clusters');
+  const costs = stepCosts(setting, tablets, stepCostTurns * roundMs);
   onPhase('the exhaustive search');
   const explored = await exploreSpeed(setting, rounds, roundMs, depth);
   onPhase('two threads');

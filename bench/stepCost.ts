@@ -32,25 +32,40 @@ const noChoices: readonly number[] = [];
 /** How many rounds are measured at least, however long they take. */
 const fewestRounds = 3;
 
-/** Measures the cost of a step in a cluster of `tablets` tablets for about so long; the first quarter only warms up. */
-export function stepCost(setting: Setting, tablets: number, timeMs: number): StepCost {
+/**
+ * Measures the cost of a step in clusters of these sizes, for about so long in all; the first half only warms up. The clusters take
+ * turns round by round, so that none of them meets a warmer compiler or a busier machine than the others.
+ */
+export function stepCosts(setting: Setting, sizes: readonly number[], timeMs: number): StepCost[] {
+  const meters = sizes.map((tablets) => meterOf(setting, tablets));
+  const startMs = processorMs();
+  for (let round = 0, counted = 0; counted < fewestRounds || processorMs() - startMs < timeMs; round += 1) {
+    const counts = round > 0 && processorMs() - startMs > timeMs / 2;
+    for (const meter of meters) meter.measure(round, counts);
+    if (counts) counted += 1;
+  }
+  return meters.map((meter) => meter.result());
+}
+
+function meterOf(setting: Setting, tablets: number) {
   const cluster = largeCluster(setting.profile, tablets);
   const judge = newJudge(setting.properties, setting.profile);
   const take = judged(cluster.session, judge);
   // The judge has to know what the cluster was told, or it would look for moves that cannot come.
   take(withoutMoves);
   const measured: RoundCost[] = [];
-  const startMs = processorMs();
-  for (let round = 0; measured.length < fewestRounds || processorMs() - startMs < timeMs; round += 1) {
-    for (const { command, choices } of cleanUp(round, setting.profile)) take(command, choices);
-    const cost = costOf(mixOf(cluster, round), take);
-    if (round > 0 && processorMs() - startMs > timeMs / 4) measured.push(cost);
-  }
   return {
-    tablets,
-    stepUs: median(measured.map(({ stepUs }) => stepUs)),
-    judgedUs: median(measured.map(({ judgedUs }) => judgedUs)),
-    failures: judge.failures.map(({ property, message }) => `${property}: ${message}`),
+    measure: (round: number, counts: boolean): void => {
+      for (const { command, choices } of cleanUp(round, setting.profile)) take(command, choices);
+      const cost = costOf(mixOf(cluster, round), take);
+      if (counts) measured.push(cost);
+    },
+    result: (): StepCost => ({
+      tablets,
+      stepUs: median(measured.map(({ stepUs }) => stepUs)),
+      judgedUs: median(measured.map(({ judgedUs }) => judgedUs)),
+      failures: judge.failures.map(({ property, message }) => `${property}: ${message}`),
+    }),
   };
 }
 

@@ -64,7 +64,7 @@ export function progressText(progress: Progress, elapsedMs = 0, limitMs = Number
 
 function pace({ done, of, commands }: Progress, elapsedMs: number, limitMs: number): readonly string[] {
   if (done === 0 || elapsedMs <= 0) return [];
-  const rate = ((1000 * commands) / elapsedMs).toLocaleString('en', { maximumSignificantDigits: 2 });
+  const rate = Number(((1000 * commands) / elapsedMs).toPrecision(2)).toLocaleString('en');
   const seconds = Math.max(0, Math.ceil(Math.min((elapsedMs * (of - done)) / done, limitMs - elapsedMs) / 1000));
   return [`${rate} commands/s`, seconds < 100 ? `${seconds} s left` : `${Math.round(seconds / 60)} min left`];
 }

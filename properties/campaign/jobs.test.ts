@@ -6,7 +6,8 @@ import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../catalog.ts';
 import { runCampaign } from './campaign.ts';
 import { jobsOf } from './jobs.ts';
-import type { CampaignOptions, Checkpoint, Pool } from './types.ts';
+import { sumOf } from './tally.ts';
+import type { CampaignOptions, Checkpoint, Found, Pool } from './types.ts';
 import { runJob } from './work.ts';
 
 const profile = profiles['documented-3.4'];
@@ -58,4 +59,23 @@ test('a campaign gives the same bytes alone, in a pool, and resumed while jobs w
   expect(JSON.stringify(await runCampaign({ ...options, resumed: resumed ?? expect.unreachable() }))).toBe(
     JSON.stringify(alone),
   );
+});
+
+test('a failure keeps the most harmful of all runs, in whatever order they are added', async () => {
+  const runs = Array.from({ length: 30 }, (_, nth) => 21 + nth);
+  const tallies = await Promise.all(
+    runs.map((run) => runJob({ ...options, length: 40 }, { do: 'scenarios', first: run, last: run })),
+  );
+  const isRefusal = ({ failure }: Found): boolean => failure.property === 'WQ-12';
+  const outages = tallies.flatMap(({ found }) => found.filter(isRefusal)).map(({ worst }) => worst?.harm.outageMs ?? 0);
+  const kept = [...sumOf(tallies).found.values()].find(isRefusal);
+  expect(kept?.worst?.harm.outageMs).toBe(Math.max(...outages));
+  expect(kept?.worst?.run).not.toBe(kept?.run);
+  expect(sumOf(tallies.toReversed()).found).toEqual(sumOf(tallies).found);
+});
+
+test('a law that is late is asked fewer questions', async () => {
+  const job = { do: 'law', property: 'WQ-1' } as const;
+  expect((await runJob(options, job)).exercised).toEqual({ 'WQ-1': 43 });
+  expect((await runJob(options, { ...job, isHurried: true })).exercised).toEqual({ 'WQ-1': 20 });
 });

@@ -1,0 +1,43 @@
+import { expect, test, vi } from 'vitest';
+import { allCapabilities } from '../../adapters/adapter.ts';
+import { profiles } from '../../model/profile.ts';
+import { newRecall, type Recall } from '../../model/recall.ts';
+import { tabletRunsBy } from '../../model/replication/recall.ts';
+import { referenceRules } from '../../model/replication/rules.ts';
+import type { State } from '../../model/replication/state.ts';
+import { initialState, type StepResult, step } from '../../model/replication/step.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { seeded } from './generator/seeded.ts';
+import { walk } from './generator/walk.ts';
+import { without } from './shrinker/scenarios.ts';
+
+const capabilities = new Set(allCapabilities);
+const documented = profiles['documented-3.4'];
+
+function endOf(runs: Recall<State, StepResult>, { topology, commands, choices }: Scenario, profile = documented) {
+  const run = runs.begin(topology, profile);
+  return commands.map((command, nth) => run.keep(run.attempt(command, choices[nth] ?? []))).at(-1)?.state;
+}
+
+test.each([0, 45_000])(
+  'kept diagnoses change nothing where backends may be silent for %i ms',
+  (backendDownToleranceMs) => {
+    const profile = { ...documented, backendDownToleranceMs, furtherRepairMs: 30_000 };
+    const forgetful = tabletRunsBy({ ...referenceRules, diagnose: (...facts) => referenceRules.diagnose(...facts) });
+    for (let seed = 1; seed <= 12; seed += 1) {
+      const scenario = walk({ profile, suite: 'replication,balancing', length: 50, capabilities }, seeded(seed));
+      expect(endOf(tabletRunsBy(referenceRules), scenario, profile)).toEqual(endOf(forgetful, scenario, profile));
+    }
+  },
+);
+
+test('a run takes only the steps after the place where it leaves the one before, and ends as if it had taken all', () => {
+  const scenario = walk({ profile: documented, suite: 'replication', length: 30, capabilities }, seeded(1));
+  const shorter = without(scenario, new Set([4]));
+  const counted = vi.fn(step.bind(undefined, referenceRules));
+  const runs = newRecall(initialState, counted);
+  endOf(runs, scenario);
+  counted.mockClear();
+  expect(endOf(runs, shorter)).toEqual(endOf(tabletRunsBy(referenceRules), shorter));
+  expect(counted).toHaveBeenCalledTimes(shorter.commands.length - 4);
+});
