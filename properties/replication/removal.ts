@@ -251,10 +251,12 @@ function freeBackend(step: Step, tablet: TabletView, removal: TaskRow): BackendV
   const { before, after, ledger } = step;
   const medium = Cluster.table(before, tablet.table)?.medium ?? 'HDD';
   const isKnown = ({ id }: BackendView): boolean => before.load[medium].some((row) => row.BeId === id && row.Available);
+  // Simulated tablets may fill much of a disk within one step. Those on a running cluster hold a few rows.
+  const freeShare = step.isRunning === true ? 0.2 : 0.5;
   const hasRoom = (backend: BackendView | undefined): boolean =>
     backend?.alive === true &&
     !backend.decommissioned &&
-    backend.disks.some((disk) => disk.online && disk.medium === medium && disk.freeBytes * 2 > disk.totalBytes);
+    backend.disks.some((disk) => disk.online && disk.medium === medium && disk.freeBytes > freeShare * disk.totalBytes);
   return after.backends.find(
     (backend) =>
       Faults.takesWrites(ledger, backend.name) &&
