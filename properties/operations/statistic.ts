@@ -78,8 +78,11 @@ export function judgeTotal(say: Say, rows: readonly Shown[], columns: readonly s
     const sum = rows
       .filter((row) => row !== total)
       .reduce((before, row) => before + (wholeNumber(row.cell(column)) ?? Number.NaN), 0);
-    if (wholeNumber(total.cell(column)) !== sum)
-      say.violated('wrong total', `the column ${column} sums up to ${sum}, but the total is ${total.cell(column)}`);
+    const shown = wholeNumber(total.cell(column));
+    // Releases count the clones of dropped databases. That has its own kind, so that tolerating it hides no other wrong total.
+    const kind = column === 'CloningTabletNum' && (shown ?? 0) > sum ? 'clones of no database' : 'wrong total';
+    if (shown !== sum)
+      say.violated(kind, `the column ${column} sums up to ${sum}, but the total is ${total.cell(column)}`);
   }
 }
 
