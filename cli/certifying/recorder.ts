@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
+import { sameElements } from '../../adapters/observing/same.ts';
 import type { Answer, OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import { scratchBeside } from '../../fixtures/files.ts';
 import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/file.ts';
@@ -86,13 +87,20 @@ const mostRemembered = 1_000;
 
 /** Most answers are what they were the last time: that is said shortly. */
 function shortened(): (line: AnswerLine) => AnswerLine {
-  const last = new Map<string, string>();
+  const last = new Map<string, AnswerLine>();
   return (line) => {
-    const { sql, ms, ...answer } = line;
-    const text = JSON.stringify(answer);
-    if (last.get(sql) === text) return { sql, ...(ms === undefined ? {} : { ms }), again: true };
+    const { sql, ms } = line;
+    const before = last.get(sql);
+    if (before !== undefined && isSameAnswer(before, line))
+      return { sql, ...(ms === undefined ? {} : { ms }), again: true };
     if (last.size >= mostRemembered) last.clear();
-    last.set(sql, text);
+    last.set(sql, line);
     return line;
   };
+}
+
+/** Rows are compared in place: the history has a thousand of them, and is read at almost every look. */
+function isSameAnswer({ rows: left = [], ...one }: AnswerLine, { rows: right = [], ...other }: AnswerLine): boolean {
+  if (left.length !== right.length || !left.every((row, nth) => sameElements(row, right[nth] ?? []))) return false;
+  return JSON.stringify({ ...one, ms: 0 }) === JSON.stringify({ ...other, ms: 0 });
 }

@@ -9,16 +9,17 @@ import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './sce
 import { isOver } from './timeLimit.ts';
 import type { CampaignOptions } from './types.ts';
 
-/** So many scenarios without faults share the cluster at a time, for this part of the campaign's time. */
+/** So many scenarios without faults share the cluster at a time, for this part of the campaign's time; half of it while a MUST needs an episode. */
 const SIDE_BY_SIDE = 12;
-const SHARED_TIME = 0.35;
+const SHARED_TIME = 0.4;
 /** They come in batches, at whose end the cluster waits for the slowest. */
 const BATCH = 4 * SIDE_BY_SIDE;
 
 /** The scripted episodes are slow. They begin after the first few chosen scenarios, and are repeated after so many. */
 const EPISODES_AT = 2;
 const EPISODES_EVERY = 40;
-/** An episode can miss its moment. While a MUST that it aims at is unexercised, it is played again this often. */
+/** An episode can miss its moment. While a MUST that it aims at is unexercised, it is played again. */
+const RETRIES_AT = 10;
 const RETRIES_EVERY = 4;
 
 /** A chosen scenario is cut where it has shown most, nearly always before this length. Drawing more only makes choosing slow. */
@@ -43,16 +44,19 @@ export async function judgeLiveScenarios(underway: Underway, reference: SyncAdap
   const runsLeft = (): number => (isOver(scenariosEnd(underway)) ? 0 : options.runs - gathered.runs);
   const runsToSpare = (): number => (canShare(options) ? runsLeft() - RUNS_KEPT : 0);
   const unexercised = (): string[] => judged.map(({ id }) => id).filter((id) => !isExercised(id));
-  const sharing = timeShare(SHARED_TIME);
+  const sharing = timeShare();
+  const judgeInTurn = async (scenarios: readonly Scenario[]): Promise<void> => {
+    for (const scenario of scenarios) if (runsLeft() > 0) await judgeTogether(underway, [scenario]);
+  };
   let episodes: Scenario[] = [];
   let chosen = await seek(random);
   for (let turn = 0; runsLeft() > 0; turn += 1) {
     [chosen] = await Promise.all([runsLeft() > 1 ? seek(random) : chosen, judgeTogether(underway, [chosen])]);
     if (turn % EPISODES_EVERY === EPISODES_AT) episodes = drawEpisodes(drawing, random);
-    else if (turn % RETRIES_EVERY === EPISODES_AT && episodes.length === 0)
-      episodes = drawEpisodes(drawing, random, unexercised());
-    if (runsLeft() > 0) await judgeTogether(underway, episodes.splice(0, 1));
-    while (runsToSpare() > 0 && sharing.isDue()) {
+    await judgeInTurn(episodes.splice(0, 1));
+    const needed = drawEpisodes(drawing, random, unexercised());
+    if (turn >= RETRIES_AT && (turn - RETRIES_AT) % RETRIES_EVERY === 0) await judgeInTurn(needed);
+    while (runsToSpare() > 0 && sharing.isBelow(needed.length > 0 ? SHARED_TIME / 2 : SHARED_TIME)) {
       const faultless = Array.from({ length: Math.min(BATCH, runsToSpare()) }, () => drawFaultless(drawing, random));
       await sharing.spend(() => judgeTogether(underway, faultless));
     }
@@ -60,11 +64,11 @@ export async function judgeLiveScenarios(underway: Underway, reference: SyncAdap
 }
 
 /** Keeps one kind of work to a share of the time from now on. */
-function timeShare(share: number) {
+function timeShare() {
   const startMs = performance.now();
   let spentMs = 0;
   return {
-    isDue: (): boolean => spentMs < share * (performance.now() - startMs),
+    isBelow: (share: number): boolean => spentMs < share * (performance.now() - startMs),
     spend: async (work: () => Promise<void>): Promise<void> => {
       const fromMs = performance.now();
       await work();

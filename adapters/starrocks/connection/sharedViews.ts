@@ -1,7 +1,7 @@
 import type { Answer, Wire } from './wire.ts';
 
 /** Views that are the same for every session. */
-const ofCluster = /^SHOW PROC '\/(?:backends|cluster_balance)\b/;
+const ofCluster = /^SHOW PROC '\/(?:backends|cluster_balance|statistic)\b/;
 
 type Ask = () => Promise<Answer>;
 

@@ -158,9 +158,9 @@ function answerTo(connection: Connection, target: Target, sql: string): Promise<
   });
 }
 
-/** Everything stays the text that it came as. */
-function typeCast(field: { readonly type: string; string(encoding?: string): string | null }): string | null {
-  return field.type === 'JSON' ? field.string('utf8') : field.string();
+/** Everything stays the text that it came as. StarRocks labels its UTF-8 as utf8mb3, for which the library has a slow decoder. */
+function typeCast(field: { string(encoding?: string): string | null }): string | null {
+  return field.string('utf8');
 }
 
 function readAnswer(sql: string, rows: unknown, fields: unknown): Answer {

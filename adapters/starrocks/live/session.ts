@@ -45,13 +45,14 @@ const UNBLOCKED_MS = 20_000;
  * @throws TargetError when the cluster does not get healthy, or has fewer backends
  */
 export async function openLiveSession(site: Site, topology: Topology): Promise<AsyncSession> {
+  // Before any wait, so that databases are numbered like the runs of a recording even if several begin at once.
+  const home = site.homes.next();
   const wire = await patiently(() => site.pool.take());
   try {
     await awaitHealth(wire, site.profile);
     await awaitUnblocked(wire, site.leftovers);
-    if (site.isAlone) await expectNobodyElse(wire, site.homes.prefix);
+    if (site.isAlone) await expectNobodyElse(site.shareViews(wire), site.homes.prefix);
     await site.homes.sign(wire, site.clock() / 1000);
-    const home = site.homes.next();
     await mustDo(wire, `CREATE DATABASE ${quoted(home)}`);
     const startMs = site.clock();
     const reader = new Reader(home, async () => site.clock() - startMs);
@@ -152,7 +153,7 @@ class LiveSession implements AsyncSession {
     this.#looks.noteCommand(isReading ? 'reads' : 'changes');
     if (this.#isStale) await patiently(() => this.#look());
     this.#isStale = true;
-    if (!isReading && command.do !== 'advance') this.#reader.forgetProperties();
+    if (!isReading && command.do !== 'advance' && command.do !== 'load') this.#reader.forgetProperties();
     if (command.do === 'dropTable') this.#reader.forgetDatabase();
     if (command.do === 'advance') return this.#letPass(command.seconds);
     if (command.do === 'heal') return this.#heal();

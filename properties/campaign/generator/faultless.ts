@@ -5,7 +5,8 @@ import { type WalkOptions, walk } from './walk.ts';
 
 /** Commands that reach no further than the tables of their scenario. */
 const ownKinds: readonly Capability[] = [
-  ...showKinds,
+  // A release mixes up the statistics of sessions that ask at once (statements.md#show-proc-statistic).
+  ...showKinds.filter((kind) => kind !== 'showStatistic'),
   'createTable',
   'dropTable',
   'alterWriteQuorum',

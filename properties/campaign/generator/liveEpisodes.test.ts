@@ -39,18 +39,21 @@ test('an episode is left out where the target cannot play it, or would wait for 
   expect(drawEpisodes({ ...options, topology: plainCluster(3) }, seeded(1))).toEqual([]);
 });
 
-test.each(['WQ-7', 'WQ-20', 'CK-5', 'SL-6', 'SQL-14'])('one episode aims at %s, and exercises it', async (id) => {
-  const [episode = expect.fail('none'), ...others] = drawEpisodes(options, seeded(1), [id]);
-  const documented = { ...profiles['documented-3.4'], ...short };
-  const judged = propertiesOf(suites).filter((property) => property.id === id);
-  const { exercised } = await executeScenario(memoryAdapter(documented), episode, judged, documented);
-  expect(exercised.get(id)).toBeGreaterThan(0);
-  expect(others).toEqual([]);
-});
+test.each(['WQ-7', 'WQ-20', 'CK-5', 'SL-6', 'SQL-14', 'SQL-10'])(
+  'one episode aims at %s, and exercises it',
+  async (id) => {
+    const [episode = expect.fail('none'), ...others] = drawEpisodes(options, seeded(1), [id]);
+    const documented = { ...profiles['documented-3.4'], ...short };
+    const judged = propertiesOf(suites).filter((property) => property.id === id);
+    const { exercised } = await executeScenario(memoryAdapter(documented), episode, judged, documented);
+    expect(exercised.get(id)).toBeGreaterThan(0);
+    expect(others).toEqual([]);
+  },
+);
 
 test('scenarios that share a cluster touch nothing but their own tables', () => {
   const random = seeded(1);
   const commands = Array.from({ length: 30 }, () => drawFaultless(options, random).commands).flat();
   const others = new Set(commands.filter((command) => !('table' in command)).map((command) => command.do));
-  expect([...others].sort()).toEqual(['advance', 'showProc', 'showStatistic']);
+  expect([...others].sort()).toEqual(['advance', 'showProc']);
 });

@@ -1,7 +1,7 @@
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import { failingWrites, missedCommit, readCopies, stalledPublication } from './live/loads.ts';
-import { crowdedTables, emptiedBackend } from './live/moves.ts';
+import { crowdedTables, emptiedBackend, undisturbedMoves } from './live/moves.ts';
 import {
   backlog,
   busyDestination,
@@ -35,7 +35,7 @@ interface Episode {
 
 /** What a certificate needs comes first. */
 const episodes: readonly Episode[] = [
-  { script: edgeStatements, suites: ['operations'], aims: ['SQL-14', 'CK-7'] },
+  { script: edgeStatements, suites: ['operations'], aims: ['SQL-9', 'SQL-10', 'SQL-14', 'CK-7'] },
   { script: failingWrites, suites: ['replication'], aims: ['WQ-7', 'WQ-20'] },
   { script: competingRepairs, suites: ['replication', 'operations', 'balancing'], aims: ['SC-2', 'SC-3', 'SL-12'] },
   { script: failingRepairs, suites: ['operations'], aims: ['CK-5'] },
@@ -43,6 +43,7 @@ const episodes: readonly Episode[] = [
   { script: readCopies, suites: ['replication'], aims: ['CL-4', 'CL-8'] },
   { script: stalledPublication, suites: ['replication'], aims: ['WQ-16'] },
   { script: busyDestination, suites: ['operations', 'balancing'], aims: ['SL-6', 'CK-4'] },
+  { script: undisturbedMoves, suites: ['balancing'], aims: ['LB-18'] },
   { script: droppedDatabase, suites: ['replication'], aims: [] },
   { script: lostBackend, suites: ['replication'], aims: [] },
   { script: hangingRepair, suites: ['operations'], aims: [] },

@@ -12,6 +12,7 @@ import {
   setBad,
   setting,
   table,
+  times,
   wait,
 } from './script.ts';
 
@@ -57,5 +58,16 @@ export function crowdedTables({ all, profile }: Cast): readonly Command[] {
     setting('tablet_sched_disable_balance', false),
     wait(STATISTICS_MS),
     ...rounds(2, profile),
+  ];
+}
+
+/** A table crowds on a few backends in the same way, and is spread again without any fault. */
+export function undisturbedMoves({ all, profile }: Cast): readonly Command[] {
+  return [
+    table('t1', 2, 3 * all.length),
+    replicate('t1', 1),
+    wait(queueingMs(profile)),
+    wait(STATISTICS_MS),
+    ...times(4, () => [wait(profile.checkerIntervalMs / 2 + 2 * profile.schedulerIntervalMs)]),
   ];
 }

@@ -125,7 +125,7 @@ export function failingRepairs({ all, profile }: Cast): readonly Command[] {
   ];
 }
 
-/** A hinted repair hangs for longer than a round of the checker. */
+/** A hinted repair hangs for longer than a round of the checker. Then its database is dropped. */
 export function hangingRepair({ all, profile }: Cast): readonly Command[] {
   return [
     table('t1', 2, 1),
@@ -133,5 +133,7 @@ export function hangingRepair({ all, profile }: Cast): readonly Command[] {
     replicate('t1', 3),
     { do: 'repairTable', table: 't1' },
     ...times(3, () => [wait(profile.checkerIntervalMs)]),
+    { do: 'dropTable', table: 't1', withDatabase: true },
+    { do: 'showStatistic' },
   ];
 }

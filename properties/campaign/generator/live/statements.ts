@@ -9,6 +9,7 @@ export function edgeStatements({ all }: Cast): readonly Command[] {
     { do: 'showReplicaStatus', table: 't2' },
     replicate('t1', 3),
     { do: 'showReplicaStatus', table: 't1' },
+    { do: 'showStatistic' },
     { do: 'repairTable', table: 't1' },
     { do: 'cancelRepair', table: 't1' },
   ];
