@@ -42,12 +42,13 @@ export function coverageFirst(
   const sought: Sought = new Map(
     properties.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
   );
+  const stock = new Set<Candidate>();
   return {
     scenarioOf: (run) => {
       const random = seededForRun(seed, run);
       return run > OPENING_RUNS || sought.size === 0
         ? walk(options, random)
-        : bestCandidate(options, behaviour, sought, random);
+        : bestCandidate(options, behaviour, sought, stock, random);
     },
     note: (judge) => {
       for (const property of exercisedBy(judge, properties)) sought.delete(property);
@@ -58,25 +59,48 @@ export function coverageFirst(
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */
 type Sought = Map<Property, number>;
 
-function bestCandidate(options: WalkOptions, behaviour: Profile, sought: Sought, random: Random): Scenario {
-  const suite = neediestSuite(sought);
-  const wanted = [...sought.keys()];
-  const draw = () =>
-    previewed(walk({ ...options, profile: behaviour, suite }, random), wanted, options.profile, behaviour);
-  let best = draw();
-  let drawn = 1;
-  for (; drawn < (best.gain > 0 ? candidates.fewest : candidates.most); drawn += 1) {
-    const next = draw();
-    if (next.gain > best.gain) best = next;
-  }
-  losePatience(sought, suite, drawn);
-  return { ...best.scenario, profile: options.profile.name, suite: options.suite };
+/** A scenario, and how often it has exercised properties on the reference. */
+interface Candidate {
+  readonly scenario: Scenario;
+  readonly exercised: ReadonlyMap<Property, number>;
 }
 
-function previewed(scenario: Scenario, wanted: readonly Property[], profile: Profile, behaviour: Profile) {
+/** @param stock the candidates that earlier runs have passed over. It begins with some of each suite. */
+function bestCandidate(
+  options: WalkOptions,
+  behaviour: Profile,
+  sought: Sought,
+  stock: Set<Candidate>,
+  random: Random,
+): Scenario {
+  const wanted = [...sought.keys()];
+  const neediest = neediestSuite(sought);
+  const draw = (suite: Suite): Candidate =>
+    previewed(walk({ ...options, profile: behaviour }, random, suite), wanted, options.profile, behaviour);
+  for (const suite of stock.size === 0 ? new Set(wanted.map((each) => each.suite)) : [neediest])
+    for (let nth = 0; nth < candidates.fewest; nth += 1) stock.add(draw(suite));
+  const better = (one: Candidate, other: Candidate): Candidate =>
+    gainOf(other, sought) > gainOf(one, sought) ? other : one;
+  let best = [...stock].reduce(better);
+  let drawn = candidates.fewest;
+  for (; drawn < candidates.most && gainOf(best, sought) === 0; drawn += 1) best = draw(neediest);
+  losePatience(sought, neediest, drawn);
+  stock.delete(best);
+  return { ...best.scenario, profile: options.profile.name };
+}
+
+function previewed(scenario: Scenario, wanted: readonly Property[], profile: Profile, behaviour: Profile): Candidate {
   const judge = newJudge(wanted, profile);
   runSync(memoryAdapter(behaviour), scenario, judge);
-  return { scenario, gain: exercisedBy(judge, wanted).reduce((sum, { level }) => sum + worth[level], 0) };
+  return { scenario, exercised: new Map(wanted.map((property, nth) => [property, judge.exercised[nth] ?? 0])) };
+}
+
+/** A fault seldom shows at the first occasion, so further ones count too, each less than the one before. */
+function gainOf({ exercised }: Candidate, sought: Sought): number {
+  return [...sought.keys()].reduce(
+    (sum, each) => sum + worth[each.level] * (1 - 3 / (3 + (exercised.get(each) ?? 0))),
+    0,
+  );
 }
 
 /** What has been sought in vain for long counts for less, so that it does not keep the other suites waiting. */

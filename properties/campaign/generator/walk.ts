@@ -20,10 +20,14 @@ export interface WalkOptions extends PlanOptions {
  * Draws a scenario by walking the model: each command is drawn among those that are enabled in the state that the
  * earlier ones lead to, and so are the decisions that the specification leaves open.
  *
+ * @param suite what it is mostly about.
  * @throws RangeError when a suite is unknown.
  */
-export function walk(options: WalkOptions, random: Random): Scenario {
-  const suite = drawSuite(options.suite, options.capabilities, random);
+export function walk(
+  options: WalkOptions,
+  random: Random,
+  suite = drawSuite(options.suite, options.capabilities, random),
+): Scenario {
   const drawn = isSharedDataSuite(suite) ? walkSharedData(suite, options, random) : walkTablets(suite, options, random);
   return { profile: options.profile.name, suite: options.suite, ...drawn };
 }
