@@ -2,9 +2,8 @@ import type { State } from '../model/replication/state.ts';
 import { step } from '../model/replication/step.ts';
 import type { Command } from '../model/scenario.ts';
 import {
-  budgetsOf,
   isRepetition,
-  movesOf,
+  movesAfter,
   newOdometer,
   type Scope,
   type SearchResult,
@@ -106,14 +105,9 @@ interface Start {
 /** The limit: the steps that the search takes, and nothing else. */
 function bareSteps(setting: Setting, scope: Scope): Variant {
   const starts: Start[] = [];
-  const budgets = budgetsOf(scope.alphabet);
-  const moves = movesOf(scope.alphabet);
+  const moves = movesAfter(scope.alphabet);
   searchOf(setting, scope, (state, spent, twins) => {
-    moves.forEach((letter, nth) => {
-      for (const command of letter[budgets.usedOf(spent, nth)] ?? []) {
-        if (!isRepetition(state, twins, command)) starts.push({ state, command });
-      }
-    });
+    for (const { command } of moves(spent)) if (!isRepetition(state, twins, command)) starts.push({ state, command });
   });
   return { name: 'bare steps', run: async (_seed, limit) => takeSteps(setting, starts, limit) };
 }

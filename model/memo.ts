@@ -18,3 +18,15 @@ export function memoizedLatest<Key extends object, Value>(find: (key: Key) => Va
     return latest.value;
   };
 }
+
+/** The same for texts and numbers. Results are never forgotten, so there must be few different arguments. */
+export function memoizedByValue<Key extends string | number, Value>(find: (key: Key) => Value): (key: Key) => Value {
+  const known = new Map<Key, Value>();
+  return (key) => {
+    const kept = known.get(key);
+    if (kept !== undefined) return kept;
+    const value = find(key);
+    known.set(key, value);
+    return value;
+  };
+}

@@ -2,22 +2,22 @@ import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
-import type { SearchResult, SharedDataScope, Violation } from '../../properties/explore/index.ts';
-import { type Extent, pinnedProfile, scopes, sharedDataScopes } from '../../properties/explore/index.ts';
+import type { Scope, SearchResult, Violation } from '../../properties/explore/index.ts';
+import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../properties/explore/index.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { namedAmong } from '../names.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
 import { progressLine } from '../progress.ts';
 import { searchAll, threadsFor } from '../searching/jobs.ts';
-import { allPins, allScopes } from '../searching/order.ts';
+import { allScopes } from '../searching/order.ts';
 import { alignedTable, type Column } from '../table.ts';
 import { withJobs } from '../threads/threads.ts';
 import { integerValue, profileValue } from '../values.ts';
 
 type ExploreOptions = OutputOptions &
   ProfileOptions & {
-    readonly scope?: readonly SharedDataScope[];
+    readonly scope?: readonly Scope[];
     readonly mutant?: Mutant;
     /** How the system behaves that is searched. */
     readonly behaviour?: Profile;
@@ -80,7 +80,7 @@ export function defineExplore(command: Command, context: Context): void {
   });
 }
 
-function addScope(name: string, before: readonly SharedDataScope[] | undefined): readonly SharedDataScope[] {
+function addScope(name: string, before: readonly Scope[] | undefined): readonly Scope[] {
   return [...(before ?? []), namedAmong('scope', name, allScopes)];
 }
 
@@ -116,7 +116,7 @@ async function explore(options: ExploreOptions, context: Context): Promise<numbe
 }
 
 /** Where a planted fault can show at all. */
-function scopesFor(mutant: Mutant | undefined): readonly SharedDataScope[] {
+function scopesFor(mutant: Mutant | undefined): readonly Scope[] {
   if (mutant === undefined) return allScopes;
   return mutant.snapshotRules === undefined ? scopes : sharedDataScopes;
 }
@@ -129,7 +129,7 @@ function reportOf(result: SearchResult, options: ExploreOptions): ScopeReport {
     target: targetOf(options),
     silent: [...exercised].filter(([, times]) => times === 0).map(([id]) => id),
     maxStates: options.maxStates,
-    pinned: isPinned(options) ? (allPins.get(found.scope) ?? null) : null,
+    pinned: isPinned(options) ? (pins.get(found.scope) ?? null) : null,
     elapsedMs: Math.round(elapsedMs),
     statesPerSecond: perSecond(result.states),
     transitionsPerSecond: perSecond(result.transitions),

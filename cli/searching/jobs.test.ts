@@ -7,7 +7,7 @@ import type { SearchOrder } from './order.ts';
 const profile = profiles['documented-3.4'];
 
 function orderOf(scope: string, mutant?: string): SearchOrder {
-  return { scope, profile, behaviour: profile, mutant, maxStates: 60 };
+  return { scope, profile, behaviour: profile, mutant, maxStates: 120 };
 }
 
 /** Everything but the time that it took. */

@@ -1,8 +1,8 @@
 import { MessageChannel } from 'node:worker_threads';
 import { inLanes } from '../../properties/campaign/index.ts';
-import type { SearchResult } from '../../properties/explore/index.ts';
+import { pins, type SearchResult } from '../../properties/explore/index.ts';
 import { type Threads, withThreads } from '../threads/threads.ts';
-import { allPins, type OnDepth, type SearchOrder, searchAsOrdered } from './order.ts';
+import { type OnDepth, type SearchOrder, searchAsOrdered } from './order.ts';
 
 /** A thread has to be started and to get up to speed, which takes as long as to search about so many states. */
 const FEW_STATES = 50_000;
@@ -36,7 +36,7 @@ export async function searchAll(
 }
 
 function mostStatesOf({ scope, maxStates }: SearchOrder): number {
-  return Math.min(maxStates, allPins.get(scope)?.states ?? maxStates);
+  return Math.min(maxStates, pins.get(scope)?.states ?? maxStates);
 }
 
 function searchIn(threads: Threads, order: SearchOrder, onDepth: OnDepth): Promise<SearchResult> {

@@ -1,19 +1,8 @@
 import type { MessagePort } from 'node:worker_threads';
 import { mutants } from '../../adapters/mutants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
-import { referenceRules } from '../../model/replication/rules.ts';
-import { referenceSnapshotRules } from '../../model/snapshot/rules.ts';
 import { properties } from '../../properties/catalog.ts';
-import type { SearchResult, SharedDataScope } from '../../properties/explore/index.ts';
-import {
-  type Extent,
-  pins,
-  scopes,
-  search,
-  searchSharedData,
-  sharedDataPins,
-  sharedDataScopes,
-} from '../../properties/explore/index.ts';
+import { type Scope, type SearchResult, scopes, search, sharedDataScopes } from '../../properties/explore/index.ts';
 import { namedAmong } from '../names.ts';
 
 /** What to search, in values that can be handed to another thread. */
@@ -33,17 +22,14 @@ export interface SearchOrder {
 export type OnDepth = (scope: string, depth: number, states: number) => void;
 
 /** Every scope: of clusters that keep replicated tablets, and of shared-data clusters. */
-export const allScopes: readonly SharedDataScope[] = [...scopes, ...sharedDataScopes];
-
-/** How large each of them is under the reference, by name. */
-export const allPins: ReadonlyMap<string, Extent> = new Map([...pins, ...sharedDataPins]);
+export const allScopes: readonly Scope[] = [...scopes, ...sharedDataScopes];
 
 /** Searches a scope in this thread. */
 export function searchAsOrdered(order: SearchOrder, onDepth: OnDepth): SearchResult {
   const { profile, behaviour, maxStates } = order;
   const scope = namedAmong('scope', order.scope, allScopes);
   const mutant = order.mutant === undefined ? undefined : namedAmong('mutant', order.mutant, mutants);
-  const options = {
+  return search({
     scope,
     profile,
     behaviour,
@@ -51,9 +37,9 @@ export function searchAsOrdered(order: SearchOrder, onDepth: OnDepth): SearchRes
     maxStates,
     stopsAt: (property: string) => mutant?.expected.includes(property) === true,
     onDepth: (depth: number, states: number) => onDepth(scope.name, depth, states),
-  };
-  if (scope.topology.sharedData === undefined) return search({ ...options, rules: mutant?.rules ?? referenceRules });
-  return searchSharedData({ ...options, rules: mutant?.snapshotRules ?? referenceSnapshotRules });
+    rules: mutant?.rules,
+    snapshotRules: mutant?.snapshotRules,
+  });
 }
 
 /** The same for another thread, which learns through the port how far the search has come. */

@@ -1,54 +1,64 @@
-import { type Property, type Step, tabletPlan } from '../judging/index.ts';
+import type { Property, Say } from '../judging/index.ts';
 import type { Objection } from './result.ts';
 
-/** Judges single transitions. */
-export interface StepJudge {
-  /** Who had something to say about the last transition, each time by the place among `properties`. */
-  readonly said: readonly number[];
-  /** The properties that judge single transitions. */
-  readonly properties: readonly Property[];
-  /** What is wrong with a transition; the same list again and again, empty when nothing is. */
-  judge(step: Step): readonly Objection[];
-  /** The same for a command that has changed nothing that a client sees, so that only its outcome can be wrong. */
-  judgeIdle(step: Step): readonly Objection[];
+/** How often a property had something to say. */
+interface Counter {
+  count: number;
 }
 
-/**
- * Whether a property judges transitions of clusters that keep replicated tablets one by one. Laws have none, and watchers
- * need the whole run.
- */
-export function judgesTransitions(property: Property): boolean {
-  if (property.form === 'law' || property.form === 'eventually') return false;
-  return property.of !== 'sharedData';
+/** What the properties said about one transition. */
+export interface Judgement {
+  readonly objections: readonly Objection[];
+  readonly exercised: readonly Counter[];
 }
 
-/** A judge made of those of the properties that judge transitions. */
-export function newStepJudge(all: readonly Property[]): StepJudge {
-  const properties = all.filter(judgesTransitions);
-  const said: number[] = [];
-  const objections: Objection[] = [];
-  const plan = tabletPlan(properties, ({ id }, nth) => ({
-    exercised: () => {
-      said.push(nth);
-    },
-    violated: (kind, message) => {
-      objections.push({ property: id, kind, message });
-    },
-  }));
-  return {
-    said,
-    properties,
-    judge: (step) => {
-      objections.length = 0;
-      said.length = 0;
-      plan.judge(step);
-      return objections;
-    },
-    judgeIdle: (step) => {
-      objections.length = 0;
-      said.length = 0;
-      plan.judgeOutcome(step);
-      return objections;
-    },
+/** Nothing is wrong. */
+export const noObjections: readonly Objection[] = [];
+
+/** Collects what properties say during a search. */
+export class Verdicts {
+  private readonly counters = new Map<string, Counter>();
+  private objections = noObjections;
+  private said: Counter[] = [];
+
+  constructor(properties: readonly Property[]) {
+    for (const { id } of properties) this.counters.set(id, { count: 0 });
+  }
+
+  /** How a property speaks. */
+  readonly sayOf = ({ id }: Property): Say => {
+    const counter = this.counters.get(id) ?? { count: 0 };
+    return {
+      exercised: () => {
+        this.said.push(counter);
+      },
+      violated: (kind, message) => {
+        this.objections = [...this.objections, { property: id, kind, message }];
+      },
+    };
   };
+
+  /** What was said since the last call. It is not counted yet. */
+  take(): Judgement {
+    const judgement = { objections: this.objections, exercised: this.said };
+    this.objections = noObjections;
+    this.said = [];
+    return judgement;
+  }
+
+  /** How often each property had something to say, by id. */
+  exercised(): ReadonlyMap<string, number> {
+    return new Map([...this.counters].map(([id, { count }]) => [id, count]));
+  }
+}
+
+/** Counts a judgement for one transition, and returns what is wrong with that. */
+export function counted({ objections, exercised }: Judgement): readonly Objection[] {
+  for (const counter of exercised) counter.count += 1;
+  return objections;
+}
+
+/** Whether a property judges single transitions of replicated tablets. Laws have none, and watchers need the whole run. */
+export function judgesTransitions(property: Property): boolean {
+  return property.form !== 'law' && property.form !== 'eventually' && property.of !== 'sharedData';
 }

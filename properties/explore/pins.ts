@@ -10,14 +10,17 @@ export interface Extent {
  * the scope or the key of states has changed: when that was meant, these are the place to say so.
  */
 export const pins: ReadonlyMap<string, Extent> = new Map([
-  ['two-loads', { states: 5_278, transitions: 17_151, depth: 10 }],
-  ['write-quorum', { states: 12_230, transitions: 82_640, depth: 11 }],
-  ['loads', { states: 17_556, transitions: 119_098, depth: 10 }],
-  ['repair', { states: 33_470, transitions: 278_990, depth: 9 }],
-  ['slots', { states: 17_013, transitions: 38_560, depth: 7 }],
-  ['hints', { states: 27_845, transitions: 111_019, depth: 10 }],
-  ['redundancy', { states: 47_259, transitions: 265_125, depth: 13 }],
-  ['balance', { states: 47_918, transitions: 470_532, depth: 10 }],
+  ['two-loads', { states: 5_820, transitions: 18_685, depth: 10 }],
+  ['write-quorum', { states: 14_126, transitions: 94_016, depth: 11 }],
+  ['loads', { states: 17_845, transitions: 121_882, depth: 10 }],
+  ['repair', { states: 33_427, transitions: 278_745, depth: 9 }],
+  ['slots', { states: 15_306, transitions: 36_831, depth: 7 }],
+  ['hints', { states: 25_050, transitions: 99_693, depth: 10 }],
+  ['redundancy', { states: 40_620, transitions: 226_088, depth: 13 }],
+  ['balance', { states: 100_092, transitions: 938_873, depth: 10 }],
+  ['retention', { states: 9_981, transitions: 15_043, depth: 18 }],
+  ['off-race', { states: 12_049, transitions: 23_812, depth: 14 }],
+  ['restore', { states: 10_501, transitions: 50_720, depth: 15 }],
 ]);
 
 /** The profile for which the pins hold. */

@@ -1,3 +1,4 @@
+import { memoizedByValue } from '../../model/memo.ts';
 import type { Command, Topology } from '../../model/scenario.ts';
 
 /** Commands of a scope that share a budget. */
@@ -18,50 +19,52 @@ export interface Scope {
   readonly alphabet: readonly Letter[];
   /** The most commands of a run; when absent the budgets end every run. */
   readonly depth?: number;
+  /** Its runs reach a decision that goes by the order of backends, so that no two of them are interchangeable. */
+  readonly isOrdered?: true;
+  /** The commands that lead to where the search begins; choices fall to the first possibility there. */
+  readonly prologue?: readonly Command[];
+  /** With shared data: commands that end a run by healing the cluster and waiting, so that properties of whole runs can judge. */
+  readonly epilogue?: readonly Command[];
 }
 
-/** What has been used of the budgets, in one number: a digit for each letter that has one. */
-export interface Budgets {
-  /** How often the letter has been used. */
-  usedOf(spent: number, letter: number): number;
-  /** What is spent once it has been used. */
-  spend(spent: number, letter: number): number;
+/** A letter that may be used once. */
+export function once(...commands: readonly Command[]): Letter {
+  return { commands, atMost: 1 };
 }
 
-/** The budgets of an alphabet. */
-export function budgetsOf(alphabet: readonly Letter[]): Budgets {
-  const weights: number[] = [];
-  const bases: number[] = [];
-  let weight = 1;
-  for (const letter of alphabet) {
-    const base = mostOf(letter) + 1;
-    weights.push(base === Number.POSITIVE_INFINITY ? 0 : weight);
-    bases.push(base);
-    if (base !== Number.POSITIVE_INFINITY) weight *= base;
-  }
-  if (weight > Number.MAX_SAFE_INTEGER) throw new RangeError('the budgets of the scope do not fit into one number');
-  const usedOf = (spent: number, letter: number): number => {
-    const unit = weights[letter] ?? 0;
-    return unit === 0 ? 0 : Math.floor(spent / unit) % (bases[letter] ?? 1);
-  };
-  return {
-    usedOf,
-    spend: (spent, letter) => spent + (weights[letter] ?? 0),
-  };
+/** Every command that can lead to a state of the scope. */
+export function commandsIn({ prologue = [], alphabet }: Scope): readonly Command[] {
+  return [...prologue, ...alphabet.flatMap(({ commands }) => commands)];
 }
 
-function mostOf({ atMost, inOrder, commands }: Letter): number {
-  const most = atMost ?? Number.POSITIVE_INFINITY;
-  return inOrder === true ? Math.min(most, commands.length) : most;
+/** A command that may be taken, and what is spent afterwards. */
+export interface Move {
+  readonly command: Command;
+  /** What has been used of the budgets, in one number: a digit for each letter that has a budget. */
+  readonly spent: number;
 }
 
-/** What each letter may do next, by how often it has been used. */
-export function movesOf(alphabet: readonly Letter[]): readonly (readonly (readonly Command[])[])[] {
-  return alphabet.map((letter) => {
+/** The moves that are left once so much has been spent. */
+export function movesAfter(alphabet: readonly Letter[]): (spent: number) => readonly Move[] {
+  let next = 1;
+  const digits = alphabet.map((letter) => {
+    const weight = next;
     const most = mostOf(letter);
-    const uses = most === Number.POSITIVE_INFINITY ? 1 : most;
-    return Array.from({ length: uses }, (_, used) => commandsOf(letter, used));
+    if (Number.isFinite(most)) next *= most + 1;
+    return { letter, weight, most };
   });
+  if (next > Number.MAX_SAFE_INTEGER) throw new RangeError('the budgets of the scope do not fit into one number');
+  return memoizedByValue((spent: number) =>
+    digits.flatMap(({ letter, weight, most }) => {
+      if (!Number.isFinite(most)) return letter.commands.map((command) => ({ command, spent }));
+      const used = Math.floor(spent / weight) % (most + 1);
+      return used === most ? [] : commandsOf(letter, used).map((command) => ({ command, spent: spent + weight }));
+    }),
+  );
+}
+
+function mostOf({ atMost = Number.POSITIVE_INFINITY, inOrder, commands }: Letter): number {
+  return inOrder === true ? Math.min(atMost, commands.length) : atMost;
 }
 
 function commandsOf({ commands, inOrder }: Letter, used: number): readonly Command[] {

@@ -10,9 +10,10 @@ import { properties } from '../catalog.ts';
 import { newJudge } from '../judging/index.ts';
 import { pinnedProfile, pins } from './pins.ts';
 import type { Scope } from './scope.ts';
-import { scopes } from './scopes.ts';
 import { search } from './search.ts';
+import { sharedDataScopes } from './sharedData/scopes.ts';
 import { shortestOf } from './shortest.ts';
+import { scopes } from './tablets/scopes.ts';
 
 const profile = profileNamed(pinnedProfile) ?? expect.fail('no such profile');
 
@@ -47,7 +48,7 @@ describe('search of the reference', () => {
   it.each(pinned)("finds every state of '%s', and nothing wrong", { tags: 'long' }, findsEveryState);
 
   it('has a pin for every scope', () => {
-    expect([...pins.keys()].sort()).toEqual(scopes.map(({ name }) => name).sort());
+    expect([...pins.keys()].sort()).toEqual([...scopes, ...sharedDataScopes].map(({ name }) => name).sort());
   });
 
   it('says that it is not complete when there are more states than it may visit', () => {

@@ -2,9 +2,10 @@ import type { Mutant } from '../../adapters/mutants/mutant.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Property } from '../judging/index.ts';
 import { judgesTransitions } from './judging.ts';
+import type { Violation } from './result.ts';
 import type { Scope } from './scope.ts';
-import { scopes } from './scopes.ts';
-import { search, type Violation } from './search.ts';
+import { search } from './search.ts';
+import { scopes } from './tablets/scopes.ts';
 
 /** What a search for shortest counterexamples is told to do. */
 export interface ShortestOptions {

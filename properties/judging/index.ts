@@ -3,7 +3,7 @@ export { enter } from './bookkeeping.ts';
 export * as Cluster from './cluster.ts';
 export * as Faults from './faults.ts';
 export { type Failure, type Judge, newJudge } from './judge.ts';
-export { type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
+export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
 export * as Limits from './limits.ts';
 export { missingFor } from './needs.ts';
 export { sharedDataPlan, tabletPlan } from './plan.ts';

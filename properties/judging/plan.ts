@@ -78,7 +78,7 @@ function judgeDuties({ tablet, tasks, all }: Duties, step: Step): void {
     if (was === undefined || is === undefined) continue;
     for (const { judge, say } of tablet) judge(step, say, was, is);
   }
-  if (concernsTasks(step)) judgeEach(tasks, step);
+  if (tasks.length > 0 && concernsTasks(step)) judgeEach(tasks, step);
   judgeEach(all, step);
 }
 

@@ -129,7 +129,7 @@ function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView
 /** Loads that began after the mark are not waited for, so a replica that was marked when they began does not count. */
 function judgeLoads(step: Step, say: Say, before: TabletView, after: TabletView): void {
   if (step.command.do !== 'advance') return;
-  if (step.ledger.inFlight.size === 0 || !isBeingReduced(step, after)) return;
+  if (!isBeingReduced(step, after) || step.ledger.inFlight.size === 0) return;
   for (const row of before.replicas) {
     if (!isSound(step, before, row)) continue;
     const load = [...step.ledger.inFlight].find(

@@ -5,8 +5,8 @@ import { lookAt } from '../../../model/snapshot/look.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
 import { enterStory, newStory, type Story } from '../../judging/index.ts';
-import { entered } from './history.ts';
 import { sharedDataScopes } from './scopes.ts';
+import { entered } from './world.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
@@ -51,5 +51,6 @@ describe('stories that branch', () => {
       profile,
     } as const;
     expect(entered(story, step).captures).toBe(story.captures);
+    expect(entered(story, step).protectedNames).toBe(story.protectedNames);
   });
 });

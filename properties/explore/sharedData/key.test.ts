@@ -6,24 +6,23 @@ import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { Job, Meta, SharedDataState, Task } from '../../../model/snapshot/state.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
 import { newStory, type Story } from '../../judging/index.ts';
-import { entered } from './history.ts';
+import type { Scope } from '../scope.ts';
+import { Frame } from './frame.ts';
 import { stateKey } from './key.ts';
-import { newLens } from './lens.ts';
-import type { SharedDataScope } from './scope.ts';
 import { sharedDataScopes } from './scopes.ts';
+import { entered } from './world.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
-const restoring: SharedDataScope =
-  sharedDataScopes.find(({ name }) => name === 'restore') ?? expect.fail('no such scope');
-const lens = newLens(restoring);
+const restoring: Scope = sharedDataScopes.find(({ name }) => name === 'restore') ?? expect.fail('no such scope');
+const frame = new Frame(restoring, initialSharedDataState(profile, restoring.topology));
 
 interface Told {
   readonly state: SharedDataState;
   readonly story: Story;
 }
 
-function keyText({ state, story }: Told, spent = 0): string {
-  const { left, right } = stateKey(lens, state, story, spent);
+function keyText({ state, story }: Told): string {
+  const { left, right } = stateKey(frame, state, story);
   return `${left}/${right}`;
 }
 
@@ -226,10 +225,6 @@ describe('key of a shared-data cluster', () => {
   it('tells what a crashed FE showed last', () => {
     const down = { ...state, isUp: false };
     expect(keyText({ state: { ...down, lastSeenMs: state.nowMs }, story })).not.toBe(keyText({ state: down, story }));
-  });
-
-  it('notices what has been spent', () => {
-    expect(keyText(busy, 1)).not.toBe(keyText(busy, 2));
   });
 
   it('tells what lies in the bucket apart, and in what an image holds', () => {

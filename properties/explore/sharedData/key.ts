@@ -1,56 +1,82 @@
+import { isUnfinished } from '../../../model/snapshot/jobRules.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import type { Story } from '../../judging/index.ts';
-import { type Fingerprint, mix, restart } from '../fingerprint.ts';
-import { mixStory } from './keyStory.ts';
-import { type Lens, mixAtoms } from './lens.ts';
-import { add, addNumber } from './skeleton.ts';
+import type { Capture, Story } from '../../judging/index.ts';
+import { exact, normalized, record, relative } from '../keys/encoders.ts';
+import type { Fingerprint } from '../keys/fingerprint.ts';
+import type { Frame } from './frame.ts';
+import { age, anything, clock, compareDigests, digestOfObject, loadAge } from './values.ts';
 
-/**
- * The canonical key of a state of a shared-data cluster and of what has happened to it: equal for those that differ only in
- * what can never matter again. That is the absolute value of times, ids, journal ids and serial numbers, and what was asked
- * for the last time.
- *
- * @param spent what has been used of the scope's budgets.
- * @returns the lens's own print, which the next call overwrites.
- */
-export function stateKey(lens: Lens, state: SharedDataState, story: Story, spent: number): Fingerprint {
-  const { bones } = lens;
-  restart(bones, spent);
-  bones.kinds.length = 0;
-  bones.values.length = 0;
-  mixCluster(lens, state);
-  mixTimes(lens, state);
-  mixStory(lens, state, story);
-  mixAtoms(lens, state);
-  return bones;
+// Every field of the state and of the story is part of the key. This file and values.ts declare the exceptions, each with its reason.
+
+const relativeTimes = { omit: 'all other times are relative to it' };
+
+const cluster = record<SharedDataState, Frame>(
+  {
+    profile: { omit: 'constant; `config` has what can change' },
+    nowMs: relativeTimes,
+    clockOffsetMs: relativeTimes,
+    nextSerial: { omit: 'it is larger than every serial in use, whatever its value' },
+    leaderSinceMs: age,
+    lastStartedHereMs: age,
+    // Only continuous loads wait from it.
+    upSinceMs: (ms, out, { meta }) => loadAge(meta.loadJobs.length > 0 ? ms : undefined, out),
+    // It is shown only while the FE is down.
+    lastSeenMs: (ms, out, { isUp }) => clock(isUp ? undefined : ms, out),
+    // What is overdue happens at once, however late it is.
+    nextTaskMs: normalized((ms, { work, nowMs }) => (work.length === 0 ? undefined : Math.max(0, ms - nowMs))),
+    retryMs: normalized((ms, { nowMs }) => (ms === undefined ? undefined : Math.max(0, ms - nowMs))),
+  },
+  anything,
+);
+
+/** How long properties may remember OFF. */
+const LONGEST_WAIT_MS = 120_000;
+const sinceOff = relative<Frame>((ms, { state }) => Math.min(state.nowMs - ms, LONGEST_WAIT_MS));
+const forWatchers = { omit: 'only watchers of whole runs read it' };
+
+const bookkeeping = record<Story, Frame>(
+  {
+    troubleMs: forWatchers,
+    onSinceMs: forWatchers,
+    offSinceMs: (ms, out, story) => sinceOff(remembersOff(story) ? ms : -1, out),
+    captures: { omit: '`stateKey` adds those that can still be restored' },
+    // Nothing asks what a finished restore was about.
+    restoration: (restoration, out) => anything(restoration?.isOver === true ? 'over' : restoration, out),
+  },
+  anything,
+);
+
+/** Whether snapshots from before OFF may be taken for others. */
+function remembersOff({ olderJobs, automation, numbered }: Story): boolean {
+  return olderJobs.size > 0 || (automation.state === 'off' && numbered.length > 0);
 }
 
-function mixCluster({ anatomy, bones }: Lens, state: SharedDataState): void {
-  add(anatomy, bones, 'config', state.config);
-  mix(bones, state.isUp ? 1 : 0);
-  add(anatomy, bones, 'host', state.host);
-  mix(bones, state.intervalAtStartMs);
-  add(anatomy, bones, 'meta', state.meta);
-  add(anatomy, bones, 'star', state.star);
-  add(anatomy, bones, 'images', state.images);
-  add(anatomy, bones, 'disk', state.disk);
-  add(anatomy, bones, 'work', state.work);
-  add(anatomy, bones, 'captured', state.captured);
-  add(anatomy, bones, 'bucket', state.bucket);
-  add(anatomy, bones, 'faults', state.faults);
-  mix(bones, state.publishIsHeld ? 1 : 0);
-  add(anatomy, bones, 'builtinVolume', state.builtinVolume);
-  add(anatomy, bones, 'launched', state.launched);
-  add(anatomy, bones, 'restore', state.restore);
+const capture = record<Capture, Frame>({
+  // A moment that is like the one before adds nothing to what may have been captured.
+  moments: (moments, out) => {
+    moments.map(digestOfObject).forEach((digest, nth, all) => {
+      const before = nth === 0 ? undefined : all[nth - 1];
+      if (before === undefined || compareDigests(before, digest) !== 0) out.append(digest);
+    });
+    exact(undefined, out);
+  },
+});
+
+/** Whether the snapshot has a folder, or may get one. */
+function mayBeRestored({ meta, bucket }: SharedDataState, name: string): boolean {
+  if (meta.manager.jobs.some((job) => job.name === name && isUnfinished(job))) return true;
+  return [...bucket.keys()].some((folder) => folder.includes(name));
 }
 
-/** Times of what is not awaited do not matter. */
-function mixTimes({ anatomy, bones }: Lens, state: SharedDataState): void {
-  const { nowMs, nextTaskMs, retryMs, work, meta } = state;
-  addNumber(bones, 'leaderSinceMs', state.leaderSinceMs);
-  add(anatomy, bones, 'lastStartedHereMs', state.lastStartedHereMs);
-  if (meta.loadJobs.length > 0) addNumber(bones, 'upSinceMs', state.upSinceMs);
-  if (!state.isUp) addNumber(bones, 'lastSeenMs', state.lastSeenMs);
-  mix(bones, work.length === 0 ? -1 : Math.max(0, nextTaskMs - nowMs));
-  mix(bones, retryMs === undefined ? -1 : Math.max(0, retryMs - nowMs));
+/** The key of a state and its story. The next call overwrites it. */
+export function stateKey(frame: Frame, state: SharedDataState, story: Story): Fingerprint {
+  const out = frame.begin(state);
+  cluster(state, out);
+  bookkeeping(story, out);
+  for (const [name, captured] of story.captures) {
+    if (!mayBeRestored(state, name)) continue;
+    anything(name, out);
+    capture(captured, out);
+  }
+  return frame.finish();
 }

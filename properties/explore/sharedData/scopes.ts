@@ -1,7 +1,6 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { SnapshotPart } from '../../../model/snapshot/commands.ts';
-import type { Letter } from '../scope.ts';
-import type { SharedDataScope } from './scope.ts';
+import { type Letter, once, type Scope } from '../scope.ts';
 
 function cluster(...volumes: readonly string[]): Topology {
   const located = volumes.map((name) => ({ name, location: `s3://bucket/${name}` }));
@@ -24,10 +23,6 @@ function interval(seconds: number): Command {
 /** The steps of jobs one by one: larger ones would have too many ways in which uploads can fall. */
 const stepByStep: Letter = { commands: [advance(1)] };
 
-function once(...commands: readonly Command[]): Letter {
-  return { commands, atMost: 1 };
-}
-
 function fails(request: 'put' | 'delete'): Command {
   return { do: 'failStore', request, nth: 1 };
 }
@@ -49,7 +44,7 @@ function damage(part: SnapshotPart, how: 'remove' | 'truncate'): Command {
 const settle: readonly Command[] = [interval(600), { do: 'heal' }, advance(400), advance(600)];
 
 /** The scopes of shared-data clusters that have a name. */
-export const sharedDataScopes: readonly SharedDataScope[] = [
+export const sharedDataScopes: readonly Scope[] = [
   {
     name: 'retention',
     title: 'a second snapshot takes the place of the first while the FE crashes and a request to the store fails',

@@ -9,19 +9,18 @@ import { runSync } from '../../campaign/index.ts';
 import * as catalog from '../../catalog.ts';
 import type { SharedDataProperty, SharedDataStep } from '../../judging/index.ts';
 import { isAboutSharedData, newJudge } from '../../judging/index.ts';
-import { pinnedProfile } from '../pins.ts';
+import { pinnedProfile, pins } from '../pins.ts';
 import type { Violation } from '../result.ts';
-import { sharedDataPins } from './pins.ts';
-import type { SharedDataScope } from './scope.ts';
+import type { Scope } from '../scope.ts';
+import { search } from '../search.ts';
 import { sharedDataScopes } from './scopes.ts';
-import { searchSharedData } from './search.ts';
 
 const profile = profileNamed(pinnedProfile) ?? expect.fail('no such profile');
 const main = profileNamed('starrocks-main') ?? expect.fail('no such profile');
 const rules = referenceSnapshotRules;
 const properties = catalog.properties.filter(isAboutSharedData);
 
-function scopeNamed(name: string): SharedDataScope {
+function scopeNamed(name: string): Scope {
   return sharedDataScopes.find((scope) => scope.name === name) ?? expect.fail(`no scope ${name}`);
 }
 
@@ -34,10 +33,9 @@ const quick = ['retention', ...(effort > 1 ? ['off-race'] : [])];
 
 describe('search of the reference', () => {
   it.each(quick)("finds every state of '%s', and nothing wrong", { tags: 'long' }, (name) => {
-    const result = searchSharedData({
+    const result = search({
       scope: scopeNamed(name),
       profile,
-      rules,
       properties,
       maxStates: 100_000,
       ends: false,
@@ -45,47 +43,27 @@ describe('search of the reference', () => {
     expect(result.violations).toEqual([]);
     expect(result.complete).toBe(true);
     const { states, transitions, depth } = result;
-    expect({ states, transitions, depth }).toEqual(sharedDataPins.get(name));
-  });
-
-  it('has a pin for every scope', () => {
-    expect([...sharedDataPins.keys()]).toEqual(sharedDataScopes.map(({ name }) => name));
+    expect({ states, transitions, depth }).toEqual(pins.get(name));
   });
 
   it.each(sharedDataScopes)("finds nothing wrong when runs end in '$name'", { tags: 'long' }, (scope) => {
     const exercised = new Map<string, number>();
-    const result = searchSharedData({ scope: { ...scope, depth: 3 }, profile, rules, properties, maxStates: 1000 });
+    const result = search({ scope: { ...scope, depth: 3 }, profile, properties, maxStates: 1000 });
     expect(result).toMatchObject({ violations: [], complete: true, depth: 3 });
     for (const [id, times] of result.exercised) exercised.set(id, times);
     expect(exercised.get('SN-1')).toBeGreaterThan(0);
   });
 
   it('says that it is not complete when there are more states than it may visit', () => {
-    const options = { scope: scopeNamed('restore'), profile, rules, properties, maxStates: 50, ends: false };
-    expect(searchSharedData(options)).toMatchObject({ complete: false, states: 50 });
+    const options = { scope: scopeNamed('restore'), profile, properties, maxStates: 50, ends: false };
+    expect(search(options)).toMatchObject({ complete: false, states: 50 });
   });
 
-  it('tells of each depth and each state', () => {
+  it('tells of each depth', () => {
     const scope = { ...scopeNamed('retention'), depth: 2 };
     const depths: number[] = [];
-    let left = 0;
-    const onDepth = (depth: number): void => void depths.push(depth);
-    const onState = (): void => {
-      left += 1;
-    };
-    const result = searchSharedData({
-      scope,
-      profile,
-      rules,
-      properties,
-      maxStates: 1000,
-      ends: false,
-      onDepth,
-      onState,
-    });
+    search({ scope, profile, properties, maxStates: 1000, ends: false, onDepth: (depth) => depths.push(depth) });
     expect(depths).toEqual([0, 1]);
-    expect(left).toBeGreaterThan(1);
-    expect(left).toBeLessThan(result.states);
   });
 });
 
@@ -96,14 +74,14 @@ function replayed(scenario: Scenario, snapshotRules: SnapshotRules, behaviour = 
   return judge.failures.map(({ property, kind, message }) => `${property} ${kind}: ${message}`);
 }
 
-function found(scope: SharedDataScope, property: SharedDataProperty): Violation {
-  const options = { scope, profile, behaviour: main, rules, properties: [property], maxStates: 20_000 };
-  const { violations } = searchSharedData({ ...options, stopsAt: () => true });
+function found(scope: Scope, property: SharedDataProperty): Violation {
+  const options = { scope, profile, behaviour: main, properties: [property], maxStates: 20_000 };
+  const { violations } = search({ ...options, stopsAt: () => true });
   return violations[0] ?? expect.fail(`nothing found with ${property.id}`);
 }
 
 /** Commands of a scenario that are the scope's own, after the prologue and before the epilogue. */
-function between({ commands }: Scenario, { prologue = [], epilogue = [] }: SharedDataScope): readonly string[] {
+function between({ commands }: Scenario, { prologue = [], epilogue = [] }: Scope): readonly string[] {
   const own = commands.slice(prologue.length);
   const [first] = epilogue;
   const end = first === undefined ? -1 : own.indexOf(first);
@@ -141,7 +119,7 @@ describe('search of the main branch, judged by the documents', () => {
 });
 
 /** A scope in which every moment is looked at, and nothing else. */
-function withoutEnd({ epilogue: _, ...scope }: SharedDataScope): SharedDataScope {
+function withoutEnd({ epilogue: _, ...scope }: Scope): Scope {
   return scope;
 }
 
@@ -164,8 +142,8 @@ describe('search of a mutant', () => {
   ])('finds a counterexample of $name, which replays', { tags: 'long' }, ({ name, scope }) => {
     const { snapshotRules = rules, expected } = mutantNamed(name) ?? expect.fail('no such mutant');
     const mine = properties.filter(({ id }) => expected.includes(id));
-    const options = { scope: scopeNamed(scope), profile, rules: snapshotRules, properties: mine, maxStates: 5_000 };
-    const { violations, complete } = searchSharedData({ ...options, stopsAt: () => true });
+    const options = { scope: scopeNamed(scope), profile, snapshotRules, properties: mine, maxStates: 5_000 };
+    const { violations, complete } = search({ ...options, stopsAt: () => true });
     const { scenario, property, kind, message } = violations[0] ?? expect.fail('nothing found');
     expect(complete).toBe(false);
     expect(replayed(scenario, snapshotRules)).toContain(`${property} ${kind}: ${message}`);

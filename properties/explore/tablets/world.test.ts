@@ -1,18 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Observation } from '../../adapters/adapter.ts';
-import { mutantNamed } from '../../adapters/mutants/catalog.ts';
-import { profileNamed } from '../../model/profile.ts';
-import { type Rules, referenceRules } from '../../model/replication/rules.ts';
-import type { State } from '../../model/replication/state.ts';
-import { initialState, step } from '../../model/replication/step.ts';
-import { properties } from '../catalog.ts';
-import { newFingerprint } from './fingerprint.ts';
+import type { Observation } from '../../../adapters/adapter.ts';
+import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { profileNamed } from '../../../model/profile.ts';
+import { type Rules, referenceRules } from '../../../model/replication/rules.ts';
+import type { State } from '../../../model/replication/state.ts';
+import { initialState, step } from '../../../model/replication/step.ts';
+import { properties } from '../../catalog.ts';
+import { pinnedProfile } from '../pins.ts';
+import { search } from '../search.ts';
 import { atRest, firstLook, lookAt, nextLook } from './looking.ts';
-import { pinnedProfile } from './pins.ts';
 import { scopes } from './scopes.ts';
-import { search } from './search.ts';
-import { mixPart, viewPrintsOf, views } from './viewPrints.ts';
+import { ViewPrints, views } from './viewPrints.ts';
+import { TabletWorld } from './world.ts';
 
 const profile = profileNamed(pinnedProfile) ?? expect.fail('no such profile');
 
@@ -38,6 +38,28 @@ describe('judgements that are recalled', () => {
   });
 });
 
+it('takes a refused load for a change when later loads avoid its backend', () => {
+  const scope = scopes[0] ?? expect.fail('no scope');
+  const world = new TabletWorld({
+    scope,
+    profile,
+    behaviour: { ...profile, loadsThrough: 'primaryReplica' },
+    properties: [],
+    maxStates,
+  });
+  const commands = [
+    { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 },
+    { do: 'crashBackend', backend: 'b1' },
+    { do: 'beginLoad', load: 'l1', table: 't1', partitions: ['p1'] },
+  ] as const;
+  const last = commands.reduce((node, command) => {
+    const taken = world.take(node, command, () => 0);
+    world.judge(taken);
+    return world.reached(taken) ?? node;
+  }, world.first);
+  expect(last.state.avoided.size).toBe(1);
+});
+
 describe('what a client sees', () => {
   it.each(scopes)("follows from the state in '$name'", (scope) => {
     const start = initialState(profile, scope.topology);
@@ -57,6 +79,16 @@ describe('what a client sees', () => {
       }),
       { numRuns: 10 },
     );
+  });
+
+  it.each(scopes)("does not depend on the state that was looked at before in '$name'", { tags: 'long' }, (scope) => {
+    const start = initialState(profile, scope.topology);
+    let [shown, look] = [start, firstLook(start)];
+    const onState = (state: State): void => {
+      [shown, look] = [state, lookAt(state, shown, look)];
+      expect(look).toEqual(lookAt(state, start, firstLook(start)));
+    };
+    search({ scope, profile, properties: [], maxStates: 5 * maxStates, onState });
   });
 
   it.each(scopes)("is the same where its prints are in '$name'", { tags: 'long' }, (scope) => {
@@ -95,7 +127,6 @@ function textsOf({ nowMs }: State, look: Observation): Record<keyof typeof views
 }
 
 function printOf(state: State, part: string): string {
-  const print = newFingerprint();
-  mixPart(print, viewPrintsOf(state), Object.keys(views).indexOf(part));
+  const print = new ViewPrints(state).of(Object.keys(views).indexOf(part));
   return `${part} ${print.left} ${print.right}`;
 }

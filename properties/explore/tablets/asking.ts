@@ -1,6 +1,6 @@
-import type { Observation } from '../../adapters/adapter.ts';
-import type { Outcome } from '../../model/scenario.ts';
-import { newLedger } from '../judging/index.ts';
+import type { Observation } from '../../../adapters/adapter.ts';
+import type { Outcome } from '../../../model/scenario.ts';
+import { type Ledger, newLedger } from '../../judging/index.ts';
 import { views } from './viewPrints.ts';
 
 /** What somebody has asked about a step. */
@@ -11,12 +11,6 @@ export interface Asked {
   ledger: number;
 }
 
-/** Begins to note anew. */
-export function forget(asked: Asked): void {
-  asked.viewParts = 0;
-  asked.ledger = 0;
-}
-
 /**
  * What can be asked besides the ledger: the parts of what a client saw before the step and afterwards, which tasks have
  * ended, and why the command was refused.
@@ -25,6 +19,22 @@ export const viewParts = { before: 0, after: 8, ended: 16, message: 17 } as cons
 
 /** The fields of a ledger. */
 export const ledgerFields = Object.keys(newLedger());
+
+/** A getter for each field of a ledger. A proxy would do the same, several times slower. */
+const ledgerGetters = {};
+ledgerFields.forEach((field, nth) => {
+  Object.defineProperty(ledgerGetters, field, {
+    get(this: { held: Readonly<Record<string, unknown>>; asked: Asked }) {
+      this.asked.ledger |= 1 << nth;
+      return this.held[field];
+    },
+  });
+});
+
+/** The ledger, but noting which of its fields are read. */
+export function askedLedger(held: Ledger, asked: Asked): Ledger {
+  return Object.assign(Object.create(ledgerGetters), { held, asked });
+}
 
 /** An observation that notes what is asked of it. The time and what was touched may be asked for nothing. */
 export class AskedObservation implements Observation {

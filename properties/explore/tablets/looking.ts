@@ -1,23 +1,27 @@
-import type { Observation } from '../../adapters/adapter.ts';
-import { firstObservation, nextObservation, noTouch } from '../../adapters/views.ts';
-import type { Backend, State } from '../../model/replication/state.ts';
-import { at } from '../../model/vector.ts';
+import type { Observation } from '../../../adapters/adapter.ts';
+import { firstObservation, nextObservation, noTouch, scheduledIds } from '../../../adapters/views.ts';
+import type { Backend, State } from '../../../model/replication/state.ts';
+import { at, emptyVector } from '../../../model/vector.ts';
 
 /** What a client sees before anything has happened. */
 export function firstLook(state: State): Observation {
   return firstObservation(state, new Map());
 }
 
-/**
- * What a client sees that looks at a state for the first time.
- *
- * @param first the state of the cluster when it was new.
- * @param shown what a client saw then.
- */
-export function lookAt(state: State, first: State, shown: Observation): Observation {
-  const ordinals = new Set<number>();
-  for (let ordinal = 0; ordinal < state.tablets.size; ordinal += 1) ordinals.add(ordinal);
-  return atRest(nextLook(state, first, shown, ordinals));
+/** What a client sees of a state. Rows are reused from `look`, which shows another state of the same search. */
+export function lookAt(state: State, shown: State, look: Observation): Observation {
+  const isSameTablets =
+    state.tablets === shown.tablets && state.tables === shown.tables && state.backends === shown.backends;
+  if (isSameTablets) return atRest(nextObservation(state, shown, look, noTouch));
+  const ordinals: number[] = [];
+  for (let ordinal = 0; ordinal < state.tablets.size; ordinal += 1) ordinals.push(ordinal);
+  const hasSameIds =
+    state.tablets.size === shown.tablets.size &&
+    ordinals.every((ordinal) => at(state.tablets, ordinal)?.id === at(shown.tablets, ordinal)?.id);
+  const base = hasSameIds
+    ? look
+    : { ...look, tablets: emptyVector<undefined>(), indices: indicesOf(state), scheduled: scheduledIds(state) };
+  return atRest(nextObservation(state, shown, base, ordinals));
 }
 
 /**
@@ -29,7 +33,7 @@ export function lookAt(state: State, first: State, shown: Observation): Observat
 export function nextLook(state: State, shown: State, previous: Observation, touched: ReadonlySet<number>): Observation {
   if (touched.size === 0 && isInvisible(state, shown)) return previous;
   const look = nextObservation(state, shown, previous, touched.size === 0 ? noTouch : [...touched]);
-  return state.tablets.size === shown.tablets.size ? look : { ...look, indices: extended(state, shown, previous) };
+  return state.tablets.size === shown.tablets.size ? look : { ...look, indices: indicesOf(state) };
 }
 
 /** Whether a client sees nothing of what has changed, if no tablet was touched. */
@@ -61,13 +65,13 @@ function lookAlike(backends: readonly Backend[], shown: readonly Backend[]): boo
   return true;
 }
 
-function extended(state: State, shown: State, { indices }: Observation): ReadonlyMap<string, number> {
-  const longer = new Map(indices);
-  for (let ordinal = shown.tablets.size; ordinal < state.tablets.size; ordinal += 1) {
-    const tablet = at(state.tablets, ordinal);
-    if (tablet !== undefined) longer.set(String(tablet.id), ordinal);
+function indicesOf({ tablets }: State): ReadonlyMap<string, number> {
+  const indices = new Map<string, number>();
+  for (let ordinal = 0; ordinal < tablets.size; ordinal += 1) {
+    const tablet = at(tablets, ordinal);
+    if (tablet !== undefined) indices.set(String(tablet.id), ordinal);
   }
-  return longer;
+  return indices;
 }
 
 /** What a client sees when it looks again before anything else has happened. */
@@ -76,29 +80,3 @@ export function atRest(look: Observation): Observation {
 }
 
 const noRows: Observation['ended'] = [];
-
-/** Whether a step has left the state as it was, but for ids that it took in vain. */
-export function isUnchanged(after: State, before: State): boolean {
-  return (
-    after.nowMs === before.nowMs &&
-    after.config === before.config &&
-    after.backends === before.backends &&
-    after.databases === before.databases &&
-    after.tables === before.tables &&
-    after.tablets === before.tablets &&
-    after.loads === before.loads &&
-    after.pending === before.pending &&
-    after.running === before.running &&
-    after.history === before.history &&
-    after.scheduled === before.scheduled &&
-    after.suspects === before.suspects &&
-    after.slots === before.slots &&
-    after.balanceSlots === before.balanceSlots &&
-    after.statistics === before.statistics &&
-    after.hints === before.hints &&
-    after.moved === before.moved &&
-    after.abandoned === before.abandoned &&
-    after.lost === before.lost &&
-    after.garbage === before.garbage
-  );
-}

@@ -1,17 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { profileNamed } from '../../model/profile.ts';
-import { referenceRules } from '../../model/replication/rules.ts';
-import type { Backend, Replica, State, Tablet, Task } from '../../model/replication/state.ts';
-import { initialState, step } from '../../model/replication/step.ts';
-import type { Command } from '../../model/scenario.ts';
-import { at, set } from '../../model/vector.ts';
-import { newFrame } from './frame.ts';
-import { openHistory } from './history.ts';
-import { stateKey } from './key.ts';
-import type { Scope } from './scope.ts';
+import { profileNamed } from '../../../model/profile.ts';
+import { referenceRules } from '../../../model/replication/rules.ts';
+import type { Backend, Replica, State, Tablet, Task } from '../../../model/replication/state.ts';
+import { initialState, step } from '../../../model/replication/step.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { at, set } from '../../../model/vector.ts';
+import { type Ledger, newLedger } from '../../judging/index.ts';
+import { once, type Scope } from '../scope.ts';
+import { Frame } from './frame.ts';
+import { ledgerKey, stateKey } from './key.ts';
 import { scopes } from './scopes.ts';
-import { backendClasses } from './symmetry.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
@@ -20,11 +19,10 @@ function scopeNamed(name: string): Scope {
 }
 
 const repair = scopeNamed('repair');
-const frame = newFrame(backendClasses(repair), profile);
-const first = openHistory();
+const frame = new Frame(repair, initialState(profile, repair.topology));
 
-function keyText(state: State): string {
-  const { left, right } = stateKey(frame, state, first, 0);
+function keyText(state: State, ledger = newLedger(), within = frame): string {
+  const { left, right } = stateKey(within, { state, canonical: state }, ledgerKey(ledger));
   return `${left}/${right}`;
 }
 
@@ -72,7 +70,7 @@ const place = { ordinal: 0, backendId: backend.id };
 /** For each part of a state another value that the key has to notice, or why it needs none. */
 const changes: Readonly<Record<keyof State, Partial<State> | 'constant' | 'counted' | 'never matters again'>> = {
   profile: 'constant',
-  databases: 'constant',
+  databases: { databases: [] },
   nowMs: { nowMs: busy.nowMs + 1000 },
   config: { config: { ...busy.config, repairDelayMs: 7 } },
   backends: { backends: [{ ...backend, decommissioned: true }, ...busy.backends.slice(1)] },
@@ -81,7 +79,7 @@ const changes: Readonly<Record<keyof State, Partial<State> | 'constant' | 'count
   loads: { loads: [] },
   pending: { pending: [{ ...task, state: 'PENDING' }] },
   running: { running: [] },
-  history: 'never matters again',
+  history: { history: [{ ...task, type: 'BALANCE', state: 'CANCELLED' }] },
   scheduled: { scheduled: new Set() },
   suspects: { suspects: { size: 0, depth: 0, root: 0 } },
   holdings: 'counted',
@@ -124,6 +122,38 @@ describe('key of a state', () => {
     expect(keyText({ ...busy, tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, replicas }) })).not.toBe(
       keyText(busy),
     );
+  });
+
+  it('notices since when a tablet is unhealthy, if a start delay may be configured later', () => {
+    const delay = once({ do: 'setConfig', name: 'tablet_sched_repair_delay_factor_second', value: '600' });
+    const delaying = new Frame({ ...repair, alphabet: [delay] }, busy);
+    const since = (unhealthySinceMs: number): State => ({
+      ...busy,
+      tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, unhealthySinceMs }),
+    });
+    expect(keyText(since(0))).toBe(keyText(since(20_000)));
+    expect(keyText(since(0), newLedger(), delaying)).not.toBe(keyText(since(20_000), newLedger(), delaying));
+  });
+
+  it('notices which replicas a load has found, also after something else has happened', () => {
+    const found = (...ids: string[]): Ledger => {
+      const none = new Set<string>();
+      const load = {
+        table: 't1',
+        partitions: ['p1'],
+        present: none,
+        leaving: none,
+        unreachable: none,
+        disturbed: true,
+      };
+      return { ...newLedger(), inFlight: new Map([['l2', { ...load, replicas: new Set(ids) }]]) };
+    };
+    expect(keyText(busy, found(String(replica.id)))).not.toBe(keyText(busy, found()));
+  });
+
+  it('does not depend on the keys that were made before', () => {
+    const fresh = new Frame(repair, busy);
+    expect(keyText(busy, newLedger(), fresh)).toBe(keyText(busy, newLedger(), fresh));
   });
 
   it('forgets when it is, apart from where daemons are in their rounds', () => {

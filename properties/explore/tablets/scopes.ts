@@ -1,5 +1,5 @@
-import type { BackendSpec, Command, CreateTable, Topology } from '../../model/scenario.ts';
-import type { Letter, Scope } from './scope.ts';
+import type { BackendSpec, Command, CreateTable, Topology } from '../../../model/scenario.ts';
+import { type Letter, once, type Scope } from '../scope.ts';
 
 const TIB = 1_099_511_627_776;
 
@@ -96,10 +96,6 @@ function markBad(count: number): readonly Command[] {
 
 function config(name: string, ...values: readonly string[]): Letter {
   return once(...values.map((value): Command => ({ do: 'setConfig', name, value })));
-}
-
-function once(...commands: readonly Command[]): Letter {
-  return { commands, atMost: 1 };
 }
 
 const newLeader = once({ do: 'changeLeader' });
@@ -220,6 +216,8 @@ export const scopes: readonly Scope[] = [
   {
     name: 'balance',
     title: 'a new backend gets replicas of its own, while a load comes in or balancing is switched off',
+    // Of backends with equal scores, the first gives replicas away.
+    isOrdered: true,
     topology: cluster(3),
     alphabet: [
       table({ buckets: 2 }),
