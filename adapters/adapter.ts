@@ -197,6 +197,36 @@ export const showKinds: readonly CommandKind[] = [
   'showProc',
 ];
 
+/** Commands that affect nothing but the tables of their own scenario. */
+export const ownTableKinds: readonly CommandKind[] = [
+  'createTable',
+  'dropTable',
+  'alterWriteQuorum',
+  'alterReplicationNum',
+  'load',
+  'query',
+  'readReplica',
+  'setReplicaStatus',
+  'repairTable',
+  'cancelRepair',
+  ...showKinds,
+  'advance',
+];
+
+/** Statements about the volumes, objects and rows of a cluster with shared data. */
+export const catalogKinds: readonly CommandKind[] = [
+  'createVolume',
+  'alterVolume',
+  'dropVolume',
+  'setDefaultVolume',
+  'describeVolume',
+  'createObject',
+  'dropObject',
+  'recoverTable',
+  'writeTable',
+  'readTable',
+];
+
 /** Every command that a scenario may hold. */
 export const commandKinds: readonly CommandKind[] = [
   'createTable',
@@ -238,16 +268,7 @@ export const commandKinds: readonly CommandKind[] = [
   'enableSnapshots',
   'disableSnapshots',
   'createSnapshot',
-  'createVolume',
-  'alterVolume',
-  'dropVolume',
-  'setDefaultVolume',
-  'describeVolume',
-  'createObject',
-  'dropObject',
-  'recoverTable',
-  'writeTable',
-  'readTable',
+  ...catalogKinds,
   'holdPublish',
   'vacuum',
   'eraseRecycleBin',

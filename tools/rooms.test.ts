@@ -113,6 +113,16 @@ test('the linter finds a circle of types', () => {
   expect([...filesWithErrors('suspicious/noImportCycles')].sort()).toEqual(circle);
 });
 
+test('no file is exempt from the rule against circles', () => {
+  expect(readFileSync(join(root, 'biome.json'), 'utf8').match(/noImportCycles/g)).toHaveLength(1);
+});
+
+test('no folder has more than 40 sources', () => {
+  const sources = rooms.flatMap((room) => sourcesIn(room)).filter((path) => !path.endsWith('.test.ts'));
+  const folders = sources.map((path) => dirname(path));
+  expect([...new Set(folders)].filter((folder) => folders.filter((each) => each === folder).length > 40)).toEqual([]);
+});
+
 // The linter looks at import statements and at import() with a plain string; nothing else may bring a module in.
 describe('no import goes round the linter', () => {
   const sources = rooms.flatMap((room) => sourcesIn(room)).filter((path) => path !== 'tools/rooms.test.ts');

@@ -67,20 +67,20 @@ function regressionOf(file: string): Regression {
   const document = jsonText(replayable.form === 'law' ? replayable.law : replayable.fixture);
   return {
     name: slug(name),
-    files: [[fileName, document], ...test.map((other) => [other, textOf(beside(other))] as const)],
+    files: [[fileName, document], ...test.map((other) => [other, fileText(beside(other))] as const)],
   };
 }
 
 /** Nothing is overwritten: where a folder of that name holds something else, the next number is taken. */
 function keep({ name, files }: Regression, parent: string): string {
   const isFree = (folder: string): boolean =>
-    files.every(([file, text]) => !existsSync(join(folder, file)) || textOf(join(folder, file)) === text);
+    files.every(([file, text]) => !existsSync(join(folder, file)) || fileText(join(folder, file)) === text);
   let folder = join(parent, name);
   for (let nth = 2; !isFree(folder); nth += 1) folder = join(parent, `${name}-${nth}`);
   for (const [file, text] of files) writeFileAtomically(join(folder, file), text);
   return folder;
 }
 
-function textOf(path: string): string {
+function fileText(path: string): string {
   return bytesOf(path).toString('utf8');
 }

@@ -1,6 +1,14 @@
 import type { Medium } from '../scenario.ts';
-import type { Draft } from './draft.ts';
+import type { Mutable } from './change.ts';
+import type { Rules } from './rules.ts';
 import type { Disk, Partition, Replica, State, Tablet } from './state.ts';
+
+/** What accounting needs of a step in the making. */
+interface Draft {
+  readonly rules: Rules;
+  readonly state: Mutable<State>;
+  readonly own: Record<'usedBytes' | 'replicaCounts', Map<string, number> | undefined>;
+}
 
 /** What the rows of a load weigh when a table does not say. */
 export const DEFAULT_ROW_BYTES = 1024;
@@ -71,11 +79,6 @@ function add(map: Map<string, number>, key: string, difference: number): void {
   const sum = (map.get(key) ?? 0) + difference;
   if (sum === 0) map.delete(key);
   else map.set(key, sum);
-}
-
-/** Bytes of a disk that nothing takes. */
-export function freeBytes(state: State, disk: Disk): number {
-  return Math.max(0, disk.totalBytes - disk.usedBytes - (state.usedBytes.get(disk.pathHash) ?? 0));
 }
 
 /** Bytes of a disk that nothing took when load statistics were last made: what a client is told. */

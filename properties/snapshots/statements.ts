@@ -1,3 +1,4 @@
+import { catalogKinds } from '../../adapters/adapter.ts';
 import type { Command, CommandKind } from '../../model/scenario.ts';
 import type { ClusterObject } from '../../model/snapshot/commands.ts';
 import type { CatalogView } from '../../model/views/sharedData.ts';
@@ -5,21 +6,7 @@ import type { Say, SharedDataProperty, SharedDataStep } from '../judging/index.t
 import { isStoreSound } from './conditions.ts';
 import { tableNamed } from './differences.ts';
 
-const statements: readonly CommandKind[] = [
-  'enableSnapshots',
-  'disableSnapshots',
-  'setConfig',
-  'createVolume',
-  'alterVolume',
-  'dropVolume',
-  'setDefaultVolume',
-  'describeVolume',
-  'createObject',
-  'dropObject',
-  'recoverTable',
-  'writeTable',
-  'readTable',
-];
+const statements: readonly CommandKind[] = ['enableSnapshots', 'disableSnapshots', 'setConfig', ...catalogKinds];
 
 /** A cluster that refuses or ignores statements would have nothing to take snapshots of (S02, S03, S07, S10). */
 export const statementProperties: readonly SharedDataProperty[] = [

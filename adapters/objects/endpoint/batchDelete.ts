@@ -5,7 +5,7 @@ import { element, type XmlOut } from './xml.ts';
 import { childText, malformed, readXml, type XmlIn } from './xmlReader.ts';
 
 /** Keys that one DeleteObjects may have. */
-export const MAX_BATCH_KEYS = 1000;
+const MAX_BATCH_KEYS = 1000;
 
 /** DeleteObjects: every key gets an answer of its own; quiet batches tell the errors only. */
 export function deleteObjects(call: Call): S3Reply {

@@ -1,31 +1,12 @@
 import type { CommandKind } from '../../../model/scenario.ts';
-import type { Capability } from '../../adapter.ts';
+import { type Capability, ownTableKinds } from '../../adapter.ts';
 import type { FaultInjector } from './faultInjector.ts';
 
 /**
  * What harms nothing but tables of the kit's own. A load that is begun and committed later is not among it: in a transaction a
  * release forgets the label that the load was given.
  */
-const harmless: readonly CommandKind[] = [
-  'createTable',
-  'dropTable',
-  'alterWriteQuorum',
-  'alterReplicationNum',
-  'load',
-  'query',
-  'readReplica',
-  'setReplicaStatus',
-  'repairTable',
-  'cancelRepair',
-  'showReplicaStatus',
-  'showReplicaDistribution',
-  'showTablets',
-  'showTablet',
-  'showStatistic',
-  'showProc',
-  'advance',
-  'heal',
-];
+const harmless: readonly CommandKind[] = [...ownTableKinds, 'heal'];
 
 /** Faults that only whoever runs the backends can make. */
 const faults: readonly CommandKind[] = [

@@ -1,4 +1,5 @@
 import type { Restore, RestoredFrontend, RestoredVolume } from '../../../model/snapshot/commands.ts';
+import type { VolumeProperty } from '../../../model/snapshot/restoreFile/file.ts';
 import { yamlText } from '../../yaml.ts';
 
 /** What a restore is about, with all names as the target has them. */
@@ -16,12 +17,6 @@ export interface RestoreFacts {
   readonly properties?: readonly VolumeProperty[] | undefined;
   /** Ports by which frontends talk with each other, by host; the usual one where absent. */
   readonly editLogPorts?: ReadonlyMap<string, number>;
-}
-
-/** A property of a volume as the file lists it. */
-export interface VolumeProperty {
-  readonly key: string;
-  readonly value: string;
 }
 
 const editLogPort = 9010;

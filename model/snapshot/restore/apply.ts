@@ -1,12 +1,28 @@
 import { expire, planCleanUp } from '../cleanUp.ts';
 import { publishCommitted } from '../data.ts';
 import { clockOf, journal, putManager, type SharedDataDraft } from '../draft.ts';
-import type { Meta } from '../state.ts';
+import type { Cut, Meta, RestoreProgress, StoredObject } from '../state.ts';
 import { doAtOnce } from '../work.ts';
 import { flawAt } from './flaws.ts';
-import { newestImages } from './plan.ts';
+import { newestImages, type RestorePlan } from './plan.ts';
 import type { RestoreStep } from './rules.ts';
-import type { RestoreRun } from './run.ts';
+
+/** A restore under way. Its fields are replaced as it goes on. */
+export interface RestoreRun {
+  readonly draft: SharedDataDraft;
+  readonly plan: RestorePlan;
+  /** What was seen of the cluster before. */
+  readonly before: Cut & { readonly restore: RestoreProgress };
+  /** The folder that is restored from. */
+  dir: string;
+  /** What lies in the leader's folder. */
+  files: ReadonlyMap<string, StoredObject>;
+  /** Local state is gone. */
+  isTouched: boolean;
+  portsOpen: boolean;
+  /** The metadata as it came from the images. */
+  loaded: Meta;
+}
 
 /** The name of a snapshot, from its folder. */
 export function nameOf(dir: string): string {

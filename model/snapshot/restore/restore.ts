@@ -2,9 +2,10 @@ import { done, refused } from '../../replication/outcomes.ts';
 import type { Outcome } from '../../scenario.ts';
 import type { Restore } from '../commands.ts';
 import { clockOf, type SharedDataDraft } from '../draft.ts';
+import type { RestoreRun } from './apply.ts';
 import { flawAt } from './flaws.ts';
 import { planRestore } from './plan.ts';
-import { beginRun, performStep, type RestoreAtom, type RestoreRun } from './run.ts';
+import { beginRun, performStep, type RestoreAtom } from './run.ts';
 
 /**
  * The leader is stopped and started with `--cluster_snapshot` (S12 to S16). Refused without a trace when something is

@@ -1,27 +1,10 @@
 import { asks, clockOf, type SharedDataDraft } from '../draft.ts';
 import { becomeLeader } from '../frontends.ts';
-import { type Cut, type Meta, noObjects, type RestoreProgress, type StarMeta, type StoredObject } from '../state.ts';
-import { applyStep, nameOf } from './apply.ts';
+import { type Meta, noObjects, type StarMeta, type StoredObject } from '../state.ts';
+import { applyStep, nameOf, type RestoreRun } from './apply.ts';
 import { flawAt } from './flaws.ts';
 import { factsOf, filesIn, newestImages, type RestorePlan, snapshotsBelow } from './plan.ts';
 import type { RestoreStep } from './rules.ts';
-
-/** A restore under way. Its fields are replaced as it goes on. */
-export interface RestoreRun {
-  readonly draft: SharedDataDraft;
-  readonly plan: RestorePlan;
-  /** What was seen of the cluster before. */
-  readonly before: Cut & { readonly restore: RestoreProgress };
-  /** The folder that is restored from. */
-  dir: string;
-  /** What lies in the leader's folder. */
-  files: ReadonlyMap<string, StoredObject>;
-  /** Local state is gone. */
-  isTouched: boolean;
-  portsOpen: boolean;
-  /** The metadata as it came from the images. */
-  loaded: Meta;
-}
 
 /** One step, or one file of the download. */
 export interface RestoreAtom {

@@ -23,6 +23,9 @@ export interface Field<T> {
   readonly words?: readonly string[];
 }
 
+/** Reads one item of a list. */
+export type ReadItem<T> = (reading: Reading, written: unknown, pointer: string) => T;
+
 /** A mapping of the file, whose fields are asked for one by one. */
 export class Mapping {
   readonly #reading: Reading;
@@ -74,13 +77,9 @@ export class Mapping {
   }
 
   /** Reads each item of a list. */
-  items<T>(
-    key: string,
-    list: Field<readonly unknown[]>,
-    readItem: (written: unknown, pointer: string) => T,
-  ): readonly T[] {
+  items<T>(key: string, list: Field<readonly unknown[]>, readItem: ReadItem<T>): readonly T[] {
     const items = this.#reading.rules.itemsOf(this.read(key, list));
-    return items.map((item, nth) => readItem(item, `${this.#pointer}/${key}/${nth}`));
+    return items.map((item, nth) => readItem(this.#reading, item, `${this.#pointer}/${key}/${nth}`));
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Checked } from '../../flaw.ts';
 import { restoreFileFlaws } from './checks.ts';
-import { type Field, Mapping, type Reading } from './fields.ts';
+import { type Field, Mapping, type ReadItem, type Reading } from './fields.ts';
 import type {
   RestoreComputeNode,
   RestoreFile,
@@ -43,7 +43,7 @@ function readDocument(reading: Reading, document: unknown): RestoreFile {
     if (top.at(name) === null) return blank;
     return present.includes(name) && reading.rules.isApplied(name, present) ? read() : undefined;
   };
-  const items = <T>(name: SectionName, readItem: ReadItem<T>) => top.items(name, sectionList, readItem(reading));
+  const items = <T>(name: SectionName, readItem: ReadItem<T>) => top.items(name, sectionList, readItem);
   const blank = reading.rules.emptyFile();
   return {
     clusterSnapshot: section('cluster_snapshot', blank.clusterSnapshot, () =>
@@ -54,8 +54,6 @@ function readDocument(reading: Reading, document: unknown): RestoreFile {
     storageVolumes: section('storage_volumes', blank.storageVolumes, () => items('storage_volumes', readVolume)),
   };
 }
-
-type ReadItem<T> = (reading: Reading) => (written: unknown, pointer: string) => T;
 
 const sectionList: Field<readonly unknown[]> = {
   read: (written) => (Array.isArray(written) ? written : undefined),
@@ -101,7 +99,7 @@ function readSource(reading: Reading, written: unknown): SnapshotSource {
 }
 
 /** An item of `frontends` (S14). */
-function readFrontend(reading: Reading): (written: unknown, pointer: string) => RestoreFrontend {
+function readFrontend(reading: Reading, written: unknown, pointer: string): RestoreFrontend {
   const words = ['follower', 'observer'];
   const type: Field<RestoreFrontend['type']> = {
     read: reading.rules.frontendType,
@@ -109,32 +107,28 @@ function readFrontend(reading: Reading): (written: unknown, pointer: string) => 
     otherwise: 'follower',
     words,
   };
-  return (written, pointer) => {
-    const node = new Mapping(reading, written, pointer, ['host', 'edit_log_port', 'type']);
-    return {
-      host: node.read('host', host),
-      editLogPort: node.read('edit_log_port', portOf(reading)),
-      type: node.read('type', type),
-    };
+  const node = new Mapping(reading, written, pointer, ['host', 'edit_log_port', 'type']);
+  return {
+    host: node.read('host', host),
+    editLogPort: node.read('edit_log_port', portOf(reading)),
+    type: node.read('type', type),
   };
 }
 
 /** An item of `compute_nodes` (S15). */
-function readComputeNode(reading: Reading): (written: unknown, pointer: string) => RestoreComputeNode {
+function readComputeNode(reading: Reading, written: unknown, pointer: string): RestoreComputeNode {
   const extras = reading.form.computeNodeExtras;
-  return (written, pointer) => {
-    const node = new Mapping(reading, written, pointer, ['host', 'heartbeat_service_port', ...extras]);
-    const given = extras.filter((key) => node.at(key) !== undefined);
-    return {
-      host: node.read('host', host),
-      heartbeatServicePort: node.read('heartbeat_service_port', portOf(reading)),
-      ...Object.fromEntries(given.map((key) => [key, node.read(key, text)])),
-    };
+  const node = new Mapping(reading, written, pointer, ['host', 'heartbeat_service_port', ...extras]);
+  const given = extras.filter((key) => node.at(key) !== undefined);
+  return {
+    host: node.read('host', host),
+    heartbeatServicePort: node.read('heartbeat_service_port', portOf(reading)),
+    ...Object.fromEntries(given.map((key) => [key, node.read(key, text)])),
   };
 }
 
 /** An item of `storage_volumes` (S16). */
-function readVolume(reading: Reading): (written: unknown, pointer: string) => RestoreVolume {
+function readVolume(reading: Reading, written: unknown, pointer: string): RestoreVolume {
   const { rules, form } = reading;
   const words = form.volumeTypes;
   const type: Field<RestoreVolume['type']> = {
@@ -149,31 +143,27 @@ function readVolume(reading: Reading): (written: unknown, pointer: string) => Re
     otherwise: [],
     wrong: 'a text',
   };
-  return (written, pointer) => {
-    const volume = new Mapping(reading, written, pointer, ['name', 'type', 'location', 'comment', 'properties']);
-    return {
-      name: volume.read('name', text),
-      type: volume.read('type', type),
-      location: volume.read('location', text),
-      comment: volume.read('comment', comment) ?? undefined,
-      properties: volume.items('properties', properties, readProperty(reading)),
-    };
+  const volume = new Mapping(reading, written, pointer, ['name', 'type', 'location', 'comment', 'properties']);
+  return {
+    name: volume.read('name', text),
+    type: volume.read('type', type),
+    location: volume.read('location', text),
+    comment: volume.read('comment', comment) ?? undefined,
+    properties: volume.items('properties', properties, readProperty),
   };
 }
 
 /** A property of a volume. It is told which half is wrong, but never what it holds. */
-function readProperty(reading: Reading): (written: unknown, pointer: string) => VolumeProperty {
-  return (written, pointer) => {
-    const property = new Mapping(reading, written, pointer, ['key', 'value'], false);
-    const [key, value] = [property.at('key'), property.at('value')];
-    const isNamed = typeof key === 'string' && key !== '';
-    return property.read(isNamed ? 'value' : 'key', {
-      read: () => reading.rules.propertyOf(key, value),
-      expected: isNamed
-        ? "the property's value as one text, in quotes if it is empty or holds ': ' or ' #'"
-        : "the property's name, for example aws.s3.region",
-      otherwise: { key: '', value: '' },
-      wrong: 'not allowed',
-    });
-  };
+function readProperty(reading: Reading, written: unknown, pointer: string): VolumeProperty {
+  const property = new Mapping(reading, written, pointer, ['key', 'value'], false);
+  const [key, value] = [property.at('key'), property.at('value')];
+  const isNamed = typeof key === 'string' && key !== '';
+  return property.read(isNamed ? 'value' : 'key', {
+    read: () => reading.rules.propertyOf(key, value),
+    expected: isNamed
+      ? "the property's value as one text, in quotes if it is empty or holds ': ' or ' #'"
+      : "the property's name, for example aws.s3.region",
+    otherwise: { key: '', value: '' },
+    wrong: 'not allowed',
+  });
 }

@@ -1,24 +1,10 @@
-import { type Capability, showKinds } from '../../../adapters/adapter.ts';
+import { ownTableKinds } from '../../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import type { Random } from './random.ts';
 import { type WalkOptions, walk } from './walk.ts';
 
-/** Commands that reach no further than the tables of their scenario. */
-const ownKinds: readonly Capability[] = [
-  // A release mixes up the statistics of sessions that ask at once (statements.md#show-proc-statistic).
-  ...showKinds.filter((kind) => kind !== 'showStatistic'),
-  'createTable',
-  'dropTable',
-  'alterWriteQuorum',
-  'alterReplicationNum',
-  'load',
-  'query',
-  'readReplica',
-  'setReplicaStatus',
-  'repairTable',
-  'cancelRepair',
-  'advance',
-];
+/** A release mixes up the statistics of sessions that ask at once (statements.md#show-proc-statistic). */
+const ownKinds = ownTableKinds.filter((kind) => kind !== 'showStatistic');
 
 /** Scenarios with faults wait until the last of these has ended, so all are short. */
 const MOST_COMMANDS = 16;

@@ -1,3 +1,4 @@
+import type { VolumeProperty } from '../../../../model/snapshot/restoreFile/file.ts';
 import type { SharedDataView, SnapshotFolderView } from '../../../../model/views/sharedData.ts';
 import { TargetError } from '../../../adapter.ts';
 import { mayWrite } from '../../../objects/bucketCheck.ts';
@@ -5,7 +6,7 @@ import { ObjectStoreError } from '../../../objects/store.ts';
 import type { Wire } from '../../connection/wire.ts';
 import type { TargetBucket } from '../../privateCluster/sharedDataSession.ts';
 import { cell, rows } from '../../sharedData/catalog.ts';
-import type { RestoreFacts, VolumeProperty } from '../../sharedData/restoreFile.ts';
+import type { RestoreFacts } from '../../sharedData/restoreFile.ts';
 import { quoted } from '../../statements/quoting.ts';
 
 /**
