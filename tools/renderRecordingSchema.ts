@@ -139,10 +139,18 @@ const outcome = {
     record({ kind: { enum: ['refused', 'indefinite'] }, message: text }),
   ],
 };
-const broke = record({
-  fault: { enum: ['unreachable', 'refusedLogin', 'disconnected', 'timeout', 'nonsense', 'unable'] },
-  message: text,
-});
+const broke = record(
+  {
+    fault: { enum: ['unreachable', 'refusedLogin', 'disconnected', 'timeout', 'nonsense', 'unable'] },
+    message: text,
+  },
+  {
+    isUnrest: {
+      description: 'The views never stood still, which ended this scenario and not the campaign.',
+      type: 'boolean',
+    },
+  },
+);
 const run = { description: 'The number of the scenario, from 1.', ...index };
 const choices = { $ref: `${scenario}#/properties/choices/items` };
 
