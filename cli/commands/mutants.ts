@@ -76,8 +76,28 @@ function isCaughtAsExpected({ expected, by }: MutantResult): boolean {
 
 function mutantsText(report: MutantReport): string {
   const missed = report.mutants.filter((mutant) => !isCaughtAsExpected(mutant)).map(({ name }) => name);
-  const lines = [alignedTable(columns, report.mutants.map(cells)), '', `${report.caught} of ${report.total} caught`];
+  const lines = [
+    alignedTable(columns, report.mutants.map(cells)),
+    '',
+    ...shrinkingText(report),
+    `${report.caught} of ${report.total} caught`,
+  ];
   return [...lines, ...(missed.length === 0 ? [] : [`not caught as expected: ${missed.join(', ')}`])].join('\n');
+}
+
+/** A mean of fewer cases says no more than their rows. */
+const CASES_OF_A_MEAN = 20;
+
+function shrinkingText({ mutants }: MutantReport): readonly string[] {
+  const ratios = mutants.flatMap(({ commands, shortestKnown }) =>
+    commands && shortestKnown ? [commands / shortestKnown] : [],
+  );
+  if (ratios.length < CASES_OF_A_MEAN) return [];
+  const mean = ratios.reduce((sum, ratio) => sum + ratio, 0) / ratios.length;
+  const reached = ratios.filter((ratio) => ratio === 1).length;
+  return [
+    `${reached} of ${ratios.length} scenarios shrank to the shortest known length; the mean is ${mean.toFixed(3)} times that`,
+  ];
 }
 
 function cells(result: MutantResult): readonly string[] {

@@ -44,6 +44,8 @@ describe('shards', () => {
   test('give the report of one process when merged', async () => {
     expect(await merge('shards')).toMatchObject({ code: 1 });
     expect(reportIn('merged')).toBe(reportIn('alone'));
+    const worstIn = (name: string): string => readFileSync(at(`${name}/counterexamples/DU-1/worst.json`), 'utf8');
+    expect(worstIn('merged')).toBe(worstIn('alone'));
   });
 
   test('are refused when one is missing, doubled or foreign', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { sumOf, tallyOf } from '../../properties/campaign/index.ts';
+import { recordedCase } from '../../reports/testing/planted.ts';
 import { tabletproof } from '../testing/judging.ts';
 import { withRedis } from './redis.ts';
 import { CampaignStore } from './store.ts';
@@ -63,6 +64,21 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
     expect(reportIn('queued')).toContain('fixture.json');
     expect(reportIn('queued')).toBe(reportIn('alone'));
   });
+
+  test('keeps the earliest run of a failure, and the most harmful', () =>
+    withRedis(server.url, async (redis) => {
+      const store = new CampaignStore(redis, 'harm');
+      const scenario = recordedCase('lagging-replica-read');
+      const failure = { property: 'DU-1', kind: 'lost', message: '', index: 0 };
+      for (const [run, lostLoads, outageMs] of [
+        [9, 2, 5],
+        [3, 1, 900],
+        [7, 2, 5],
+        [8, 2, 1],
+      ] as const)
+        await store.addFailures([{ failure, scenario, run, worst: { scenario, run, harm: { lostLoads, outageMs } } }]);
+      expect((await store.standing()).waiting).toMatchObject([{ run: 3, worst: { run: 7 } }]);
+    }));
 
   test('counts a job once that two workers have done', () =>
     withRedis(server.url, async (redis) => {

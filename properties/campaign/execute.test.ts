@@ -147,7 +147,8 @@ describe('the reference in memory', () => {
         session.observe(),
       ]);
     };
-    for (const scenario of fc.sample(arbitrary, { seed: 9, numRuns: 15 })) {
+    for (let seed = 1; seed <= 15; seed += 1) {
+      const [scenario = expect.unreachable()] = fc.sample(arbitrary, { seed, numRuns: 1 });
       const stranger = structuredClone(scenario);
       expect(tabletRuns.recall(scenario.topology, profile)?.steps.length).toBe(scenario.commands.length);
       expect(tabletRuns.recall(stranger.topology, profile)).toBeUndefined();
