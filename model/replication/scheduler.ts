@@ -114,6 +114,10 @@ function visit(draft: Draft, waiting: Task): void {
 function repairInPlace(draft: Draft, task: Task, tablet: Tablet): void {
   const lagging = laggingReplicas(draft, tablet, task.visibleVersion);
   const able = lagging.filter((candidate) => canGain(draft, tablet, task.visibleVersion, candidate));
+  if (lagging.length > 0 && able.length === 0 && needsRoomToPublish(draft, tablet)) {
+    makeRoom(draft, task, tablet);
+    return;
+  }
   const free = able.filter((candidate) => isFree(draft, endOf(candidate), 'REPAIR'));
   const replica = pick(draft, draft.state.config.replicaBy === 'any' ? draft.rules.repairsFirst(free) : free);
   if (replica === undefined) {
@@ -176,11 +180,29 @@ function repairWithoutDestination(
   if (laggingReplicas(draft, tablet, visibleVersion).length > 0) {
     repairInPlace(draft, task, tablet);
   } else if (draft.state.config.forceRedundantBy === 'backend' && canMakeRoom(draft, tablet, visibleVersion)) {
-    const wanted = { replicationNum: tablet.replicas.length, visibleVersion };
-    removeRedundant(draft, taskWith(task, { status: 'FORCE_REDUNDANT' }), tablet, wanted);
+    makeRoom(draft, task, tablet);
   } else {
     retry(draft, task, reason);
   }
+}
+
+/** Lagging replicas wait for a publication. If that needs the successor of a lost replica, they must not hold up its making. */
+function needsRoomToPublish(draft: Draft, tablet: Tablet): boolean {
+  const { state, rules } = draft;
+  const home = homeOf(state, tablet);
+  if (home === undefined || state.config.forceRedundantBy !== 'backend') return false;
+  const { replicationNum, visibleVersion } = home.partition;
+  const left = tablet.replicas.filter(
+    ({ bad, tooFarBehind, backendId }) => !bad && !tooFarBehind && backendById(state, backendId) !== undefined,
+  );
+  return (
+    left.length < rules.quorumSize(replicationNum, home.table.writeQuorum) && canMakeRoom(draft, tablet, visibleVersion)
+  );
+}
+
+function makeRoom(draft: Draft, task: Task, tablet: Tablet): void {
+  const wanted = { replicationNum: tablet.replicas.length, visibleVersion: task.visibleVersion };
+  removeRedundant(draft, taskWith(task, { status: 'FORCE_REDUNDANT' }), tablet, wanted);
 }
 
 function canMakeRoom(draft: Draft, tablet: Tablet, visibleVersion: number): boolean {

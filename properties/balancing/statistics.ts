@@ -60,7 +60,8 @@ function judgeScores(say: Say, all: readonly LoadRow[]): void {
   const rows = all.filter(({ Capacity }) => Capacity > 0);
   rows.forEach((row, nth) => {
     for (const other of rows.slice(nth + 1)) {
-      if (!isClose(shareOf(row), shareOf(other), 1e-12)) continue;
+      // Exactly alike: the coefficients jump at the high water mark, so a single byte can part two scores.
+      if (shareOf(row) !== shareOf(other)) continue;
       say.exercised();
       const [less, more] = row.ReplicaNum <= other.ReplicaNum ? [row, other] : [other, row];
       const differs = less.ReplicaNum === more.ReplicaNum && !isClose(less.Score, more.Score, PRINTED);

@@ -11,7 +11,7 @@ import type { CampaignOptions } from './types.ts';
 
 /** So much of a limited time is kept for running failures again and shortening them, once there are any; but not hours of a night. */
 const SHARE_FOR_SHRINKING = 1 / 3;
-const MOST_FOR_SHRINKING_MS = 1_200_000;
+const MOST_FOR_SHRINKING_MS = { sync: 120_000, async: 1_200_000 };
 
 /** A campaign, or one job of it, while it is under way. */
 export interface Underway {
@@ -32,7 +32,7 @@ export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOpti
 export function scenariosEnd({ options, gathered, endMs }: Underway): EndMs {
   const isShrinking = [...gathered.found.values()].some((each) => isNew(options, each));
   return isShrinking
-    ? endMs - Math.min(MOST_FOR_SHRINKING_MS, SHARE_FOR_SHRINKING * (options.timeLimitMs ?? 0))
+    ? endMs - Math.min(MOST_FOR_SHRINKING_MS[options.adapter.mode], SHARE_FOR_SHRINKING * (options.timeLimitMs ?? 0))
     : endMs;
 }
 
