@@ -14,13 +14,16 @@ export const recordingTargets: TargetKind = {
       );
     return {
       name: text,
-      open: async (_profile, { isProfileGiven }) => {
+      open: async (profile, { isProfileGiven }) => {
         const { readRecording } = await import('../../fixtures/runs/read.ts');
         const { replayingAdapter } = await import('../../fixtures/runs/adapter.ts');
         const { silentAdapter } = await import('../../fixtures/runs/judgeSession.ts');
         const recording = readRecording(path);
         const adapter = recording.form === 'campaign' ? replayingAdapter(recording) : silentAdapter(recording);
-        const recorded = recording.form === 'campaign' && isProfileGiven !== true ? { inForce: recording.profile } : {};
+        // Naming the profile of the run again, as a list of deviations does, keeps the numbers that the cluster had in force.
+        const isAsRecorded =
+          recording.form === 'campaign' && (isProfileGiven !== true || profile.name === recording.profile.name);
+        const recorded = isAsRecorded ? { inForce: recording.profile } : {};
         return { adapter: { ...adapter, ...recorded }, recording, redact: redactor([]), close: async () => undefined };
       },
     };

@@ -1,0 +1,22 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { tabletproof } from '../testing/judging.ts';
+
+test('a recording of a tuned cluster keeps its numbers when a list of deviations is given', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-numbers-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const target = `recording:${join(import.meta.dirname, '../../fixtures/frontends/main-episodes.jsonl.gz')}`;
+  const { out } = await tabletproof([
+    'certify',
+    '--target',
+    target,
+    '--deviations',
+    'starrocks-main',
+    '--out',
+    join(folder, 'report'),
+  ]);
+  // With the default numbers no task of this run has waited long enough to rise.
+  expect(out).toContain('SC-5 (never rises) is known, seen');
+});
