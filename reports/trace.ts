@@ -1,4 +1,4 @@
-import type { Topology } from '../model/scenario.ts';
+import type { BackendSpec, Topology } from '../model/scenario.ts';
 import type { SharedDataSpec } from '../model/snapshot/commands.ts';
 import type { Counterexample, TraceStep, Witness } from '../properties/campaign/index.ts';
 import { listingBlocks } from './listing.ts';
@@ -44,8 +44,15 @@ function valueText(value: unknown): string {
 /** The cluster at the start, in words. */
 export function topologyLine({ backends, sharedData }: Topology, { text }: Style): string {
   if (sharedData !== undefined) return text(sharedDataLine(sharedData));
-  const described = backends.map(({ name, disks }) => `${name} (${disks.map(({ medium }) => medium).join(', ')})`);
+  const described = backends.map(({ name, disks }) => `${name} (${disks.map(diskText).join(', ')})`);
   return `${counted(backends.length, 'backend')}: ${text(described.join(', '))}`;
+}
+
+/** A disk that begins fuller than the others is often why anything moves. */
+function diskText({ medium, usedBytes = 0, totalBytes }: BackendSpec['disks'][number]): string {
+  return usedBytes === 0 || totalBytes === 0
+    ? medium
+    : `${medium} ${Math.round((100 * usedBytes) / totalBytes)} % full`;
 }
 
 /** The first volume is the default one, the first FE the leader. */
