@@ -7,6 +7,7 @@ import type { Setting } from './variant.ts';
 
 /** Each round has one run for so many milliseconds of a turn, which is enough for the wait for the last one not to matter. */
 const MS_OF_A_RUN = 2;
+const MOST_RUNS = 120;
 
 /**
  * How many times as fast two threads do the same runs as one. This ratio alone is of wall time, and needs an idle machine.
@@ -17,7 +18,10 @@ export async function threadSpeedUp(
   rounds: number,
   roundMs: number,
 ): Promise<number> {
-  const runs = Array.from({ length: Math.ceil(roundMs / MS_OF_A_RUN) }, (_, nth) => OPENING_RUNS + 1 + nth);
+  const runs = Array.from(
+    { length: Math.min(MOST_RUNS, Math.ceil(roundMs / MS_OF_A_RUN)) },
+    (_, nth) => OPENING_RUNS + 1 + nth,
+  );
   const target = await openTarget(parseTarget('memory', {}), profile, false);
   const manifest = manifestOf('memory', target, {
     profile,
