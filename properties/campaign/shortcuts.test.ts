@@ -9,7 +9,7 @@ import { initialState, type StepResult, step } from '../../model/replication/ste
 import type { Scenario } from '../../model/scenario.ts';
 import { seeded } from './generator/seeded.ts';
 import { walk } from './generator/walk.ts';
-import { without } from './shrinker/scenarios.ts';
+import { replaced } from './shrinker/scenarios.ts';
 
 const capabilities = new Set(allCapabilities);
 const documented = profiles['documented-3.4'];
@@ -33,11 +33,12 @@ test.each([0, 45_000])(
 
 test('a run takes only the steps after the place where it leaves the one before, and ends as if it had taken all', () => {
   const scenario = walk({ profile: documented, suite: 'replication', length: 30, capabilities }, seeded(1));
-  const shorter = without(scenario, new Set([4]));
+  // The later commands stay in their places, where they could be mistaken for steps that are known.
+  const other = replaced(scenario, 4, { do: 'advance', seconds: 7 });
   const counted = vi.fn(step.bind(undefined, referenceRules));
   const runs = newRecall(initialState, counted);
   endOf(runs, scenario);
   counted.mockClear();
-  expect(endOf(runs, shorter)).toEqual(endOf(tabletRunsBy(referenceRules), shorter));
-  expect(counted).toHaveBeenCalledTimes(shorter.commands.length - 4);
+  expect(endOf(runs, other)).toEqual(endOf(tabletRunsBy(referenceRules), other));
+  expect(counted).toHaveBeenCalledTimes(other.commands.length - 4);
 });
