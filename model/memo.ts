@@ -1,13 +1,6 @@
 /** A pure function of an immutable value that is computed once for each object, and forgotten with it. */
 export function memoized<Key extends object, Value>(find: (key: Key) => Value): (key: Key) => Value {
-  const known = new WeakMap<Key, Value>();
-  return (key) => {
-    const kept = known.get(key);
-    if (kept !== undefined) return kept;
-    const value = find(key);
-    known.set(key, value);
-    return value;
-  };
+  return keptIn(new WeakMap<Key, Value>(), find);
 }
 
 /** The same for the latest object only: cheaper where many ask about one step, and nobody about it later. */
@@ -21,7 +14,13 @@ export function memoizedLatest<Key extends object, Value>(find: (key: Key) => Va
 
 /** The same for texts and numbers. Results are never forgotten, so there must be few different arguments. */
 export function memoizedByValue<Key extends string | number, Value>(find: (key: Key) => Value): (key: Key) => Value {
-  const known = new Map<Key, Value>();
+  return keptIn(new Map<Key, Value>(), find);
+}
+
+function keptIn<Key, Value>(
+  known: { get(key: Key): Value | undefined; set(key: Key, value: Value): void },
+  find: (key: Key) => Value,
+): (key: Key) => Value {
   return (key) => {
     const kept = known.get(key);
     if (kept !== undefined) return kept;
