@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus } from '../scenario.ts';
 import { backendWith, replicaWith } from './change.ts';
 import { addPaths, removePaths } from './cloneSlots.ts';
@@ -190,7 +191,7 @@ export function restartBackend(draft: Draft, name: string): Outcome {
 export function setFaults(draft: Draft, name: string, faults: Partial<BackendFaults>): Outcome {
   const backend = backendNamed(draft.state, name);
   if (backend === undefined) return refused(`Backend does not exist [${name}]`);
-  putBackend(draft, backendWith(backend, { faults: { ...backend.faults, ...faults } }));
+  putBackend(draft, backendWith(backend, { faults: copyWith(backend.faults, faults) }));
   return done;
 }
 

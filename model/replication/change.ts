@@ -10,7 +10,12 @@ export type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** The task with other values in some fields. */
 export function taskWith(task: Task, change: Partial<Task>): Task {
-  const copy: Task = {
+  return Object.assign(openTask(task), change);
+}
+
+/** A copy of the task whose fields may be replaced: faster still, for what happens to every task in every round. */
+export function openTask(task: Task): Mutable<Task> {
+  return {
     id: task.id,
     ordinal: task.ordinal,
     tabletId: task.tabletId,
@@ -39,7 +44,6 @@ export function taskWith(task: Task, change: Partial<Task>): Task {
     forgotten: task.forgotten,
     stuckOn: task.stuckOn,
   };
-  return Object.assign(copy, change);
 }
 
 /** The record of a replica that nobody has touched yet. */
@@ -84,20 +88,22 @@ export function replicaWith(replica: Replica, change: Partial<Replica>): Replica
 }
 
 /** The tablet with other values in some fields. */
-export function tabletWith(tablet: Tablet, change: Partial<Tablet>): Tablet {
-  const copy: Tablet = {
+export function tabletWith(
+  tablet: Tablet,
+  change: Partial<Pick<Tablet, 'rowBytes' | 'replicas' | 'copies' | 'unhealthySinceMs'>>,
+): Tablet {
+  return {
     id: tablet.id,
     ordinal: tablet.ordinal,
     tableId: tablet.tableId,
     partition: tablet.partition,
     bucket: tablet.bucket,
     medium: tablet.medium,
-    rowBytes: tablet.rowBytes,
-    replicas: tablet.replicas,
-    copies: tablet.copies,
-    unhealthySinceMs: tablet.unhealthySinceMs,
+    rowBytes: change.rowBytes ?? tablet.rowBytes,
+    replicas: change.replicas ?? tablet.replicas,
+    copies: change.copies ?? tablet.copies,
+    unhealthySinceMs: change.unhealthySinceMs ?? tablet.unhealthySinceMs,
   };
-  return Object.assign(copy, change);
 }
 
 /** The backend with other values in some fields. */

@@ -1,10 +1,11 @@
-import { freeSlot, type Slot, type SlotPool, slotOf, takeSlot } from './decisions/slots.ts';
+import { pairKey } from '../pairKey.ts';
+import { freeSlot, type PathKey, type Slot, type SlotPool, slotOf, takeSlot } from './decisions/slots.ts';
 import type { Draft } from './draft.ts';
 import type { Backend, CloneEnd, Disk, Task } from './state.ts';
 
 /** How the pool of a cluster names a path: hashes are only unique within a backend. */
 export function slotKey({ backendId, pathHash }: CloneEnd): string {
-  return `${backendId}/${pathHash}`;
+  return pairKey(backendId, pathHash);
 }
 
 /** The end of a clone that a key of the pool names. */
@@ -84,12 +85,20 @@ export function takeOverSlots(draft: Draft): void {
 /** Occupies one slot of a path, if one is free. */
 export function takeSlotOf(draft: Draft, type: Task['type'], end: CloneEnd): void {
   const pool = poolOf(draft, type);
-  draft.state[pool] = takeSlot(draft.state[pool], slotKey(end)) ?? draft.state[pool];
+  draft.state[pool] = takeSlot(draft.state[pool], slotKey(end), ownPool(draft)) ?? draft.state[pool];
 }
 
 function release(draft: Draft, type: Task['type'], end: CloneEnd): void {
   const pool = poolOf(draft, type);
-  draft.state[pool] = freeSlot(draft.state[pool], slotKey(end));
+  draft.state[pool] = freeSlot(draft.state[pool], slotKey(end), ownPool(draft));
+}
+
+/** A step copies a pool once, however many clones begin and end in it. */
+function ownPool({ own }: Draft): (pool: SlotPool) => Map<PathKey, Slot> {
+  return (pool) => {
+    if (own.slots === undefined || own.slots !== pool) own.slots = new Map(pool);
+    return own.slots;
+  };
 }
 
 function poolOf({ rules, state }: Draft, type: Task['type']): 'slots' | 'balanceSlots' {

@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import { memoized } from '../memo.ts';
 import type { Profile } from '../profile.ts';
 import type { Outcome, SetConfig } from '../scenario.ts';
@@ -42,8 +43,8 @@ function take(draft: Draft, { name, value: text }: Setting, starts: boolean): Ou
 
 function change(draft: Draft, changed: Partial<Config>, starts: boolean): void {
   draft.changes += 1;
-  draft.state.config = { ...draft.state.config, ...changed };
+  draft.state.config = copyWith(draft.state.config, changed);
   if (changed.slotsPerPath === undefined) return;
-  draft.state.config = { ...draft.state.config, slotsPerPath: draft.rules.clampSlots(changed.slotsPerPath) };
+  draft.state.config = copyWith(draft.state.config, { slotsPerPath: draft.rules.clampSlots(changed.slotsPerPath) });
   if (starts || draft.state.config.slotsChange === 'atOnce') takeOverSlots(draft);
 }

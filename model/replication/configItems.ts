@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import type { Profile } from '../profile.ts';
 import type { Config } from './state.ts';
 
@@ -158,7 +159,7 @@ function times(key: NumberIn<Profile>, unit = 1): ProfileNumber {
 function ofDiskLimit(key: keyof Profile['diskLimit'], unit: number): ProfileNumber {
   return {
     read: ({ diskLimit }) => Math.round(diskLimit[key] * unit),
-    change: ({ diskLimit }, value) => ({ diskLimit: { ...diskLimit, [key]: value / unit } }),
+    change: ({ diskLimit }, value) => ({ diskLimit: copyWith(diskLimit, { [key]: value / unit }) }),
   };
 }
 

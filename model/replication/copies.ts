@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import type { Copy, Rowset } from './state.ts';
 
 /** A copy that holds nothing, not even the version that a partition is created with. */
@@ -46,7 +47,7 @@ export function cloned(
 }
 
 function arrived(rowset: Rowset, loads: readonly string[]): Rowset {
-  return loads === rowset.loads ? rowset : { ...rowset, loads };
+  return loads === rowset.loads ? rowset : copyWith(rowset, { loads });
 }
 
 /** The versions up to `version` that the copy lacks. */
@@ -75,7 +76,7 @@ export function compacted(copy: Copy, version: number): Copy {
     else rest.push(rowset);
   }
   const base: Rowset = { first: 1, last: newest, loads: merged };
-  return newest < 1 ? copy : { ...copy, rowsets: [base, ...rest] };
+  return newest < 1 ? copy : copyWith(copy, { rowsets: [base, ...rest] });
 }
 
 /** The loads whose rows a reader of `version` finds in the copy. */

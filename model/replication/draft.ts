@@ -1,6 +1,8 @@
+import { copyWith } from '../copyWith.ts';
 import { addOrdinal, noOrdinals, type OrdinalSet, ordinalsIn, removeOrdinal } from '../ordinals.ts';
 import { at, set } from '../vector.ts';
 import { type Mutable, openState, tabletWith } from './change.ts';
+import type { PathKey, Slot } from './decisions/slots.ts';
 import type { Rules } from './rules.ts';
 import type { Backend, Copy, Partition, Replica, State, Table, Tablet, Task } from './state.ts';
 import { account } from './usage.ts';
@@ -31,6 +33,8 @@ export interface OwnMaps {
   holdings: Map<number, OrdinalSet> | undefined;
   scheduled: Set<number> | undefined;
   history: Task[] | undefined;
+  /** The pool of slots that was changed last. */
+  slots: Map<PathKey, Slot> | undefined;
 }
 
 /** Opens a step over `state`. */
@@ -46,6 +50,7 @@ export function open(rules: Rules, state: State, choose: Choose): Draft {
       holdings: undefined,
       scheduled: undefined,
       history: undefined,
+      slots: undefined,
     },
     changes: 0,
   };
@@ -190,7 +195,9 @@ export function putTable(draft: Draft, table: Table): void {
 }
 
 export function putPartition(draft: Draft, table: Table, index: number, partition: Partition): Table {
-  const changed = { ...table, partitions: table.partitions.map((other, at) => (at === index ? partition : other)) };
+  const changed = copyWith(table, {
+    partitions: table.partitions.map((other, at) => (at === index ? partition : other)),
+  });
   putTable(draft, changed);
   return changed;
 }

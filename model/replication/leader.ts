@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import { noOrdinals } from '../ordinals.ts';
 import type { Outcome } from '../scenario.ts';
 import { cancelDecommission } from './backends.ts';
@@ -35,7 +36,7 @@ export function changeLeader(draft: Draft): Outcome {
   if (!rules.newLeaderChecks()) state.suspects = noOrdinals;
   makeStatistics(draft);
   // The new leader has not looked for moves yet, so it must do so even if nothing changes any more.
-  state.statistics = { ...state.statistics, seen: undefined };
+  state.statistics = copyWith(state.statistics, { seen: undefined });
   draft.changes += 1;
   return done;
 }

@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import type { BeginLoad, Load, Outcome } from '../scenario.ts';
 import { partitionWith, replicaWith, tabletWith } from './change.ts';
 import { withRowset } from './copies.ts';
@@ -186,7 +187,7 @@ function commit(
     const version = versions[transaction.partitions.indexOf(tablet.partition)] ?? 0;
     if (replicas.length < tablet.replicas.length) markMissing(draft, tablet, replicas, version);
   }
-  const committed = { ...transaction, versions };
+  const committed = copyWith(transaction, { versions });
   draft.state.loads = draft.state.loads.map((other) => (other.id === transaction.id ? committed : other));
   return committed;
 }
@@ -328,7 +329,7 @@ function publishInPart(draft: Draft, table: Table, transaction: LoadTransaction,
       partitionWith(partition, { committedVersion: version, visibleVersion: version }),
     );
   });
-  const part = { ...transaction, partitions, versions };
+  const part = copyWith(transaction, { partitions, versions });
   for (const write of transaction.writes) {
     if (wrong.some(({ tablet }) => tablet.ordinal === write.ordinal)) publishWhereStored(draft, part, write);
   }

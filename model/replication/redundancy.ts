@@ -1,9 +1,9 @@
-import { replicaWith, taskWith } from './change.ts';
+import { replicaWith } from './change.ts';
 import { redundantReplicas, type Wanted } from './choices/redundant.ts';
 import { type Draft, pick, putReplica, tabletAt } from './draft.ts';
 import { loadsWritingTo } from './loads.ts';
 import type { Replica, Tablet, Task } from './state.ts';
-import { end, forgetMoved, putTask, removeReplica } from './tasks.ts';
+import { end, forgetMoved, removeReplica, wait } from './tasks.ts';
 
 /**
  * Removes one redundant replica (R11), but not while a load that wrote to it is unfinished. One that only takes the place of
@@ -21,7 +21,7 @@ export function removeRedundant(draft: Draft, task: Task, tablet: Tablet, wanted
       !(forced && draft.rules.forcesAtOnce(draft.state.loads.some(({ versions }) => versions.length > 0))) &&
       waitsForLoads(draft, current, replica)
     ) {
-      wait(draft, task, 'wait for earlier loads to be finished');
+      wait(draft, task, 'wait for earlier loads to be finished', task.stuckOn);
       return;
     }
     removeReplica(draft, current, replica.id);
@@ -29,7 +29,7 @@ export function removeRedundant(draft: Draft, task: Task, tablet: Tablet, wanted
     removed += 1;
   }
   if (removed > 0) end(draft, task, 'FINISHED', 'redundant replica is deleted');
-  else wait(draft, task, 'unable to delete any redundant replica');
+  else wait(draft, task, 'unable to delete any redundant replica', task.stuckOn);
 }
 
 /**
@@ -52,8 +52,4 @@ export function keepReplicas(draft: Draft, tablet: Tablet): boolean {
   if (marked === undefined) return false;
   putReplica(draft, tablet, replicaWith(marked, { state: 'NORMAL', watermark: -1 }));
   return true;
-}
-
-function wait(draft: Draft, task: Task, message: string): void {
-  putTask(draft, taskWith(task, { message, failedScheduling: task.failedScheduling + 1 }));
 }

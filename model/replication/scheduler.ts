@@ -1,7 +1,7 @@
 import { unreachable } from '../exhaustive.ts';
 import { at } from '../vector.ts';
 import { moveReplica } from './balancing/moveReplica.ts';
-import { taskWith } from './change.ts';
+import { openTask, taskWith } from './change.ts';
 import { destinationsFor, endOf } from './choices/destinations.ts';
 import { laggingReplicas } from './choices/lagging.ts';
 import { makesRoom } from './choices/redundant.ts';
@@ -68,10 +68,8 @@ function visit(draft: Draft, waiting: Task): void {
     end(draft, waiting, 'CANCELLED', 'tablet does not exist');
     return;
   }
-  const { visibleVersion, committedVersion } = home.partition;
-  const nowMs = draft.state.nowMs;
   const { status } = waiting.type === 'BALANCE' ? waiting : diagnosis;
-  const task = taskWith(waiting, { lastVisitedMs: nowMs, visibleVersion, committedVersion, status });
+  const task = visited(waiting, status, home.partition, draft.state.nowMs);
   if (waiting.type === 'BALANCE') {
     moveReplica(draft, task, tablet, diagnosis, home);
     return;
@@ -108,6 +106,15 @@ function visit(draft: Draft, waiting: Task): void {
     default:
       unreachable(diagnosis.status);
   }
+}
+
+function visited(waiting: Task, status: Task['status'], partition: Partition, nowMs: number): Task {
+  const task = openTask(waiting);
+  task.status = status;
+  task.lastVisitedMs = nowMs;
+  task.visibleVersion = partition.visibleVersion;
+  task.committedVersion = partition.committedVersion;
+  return task;
 }
 
 /** R07: a lagging replica gets the versions that it lacks, on its own backend. */

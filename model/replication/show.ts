@@ -97,7 +97,7 @@ function loadRowsOf(load: MediumLoad | undefined, { withoutCapacity }: Profile):
     Available: backend.available,
     UsedCapacity: backend.usedBytes,
     Capacity: backend.totalBytes,
-    UsedPercent: isNumber(backend) ? Number((backend.usedShare * 100).toFixed(3)) : Number.NaN,
+    UsedPercent: isNumber(backend) ? percentOf(backend.usedShare) : Number.NaN,
     ReplicaNum: backend.replicas,
     CapCoeff: backend.capacityCoefficient,
     ReplCoeff: backend.replicaCoefficient,
@@ -105,6 +105,11 @@ function loadRowsOf(load: MediumLoad | undefined, { withoutCapacity }: Profile):
     Class: backend.loadClass,
     BackendDiskBalanceStat: `{"balanced":${backend.paths.every(({ loadClass }) => loadClass === 'MID')}}`,
   }));
+}
+
+/** With three decimals. Printing them is slow, and most simulated disks are as good as empty. */
+function percentOf(share: number): number {
+  return share >= 0 && share < 4e-6 ? 0 : Number((share * 100).toFixed(3));
 }
 
 function databaseOf(state: State, tableId: number): number {

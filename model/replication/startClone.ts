@@ -1,4 +1,4 @@
-import { newReplica, tabletWith, taskWith } from './change.ts';
+import { newReplica, openTask, tabletWith } from './change.ts';
 import { takeSlots } from './cloneSlots.ts';
 import { blankCopy } from './copies.ts';
 import { backendById, type Draft, putTablet, suspect, takeId, withCopy } from './draft.ts';
@@ -55,18 +55,17 @@ export function startClone(
   takeSlots(draft, task.type, source, destination);
   const { rules } = draft;
   const { config } = draft.state;
-  const started = taskWith(task, {
-    state: 'RUNNING',
-    source,
-    destination,
-    clone,
-    replicaId,
-    lastScheduledMs: draft.state.nowMs,
-    timeoutMs: rules.timeoutMs(largestBytes(tablet), config.cloneTimeoutMinMs, config.cloneTimeoutMaxMs),
-    message: '',
-    forgotten: forgetsAtOnce(draft, destination),
-    stuckOn: undefined,
-  });
+  const started = openTask(task);
+  started.state = 'RUNNING';
+  started.source = source;
+  started.destination = destination;
+  started.clone = clone;
+  started.replicaId = replicaId;
+  started.lastScheduledMs = draft.state.nowMs;
+  started.timeoutMs = rules.timeoutMs(largestBytes(tablet), config.cloneTimeoutMinMs, config.cloneTimeoutMaxMs);
+  started.message = '';
+  started.forgotten = forgetsAtOnce(draft, destination);
+  started.stuckOn = undefined;
   start(draft, started);
 }
 

@@ -203,7 +203,8 @@ function onlySharedData(command: SnapshotCommand): string {
 /** R15 to R20: an operator looks at something, which changes nothing. */
 function answer(draft: Draft, command: Parameters<typeof show>[2]): Outcome {
   const outcome = show(draft.state, draft.rules, command);
-  Object.assign(draft.state, draft.rules.afterShow(draft.state));
+  const after = draft.rules.afterShow(draft.state);
+  if (after !== draft.state) Object.assign(draft.state, after);
   return outcome;
 }
 

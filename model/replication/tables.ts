@@ -1,3 +1,4 @@
+import { copyWith } from '../copyWith.ts';
 import type { AlterReplicationNum, AlterWriteQuorum, CreateTable, DropTable, Medium, Outcome } from '../scenario.ts';
 import { newReplica, partitionWith } from './change.ts';
 import { newCopy } from './copies.ts';
@@ -68,7 +69,7 @@ export function alterWriteQuorum(draft: Draft, command: AlterWriteQuorum): Outco
   if (table === undefined) return refused(`Unknown table '${splitName(command.table).table}'`);
   const writeQuorum = quorumFor(draft, command.writeQuorum);
   if (writeQuorum === undefined) return refused('Property write_quorum not valid');
-  putTable(draft, { ...table, writeQuorum });
+  putTable(draft, copyWith(table, { writeQuorum }));
   return done;
 }
 
@@ -107,7 +108,7 @@ export function setAltering(draft: Draft, name: string, altering: boolean): Outc
   if (table === undefined) return refused(`Unknown table '${splitName(name).table}'`);
   if (table.altering === altering)
     return refused(`Table '${table.name}' is${altering ? '' : ' not'} in a schema change`);
-  putTable(draft, { ...table, altering });
+  putTable(draft, copyWith(table, { altering }));
   draft.changes += 1;
   return done;
 }
@@ -152,11 +153,9 @@ function createPartition(draft: Draft, tableId: number, name: string, index: num
   const [id, indexId] = [takeId(draft), takeId(draft)];
   const available = draft.state.backends.filter((backend) => takesReplicas(draft, backend));
   const start = available.length > 1 ? draft.choose(available.length) : 0;
+  const places = Array.from({ length: replicationNum }, (_, nth) => nth);
   for (let bucket = 0; bucket < table.buckets; bucket += 1) {
-    const hosts = Array.from(
-      { length: table.replicationNum },
-      (_, nth) => available[(start + bucket + nth) % available.length],
-    );
+    const hosts = places.map((nth) => available[(start + bucket + nth) % available.length]);
     createTablet(
       draft,
       {
@@ -174,13 +173,21 @@ function createPartition(draft: Draft, tableId: number, name: string, index: num
 
 type NewTablet = Pick<Tablet, 'tableId' | 'partition' | 'bucket' | 'medium' | 'rowBytes'>;
 
-function createTablet(draft: Draft, created: NewTablet, hosts: Backend[]): void {
+function createTablet(
+  draft: Draft,
+  { tableId, partition, bucket, medium, rowBytes }: NewTablet,
+  hosts: Backend[],
+): void {
   const ordinal = draft.state.tablets.size;
   const tablet: Tablet = {
     id: takeId(draft),
     ordinal,
-    ...created,
-    replicas: hosts.map((host) => firstReplica(draft, host, created.medium)),
+    tableId,
+    partition,
+    bucket,
+    medium,
+    rowBytes,
+    replicas: hosts.map((host) => firstReplica(draft, host, medium)),
     copies: hosts.map((host) => newCopy(host.id)),
     unhealthySinceMs: -1,
   };

@@ -1,4 +1,4 @@
-import { tabletWith, taskWith } from './change.ts';
+import { openTask, tabletWith, taskWith } from './change.ts';
 import { freeAllSlots, releaseSlots } from './cloneSlots.ts';
 import type { Diagnosis } from './decisions/health.ts';
 import { backendById, type Draft, putTablet, suspect, tableById, tabletAt, takeId, withoutCopy } from './draft.ts';
@@ -106,7 +106,18 @@ export function retry(draft: Draft, task: Task, message: string): void {
     tablet === undefined || table === undefined || tablet.replicas.some(isMarked)
       ? undefined
       : { tablet, table, backends, slots, balanceSlots, usedBytes };
-  putTask(draft, taskWith(task, { message, failedScheduling: task.failedScheduling + 1, stuckOn }));
+  // The pools are compared by identity, so this step must not write to them any more.
+  draft.own.slots = undefined;
+  wait(draft, task, message, stuckOn);
+}
+
+/** Leaves the task in the queue after a failed attempt. */
+export function wait(draft: Draft, task: Task, message: string, stuckOn: Task['stuckOn']): void {
+  const waiting = openTask(task);
+  waiting.message = message;
+  waiting.failedScheduling += 1;
+  waiting.stuckOn = stuckOn;
+  putTask(draft, waiting);
 }
 
 /** What depends on time as well is tried again. */
@@ -124,7 +135,10 @@ export function end(draft: Draft, task: Task, ended: TaskState, message: string)
   state.running = state.running.filter((other) => other.id !== task.id);
   if (rules.freesTablet(ended, task.type)) ownScheduled(draft).delete(task.ordinal);
   if (ended !== 'FINISHED' && rules.removesUnfinishedCopy(ended, task.type)) removeUnfinishedCopy(draft, task);
-  const row = taskWith(task, { state: ended, finishedMs: state.nowMs, message: rules.reasonFor(ended, message) });
+  const row = openTask(task);
+  row.state = ended;
+  row.finishedMs = state.nowMs;
+  row.message = rules.reasonFor(ended, message);
   addToHistory(draft, row);
   suspect(draft, task.ordinal);
 }

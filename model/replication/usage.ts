@@ -1,3 +1,4 @@
+import { pairKey } from '../pairKey.ts';
 import type { Medium } from '../scenario.ts';
 import type { Mutable } from './change.ts';
 import type { Rules } from './rules.ts';
@@ -15,7 +16,7 @@ export const DEFAULT_ROW_BYTES = 1024;
 
 /** How the numbers of replicas are kept by backend and medium. */
 export function countKey(backendId: number, medium: Medium): string {
-  return `${backendId}/${medium}`;
+  return pairKey(backendId, medium);
 }
 
 /** What a replica of this version takes on its disk: a version is a load, the first one is empty. */
@@ -25,7 +26,7 @@ export function bytesAt(version: number, rowBytes: number): number {
 
 /** The size of the largest replica, by which a clone's time is measured (scheduler.md#clone-timeout). */
 export function largestBytes({ replicas, rowBytes }: Tablet): number {
-  return Math.max(...replicas.map(({ version }) => bytesAt(version, rowBytes)));
+  return replicas.reduce((most, { version }) => Math.max(most, bytesAt(version, rowBytes)), 0);
 }
 
 /** The room that a new replica needs: for one load more than there are, so that a full disk takes not even an empty one. */

@@ -38,6 +38,7 @@ export const balanceProperties: readonly Property[] = [
     level: 'should',
     form: 'step',
     of: 'all',
+    only: ['advance'],
     judge: judgeNeedlessMoves,
   },
   {
@@ -48,6 +49,7 @@ export const balanceProperties: readonly Property[] = [
     level: 'must',
     form: 'step',
     of: 'all',
+    only: ['advance'],
     judge: (step, say) =>
       judgeMoves(
         step,
@@ -66,6 +68,7 @@ export const balanceProperties: readonly Property[] = [
     level: 'should',
     form: 'step',
     of: 'all',
+    only: ['advance'],
     judge: (step, say) =>
       isRelease(step.profile)
         ? judgeCounts(step, say)
@@ -77,7 +80,6 @@ export const balanceProperties: readonly Property[] = [
 ];
 
 function judgeNeedlessMoves(step: Step, say: Say): void {
-  if (step.command.do !== 'advance') return;
   const isOff = Limits.isBalancingOff(step.ledger);
   if (isOff) say.exercised();
   for (const task of newMoves(step)) {
@@ -167,7 +169,7 @@ function hasTooFew(_task: TaskRow, { source, destination }: Ends): string | unde
 
 /** In a release the replicas of each partition are evened out by themselves (balancing.md#moves-by-tablet-count). */
 function judgeCounts(step: Step, say: Say): void {
-  if (step.command.do !== 'advance' || !isCalm(step)) return;
+  if (!isCalm(step)) return;
   const moves = newMoves(step).filter((task) => isForCounts(step, task));
   if (moves.length === 0) return;
   const partitions = partitionsIn(step.before);

@@ -2,7 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Step, Watcher } from '../judging/index.ts';
-import { Cluster, Faults, isRelease, Limits, Tablets } from '../judging/index.ts';
+import { Cluster, Faults, isRelease, Limits, Tablets, Tasks } from '../judging/index.ts';
 import { countedOn, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
@@ -72,8 +72,9 @@ function mayBalance({ ledger }: Step): boolean {
 }
 
 function isRepairing({ before, after }: Step): boolean {
-  const { ended, pending, running } = after;
-  return [...before.pending, ...before.running, ...pending, ...running, ...ended].some(({ Type }) => Type === 'REPAIR');
+  return [before.pending, before.running, Tasks.allIn(after)].some((tasks) =>
+    tasks.some(({ Type }) => Type === 'REPAIR'),
+  );
 }
 
 /**

@@ -83,8 +83,9 @@ function judgeVanished({ command, before, after, profile, isRunning }: Step, say
   const tasks = Tasks.openIn(before);
   if (tasks.length === 0 || after.ended.length >= profile.historyLimit || command.do === 'dropTable') return;
   say.exercised();
-  const found = new Set(Tasks.allIn(after).map(Tasks.identity));
-  for (const { TabletId, Status } of tasks.filter((task) => !found.has(Tasks.identity(task)))) {
+  const isListed = (task: TaskRow): boolean =>
+    Tasks.isOpenIn(after, task) || Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) !== undefined;
+  for (const { TabletId, Status } of tasks.filter((task) => !isListed(task))) {
     const isDropped = isRunning === true && Cluster.tabletWithId(after, TabletId) === undefined;
     say.violated(
       isDropped ? 'task of a dropped tablet lost' : 'not in the history',

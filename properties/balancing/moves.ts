@@ -56,8 +56,7 @@ function foundIn(step: Step): Moves {
 }
 
 function pickedOf({ before }: Step, moves: readonly TaskRow[]): readonly TaskRow[] {
-  const open = new Set(Tasks.openIn(before).map(Tasks.identity));
-  return moves.filter((task) => !open.has(Tasks.identity(task)));
+  return moves.filter((task) => !Tasks.isOpenIn(before, task));
 }
 
 function idsOf(moves: readonly TaskRow[]): ReadonlySet<string> {

@@ -3,8 +3,8 @@ import type { Command } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Ledger, Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, Faults, Tablets, Tasks } from '../judging/index.ts';
-import { described, endsOf, isMoved } from './moves.ts';
+import { Cluster, Faults, Tablets, TaskMap, Tasks } from '../judging/index.ts';
+import { described, endsOf, isMoved, movesIn } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -18,6 +18,7 @@ export const moveOutcomes: readonly Property[] = [
     level: 'must',
     form: 'step',
     of: 'tablet',
+    only: ['advance'],
     judge: judgeWholeness,
   },
   {
@@ -51,7 +52,6 @@ export const moveOutcomes: readonly Property[] = [
 ];
 
 function judgeWholeness(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (step.command.do !== 'advance') return;
   if (before.visibleVersion !== after.visibleVersion) return;
   if (!isMoved(step, after) || wasForced(step, after) || !isWhole(step, before)) return;
   say.exercised();
@@ -78,7 +78,7 @@ function isWhole({ before, ledger }: Step, tablet: TabletView): boolean {
 
 function isSteady(ledger: Ledger, backend: BackendView | undefined, tablet: TabletView): boolean {
   if (backend?.alive !== true || backend.decommissioned || ledger.crashed.has(backend.name)) return false;
-  return !ledger.lost.has(`${Cluster.placeOf(tablet)}/${backend.name}`);
+  return !Faults.mayBeLost(ledger, tablet, backend.name);
 }
 
 /** What became of the placement of tablets in a quiet period. */
@@ -152,14 +152,15 @@ function isAtRest({ after }: Step): boolean {
   return after.pending.length === 0 && after.running.length === 0;
 }
 
-/** A number for which backends hold a tablet (FNV-1a, then mixed). */
+/** A number for which backends hold a tablet, in any order. */
 function hashOf(tablet: TabletView | undefined): number {
-  if (tablet === undefined) return 0;
-  const backends = tablet.replicas.map((row) => row.BackendId).sort();
-  let hash = 0x811c9dc5;
-  for (const character of `${tablet.index}:${backends.join()}`) {
-    hash = Math.imul(hash ^ character.charCodeAt(0), 0x01000193);
-  }
+  return tablet?.replicas.reduce((sum, { BackendId }) => (sum + hashOfPlace(tablet.index, BackendId)) | 0, 0) ?? 0;
+}
+
+/** FNV-1a, then mixed. */
+function hashOfPlace(index: number, backendId: string): number {
+  let hash = Math.imul(0x811c9dc5 ^ index, 0x9e3779b1);
+  for (let nth = 0; nth < backendId.length; nth += 1) hash = Math.imul(hash ^ backendId.charCodeAt(nth), 0x01000193);
   // Without this mixing the last characters hardly change the upper bits, and hashes that are combined collide.
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
@@ -170,17 +171,16 @@ function watchLeftovers(): Watcher {
   /** Tablets with a finished move whose superfluous replica has not gone yet, with that move. */
   const moved = new Map<string, TaskRow>();
   /** Moves whose copy has seen no disturbance while it was made. */
-  const sound = new Set<string>();
+  const sound = new TaskMap<true>();
   return (step, say) => {
     if (!isUndisturbed(step)) {
       if (moved.size > 0) moved.clear();
-      if (sound.size > 0) sound.clear();
+      sound.clear();
       return;
     }
-    const { before, after } = step;
-    for (const task of Tasks.allIn(after).filter(Tasks.isMove)) {
-      if (Tasks.sameIn(before.running, task) === undefined) sound.add(Tasks.identity(task));
-      if (task.State === 'FINISHED' && sound.has(Tasks.identity(task))) moved.set(task.TabletId, task);
+    for (const task of movesIn(step)) {
+      if (Tasks.sameIn(step.before.running, task) === undefined) sound.put(task, true);
+      if (task.State === 'FINISHED' && sound.get(task) === true) moved.set(task.TabletId, task);
     }
     for (const [tabletId, task] of moved) if (judgeLeftover(step, say, task)) moved.delete(tabletId);
   };

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import { Cluster, isRelease, type Property, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
@@ -22,6 +23,7 @@ export const pickProperties: readonly Property[] = [
     title: 'no replica moves to a backend that has one of the same tablet',
     clauses: ['R01', 'R23'],
     level: 'must',
+    only: ['advance'],
     judge: judgeSpread,
   },
   {
@@ -30,6 +32,7 @@ export const pickProperties: readonly Property[] = [
     title: 'moves stay within one storage medium while it has room',
     clauses: ['R24'],
     level: 'must',
+    only: ['advance'],
     judge: judgeMedium,
   },
   {
@@ -39,13 +42,13 @@ export const pickProperties: readonly Property[] = [
     title: 'no more moves are picked than the configuration allows',
     clauses: ['R27'],
     level: 'should',
+    only: ['advance'],
     judge: judgeNumber,
   },
 ];
 
 function judgePicked(step: Step, say: Say): void {
-  const moving = Tasks.openIn(step.after).filter(({ Type }) => Type === 'BALANCE');
-  const twice = moving.find((task, nth) => moving.findIndex(({ TabletId }) => TabletId === task.TabletId) !== nth);
+  const twice = movedTwice(Tasks.openIn(step.after));
   if (twice !== undefined) say.violated('moved twice at once', `tablet ${twice.TabletId} has two moves at once`);
   if (step.command.do !== 'advance') return;
   for (const task of newMoves(step)) {
@@ -58,6 +61,11 @@ function judgePicked(step: Step, say: Say): void {
       say.violated('unhealthy tablet moved', `${Tablets.describe(after)} is to be moved, but ${reason}`);
   }
 }
+
+const movedTwice = memoizedLatest((open: readonly TaskRow[]): TaskRow | undefined => {
+  const moving = open.filter(({ Type }) => Type === 'BALANCE');
+  return moving.find((task, nth) => moving.findIndex(({ TabletId }) => TabletId === task.TabletId) !== nth);
+});
 
 /** Why the tablet cannot have been healthy at any moment of the step, or undefined. */
 function ailment(step: Step, before: TabletView, after: TabletView): string | undefined {
@@ -85,7 +93,6 @@ function isAiling({ profile }: Step, observation: Observation, row: ReplicaStatu
 }
 
 function judgeSpread(step: Step, say: Say): void {
-  if (step.command.do !== 'advance') return;
   for (const task of newMoves(step)) {
     const before = Cluster.tabletWithId(step.before, task.TabletId);
     const after = Cluster.tabletWithId(step.after, task.TabletId);
@@ -101,7 +108,6 @@ function judgeSpread(step: Step, say: Say): void {
 }
 
 function judgeMedium(step: Step, say: Say): void {
-  if (step.command.do !== 'advance') return;
   for (const task of newMoves(step)) {
     const tablet = tabletOf(step)(task);
     const wanted = tablet === undefined ? undefined : mediumOf(step, tablet);
@@ -134,7 +140,7 @@ function otherPlace({ before, after }: Step, tablet: TabletView, medium: Medium)
 
 /** Each medium is balanced by itself, and a release rounds the share of every backend up (balancing.md#moves-by-disk-use). */
 function judgeNumber(step: Step, say: Say): void {
-  const limit = step.command.do === 'advance' ? movesAllowed(step.ledger) : undefined;
+  const limit = movesAllowed(step.ledger);
   if (limit === undefined) return;
   const isOpen = ({ State }: TaskRow): boolean => State === 'PENDING' || State === 'RUNNING';
   const open = movesIn(step).filter(isOpen);

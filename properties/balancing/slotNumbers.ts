@@ -19,6 +19,7 @@ export const slotNumberProperties: readonly Property[] = [
     title: 'every path has as many slots as are configured, within a round of the scheduler after a change',
     clauses: ['R30'],
     needs: ['advance', 'setConfig'],
+    only: ['advance'],
     judge: judgeConfigured,
   },
   {
@@ -27,6 +28,7 @@ export const slotNumberProperties: readonly Property[] = [
     title: 'a smaller number of slots ends nothing that runs, and lets nothing start on a path that has too many',
     clauses: ['R30'],
     needs: ['advance', 'setConfig'],
+    only: ['advance', 'setConfig'],
     judge: judgeLowered,
   },
   {
@@ -34,6 +36,7 @@ export const slotNumberProperties: readonly Property[] = [
     id: 'SL-11',
     title: 'the slots of a backend or disk that is gone disappear, and one that comes has all of its slots free',
     clauses: ['R30'],
+    only: ['advance', 'addBackend', 'replaceDisk'],
     judge: judgePaths,
   },
 ];
@@ -43,7 +46,7 @@ function usedSlots(step: Step, path: SlotsRow): number {
 }
 
 function judgeFailedAttempts(step: Step, say: Say): void {
-  if (!step.after.pending.some((task) => hasFailed(step, task))) return;
+  if (step.before.pending === step.after.pending || !step.after.pending.some((task) => hasFailed(step, task))) return;
   for (const path of step.after.slots) {
     say.exercised();
     const used = usedSlots(step, path);
@@ -62,9 +65,9 @@ function hasFailed({ before }: Step, task: TaskRow): boolean {
 
 /** Numbers outside of what a release accepts are clamped in ways that the documents do not tell. */
 function judgeConfigured(step: Step, say: Say): void {
-  const { command, profile, ledger, before, after } = step;
+  const { profile, ledger, before, after } = step;
   // A running target may have taken less time than it was asked to.
-  if (command.do !== 'advance' || after.nowMs - before.nowMs < 2 * profile.schedulerIntervalMs) return;
+  if (after.nowMs - before.nowMs < 2 * profile.schedulerIntervalMs) return;
   const configured = Limits.slots(ledger);
   if (configured === undefined || configured < 2 || configured > 64) return;
   for (const path of after.slots) {

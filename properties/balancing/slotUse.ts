@@ -13,6 +13,7 @@ export const slotUseProperties: readonly Property[] = [
     id: 'SL-6',
     title: 'a path without a free slot keeps no task waiting that needs other paths',
     clauses: ['R29'],
+    only: ['advance'],
     judge: (step, say) => {
       if (!step.after.slots.some((path) => path.AvailSlots <= 0)) return;
       for (const waiting of passedOver(step)) {
@@ -28,6 +29,7 @@ export const slotUseProperties: readonly Property[] = [
     id: 'SL-12',
     title: 'a source whose path is busy is passed over for another one',
     clauses: ['R29'],
+    only: ['advance'],
     judge: (step, say) => {
       for (const waiting of passedOver(step)) {
         if (!waiting.sources.some(Slots.areBusy)) continue;
@@ -73,6 +75,7 @@ function judgeWaiting(say: Say, { tablet, destination }: Slots.WaitingRepair, ki
 }
 
 function judgeBalanceSlots(step: Step, say: Say): void {
+  if (step.after.running.length + step.after.pending.length === 0) return;
   const { balanceSlotsPerPath } = step.profile;
   const moves = step.after.running.filter((task) => task.Type === 'BALANCE');
   if (balanceSlotsPerPath === 0) {

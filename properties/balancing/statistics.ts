@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import { pairKey } from '../../model/pairKey.ts';
 import type { Medium } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
@@ -87,16 +88,10 @@ function watchCoefficients(): Watcher {
       for (const [mark, untilMs] of inForceUntilMs) inForceUntilMs.set(mark, Math.min(untilMs, after.nowMs));
       inForceUntilMs.set(Number(command.value), Number.POSITIVE_INFINITY);
     }
-    eachMedium(step, (rows, medium) => {
-      const marks = [...inForceUntilMs].filter(([, untilMs]) => after.nowMs - untilMs <= oldestMs(step));
-      judgeCoefficients(
-        step,
-        say,
-        rows,
-        medium,
-        marks.map(([mark]) => mark),
-      );
-    });
+    if (step.before.load === after.load) return;
+    const marks: number[] = [];
+    for (const [mark, untilMs] of inForceUntilMs) if (after.nowMs - untilMs <= oldestMs(step)) marks.push(mark);
+    for (const medium of mediums) judgeCoefficients(step, say, after.load[medium], medium, marks);
   };
 }
 
@@ -125,11 +120,11 @@ function judgeCoefficients(
     say.exercised();
     if (!isClose(CapCoeff + ReplCoeff, 1, PRINTED))
       say.violated('coefficients do not sum to 1', `backend ${BeId} has the coefficients ${CapCoeff} and ${ReplCoeff}`);
-    const expected = marks.map((mark) => documentedCoefficient(shareOf(row), mark));
-    if (!expected.some((each) => isOnLine(CapCoeff, each)))
+    const expected = (mark: number): number => documentedCoefficient(shareOf(row), mark);
+    if (!marks.some((mark) => isOnLine(CapCoeff, expected(mark))))
       say.violated(
         'off the curve',
-        `backend ${BeId} uses ${shareOf(row)} with coefficient ${CapCoeff}, expected ${expected[0]}`,
+        `backend ${BeId} uses ${shareOf(row)} with coefficient ${CapCoeff}, expected ${marks.map(expected)[0]}`,
       );
   }
 }
@@ -255,7 +250,7 @@ function follow({ command, before, after }: Step, counts: Counts): void {
     const medium = (is === undefined ? undefined : Cluster.table(after, is.table)?.medium) ?? counts.mediums.get(index);
     if (medium === undefined) continue;
     counts.mediums.set(index, medium);
-    if (Tablets.agreeIn('ReplicaId', was, is)) continue;
+    if (Tablets.haveSameReplicas(was, is)) continue;
     isChanged = true;
     enter(counts, was, medium, -1);
     enter(counts, is, medium, 1);
@@ -273,7 +268,7 @@ function enter({ of }: Counts, tablet: TabletView | undefined, medium: Medium, b
 }
 
 function mediumOnBackend(backendId: string, medium: Medium): string {
-  return `${backendId}/${medium}`;
+  return pairKey(backendId, medium);
 }
 
 /** Whether the same paths are there, and others have as much on them: how full they are does not matter here. */

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, PartitionView, TabletView, TableView } from '../../adapters/adapter.ts';
+import { pairKey } from '../../model/pairKey.ts';
 import type { TabletRef } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { Step } from './property.ts';
@@ -93,7 +94,7 @@ export function isAltering({ after, ledger }: Pick<Step, 'after' | 'ledger'>, ta
 
 /** How a partition is called in the ledger: `table/partition`. */
 export function partitionKey(tableName: string, name: string): string {
-  return `${tableName}/${name}`;
+  return pairKey(tableName, name);
 }
 
 /** How the place of a tablet is called in the ledger: `table/partition/bucket`. */

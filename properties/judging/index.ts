@@ -32,4 +32,5 @@ export * as Restores from './sharedData/restores.ts';
 export { type Capture, type Moment, newStory, type Restoration, type Story } from './sharedData/story.ts';
 export * as Slots from './slots.ts';
 export * as Tablets from './tablets.ts';
+export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';

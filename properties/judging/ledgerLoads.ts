@@ -2,10 +2,11 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { Outcome, TabletRef } from '../../model/scenario.ts';
 import * as Cluster from './cluster.ts';
 import type { Ledger, LoadInFlight } from './ledger.ts';
+import { rowsOf } from './tablets.ts';
 
 /** A load that has just been planned and written. */
 export function begun(ledger: Ledger, after: Observation, table: string, partitions: readonly string[]): LoadInFlight {
-  const rows = (Cluster.tabletsIn(after, table, partitions) ?? []).flatMap((tablet) => tablet.replicas);
+  const rows = rowsOf(Cluster.tabletsIn(after, table, partitions) ?? []);
   const finished = rows.filter((row) => row.State !== 'CLONE');
   return {
     table,

@@ -11,8 +11,8 @@ const maxTimeoutNames = ['tablet_sched_max_clone_task_timeout_sec', 'max_clone_t
 /** The value that was configured last under any of these names: older names and newer ones mean the same item. */
 export function configured({ config }: Ledger, names: readonly string[]): string | undefined {
   if (config.size === 0) return undefined;
-  const used = names.filter((name) => config.has(name));
-  const latest = used.length > 1 ? [...config.keys()].findLast((name) => used.includes(name)) : used[0];
+  let latest: string | undefined;
+  for (const name of config.keys()) if (names.includes(name)) latest = name;
   return latest === undefined ? undefined : config.get(latest);
 }
 

@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import type { Command, CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
+import { ByCommand } from './byCommand.ts';
 import type { Property, Say, SharedDataProperty, SharedDataStep, Step, Watcher } from './property.ts';
 import { areNamesShared } from './sharedData/sharedNames.ts';
 
@@ -18,68 +18,66 @@ export interface Plan<S> {
 type SayOf = (property: Property, nth: number) => Say;
 
 /** A property, or a watcher in its place, and how it speaks. */
-interface Entry<S> {
+interface Entry<S, Tablet = undefined> {
   /** Bound, because looking a method up in a hundred differently shaped properties costs more than many of them do. */
-  readonly judge: (step: S, say: Say, before: undefined, after: undefined) => void;
+  readonly judge: (step: S, say: Say, before: Tablet, after: Tablet) => void;
   readonly say: Say;
 }
 
-interface TabletEntry {
-  readonly judge: (step: Step, say: Say, before: TabletView, after: TabletView) => void;
-  readonly say: Say;
-}
-
-/** What is judged whatever the command was. */
+/** What is judged of a step besides its outcome. */
 interface Duties {
   /** For each touched tablet that was there before. */
-  readonly tablet: TabletEntry[];
+  readonly tablet: ByCommand<Entry<Step, TabletView>>;
   /** When tasks or slots have changed. */
-  readonly tasks: Entry<Step>[];
-  readonly all: Entry<Step>[];
+  readonly tasks: readonly Entry<Step>[];
+  readonly all: ByCommand<Entry<Step>>;
 }
 
 /** The plan of those properties that are about clusters which keep replicated tablets. */
 export function tabletPlan(properties: readonly Property[], sayOf: SayOf): Plan<Step> {
-  const outcomes = new Outcomes<Step>();
-  const seen: Duties = { tablet: [], tasks: [], all: [] };
-  const caused: Duties = { tablet: [], tasks: [], all: [] };
+  const outcomes = new ByCommand<Entry<Step>>();
+  const tasks: Entry<Step>[] = [];
+  const seen: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand() };
+  const both: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand() };
   properties.forEach((property, nth) => {
     if (property.form === 'law' || property.of === 'sharedData') return;
     const say = sayOf(property, nth);
-    if (property.form === 'outcome') outcomes.add(property, say);
-    else if (property.form === 'eventually') seen.all.push({ judge: property.start(), say });
-    else if (property.form === 'always') {
-      if (property.of === 'tablet')
-        seen.tablet.push({ judge: (step, to, _, after) => property.judge(step, to, after), say });
-      else seen.tasks.push({ judge: property.judge.bind(property), say });
-    } else if (property.of === 'tablet') caused.tablet.push({ judge: property.judge.bind(property), say });
-    else caused.all.push({ judge: property.judge.bind(property), say });
+    if (property.form === 'outcome') outcomes.add({ judge: property.judge.bind(property), say }, property.on);
+    else if (property.form === 'eventually') seen.all.add({ judge: property.start(), say });
+    else if (property.form === 'step')
+      both[property.of].add({ judge: property.judge.bind(property), say }, property.only);
+    else if (property.of === 'tasks') tasks.push({ judge: property.judge.bind(property), say });
+    else seen.tablet.add({ judge: (step, to, _, after) => property.judge(step, to, after), say });
   });
-  const both: Duties = {
-    tablet: [...seen.tablet, ...caused.tablet],
-    tasks: [...seen.tasks, ...caused.tasks],
-    all: [...caused.all, ...seen.all],
-  };
+  both.tablet.putFirst(seen.tablet.general);
+  for (const watcher of seen.all.general) both.all.add(watcher);
+  const judgeOutcome = (step: Step): void => judgeEach(outcomes.of(step.command.do), step);
   return {
     judge: (step) => {
-      outcomes.judge(step);
+      judgeOutcome(step);
       judgeDuties(both, step);
     },
-    judgeOutcome: (step) => outcomes.judge(step),
+    judgeOutcome,
     judgeSeen: (step) => judgeDuties(seen, step),
   };
 }
 
 function judgeDuties({ tablet, tasks, all }: Duties, step: Step): void {
+  const kind = step.command.do;
+  if (step.after.touched.length > 0) judgeTablets(tablet.of(kind), step);
+  if (tasks.length > 0 && concernsTasks(step)) judgeEach(tasks, step);
+  judgeEach(all.of(kind), step);
+}
+
+function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step): void {
+  if (entries.length === 0 || isOverflown(step)) return;
   const { before, after } = step;
-  for (const index of isOverflown(step) ? [] : after.touched) {
+  for (const index of after.touched) {
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
     if (was === undefined || is === undefined) continue;
-    for (const { judge, say } of tablet) judge(step, say, was, is);
+    for (const { judge, say } of entries) judge(step, say, was, is);
   }
-  if (tasks.length > 0 && concernsTasks(step)) judgeEach(tasks, step);
-  judgeEach(all, step);
 }
 
 /** So much has ended in this step that the history may not show all of it: what became of a tablet cannot be told. */
@@ -101,20 +99,21 @@ function concernsTasks({ before, after }: Step): boolean {
 
 /** The plan of those properties that are about shared-data clusters. */
 export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf): Plan<SharedDataStep> {
-  const outcomes = new Outcomes<SharedDataStep>();
+  const outcomes = new ByCommand<Entry<SharedDataStep>>();
   const all: Entry<SharedDataStep>[] = [];
   properties.forEach((property, nth) => {
     if (property.form === 'law' || property.of !== 'sharedData') return;
     const say = sayOf(property, nth);
-    if (property.form === 'outcome') outcomes.add(property, say);
+    if (property.form === 'outcome') outcomes.add({ judge: property.judge.bind(property), say }, property.on);
     else all.push({ judge: pausing(property), say });
   });
+  const judgeOutcome = (step: SharedDataStep): void => judgeEach(outcomes.of(step.command.do), step);
   return {
     judge: (step) => {
-      outcomes.judge(step);
+      judgeOutcome(step);
       judgeEach(all, step);
     },
-    judgeOutcome: (step) => outcomes.judge(step),
+    judgeOutcome,
     judgeSeen: (step) => judgeEach(all, step),
   };
 }
@@ -129,23 +128,6 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
     if (areNamesShared(step)) judge = start();
     else judge(step, say);
   };
-}
-
-/** The properties that judge how commands ended, by the kinds of these. */
-class Outcomes<S extends { readonly command: Command }> {
-  readonly #byKind = new Map<CommandKind, Entry<S>[]>();
-
-  add(property: { readonly judge: Watcher<S>; readonly on: readonly CommandKind[] }, say: Say): void {
-    const entry = { judge: property.judge.bind(property), say };
-    for (const kind of property.on) {
-      if (!this.#byKind.has(kind)) this.#byKind.set(kind, []);
-      this.#byKind.get(kind)?.push(entry);
-    }
-  }
-
-  judge(step: S): void {
-    judgeEach(this.#byKind.get(step.command.do) ?? [], step);
-  }
 }
 
 function judgeEach<S>(entries: readonly Entry<S>[], step: S): void {

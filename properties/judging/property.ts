@@ -89,6 +89,8 @@ interface AboutChanges {
   readonly form: 'step';
   /** `tablet`: called for each touched tablet as it was and is. `all`: called without one, at every step. */
   readonly of: 'tablet' | 'all';
+  /** Called only after commands of these kinds; after every command when absent. */
+  readonly only?: readonly CommandKind[];
   judge(step: Step, say: Say, before: TabletView | undefined, after: TabletView | undefined): void;
 }
 

@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
@@ -92,12 +93,12 @@ export interface WaitingRepair {
 }
 
 /** The repairs that waited through the whole step although a round of the scheduler has passed. */
-export function waitedFor(step: Step): WaitingRepair[] {
+export const waitedFor = memoizedLatest((step: Step): readonly WaitingRepair[] => {
   const { before, after, command, profile } = step;
   if (command.do !== 'advance' || command.seconds * 1000 < profile.schedulerIntervalMs) return [];
   if (before.pending.length === 0 || !Cluster.hasSameBackends(before, after)) return [];
   return after.pending.map((task) => waitingRepair(step, task)).filter((repair) => repair !== undefined);
-}
+});
 
 function waitingRepair(step: Step, task: TaskRow): WaitingRepair | undefined {
   const { before, after } = step;
@@ -113,7 +114,10 @@ function waitingRepair(step: Step, task: TaskRow): WaitingRepair | undefined {
   // What only misses loads that are not visible yet may have to wait for those.
   if (lagging.Version >= tablet.visibleVersion) return undefined;
   const destination = pathOf(step, lagging);
-  const sources = complete.flatMap((row) => (row.Status === 'OK' ? (pathOf(step, row) ?? []) : []));
+  const sources = complete
+    .filter(({ Status }) => Status === 'OK')
+    .map((row) => pathOf(step, row))
+    .filter((path) => path !== undefined);
   return destination === undefined ? undefined : { task, was, tablet, destination, sources };
 }
 

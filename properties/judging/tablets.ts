@@ -35,17 +35,21 @@ export function completeRows(tablet: TabletView): ReplicaStatusRow[] {
   return tablet.replicas.filter((row) => isComplete(row, tablet.visibleVersion));
 }
 
-/** Whether two views of a tablet list replicas on the same backends, and agree in one more column. */
-export function agreeIn(
-  column: 'ReplicaId' | 'Status',
-  one: TabletView | undefined,
-  other: TabletView | undefined,
-): boolean {
+/** Whether two views of a tablet list the same replicas on the same backends. */
+export function haveSameReplicas(one: TabletView | undefined, other: TabletView | undefined): boolean {
   const left = one?.replicas ?? [];
   const right = other?.replicas ?? [];
   return (
     left.length === right.length &&
-    left.every((row, nth) => row.BackendId === right[nth]?.BackendId && row[column] === right[nth][column])
+    left.every((row, nth) => row.ReplicaId === right[nth]?.ReplicaId && row.BackendId === right[nth].BackendId)
+  );
+}
+
+/** Whether they list replicas with the same statuses on the same backends. */
+export function haveSameStatuses({ replicas: left }: TabletView, { replicas: right }: TabletView): boolean {
+  return (
+    left.length === right.length &&
+    left.every((row, nth) => row.Status === right[nth]?.Status && row.BackendId === right[nth].BackendId)
   );
 }
 
@@ -70,4 +74,11 @@ export function unhealthyIn(observation: Observation, table: string, partition: 
 /** How many of the tablets have a replica on the backend. */
 export function countOn(tablets: readonly TabletView[], backendId: string): number {
   return tablets.filter((tablet) => rowOn(tablet, backendId) !== undefined).length;
+}
+
+/** The replicas of all these tablets. A loop, because `flatMap` is ten times slower. */
+export function rowsOf(tablets: readonly TabletView[]): ReplicaStatusRow[] {
+  const rows: ReplicaStatusRow[] = [];
+  for (const { replicas } of tablets) for (const row of replicas) rows.push(row);
+  return rows;
 }

@@ -1,31 +1,71 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { memoized, memoizedLatest } from '../../model/memo.ts';
+import { pairKey } from '../../model/pairKey.ts';
 import { priorities } from '../../model/replication/decisions/priority.ts';
 import type { HintRow, TaskRow } from '../../model/views/replication.ts';
 import type { Step } from './property.ts';
+import { TaskMap } from './taskMap.ts';
 
 /** One task over its whole life: a tablet has at most one at a time. */
-export const identity = memoized(({ TabletId, Create }: TaskRow): string => `${TabletId}@${Create}`);
+export function identity({ TabletId, Create }: TaskRow): string {
+  return `${TabletId}@${Create}`;
+}
+
+/** Whether two rows show the same task. */
+export function isSame(one: TaskRow, other: TaskRow): boolean {
+  return one.Create === other.Create && one.TabletId === other.TabletId;
+}
 
 /** The same task in another list. */
 export function sameIn(tasks: readonly TaskRow[], task: TaskRow): TaskRow | undefined {
-  return tasks.find((other) => other.Create === task.Create && other.TabletId === task.TabletId);
+  const place = placeIn(tasks, task);
+  return place < 0 ? undefined : tasks[place];
 }
 
-/** Tasks that wait or run. */
+/** Longer lists are not searched, but get an index. */
+const MOST_SEARCHED = 64;
+
+/** Where a list has this task first, or -1. */
+export function placeIn(tasks: readonly TaskRow[], task: TaskRow): number {
+  return tasks.length > MOST_SEARCHED
+    ? (placesIn(tasks).get(task) ?? -1)
+    : tasks.findIndex((other) => isSame(other, task));
+}
+
+const placesIn = memoized((tasks: readonly TaskRow[]) => {
+  const places = new TaskMap<number>();
+  for (const [place, task] of tasks.entries()) places.put(task, places.get(task) ?? place);
+  return places;
+});
+
+/** Tasks that wait or run; the same list for as long as they stay the same. */
 export function openIn({ pending, running }: Observation): readonly TaskRow[] {
-  return joined(pending, running);
+  return joinOpen(pending, running);
 }
 
 /** Tasks that wait, run, or ended in the latest step. */
-export function allIn({ pending, running, ended }: Observation): readonly TaskRow[] {
-  return joined(joined(pending, running), ended);
+export function allIn(seen: Observation): readonly TaskRow[] {
+  return joinEnded(openIn(seen), seen.ended);
 }
 
-function joined(first: readonly TaskRow[], second: readonly TaskRow[]): readonly TaskRow[] {
-  if (second.length === 0) return first;
-  return first.length === 0 ? second : first.concat(second);
+/** Whether this task waits or runs. */
+export function isOpenIn({ pending, running }: Observation, task: TaskRow): boolean {
+  return (sameIn(pending, task) ?? sameIn(running, task)) !== undefined;
 }
+
+/** Joins two lists. Most properties ask for the same two, so the latest result is kept. */
+function joiner(): (first: readonly TaskRow[], second: readonly TaskRow[]) => readonly TaskRow[] {
+  let latest: Readonly<Record<'first' | 'second' | 'both', readonly TaskRow[]>> | undefined;
+  return (first, second) => {
+    if (second.length === 0) return first;
+    if (first.length === 0) return second;
+    if (latest?.first !== first || latest.second !== second) latest = { first, second, both: [...first, ...second] };
+    return latest.both;
+  };
+}
+
+const joinOpen = joiner();
+const joinEnded = joiner();
 
 /** Whether a step has left all lists of tasks as they were. */
 export function areUnchanged({ before, after }: Step): boolean {
@@ -53,8 +93,9 @@ export function endedFor({ ended }: Observation, tabletId: string): readonly Tas
 const byTablet = memoizedLatest((tasks: readonly TaskRow[]) => {
   const groups = new Map<string, TaskRow[]>();
   for (const task of tasks) {
-    if (!groups.has(task.TabletId)) groups.set(task.TabletId, []);
-    groups.get(task.TabletId)?.push(task);
+    const group = groups.get(task.TabletId);
+    if (group === undefined) groups.set(task.TabletId, [task]);
+    else group.push(task);
   }
   return groups;
 });
@@ -67,7 +108,7 @@ export function urgency(priority: string): number {
 
 /** The partition whose tasks a hint makes urgent. */
 export function hintedPartition({ Table, Partition }: HintRow): string {
-  return `${Table}/${Partition}`;
+  return pairKey(Table, Partition);
 }
 
 /** Whether the task moves a replica to another backend. */

@@ -57,16 +57,17 @@ interface Waiting {
 }
 
 function watchWaiting(): Watcher {
-  let known = new Map<string, Waiting>();
+  let rows: readonly TaskRow[] = [];
+  let known: readonly Waiting[] = [];
+  const knownOf = (task: TaskRow): Waiting | undefined => {
+    const place = Tasks.placeIn(rows, task);
+    return place < 0 ? undefined : known[place];
+  };
   return (step, say) => {
-    if (step.after.pending.length === 0) {
-      if (known.size > 0) known = new Map();
-      return;
-    }
-    const next = new Map<string, Waiting>();
-    for (const task of step.after.pending)
-      next.set(Tasks.identity(task), judgeTask(step, say, task, known.get(Tasks.identity(task))));
-    known = next;
+    const { pending } = step.after;
+    if (pending.length > 0)
+      known = pending.map((task, nth) => judgeTask(step, say, task, pending === rows ? known[nth] : knownOf(task)));
+    rows = pending;
   };
 }
 

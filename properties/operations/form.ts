@@ -60,6 +60,7 @@ export const formProperties: readonly Property[] = [
     needs: ['virtualTime'],
     form: 'step',
     of: 'all',
+    only: showKinds,
     judge: judgeEffects,
   },
 ];
@@ -188,7 +189,7 @@ function judgePartition({ before, after }: Step, say: Say): void {
   if (both !== undefined) say.violated('waits and runs', `a task of tablet ${both.TabletId} waits and one runs`);
   if (ended.length === 0) return;
   const undead = Tasks.openIn(after).find(
-    (task) => Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) && Tasks.sameIn(Tasks.openIn(before), task),
+    (task) => Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) && Tasks.isOpenIn(before, task),
   );
   if (undead !== undefined)
     say.violated('ended and open', `the task of tablet ${undead.TabletId} is in the history and waits or runs`);
@@ -199,7 +200,7 @@ function judgePartition({ before, after }: Step, say: Say): void {
 
 /** A target whose clock runs on by itself may change while it answers. */
 function judgeEffects({ command, before, after }: Step, say: Say): void {
-  if (!showKinds.includes(command.do) || before.nowMs !== after.nowMs) return;
+  if (before.nowMs !== after.nowMs) return;
   say.exercised();
   const parts = ['backends', 'tables', 'pending', 'running', 'scheduled', 'slots', 'hints', 'load'] as const;
   const changed: string[] = parts.filter((part) => !isSame(before[part], after[part]));

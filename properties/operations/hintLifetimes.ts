@@ -31,11 +31,18 @@ export function watchLifetimes(): Watcher {
       const hint = known.get(Tasks.hintedPartition(row));
       if (hint !== undefined && !isListed(after, row)) judgeForgotten(step, say, hint);
     }
-    known = new Map(
-      after.hints.map((row) => [Tasks.hintedPartition(row), hintOf(step, row, known.get(Tasks.hintedPartition(row)))]),
-    );
+    known = hintsAfter(step, known);
     judgeOld(step, say, known);
   };
+}
+
+function hintsAfter(step: Step, known: ReadonlyMap<string, Hint>): Map<string, Hint> {
+  const hints = new Map<string, Hint>();
+  for (const row of step.after.hints) {
+    const partition = Tasks.hintedPartition(row);
+    hints.set(partition, hintOf(step, row, known.get(partition)));
+  }
+  return hints;
 }
 
 function hintOf(step: Step, row: HintRow, known: Hint | undefined): Hint {

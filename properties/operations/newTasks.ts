@@ -6,9 +6,8 @@ import { Cluster, type Step, Tablets, Tasks, type Watcher } from '../judging/ind
 export const newTasks = memoizedLatest((step: Step): readonly TaskRow[] => {
   if (Tasks.areUnchanged(step)) return [];
   const { before, after } = step;
-  const known = new Set(Tasks.openIn(before).map(Tasks.identity));
   return Tasks.allIn(after).filter(
-    (task) => task.Type === 'REPAIR' && (task.Create ?? 0) > before.nowMs && !known.has(Tasks.identity(task)),
+    (task) => task.Type === 'REPAIR' && (task.Create ?? 0) > before.nowMs && !Tasks.isOpenIn(before, task),
   );
 });
 

@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import type { Command, OnPartitions, ResultSet } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, type Step } from '../judging/index.ts';
@@ -20,13 +21,13 @@ export interface Shown {
  * The rows of a result. Where a row lacks cells, which is SQL-1's to judge, its last one is that of the last column all the same:
  * so releases leave cells out of the rows of missing replicas.
  */
-export function shownRows({ columns, rows }: ResultSet): Shown[] {
+export const shownRows = memoizedLatest(({ columns, rows }: ResultSet): readonly Shown[] => {
   const positions = new Map(columns.map((column, nth) => [column, nth]));
   const last = columns.at(-1);
   return rows.map((row) => ({
     cell: (column) => (column === last ? row.at(-1) : row[positions.get(column) ?? -1]) ?? '',
   }));
-}
+});
 
 /** The whole number in a cell, or undefined. */
 export function wholeNumber(text: string): number | undefined {

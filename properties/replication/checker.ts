@@ -1,8 +1,19 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Limits, type Property, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import {
+  Cluster,
+  Limits,
+  type Property,
+  type Say,
+  type Step,
+  Tablets,
+  TaskMap,
+  Tasks,
+  type Watcher,
+} from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 
@@ -56,7 +67,7 @@ function watchQueueing(): Watcher {
     if (sinceMs.size === 0) return;
     if (startsAnew(step)) for (const index of sinceMs.keys()) sinceMs.set(index, step.after.nowMs);
     if (step.before.backends !== step.after.backends) for (const index of sinceMs.keys()) arm(step, sinceMs, index);
-    const tasks = tabletsWithTasks(step.after);
+    const tasks = tabletsOf(Tasks.allIn(step.after));
     sinceMs.forEach((since, index) => {
       judgeWaiting(step, say, sinceMs, index, since, tasks);
     });
@@ -85,7 +96,7 @@ function arm(step: Step, sinceMs: Map<number, number>, index: number): void {
 
 /** Whether other replicas are in trouble than before: then the time that is tolerated has begun anew. */
 function hasOtherTrouble(before: TabletView | undefined, after: TabletView): boolean {
-  return before === undefined || !Tablets.agreeIn('Status', before, after);
+  return before === undefined || !Tablets.haveSameStatuses(before, after);
 }
 
 function judgeWaiting(
@@ -124,19 +135,22 @@ function isAltering(step: Step, { table }: TabletView): boolean {
 
 /** Replicas are missing, dead or behind for certain, and one that is complete could be the source. */
 function isRepairable(tablet: TabletView): boolean {
-  const complete = Tablets.completeRows(tablet).filter((row) => row.Status === 'OK');
-  return complete.length > 0 && complete.length < tablet.replicationNum;
+  const complete = tablet.replicas.reduce(
+    (count, row) => (row.Status === 'OK' && Tablets.isComplete(row, tablet.visibleVersion) ? count + 1 : count),
+    0,
+  );
+  return complete > 0 && complete < tablet.replicationNum;
 }
 
-function tabletsWithTasks(seen: Observation): ReadonlySet<string> {
+const tabletsOf = memoizedLatest((tasks: readonly TaskRow[]): ReadonlySet<string> => {
   const ids = new Set<string>();
-  for (const { TabletId } of Tasks.allIn(seen)) ids.add(TabletId);
+  for (const { TabletId } of tasks) ids.add(TabletId);
   return ids;
-}
+});
 
 /** Tasks that appear for tablets which nothing touched and which are healthy before and after. */
 function watchHealthyTablets(): Watcher {
-  const known = new Set<string>();
+  const known = new TaskMap<true>();
   const hasNews = Tasks.newsDetector();
   return (step, say) => {
     const { pending, running, ended } = step.after;
@@ -148,10 +162,7 @@ function watchHealthyTablets(): Watcher {
     }
     if (!hasNews(step.after)) return;
     for (const task of Tasks.allIn(step.after)) {
-      const key = Tasks.identity(task);
-      if (known.has(key)) continue;
-      known.add(key);
-      if (task.Type !== 'REPAIR') continue;
+      if (known.put(task, true) === true || task.Type !== 'REPAIR') continue;
       say.exercised();
       judgeNewTask(step, say, task);
     }

@@ -94,7 +94,7 @@ function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletVie
 }
 
 function judgeReplacement(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (Tablets.agreeIn('ReplicaId', before, after)) return;
+  if (Tablets.haveSameReplicas(before, after)) return;
   const ended = endedFor(step, after);
   if (ended.some(Tasks.removesReplica)) return;
   const running = step.after.running.filter((task) => task.TabletId === after.tabletId);

@@ -65,7 +65,7 @@ interface Reading {
   readonly loads: readonly string[] | undefined;
 }
 
-function readingOf(step: Step): Reading | undefined {
+const readingOf = memoizedLatest((step: Step): Reading | undefined => {
   const { command, outcome, before, ledger } = step;
   if (command.do !== 'readReplica' || outcome.kind === 'indefinite') return undefined;
   const tablet = Cluster.tabletsIn(before, command.table, [command.partition])?.[command.bucket];
@@ -76,7 +76,7 @@ function readingOf(step: Step): Reading | undefined {
   if (ledger.crashed.has(backend.name) || Faults.mayBeLost(ledger, tablet, backend.name)) return undefined;
   const [content] = outcome.kind === 'answered' ? outcome.contents : [];
   return { tablet, row, loads: content?.loads };
-}
+});
 
 /** What is wrong with a reading, or undefined. */
 function judgeReading(step: Step, say: Say, { tablet, row, loads }: Reading, kind: string): void {

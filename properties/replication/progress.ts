@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Property, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, Faults, type Property, type Say, type Step, Tablets, type Watcher } from '../judging/index.ts';
 
 /** So many repairs of one replica for one version are no accident any more. */
 const VAIN_REPAIRS = 5;
@@ -31,14 +31,14 @@ export const progressProperties: readonly Property[] = [
 
 /** By tablet, replica and version the repairs that have finished since anything but time happened to the system. */
 function watchRepairs(): Watcher {
-  const finished = new Map<string, Set<string>>();
+  const finished = new Map<string, Set<TaskRow['Create']>>();
   return (step, say) => {
     if (finished.size > 0 && !Faults.isQuiet(step.command)) finished.clear();
     for (const task of step.after.ended) {
-      const tablet = Cluster.tabletWithId(step.after, task.TabletId);
-      if (tablet === undefined || !isFinishedRepair(task)) continue;
+      const tablet = isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
+      if (tablet === undefined) continue;
       const key = `${task.TabletId} ${task.DestBe} ${task.VisibleVer}`;
-      const repairs = (finished.get(key) ?? new Set()).add(Tasks.identity(task));
+      const repairs = (finished.get(key) ?? new Set()).add(task.Create);
       finished.set(key, repairs);
       say.exercised();
       if (repairs.size > VAIN_REPAIRS && !isByProfile(step, tablet)) tellVain(step, say, tablet, task);
@@ -75,8 +75,9 @@ function watchTurns(): Watcher {
   const keyOf = (row: ReplicaStatusRow | undefined): string => `${row?.ReplicaId} at ${row?.Version}`;
   return (step, say) => {
     for (const task of step.after.ended) {
-      const tablet = Cluster.tabletWithId(step.before, task.TabletId);
-      if (tablet === undefined || task.Status !== 'VERSION_INCOMPLETE') continue;
+      const tablet =
+        task.Status === 'VERSION_INCOMPLETE' ? Cluster.tabletWithId(step.before, task.TabletId) : undefined;
+      if (tablet === undefined) continue;
       passedOver.delete(keyOf(Tablets.rowOn(tablet, task.DestBe)));
       for (const row of isFinishedRepair(task) ? waitingBeside(step, tablet, task) : []) {
         const times = (passedOver.get(keyOf(row)) ?? 0) + 1;

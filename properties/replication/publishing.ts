@@ -157,7 +157,7 @@ function note(step: Step, waiting: Map<string, Committed>): void {
   if (outcome.kind !== 'loaded' || outcome.status !== 'COMMITTED') return;
   const loading = loadingOf(step);
   if (loading === undefined) return;
-  const rows = loading.after.flatMap((tablet) => tablet.replicas);
+  const rows = Tablets.rowsOf(loading.after);
   const holders = rows.filter(
     (row) => isWhole(row) && couldStore(step, Cluster.backendName(step.after, row.BackendId)),
   );

@@ -38,6 +38,5 @@ function judgePurge(step: Step, say: Say): void {
 
 /** Whether the task left the queue without being carried out. A release purges some tasks without a row in the history. */
 function isPurged({ after }: Step, task: TaskRow): boolean {
-  const isOpen = (Tasks.sameIn(after.pending, task) ?? Tasks.sameIn(after.running, task)) !== undefined;
-  return !isOpen && Tasks.sameIn(after.ended, task)?.State !== 'FINISHED';
+  return !Tasks.isOpenIn(after, task) && Tasks.sameIn(after.ended, task)?.State !== 'FINISHED';
 }

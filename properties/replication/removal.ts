@@ -1,4 +1,5 @@
-import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
@@ -26,6 +27,7 @@ export const removalProperties: readonly Property[] = [
     clauses: ['R11'],
     form: 'step',
     of: 'tablet',
+    only: ['advance'],
     judge: judgeOrder,
   },
   {
@@ -36,6 +38,7 @@ export const removalProperties: readonly Property[] = [
     needs: ['advance', 'beginLoad'],
     form: 'step',
     of: 'tablet',
+    only: ['advance'],
     judge: judgeLoads,
   },
   {
@@ -64,6 +67,7 @@ export const removalProperties: readonly Property[] = [
     level: 'should',
     form: 'step',
     of: 'all',
+    only: ['advance'],
     judge: judgeRoom,
   },
 ];
@@ -96,8 +100,8 @@ function judgeOrder(step: Step, say: Say, before: TabletView, after: TabletView)
 }
 
 /** Nothing has changed meanwhile that could have changed the choice. */
-function isCalm({ command, before, after }: Step, was: TabletView, is: TabletView): boolean {
-  if (command.do !== 'advance' || was.visibleVersion !== is.visibleVersion) return false;
+function isCalm({ before, after }: Step, was: TabletView, is: TabletView): boolean {
+  if (was.visibleVersion !== is.visibleVersion) return false;
   return Cluster.hasSameBackends(before, after);
 }
 
@@ -128,7 +132,6 @@ function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView
 
 /** Loads that began after the mark are not waited for, so a replica that was marked when they began does not count. */
 function judgeLoads(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (step.command.do !== 'advance') return;
   if (!isBeingReduced(step, after) || step.ledger.inFlight.size === 0) return;
   for (const row of before.replicas) {
     if (!isSound(step, before, row)) continue;
@@ -163,28 +166,15 @@ function isSound(step: Step, tablet: TabletView, row: ReplicaStatusRow): boolean
 
 /** Whether a task is about a replica too many of the tablet, and none has removed one by force. */
 function isBeingReduced({ after }: Step, { tabletId }: TabletView): boolean {
-  const { redundant, forced } = reductionsIn(after);
-  return redundant.has(tabletId) && !forced.has(tabletId);
+  return reducedBy(Tasks.allIn(after)).has(tabletId);
 }
 
-interface Reductions {
-  readonly redundant: ReadonlySet<string>;
-  readonly forced: ReadonlySet<string>;
-}
-
-// Kept, because it is asked for each tablet that a step has touched.
-const reductions = new WeakMap<Observation, Reductions>();
-
-function reductionsIn(after: Observation): Reductions {
-  const known = reductions.get(after);
-  if (known !== undefined) return known;
-  const tasks = Tasks.allIn(after);
-  const tabletsOf = (status: string): ReadonlySet<string> =>
-    new Set(tasks.filter(({ Status }) => Status === status).map(({ TabletId }) => TabletId));
-  const found = { redundant: tabletsOf('REDUNDANT'), forced: tabletsOf('FORCE_REDUNDANT') };
-  reductions.set(after, found);
-  return found;
-}
+const reducedBy = memoizedLatest((tasks: readonly TaskRow[]): ReadonlySet<string> => {
+  const ids = new Set<string>();
+  for (const { Status, TabletId } of tasks) if (Status === 'REDUNDANT') ids.add(TabletId);
+  for (const { Status, TabletId } of tasks) if (Status === 'FORCE_REDUNDANT') ids.delete(TabletId);
+  return ids;
+});
 
 function judgeLeaving(step: Step, say: Say): void {
   const loading = isVisible(step.outcome) ? loadingOf(step) : undefined;
@@ -221,11 +211,10 @@ function judgeStored(step: Step, say: Say, before: TabletView, after: TabletView
  * (health.md#removal-before-repair).
  */
 function judgeRoom(step: Step, say: Say): void {
-  if (step.command.do !== 'advance') return;
   for (const task of step.after.ended) {
+    if (task.Status !== 'FORCE_REDUNDANT' || task.State !== 'FINISHED') continue;
     const tablet = Cluster.tabletWithId(step.before, task.TabletId);
-    if (task.Status !== 'FORCE_REDUNDANT' || task.State !== 'FINISHED' || tablet === undefined) continue;
-    if (hadEarlierTask(step, task)) continue;
+    if (tablet === undefined || hadEarlierTask(step, task)) continue;
     say.exercised();
     const free = step.profile.forceRedundantBy === 'count' ? undefined : freeBackend(step, tablet, task);
     if (free !== undefined)
@@ -240,9 +229,7 @@ function judgeRoom(step: Step, say: Say): void {
 function hadEarlierTask({ before, after }: Step, task: TaskRow): boolean {
   return [...before.pending, ...before.running, ...after.ended].some(
     (other) =>
-      other.TabletId === task.TabletId &&
-      Tasks.identity(other) !== Tasks.identity(task) &&
-      (other.Create ?? 0) <= (task.Create ?? 0),
+      other.TabletId === task.TabletId && other.Create !== task.Create && (other.Create ?? 0) <= (task.Create ?? 0),
   );
 }
 
@@ -275,8 +262,7 @@ function freeBackend(step: Step, tablet: TabletView, removal: TaskRow): BackendV
  */
 function wasFreeUntil({ before, after }: Step, removal: TaskRow, backendId: string): boolean {
   const others = [...before.running, ...after.pending, ...after.running, ...after.ended].filter(
-    (task) =>
-      (task.SrcBe === backendId || task.DestBe === backendId) && Tasks.identity(task) !== Tasks.identity(removal),
+    (task) => (task.SrcBe === backendId || task.DestBe === backendId) && !Tasks.isSame(task, removal),
   );
   if (others.some(({ TabletId }) => TabletId !== removal.TabletId)) return false;
   return others.length > 0 || Tablets.rowOn(Cluster.tabletWithId(after, removal.TabletId), backendId) === undefined;
@@ -284,17 +270,17 @@ function wasFreeUntil({ before, after }: Step, removal: TaskRow, backendId: stri
 
 /** Finished clones of each tablet since anything but time has happened to the system. */
 function watchRepetition(): Watcher {
-  const clones = new Map<string, Set<string>>();
+  const clones = new Map<string, Set<TaskRow['Create']>>();
   return (step, say) => {
     if (!Faults.isQuiet(step.command)) {
       if (clones.size > 0) clones.clear();
       return;
     }
     for (const task of step.after.ended) {
-      const tablet = Cluster.tabletWithId(step.after, task.TabletId);
-      if (tablet === undefined || !isFinishedRepair(task) || isWaiting(step, tablet)) continue;
+      const tablet = isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
+      if (tablet === undefined || isWaiting(step, tablet)) continue;
       const known = clones.get(task.TabletId) ?? new Set();
-      clones.set(task.TabletId, known.add(Tasks.identity(task)));
+      clones.set(task.TabletId, known.add(task.Create));
       say.exercised();
       judgeNumber(step, say, tablet, known.size);
     }

@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
-import { type Property, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { type Property, type Say, type Step, Tablets, taskMapsByType, type Watcher } from '../judging/index.ts';
 
 /** Properties of reports that come twice or too late (R10, R11; clones.md#reports-of-clones). */
 export const reportProperties: readonly Property[] = [
@@ -18,15 +18,12 @@ export const reportProperties: readonly Property[] = [
 
 /** Tasks that have ended, and the replicas that there were of each tablet whose clone may be reported once more. */
 function watchReports(): Watcher {
-  const ended = new Set<string>();
+  let ended = taskMapsByType<true>();
   return (step, say) => {
     const { after, command, ledger } = step;
-    if (command.do === 'changeLeader') ended.clear();
+    if (command.do === 'changeLeader') ended = taskMapsByType();
     for (const task of after.ended) {
-      const key = `${Tasks.identity(task)} ${task.Type}`;
-      const isRepeated = ended.has(key);
-      ended.add(key);
-      if (isRepeated)
+      if (ended(task.Type).put(task, true) === true)
         say.violated('ended twice', `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`);
     }
     if (ledger.repeatReports.size === 0 || command.do !== 'advance') return;

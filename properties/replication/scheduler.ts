@@ -1,7 +1,8 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, Faults, repairWatcher, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, Faults, repairWatcher, Tablets, Tasks, taskMapsByType } from '../judging/index.ts';
 import { watchDestinations } from './destinations.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
@@ -75,6 +76,7 @@ export const schedulerProperties: readonly Property[] = [
     clauses: ['R11', 'R12'],
     form: 'step',
     of: 'tablet',
+    only: ['advance'],
     judge: judgeLastCopy,
   },
   {
@@ -84,6 +86,7 @@ export const schedulerProperties: readonly Property[] = [
     clauses: ['R11'],
     form: 'step',
     of: 'tablet',
+    only: ['advance'],
     judge: judgeRemovals,
   },
   {
@@ -102,14 +105,15 @@ export const schedulerProperties: readonly Property[] = [
     level: 'should',
     form: 'step',
     of: 'tablet',
+    only: ['advance'],
     judge: judgeNeededCopies,
   },
 ];
 
-function clonesIn(step: Step): TaskRow[] {
+const clonesIn = memoizedLatest((step: Step): readonly TaskRow[] => {
   const { running, ended } = step.after;
   return [...running, ...ended].filter((task) => task.SrcBe !== '-1' && task.DestBe !== '-1' && hasRun(task));
-}
+});
 
 /** A move has its ends before it starts, so one that was cancelled may never have run. */
 function hasRun({ Type, State }: TaskRow): boolean {
@@ -124,7 +128,8 @@ function isNew(step: Step, task: TaskRow): boolean {
 function judgeTaskLists(step: Step, say: Say): void {
   const { pending, running, scheduled } = step.after;
   say.exercised();
-  const listed = new Set([...pending, ...running].map((task) => task.TabletId));
+  if (pending.length + running.length + scheduled.length === 0) return;
+  const listed = new Set(Tasks.openIn(step.after).map((task) => task.TabletId));
   for (const extra of scheduled.filter((id) => !listed.has(id) && id !== '-1')) {
     const isDropped = step.isRunning === true && Cluster.tabletWithId(step.after, extra) === undefined;
     const kind = isDropped ? 'id of a dropped tablet' : 'id without a task';
@@ -144,28 +149,28 @@ function judgeTaskLists(step: Step, say: Say): void {
 
 /** The last state in which each task was seen. */
 function watchTaskStates(): Watcher {
-  const states = new Map<string, string>();
+  let states = taskMapsByType<string>();
   const hasNews = Tasks.newsDetector();
-  return (step, say) => {
-    const { pending, running, ended } = step.after;
+  return ({ command, after }, say) => {
     // Tasks are in the memory of the leader alone, so a new one begins without them.
-    if (step.command.do === 'changeLeader') states.clear();
-    if (!hasNews(step.after) && states.size > 0) return;
-    for (const task of [...ended, ...pending, ...running]) {
-      // The type belongs to the key, because a move may follow a repair of its tablet within the same moment.
-      const key = `${Tasks.identity(task)} ${task.Type}`;
-      const was = states.get(key);
-      if (was === task.State) {
-        if (isEnded(was) && ended.includes(task)) revived(say, task, was);
-        continue;
+    const isAnew = command.do === 'changeLeader';
+    if (isAnew) states = taskMapsByType();
+    if (!hasNews(after) && !isAnew) return;
+    for (const tasks of [after.ended, after.pending, after.running]) {
+      for (const task of tasks) {
+        const was = states(task.Type).put(task, task.State);
+        if (was !== task.State) judgeNewState(say, task, was);
+        else if (isEnded(was) && after.ended.includes(task)) revived(say, task, was);
       }
-      say.exercised();
-      if (was !== undefined && isEnded(was)) revived(say, task, was);
-      if (was === 'RUNNING' && task.State === 'PENDING')
-        say.violated('back to waiting', `the task of tablet ${task.TabletId} ran and waits again`);
-      states.set(key, task.State);
     }
   };
+}
+
+function judgeNewState(say: Say, task: TaskRow, was: string | undefined): void {
+  say.exercised();
+  if (was !== undefined && isEnded(was)) revived(say, task, was);
+  if (was === 'RUNNING' && task.State === 'PENDING')
+    say.violated('back to waiting', `the task of tablet ${task.TabletId} ran and waits again`);
 }
 
 function isEnded(state: string): boolean {
@@ -237,11 +242,10 @@ function judgeSource(step: Step, say: Say, task: TaskRow): void {
 
 /** Whether the source was itself the destination of a clone that ended in this step. */
 function wasRepaired(step: Step, task: TaskRow): boolean {
-  return step.after.ended.some((other) => other.TabletId === task.TabletId && other.DestBe === task.SrcBe);
+  return Tasks.endedFor(step.after, task.TabletId).some((other) => other.DestBe === task.SrcBe);
 }
 
 function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (step.command.do !== 'advance') return;
   const complete = Tablets.completeRows(before);
   const isLost = (row: ReplicaStatusRow): boolean =>
     Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.before, row.BackendId));
@@ -261,7 +265,7 @@ function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletVi
 
 /** A load that becomes visible meanwhile, or a loss that is noticed, may leave fewer complete replicas than the scheduler counted. */
 function judgeNeededCopies(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (step.command.do !== 'advance' || before.visibleVersion !== after.visibleVersion) return;
+  if (before.visibleVersion !== after.visibleVersion) return;
   const complete = Tablets.completeRows(before);
   const gone = complete.find((row) => !Tablets.has(after, row.ReplicaId) && isSettledOn(step, row));
   if (gone === undefined || mayForceOut(step, after)) return;
@@ -291,7 +295,6 @@ function mayForceOut({ after: { ended }, profile }: Step, { tabletId }: TabletVi
 }
 
 function judgeRemovals(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (step.command.do !== 'advance') return;
   const removals = Tasks.endedFor(step.after, after.tabletId).filter(
     (task) => task.State === 'FINISHED' && Tasks.removesReplica(task),
   );

@@ -12,6 +12,7 @@ export const startProperties: readonly Property[] = [
     id: 'SC-2',
     title: 'of two tasks that could start the more urgent one is started first',
     clauses: ['R09'],
+    only: ['advance'],
     judge: (step, say) =>
       judgeRivals(step, say, (waiting, started) => {
         const isMoreUrgent = [waiting.task, waiting.was].every(
@@ -27,6 +28,7 @@ export const startProperties: readonly Property[] = [
     id: 'SC-3',
     title: 'of two equally urgent tasks that could start the one visited longest ago is started first',
     clauses: ['R09'],
+    only: ['advance'],
     judge: (step, say) =>
       judgeRivals(step, say, (waiting, started) => {
         const priorities = [waiting.task, waiting.was, ...started].map(({ DynmPrio }) => DynmPrio);
@@ -70,7 +72,7 @@ function judgeRivals(
   if (started.length === 0) return;
   for (const waiting of Slots.waitedFor(step)) {
     for (const rival of started) {
-      const was = before.pending.find((task) => Tasks.identity(task) === Tasks.identity(rival));
+      const was = Tasks.sameIn(before.pending, rival);
       if (was === undefined || !Slots.areUsedBy(rival, waiting.destination.is)) continue;
       if (!waiting.sources.some((source) => hadSlot(step, source, rival.LstSched))) continue;
       say.exercised();

@@ -241,8 +241,9 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
   } else if (step.outcome.kind === 'refused') {
     const { message } = step.outcome;
     // What is refused before anything is written names a tablet; what fails while it is written names the backend.
-    const names = loading.before.flatMap((tablet) => [tablet.tabletId, ...tablet.replicas.map((row) => row.BackendId)]);
-    if (!names.some((name) => message.includes(name)))
+    const isNamed = ({ tabletId, replicas }: TabletView): boolean =>
+      message.includes(tabletId) || replicas.some(({ BackendId }) => message.includes(BackendId));
+    if (!loading.before.some(isNamed))
       say.violated('tablet not named', `the load failed without naming a tablet or a backend: ${message}`);
   }
 }

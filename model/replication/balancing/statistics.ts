@@ -1,3 +1,4 @@
+import { copyWith } from '../../copyWith.ts';
 import { type BackendLoadFacts, type ClusterLoad, clusterLoad } from '../decisions/clusterLoad.ts';
 import type { Draft } from '../draft.ts';
 import { type Backend, type BalanceInputs, isAvailable, type State, type Statistics } from '../state.ts';
@@ -64,7 +65,7 @@ export function hasLoadNews(state: State): boolean {
 
 /** Remembers what moves were looked for in. */
 export function rememberInputs(draft: Draft): void {
-  draft.state.statistics = { ...draft.state.statistics, seen: inputsOf(draft) };
+  draft.state.statistics = copyWith(draft.state.statistics, { seen: inputsOf(draft) });
 }
 
 /** Maps that are remembered must not be written to any more, whatever this step still does. */

@@ -7,6 +7,7 @@ import { backendById, type Draft, tableById } from '../draft.ts';
 import { type Backend, type CloneEnd, isAvailable, type Replica, type Tablet } from '../state.ts';
 import { PATH_BUSY } from '../tasks.ts';
 import { roomOf, usedShareOf } from '../usage.ts';
+import { leastBy } from './leastBy.ts';
 
 /** A storage path that may take a replica. */
 export interface Path extends CloneEnd {
@@ -64,7 +65,7 @@ export function destinationsFor(
     if (!isDestination(draft, tablet, asKnown(draft, backend))) continue;
     if (status === 'LOCATION_MISMATCH' && !addsLocation(draft, tablet, backend)) continue;
     const offered = isAny ? pathsFor(draft, backend, bytes) : [pathOn(draft, backend, tablet.medium, bytes, anyMedium)];
-    paths.push(...offered.filter((path) => path !== undefined));
+    for (const path of offered) if (path !== undefined) paths.push(path);
   }
   if (paths.length === 0) return 'unable to find dest path for new replica';
   const free = paths.filter((path) => isFree(draft, path, 'REPAIR'));
@@ -90,10 +91,10 @@ function asKnown({ rules, state }: Draft, backend: Backend): Backend {
 
 /** A backend whose load is not known comes last. */
 function leastLoaded({ state }: Draft, paths: readonly Path[]): readonly Path[] {
-  const scores = paths.map(({ backendId }) => mixScore(state.statistics.load, backendId));
-  const known = scores.map((score) => (Number.isNaN(score) ? Number.POSITIVE_INFINITY : score));
-  const least = Math.min(...known);
-  return paths.filter((_path, nth) => known[nth] === least);
+  return leastBy(paths, ({ backendId }) => {
+    const score = mixScore(state.statistics.load, backendId);
+    return Number.isNaN(score) ? Number.POSITIVE_INFINITY : score;
+  }).best;
 }
 
 /** Whether a backend is where the table wants a replica and none that stays is yet (scheduler.md#choosing-a-destination). */

@@ -4,6 +4,7 @@ import type { ComparedReason, RedundancyReason } from '../decisions/redundancyRe
 import { backendById, type Draft, tableById } from '../draft.ts';
 import type { RedundancyCandidate } from '../rules/removal.ts';
 import { isAvailable, isHealthy, type Replica, type Tablet } from '../state.ts';
+import { leastBy } from './leastBy.ts';
 
 /** The replicas of which any may go first, and why. */
 export interface Redundant {
@@ -29,16 +30,14 @@ export function redundantReplicas(draft: Draft, tablet: Tablet, wanted: Wanted, 
   const all = candidatesOf(draft, tablet, wanted);
   const candidates = forced && forceRedundantBy === 'backend' ? all.filter(freesBackend) : all;
   const complete = keepsLastCopy ? all.filter((other) => other.complete).length : Number.POSITIVE_INFINITY;
-  const removable = candidates.filter((other) => rules.mayRemove(other, complete));
-  const ranks = removable.map((other) => rules.redundancyRank(other, redundancyReasons));
-  const least = Math.min(...ranks);
-  const worst = removable.filter((_other, nth) => ranks[nth] === least);
-  const reason = redundancyReasons[least];
-  if (replicaBy === 'rank') {
-    return { replicas: reason === undefined ? [] : worst.slice(0, 1).map(({ replica }) => replica), reason };
-  }
-  const highest = Math.max(...worst.map(({ score }) => score));
-  return { replicas: worst.filter(({ score }) => score === highest).map(({ replica }) => replica), reason };
+  const { best: worst, value } = leastBy(
+    candidates.filter((other) => rules.mayRemove(other, complete)),
+    (other) => rules.redundancyRank(other, redundancyReasons),
+  );
+  const reason = redundancyReasons[value];
+  const chosen =
+    replicaBy === 'rank' ? worst.slice(0, reason === undefined ? 0 : 1) : leastBy(worst, ({ score }) => -score).best;
+  return { replicas: chosen.map(({ replica }) => replica), reason };
 }
 
 /** Whether removing a replica by force helps: some lost one sits on a backend that would take a new one. */

@@ -3,6 +3,7 @@ import { backendById, type Draft } from '../draft.ts';
 import type { Replica, Tablet } from '../state.ts';
 import { PATH_BUSY } from '../tasks.ts';
 import { endOf } from './destinations.ts';
+import { leastBy } from './leastBy.ts';
 
 /** The replicas that have everything up to a version and can be copied from (R10). */
 export function healthyReplicas(draft: Draft, { replicas }: Tablet, version: number): Replica[] {
@@ -33,6 +34,5 @@ export function sourcesFor(
   const free = tried.filter((replica) => isFree(draft, endOf(replica), 'REPAIR'));
   if (free.length === 0) return PATH_BUSY;
   if (!isRanked) return rules.preferredSources(free);
-  const newest = Math.max(...free.map((replica) => replica.version));
-  return free.filter((replica) => replica.version === newest);
+  return leastBy(free, ({ version }) => -version).best;
 }

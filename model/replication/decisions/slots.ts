@@ -21,13 +21,14 @@ export function clampSlotsPerPath(configured: number): number {
 /**
  * Takes a slot for one end of a clone.
  *
+ * @param writable gives the map that the change is written to.
  * @returns the pool without that slot, or undefined when none is free or the path is unknown.
  * Source: R29, clones.md#slots.
  */
-export function takeSlot(pool: SlotPool, path: PathKey): SlotPool | undefined {
+export function takeSlot(pool: SlotPool, path: PathKey, writable = copyOf): SlotPool | undefined {
   const slot = slotOf(pool, path);
   if (slot === undefined || slot.available <= 0) return undefined;
-  return withSlot(pool, path, { total: slot.total, available: slot.available - 1 });
+  return withSlot(pool, path, { total: slot.total, available: slot.available - 1 }, writable);
 }
 
 /**
@@ -35,10 +36,10 @@ export function takeSlot(pool: SlotPool, path: PathKey): SlotPool | undefined {
  *
  * Source: R29, clones.md#disks-that-come-back, clones.md#slots.
  */
-export function freeSlot(pool: SlotPool, path: PathKey): SlotPool {
+export function freeSlot(pool: SlotPool, path: PathKey, writable = copyOf): SlotPool {
   const slot = pool.get(path);
   if (slot === undefined) return pool;
-  return withSlot(pool, path, inBounds({ total: slot.total, available: slot.available + 1 }));
+  return withSlot(pool, path, inBounds({ total: slot.total, available: slot.available + 1 }), writable);
 }
 
 /**
@@ -79,8 +80,12 @@ function inBounds(slot: Slot): Slot {
   return total === slot.total && available === slot.available ? slot : { total, available };
 }
 
-function withSlot(pool: SlotPool, path: PathKey, slot: Slot): SlotPool {
+function copyOf(pool: SlotPool): Map<PathKey, Slot> {
+  return new Map(pool);
+}
+
+function withSlot(pool: SlotPool, path: PathKey, slot: Slot, writable: typeof copyOf): SlotPool {
   const before = pool.get(path);
   const same = before?.total === slot.total && before.available === slot.available;
-  return same ? pool : new Map(pool).set(path, slot);
+  return same ? pool : writable(pool).set(path, slot);
 }
