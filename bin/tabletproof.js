@@ -22,7 +22,7 @@ else {
 async function buildClone() {
   if (!existsSync(new URL('../node_modules/typescript', import.meta.url))) return 'run `npm ci` in this clone first';
   const { build } = await import('../tools/build.js');
-  return build() === 0 ? undefined : 'the sources of this clone cannot be built: see above';
+  return (await build()) === 0 ? undefined : 'the sources of this clone cannot be built: see above';
 }
 
 /** @returns {string | undefined} what is wrong with an installed package. */

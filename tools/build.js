@@ -29,9 +29,9 @@ const stamp = join(root, 'node_modules', '.cache', 'tabletproof-build');
  * Builds `dist` from nothing, so that no file of an earlier build stays, and swaps it in as a whole, so that programs that run
  * from it meanwhile find every file. Does nothing when no source has changed since. Types are checked by `npm run typecheck`.
  *
- * @returns {number} the compiler's exit code.
+ * @returns {Promise<number>} the compiler's exit code.
  */
-export function build() {
+export async function build() {
   const sources = fingerprint();
   if (existsSync(dist) && existsSync(stamp) && readFileSync(stamp, 'utf8') === sources) return 0;
   removeAbandoned();
@@ -39,6 +39,7 @@ export function build() {
   try {
     const status = compile(fresh);
     if (status !== 0) return status;
+    await (await import('./link.js')).link(root, fresh);
     // npm makes programs executable for installed packages only.
     chmodSync(join(fresh, 'cli', 'main.js'), 0o755);
     rmSync(stamp, { force: true });
@@ -95,7 +96,13 @@ function fingerprint() {
   /** @type {{ include: string[] }} */
   const { include } = JSON.parse(readFileSync(project, 'utf8'));
   const hash = createHash('sha256');
-  for (const path of ['package-lock.json', 'tsconfig.json', 'tsconfig.build.json', ...include.flatMap(filesIn)]) {
+  for (const path of [
+    'package-lock.json',
+    'tsconfig.json',
+    'tsconfig.build.json',
+    'tools/link.js',
+    ...include.flatMap(filesIn),
+  ]) {
     hash
       .update(`${path}\0`)
       .update(readFileSync(join(root, path)))
@@ -116,4 +123,4 @@ function filesIn(place) {
     .sort();
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) process.exitCode = build();
+if (process.argv[1] === fileURLToPath(import.meta.url)) process.exitCode = await build();

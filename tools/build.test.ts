@@ -26,15 +26,24 @@ function start(): { readonly code: number | null; readonly out: string; readonly
 }
 
 test('a clone always runs what its sources say now', { tags: 'long' }, () => {
-  cpSync(join(root, 'tools/build.js'), join(folder, 'tools/build.js'));
+  for (const tool of ['tools/build.js', 'tools/link.js']) cpSync(join(root, tool), join(folder, tool));
   expect(start()).toMatchObject({ code: 78, err: 'tabletproof: run `npm ci` in this clone first\n' });
   mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(join(root, 'node_modules', 'typescript'), join(folder, 'node_modules', 'typescript'));
+  for (const name of ['typescript', 'rolldown'])
+    symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   write('package-lock.json', '{}');
-  write('tsconfig.json', '{ "compilerOptions": { "module": "nodenext", "types": [], "rootDir": "." } }');
-  write('tsconfig.build.json', '{ "extends": "./tsconfig.json", "include": ["cli"] }');
+  write(
+    'tsconfig.json',
+    '{ "compilerOptions": { "module": "nodenext", "rewriteRelativeImportExtensions": true, "types": [], "rootDir": "." } }',
+  );
+  write('tsconfig.build.json', '{ "extends": "./tsconfig.json", "include": ["cli", "model", "properties"] }');
+  write(
+    'properties/deep/told.ts',
+    "import { version } from '../../model/version.ts';\nexport const told = () => version;",
+  );
+  write('cli/main.ts', "import { told } from '../properties/deep/told.ts';\nconsole.log(told());");
   for (const version of ['first', 'second']) {
-    write('cli/main.ts', `const version: string = '${version}';\nconsole.log(version);\n`);
+    write('model/version.ts', `export const version: string = '${version}';\n`);
     expect(start()).toEqual({ code: 0, out: `${version}\n`, err: '' });
   }
   write('cli/main.ts', 'const = 1;');
