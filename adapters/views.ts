@@ -151,6 +151,6 @@ export function scheduledIds(state: State): string[] {
 
 /** The part of the history that was not there when `shown` was. */
 export function newRows(history: readonly Task[], shown: readonly Task[]): readonly Task[] {
-  const last = shown[shown.length - 1];
+  const last = shown.at(-1);
   return last === undefined ? history : history.slice(history.lastIndexOf(last) + 1);
 }

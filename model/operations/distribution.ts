@@ -1,3 +1,4 @@
+import { concatMap } from '../lists.ts';
 import type { Tablet } from '../replication/state.ts';
 import { type DistributionRow, distributionView } from '../views/catalog.ts';
 import { type Answer, listing, type Shown } from './answer.ts';
@@ -8,7 +9,7 @@ export function replicaDistribution(shown: Shown, request: TableClause): Answer 
   const found = findTable(shown, request, adminWords(shown.state.profile.columns === 'main' ? 'native' : 'OLAP'));
   if ('kind' in found) return found;
   // A tablet is counted once, however often its partition is named.
-  const tablets = [...new Set(found.partitions)].flatMap((partition) => tabletsIn(shown.state, partition));
+  const tablets = concatMap([...new Set(found.partitions)], (partition) => tabletsIn(shown.state, partition));
   return listing(shown, distributionView, distributionRows(shown, tablets));
 }
 

@@ -1,3 +1,4 @@
+import { concatMap } from '../lists.ts';
 import type { Partition, State, Table, Tablet } from '../replication/state.ts';
 import { at, toArray } from '../vector.ts';
 import { type Refused, refusing, type Shown } from './answer.ts';
@@ -82,5 +83,5 @@ export function tabletsIn(state: State, partition: Partition): Tablet[] {
 
 /** All tablets of a table, partition by partition. */
 export function tabletsOfTable(state: State, table: Table): Tablet[] {
-  return table.partitions.flatMap((partition) => tabletsIn(state, partition));
+  return concatMap(table.partitions, (partition) => tabletsIn(state, partition));
 }

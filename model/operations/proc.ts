@@ -35,7 +35,10 @@ export function showProc(shown: Shown, path: string): Answer {
  */
 function nodeAt(shown: Shown, path: string): ProcNode | string {
   if (!path.startsWith('/')) return `Path(${path}) does not start with '/'`;
-  const [first, ...rest] = (path.split(/\s/, 1)[0] ?? '').split('/').filter((name) => name !== '');
+  const [first, ...rest] = path
+    .replace(/\s.*/s, '')
+    .split('/')
+    .filter((name) => name !== '');
   if (first === undefined) return root;
   const start = roots.find(([name]) => name === first)?.[1];
   if (start === undefined) return `Cannot find path: ${path}${rest.length > 0 ? ' is not a directory' : ''}`;

@@ -1,3 +1,4 @@
+import { concatMap } from '../lists.ts';
 import { backendById } from '../replication/draft.ts';
 import type { Partition, Replica, State, Tablet } from '../replication/state.ts';
 import type { StatusFilter } from '../scenario.ts';
@@ -18,7 +19,7 @@ export function replicaStatus(shown: Shown, request: ReplicaStatusRequest): Answ
   if ('kind' in found) return found;
   const filter = usableFilter(shown, request.status);
   if (filter === 'unknown') return unusableStatusFilter();
-  const rows = found.partitions.flatMap((partition) => partitionCells(shown, partition, filter));
+  const rows = concatMap(found.partitions, (partition) => partitionCells(shown, partition, filter));
   return listingCells(shown, titlesOf(shown, replicaStatusView), rows);
 }
 
@@ -36,7 +37,7 @@ function usableFilter({ rules }: Shown, filter: StatusFilter | undefined): Statu
 }
 
 function partitionCells(shown: Shown, partition: Partition, filter: StatusFilter | undefined): (readonly Cell[])[] {
-  return tabletsIn(shown.state, partition).flatMap((tablet) => tabletCells(shown, tablet, partition, filter));
+  return concatMap(tabletsIn(shown.state, partition), (tablet) => tabletCells(shown, tablet, partition, filter));
 }
 
 /** The rows of a tablet's records, and then those of the replicas that it should have and has not. */

@@ -1,4 +1,5 @@
 import { type Cited, cited } from '../clauses.ts';
+import { concatMap } from '../lists.ts';
 import type { TabletStatus } from '../replication/decisions/health.ts';
 import { replicaStates } from '../replication/decisions/healthFacts.ts';
 import type { Backend, Database, Partition, RepairHint, Replica, State, Tablet, Task } from '../replication/state.ts';
@@ -209,7 +210,7 @@ function choosesPartitions(
   names: readonly string[] | undefined,
 ): readonly Partition[] {
   if (names === undefined) return partitions;
-  return names.flatMap((name) => partitions.filter((partition) => partition.name === name));
+  return concatMap(names, (name) => partitions.filter((partition) => partition.name === name));
 }
 
 /**

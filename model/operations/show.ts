@@ -42,7 +42,7 @@ export function show(state: State, rules: Rules, command: ShowCommand): Outcome 
   const shown: Shown = { state, rules, surroundings: scenarioSurroundings };
   switch (command.do) {
     case 'showReplicaStatus':
-      return outcomeOf(replicaStatus(shown, { ...clauseOf(command), status: command.status }));
+      return outcomeOf(replicaStatus(shown, { status: command.status, ...clauseOf(command) }));
     case 'showReplicaDistribution':
       return outcomeOf(replicaDistribution(shown, clauseOf(command)));
     case 'showTablets':
@@ -63,12 +63,13 @@ export function show(state: State, rules: Rules, command: ShowCommand): Outcome 
 
 /** A command's table and partitions. */
 function clauseOf({ table: name, partitions }: OnPartitions<string>): TableClause {
-  return { ...splitName(name), partitions: partitions?.length === 0 ? undefined : partitions };
+  const { database, table } = splitName(name);
+  return { database, table, partitions: partitions?.length === 0 ? undefined : partitions };
 }
 
 function tabletsRequest(state: State, command: ShowTablets): TabletsRequest {
   const { where, orderBy, limit, offset } = command;
-  return { ...clauseOf(command), where: filterOf(state, where), orderBy, limit, offset };
+  return { where: filterOf(state, where), orderBy, limit, offset, ...clauseOf(command) };
 }
 
 function filterOf(state: State, where: ShowTablets['where']): TabletFilter | undefined {

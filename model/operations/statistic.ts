@@ -1,4 +1,5 @@
-import { factsOf } from '../replication/facts.ts';
+import { concatMap } from '../lists.ts';
+import { diagnosisOf } from '../replication/facts.ts';
 import type { Database, Tablet } from '../replication/state.ts';
 import {
   type StatisticDetailRow,
@@ -83,12 +84,12 @@ function statisticDetailRow(shown: Shown, database: Database): StatisticDetailRo
 
 function tabletsOfDatabase({ state }: Shown, database: Database): Tablet[] {
   const tables = state.tables.filter((table) => table.database === database.name);
-  return tables.flatMap((table) => tabletsOfTable(state, table));
+  return concatMap(tables, (table) => tabletsOfTable(state, table));
 }
 
-function isUnhealthy({ state, rules }: Shown, tablet: Tablet): boolean {
-  const facts = factsOf(state, tablet);
-  return facts !== undefined && rules.countsAsUnhealthy(rules.diagnose(facts, state.config).status);
+function isUnhealthy(shown: Shown, tablet: Tablet): boolean {
+  const diagnosis = diagnosisOf(shown, tablet);
+  return diagnosis !== undefined && shown.rules.countsAsUnhealthy(diagnosis.status);
 }
 
 function isCloning(tablet: Tablet): boolean {

@@ -1,3 +1,4 @@
+import { concatMap } from '../lists.ts';
 import { type TabletRow, tabletsView } from '../views/replication.ts';
 import { encodeRow } from '../views/view.ts';
 import { type Answer, listingCells, type Refused, refusing, type Shown, titlesOf } from './answer.ts';
@@ -38,9 +39,9 @@ export function tabletList(shown: Shown, request: TabletsRequest): Answer {
   const titles = titlesOf(shown, tabletsView);
   const keys = sortKeys(shown, titles, request.orderBy ?? []);
   if ('kind' in keys) return keys;
-  const rows = found.partitions
-    .flatMap((partition) => tabletsIn(shown.state, partition).map((tablet) => ({ tablet, partition })))
-    .flatMap(({ tablet, partition }) => tabletRows(shown, tablet, partition.visibleVersion))
+  const rows = concatMap(found.partitions, (partition) =>
+    concatMap(tabletsIn(shown.state, partition), (tablet) => tabletRows(shown, tablet, partition.visibleVersion)),
+  )
     .filter((row) => matches(shown, row, where))
     .map((row) => tabletCells(row, encodeRow(tabletsView, row, shown.state.profile)));
   return listingCells(shown, titles, pageOf(shown, rows, keys, request));

@@ -26,9 +26,11 @@ export function configureAtStart(draft: Draft, setting: Setting): Outcome {
   return take(draft, setting, true);
 }
 
+const itemsByName = new Map(configItems.flatMap((item) => [item.name, item.alias].map((name) => [name, item])));
+
 /** A text that is no value is refused in the words of releases. */
 function take(draft: Draft, { name, value: text }: Setting, starts: boolean): Outcome {
-  const item = configItems.find((candidate) => candidate.name === name || candidate.alias === name);
+  const item = itemsByName.get(name);
   if (item === undefined || !(item.isMutable || starts)) {
     return refused(`Config '${name}' does not exist or is not mutable`);
   }

@@ -35,7 +35,7 @@ export function factsOf(state: State, tablet: Tablet): TabletFacts | undefined {
 }
 
 /** The diagnosis of a tablet, or undefined when its table is gone. */
-export function diagnosisOf({ rules, state }: Draft, tablet: Tablet): Diagnosis | undefined {
+export function diagnosisOf({ rules, state }: Pick<Draft, 'rules' | 'state'>, tablet: Tablet): Diagnosis | undefined {
   // Another diagnosis than the reference's may depend on the time in any way.
   const isUsual = rules.diagnose === diagnose;
   const known = isUsual ? knownDiagnosis(state, tablet) : undefined;

@@ -86,11 +86,13 @@ export function alterReplicationNum(draft: Draft, command: AlterReplicationNum):
   const partitions = table.partitions.map((partition) =>
     named === undefined || partition.name === named ? partitionWith(partition, { replicationNum }) : partition,
   );
-  putTable(draft, {
-    ...table,
-    replicationNum: named === undefined ? replicationNum : table.replicationNum,
-    partitions,
-  });
+  putTable(
+    draft,
+    copyWith(table, {
+      replicationNum: named === undefined ? replicationNum : table.replicationNum,
+      partitions,
+    }),
+  );
   draft.changes += 1;
   for (const partition of partitions) {
     if (named !== undefined && partition.name !== named) continue;

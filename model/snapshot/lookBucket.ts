@@ -33,18 +33,37 @@ function compared(bucket: Bucket, before: Bucket | undefined): [isSameMeta: bool
   return [isSameMeta, isSameData];
 }
 
+type Objects = ReadonlyMap<string, StoredObject>;
+
 function foldersOf(bucket: Bucket, volumes: readonly Volume[]): readonly SnapshotFolderView[] {
-  const found = new Map<string, Map<string, StoredObject>>();
+  const found = new Map<string, [Objects, ...Objects[]]>();
   for (const [group, objects] of bucket) {
     const dir = snapshotDirIn(group);
     if (dir === undefined) continue;
-    const files = found.get(dir) ?? new Map<string, StoredObject>();
-    for (const [key, object] of objects) files.set(key.slice(dir.length + 1), object);
-    found.set(dir, files);
+    if (found.has(dir)) found.get(dir)?.push(objects);
+    else found.set(dir, [objects]);
   }
   return [...found]
     .sort(([left], [right]) => (left < right ? -1 : 1))
-    .map(([dir, files]) => folder(dir, files, volumes));
+    .map(([dir, groups]) => keptFolder(dir, groups, volumes));
+}
+
+/** The view of each folder with what it was made of, by its first group of objects. A step changes one folder of many. */
+const views = new WeakMap<Objects, { readonly parts: readonly unknown[]; readonly view: SnapshotFolderView }>();
+
+function keptFolder(
+  dir: string,
+  groups: readonly [Objects, ...Objects[]],
+  volumes: readonly Volume[],
+): SnapshotFolderView {
+  const parts = [dir, volumes, ...groups];
+  const known = views.get(groups[0]);
+  if (known?.parts.length === parts.length && known.parts.every((part, nth) => part === parts[nth])) return known.view;
+  const files = new Map<string, StoredObject>();
+  for (const objects of groups) for (const [key, object] of objects) files.set(key.slice(dir.length + 1), object);
+  const view = folder(dir, files, volumes);
+  views.set(groups[0], { parts, view });
+  return view;
 }
 
 /** The folder of the snapshot that keys of this group lie in, or undefined. */

@@ -1,3 +1,4 @@
+import { memoized } from '../memo.ts';
 import type { Profile } from '../profile.ts';
 import type { Column, ColumnKind } from './columns.ts';
 
@@ -30,19 +31,13 @@ export function view<const C extends object>(name: string, columns: C): View<C> 
 
 /** Names and kinds of the columns that a view has in a profile, in order. */
 export function columnsIn<C extends object>(of: View<C>, profile: Profile): { name: string; kind: ColumnKind }[] {
-  return entriesOf(of)
-    .filter(([, column]) => profile.columns === 'main' || !column.mainOnly)
-    .map(([name, column]) => ({ name, kind: column.kind }));
+  return printedIn(of)[profile.columns].map(({ name, column }) => ({ name, kind: column.kind }));
 }
 
 /** The cells of a row, in the order of `columnsIn`. */
 export function encodeRow<C extends object>(of: View<C>, row: RowOf<View<C>>, profile: Profile): (string | null)[] {
   const values: Readonly<Record<string, unknown>> = row;
-  const cells: (string | null)[] = [];
-  for (const [name, column] of encodersOf(of)) {
-    if (profile.columns === 'main' || !column.mainOnly) cells.push(column.encode(values[name], profile));
-  }
-  return cells;
+  return printedIn(of)[profile.columns].map(({ name, column }) => column.encode(values[name], profile));
 }
 
 /**
@@ -103,23 +98,13 @@ function isRow<C extends object>(
 }
 
 // A view never changes, and listing its columns anew for every row would cost more than the row.
-const decoders = new WeakMap<object, [string, Column<never>][]>();
-const encoders = new WeakMap<object, [string, Column<unknown>][]>();
-
-function entriesOf(of: View<object>): [string, Column<never>][] {
-  const known = decoders.get(of);
-  if (known !== undefined) return known;
+const entriesOf = memoized((of: View<object>) => {
   const columns: Columns = { ...of.columns };
-  const entries = Object.entries(columns);
-  decoders.set(of, entries);
-  return entries;
-}
+  return Object.entries(columns);
+});
 
-function encodersOf(of: View<object>): [string, Column<unknown>][] {
-  const known = encoders.get(of);
-  if (known !== undefined) return known;
+const printedIn = memoized((of: View<object>) => {
   const columns: Readonly<Record<string, Column<unknown>>> = { ...of.columns };
-  const entries = Object.entries(columns);
-  encoders.set(of, entries);
-  return entries;
-}
+  const main = Object.entries(columns).map(([name, column]) => ({ name, column }));
+  return { main, documented: main.filter(({ column }) => !column.mainOnly) };
+});

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import { concatMap } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Step, Watcher } from '../judging/index.ts';
@@ -98,7 +99,7 @@ const HALF = 0.5;
 function hasHighAndLow(step: Step, seen: Observation, medium: Medium, rows: readonly LoadRow[]): boolean {
   const sources = rows.filter((row) => row.Class === 'HIGH' && isSteady(seen, row.BeId, medium));
   const destinations = rows.filter((row) => row.Class === 'LOW' && isSteady(seen, row.BeId, medium));
-  const pairs = sources.flatMap((source) => destinations.map((destination) => ({ source, destination })));
+  const pairs = concatMap(sources, (source) => destinations.map((destination) => ({ source, destination })));
   const bytes = bytesOfOne(step, seen);
   return pairs.some(({ source, destination }) => {
     const left = (source.UsedCapacity - bytes) / source.Capacity;

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import { concatMap } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import { Cluster, type Ledger, Limits, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
@@ -84,7 +85,7 @@ export interface Ends {
 /** The ends of a fresh move in the statistics that it may be based on: those before the step and those after it. */
 export function endsOf(step: Step, task: TaskRow, tablet: TabletView): Ends[] {
   const medium = mediumBalanced(step, task, tablet);
-  return [step.before, step.after].flatMap(({ load }) => {
+  return concatMap([step.before, step.after], ({ load }) => {
     const all = medium === undefined ? [] : load[medium];
     const source = all.find((row) => row.BeId === task.SrcBe);
     const destination = all.find((row) => row.BeId === task.DestBe);

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import { countOf } from '../../model/lists.ts';
 import { pairKey } from '../../model/pairKey.ts';
 import type { Medium } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
@@ -165,18 +166,16 @@ function watchCounts(): Watcher {
 
 /** Whether new statistics count all replicas already, of which there must be some. */
 function areCounted({ backends, load }: Observation, { of }: Counts): boolean {
-  const places = [...of].filter(([, count]) => count > 0);
-  return (
-    places.length > 0 &&
-    places.every(([key, count]) =>
-      mediums.some((medium) =>
-        load[medium].some(({ BeId, ReplicaNum }) => {
-          const foreign = backends.find(({ id }) => id === BeId)?.foreignReplicas ?? 0;
-          return mediumOnBackend(BeId, medium) === key && ReplicaNum === count + foreign;
-        }),
-      ),
-    )
-  );
+  const right = new Set<string>();
+  for (const medium of mediums) {
+    for (const { BeId, ReplicaNum } of load[medium]) {
+      const key = mediumOnBackend(BeId, medium);
+      const count = of.get(key) ?? 0;
+      if (count > 0 && ReplicaNum === count + (backends.find(({ id }) => id === BeId)?.foreignReplicas ?? 0))
+        right.add(key);
+    }
+  }
+  return right.size > 0 && right.size === countOf([...of.values()], (count) => count > 0);
 }
 
 /** Statistics may leave out a backend that takes no replicas, but must not offer it. */

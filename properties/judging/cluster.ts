@@ -80,6 +80,7 @@ export function backendName(observation: Observation, id: string): string {
 
 /** Whether the same backends are there, each as alive as before; how full their disks are changes all the time. */
 export function hasSameBackends(before: Observation, after: Observation): boolean {
+  if (before.backends === after.backends) return true;
   const isAsBefore = ({ id, alive, decommissioned }: BackendView, nth: number): boolean => {
     const was = before.backends[nth];
     return was?.id === id && was.alive === alive && was.decommissioned === decommissioned;
@@ -99,5 +100,5 @@ export function partitionKey(tableName: string, name: string): string {
 
 /** How the place of a tablet is called in the ledger: `table/partition/bucket`. */
 export function placeOf(ref: TabletRef): string {
-  return `${ref.table}/${ref.partition}/${ref.bucket}`;
+  return pairKey(partitionKey(ref.table, ref.partition), String(ref.bucket));
 }

@@ -1,4 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
+import { pairKey } from '../../model/pairKey.ts';
 import type { Command } from '../../model/scenario.ts';
 import { placeOf } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
@@ -10,7 +12,7 @@ export function areAbsent({ command, ledger }: Pick<Step, 'command' | 'ledger'>)
 }
 
 /** Whether the command only lets time pass or looks at the system. */
-export function isQuiet(command: Command): boolean {
+export const isQuiet = memoizedLatest((command: Command): boolean => {
   switch (command.do) {
     case 'advance':
     case 'query':
@@ -25,7 +27,7 @@ export function isQuiet(command: Command): boolean {
     default:
       return false;
   }
-}
+});
 
 /** Whether no fault is in force. */
 export function areNone({
@@ -54,5 +56,5 @@ export function takesWrites(ledger: Ledger, backend: string): boolean {
 
 /** Whether the kit may have destroyed the data that this backend holds of the tablet. */
 export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): boolean {
-  return ledger.lost.size > 0 && ledger.lost.has(`${placeOf(tablet)}/${backend}`);
+  return ledger.lost.size > 0 && ledger.lost.has(pairKey(placeOf(tablet), backend));
 }

@@ -52,7 +52,7 @@ interface Quiet {
 export function repairWatcher(kind: string, concerns: (step: Step, tablet: TabletView) => boolean): Watcher {
   let quiet: Quiet | undefined;
   return (step, say) => {
-    if (!Faults.isQuiet(step.command) || !Faults.areNone(step.ledger) || limitsQueue(step)) {
+    if (!Faults.areAbsent(step) || limitsQueue(step)) {
       quiet = undefined;
       return;
     }

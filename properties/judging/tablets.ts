@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { concatMap } from '../../model/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { backendWithId, tabletsIn } from './cluster.ts';
 
@@ -76,9 +77,7 @@ export function countOn(tablets: readonly TabletView[], backendId: string): numb
   return tablets.filter((tablet) => rowOn(tablet, backendId) !== undefined).length;
 }
 
-/** The replicas of all these tablets. A loop, because `flatMap` is ten times slower. */
+/** The replicas of all these tablets. */
 export function rowsOf(tablets: readonly TabletView[]): ReplicaStatusRow[] {
-  const rows: ReplicaStatusRow[] = [];
-  for (const { replicas } of tablets) for (const row of replicas) rows.push(row);
-  return rows;
+  return concatMap(tablets, ({ replicas }) => replicas);
 }

@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { concatMap } from '../../model/lists.ts';
 import {
   Cluster,
   Faults,
@@ -111,7 +112,7 @@ function judgeHopeless({ command, outcome, before }: Step, say: Say): void {
 }
 
 function mostReplicas({ tables }: Observation): number {
-  return Math.max(0, ...tables.flatMap(({ partitions }) => partitions.map((each) => each.replicationNum)));
+  return Math.max(0, ...concatMap(tables, ({ partitions }) => partitions.map((each) => each.replicationNum)));
 }
 
 function judgeNewTable({ command, outcome, before, after }: Step, say: Say): void {

@@ -11,8 +11,8 @@ type IsPermitted = (step: Step) => boolean;
 const permitted: Readonly<Partial<Record<CommandKind, IsPermitted>>> = {
   createTable: canCreate,
   dropTable: isAtRest,
-  alterWriteQuorum: ({ command, ...step }) =>
-    command.do === 'alterWriteQuorum' && isAtRest({ ...step, command }) && isQuorum(command.writeQuorum),
+  alterWriteQuorum: (step) =>
+    step.command.do === 'alterWriteQuorum' && isAtRest(step) && isQuorum(step.command.writeQuorum),
   alterReplicationNum: canAlterNumber,
   setReplicaStatus: canMark,
   setConfig: ({ command }) => {

@@ -1,5 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { memoizedLatest } from '../../model/memo.ts';
+import { memoizedByValue, memoizedLatest } from '../../model/memo.ts';
 import type { Command, OnPartitions, ResultSet } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, type Step } from '../judging/index.ts';
@@ -22,10 +22,10 @@ export interface Shown {
  * so releases leave cells out of the rows of missing replicas.
  */
 export const shownRows = memoizedLatest(({ columns, rows }: ResultSet): readonly Shown[] => {
-  const positions = new Map(columns.map((column, nth) => [column, nth]));
+  const positionOf = memoizedByValue((column: string) => columns.lastIndexOf(column));
   const last = columns.at(-1);
   return rows.map((row) => ({
-    cell: (column) => (column === last ? row.at(-1) : row[positions.get(column) ?? -1]) ?? '',
+    cell: (column) => (column === last ? row.at(-1) : row[positionOf(column)]) ?? '',
   }));
 });
 
@@ -76,6 +76,7 @@ function steadyTablets(step: Step, command: OnPartitions<string>): TabletView[] 
   const { partitions = [] } = command;
   if (new Set(partitions).size !== partitions.length) return undefined;
   const before = askedTablets(step.before, command);
+  if (step.before.tablets === step.after.tablets && step.before.tables === step.after.tables) return before;
   const after = askedTablets(step.after, command);
   return before !== undefined && after !== undefined && isSame(before, after) ? before : undefined;
 }

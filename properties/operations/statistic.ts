@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { memoizedLatest } from '../../model/memo.ts';
 import { SCENARIO_DATABASE } from '../../model/replication/names.ts';
 import { statisticView } from '../../model/views/replication.ts';
 import { Cluster, type Say, type Step, type TabletProperty, Tablets } from '../judging/index.ts';
@@ -60,9 +61,9 @@ function isOfDatabase({ table }: TabletView): boolean {
   return !table.includes('.');
 }
 
-function tabletsOfDatabase(observation: Observation): TabletView[] {
-  return Cluster.allTablets(observation).filter(isOfDatabase);
-}
+const tabletsOfDatabase = memoizedLatest((observation: Observation): readonly TabletView[] =>
+  Cluster.allTablets(observation).filter(isOfDatabase),
+);
 
 const counted = Object.keys(statisticView.columns).filter((column) => column.endsWith('Num'));
 
@@ -88,7 +89,7 @@ export function judgeTotal(say: Say, rows: readonly Shown[], columns: readonly s
 
 function judgeNumbers({ before, after }: Step, say: Say, row: Shown): void {
   const tablets = tabletsOfDatabase(before);
-  if (!isSame(tablets, tabletsOfDatabase(after)) || !isSame(livesOf(before), livesOf(after))) return;
+  if (!isSteady(before, after)) return;
   const tables = before.tables.filter(({ name }) => !name.includes('.'));
   const exact = {
     TableNum: tables.length,
@@ -107,8 +108,12 @@ function judgeNumbers({ before, after }: Step, say: Say, row: Shown): void {
     say.violated('wrong count of unhealthy', `${unhealthy} tablets count as unhealthy, of ${least} to ${most}`);
 }
 
-function livesOf({ backends }: Observation): readonly string[] {
-  return backends.map(({ id, alive, decommissioned }) => `${id}${alive}${decommissioned}`);
+function isSteady(before: Observation, after: Observation): boolean {
+  const isUntouched = before.tablets === after.tablets && before.tables === after.tables;
+  return (
+    (isUntouched || isSame(tabletsOfDatabase(before), tabletsOfDatabase(after))) &&
+    Cluster.hasSameBackends(before, after)
+  );
 }
 
 /**
@@ -137,7 +142,7 @@ function judgeLists(step: Step, say: Say, row: Shown, lists: Shown): void {
 
 function judgeMembers({ before, after }: Step, say: Say, kind: string, ids: readonly string[]): void {
   const tablets = tabletsOfDatabase(before);
-  if (!isSame(tablets, tabletsOfDatabase(after)) || !isSame(livesOf(before), livesOf(after))) return;
+  if (!isSteady(before, after)) return;
   const known = new Map(tablets.map((tablet) => [tablet.tabletId, tablet]));
   const strays = ids.filter((id) => !known.has(id));
   if (strays.length > 0) say.violated('other tablets listed', `${some(strays)} is no tablet of the database`);

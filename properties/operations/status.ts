@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { concatMap } from '../../model/lists.ts';
 import type { OnPartitions } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import { Cluster, type Say, type Step, type TabletProperty, Tablets, type Watcher } from '../judging/index.ts';
@@ -64,7 +65,7 @@ export const statusProperties: readonly TabletProperty[] = [
 
 /** Each replica with its status, and each tablet once for each replica that it lacks. */
 function statusesOf(tablets: readonly TabletView[]): { readonly key: string; readonly status: string }[] {
-  return tablets.flatMap((tablet) => [
+  return concatMap(tablets, (tablet) => [
     ...tablet.replicas.map((row) => ({ key: replicaKey(row), status: row.Status })),
     ...Array.from({ length: tablet.missing }, () => ({ key: `${tablet.tabletId}/missing`, status: 'MISSING' })),
   ]);

@@ -71,7 +71,7 @@ function pageOf(step: Step): Page | undefined {
   const backend = command.where?.backend;
   const backendId = backend === undefined ? undefined : Cluster.backendNamed(step.before, backend)?.id;
   if (backend !== undefined && backendId === undefined) return undefined;
-  const matching = tablets.flatMap(({ replicas }) => replicas).filter((row) => matches(row, command, backendId));
+  const matching = Tablets.rowsOf(tablets).filter((row) => matches(row, command, backendId));
   return { command, rows, matching };
 }
 
@@ -152,7 +152,7 @@ function isNumber(text: string): boolean {
 
 function judgeCells(step: Step, say: Say): void {
   const { tablets = [], rows = [] } = answerTo(step, 'showTablets') ?? {};
-  const byKey = new Map(tablets.flatMap(({ replicas }) => replicas.map((row) => [replicaKey(row), row])));
+  const byKey = new Map(Tablets.rowsOf(tablets).map((row) => [replicaKey(row), row]));
   for (const row of rows) {
     const replica = byKey.get(shownKey(row));
     if (replica === undefined) continue;

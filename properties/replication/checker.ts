@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { countOf } from '../../model/lists.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
@@ -135,9 +136,9 @@ function isAltering(step: Step, { table }: TabletView): boolean {
 
 /** Replicas are missing, dead or behind for certain, and one that is complete could be the source. */
 function isRepairable(tablet: TabletView): boolean {
-  const complete = tablet.replicas.reduce(
-    (count, row) => (row.Status === 'OK' && Tablets.isComplete(row, tablet.visibleVersion) ? count + 1 : count),
-    0,
+  const complete = countOf(
+    tablet.replicas,
+    (row) => row.Status === 'OK' && Tablets.isComplete(row, tablet.visibleVersion),
   );
   return complete > 0 && complete < tablet.replicationNum;
 }

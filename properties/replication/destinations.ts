@@ -10,8 +10,10 @@ import { Cluster, type Say, type Step, Tablets, Tasks, type Watcher } from '../j
 export function watchDestinations(): Watcher {
   const fullSinceMs = new Map<string, number>();
   const availableUntilMs = new Map<string, number>();
+  let noted: Step | undefined;
   return (step, say) => {
-    for (const { id, alive, decommissioned } of step.before.backends)
+    const isNoted = noted?.after.nowMs === step.after.nowMs && noted.before.backends === step.before.backends;
+    for (const { id, alive, decommissioned } of isNoted ? [] : step.before.backends)
       if (alive && !decommissioned) availableUntilMs.set(id, step.after.nowMs);
     // Removals come first, because they may have made room for the new replicas of the same step.
     for (const index of fullSinceMs.size === 0 ? [] : step.after.touched) {
@@ -23,7 +25,8 @@ export function watchDestinations(): Watcher {
       if (before !== undefined && after !== undefined)
         judgeTablet(step, say, before, after, fullSinceMs, availableUntilMs);
     }
-    noteFullness(step, fullSinceMs);
+    if (noted?.after.backends !== step.after.backends) noteFullness(step, fullSinceMs);
+    noted = step;
   };
 }
 

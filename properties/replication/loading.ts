@@ -1,4 +1,5 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
+import { countOf } from '../../model/lists.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, Faults, isRelease, Limits, type Say, type Step, Tablets } from '../judging/index.ts';
@@ -42,7 +43,7 @@ function findLoading(step: Step): Loading | undefined {
     before,
     after,
     quorumOf: (tablet) => quorumOf(tablet.replicationNum, table.writeQuorum),
-    sure: once(() => before.map((tablet) => sureReplicas(step, tablet))),
+    sure: once(() => sureReplicas(step, before)),
   };
 }
 
@@ -95,20 +96,28 @@ function wasThere(step: Step, replicaId: string): boolean {
   );
 }
 
-/** Replicas that must succeed: complete, believed alive, and untouched by any fault of the kit. */
-function sureReplicas(step: Step, tablet: TabletView): number {
-  return Tablets.completeRows(tablet).filter((row) => {
-    const backend = Cluster.backendName(step.before, row.BackendId);
-    return (
-      row.Status === 'OK' &&
-      hasRoomForLoad(step, Cluster.backendWithId(step.before, row.BackendId)) &&
-      wasThere(step, row.ReplicaId) &&
-      couldStore(step, backend) &&
-      Faults.takesWrites(step.ledger, backend) &&
-      !step.ledger.publishStalls.has(backend) &&
-      !Faults.mayBeLost(step.ledger, tablet, backend)
-    );
-  }).length;
+/** Of each tablet the replicas that must succeed: complete, believed alive, and untouched by any fault of the kit. */
+function sureReplicas(step: Step, tablets: readonly TabletView[]): number[] {
+  const able = step.before.backends.filter((backend) => isSure(step, backend));
+  return tablets.map((tablet) =>
+    countOf(tablet.replicas, (row) => {
+      if (row.Status !== 'OK' || !Tablets.isComplete(row, tablet.visibleVersion)) return false;
+      const backend = able.find(({ id }) => id === row.BackendId);
+      return (
+        backend !== undefined && wasThere(step, row.ReplicaId) && !Faults.mayBeLost(step.ledger, tablet, backend.name)
+      );
+    }),
+  );
+}
+
+function isSure(step: Step, backend: BackendView): boolean {
+  const { name } = backend;
+  return (
+    hasRoomForLoad(step, backend) &&
+    couldStore(step, name) &&
+    Faults.takesWrites(step.ledger, name) &&
+    !step.ledger.publishStalls.has(name)
+  );
 }
 
 /** A disk that is nearly full may refuse a load (loads.md#what-the-kit-demands), so no disk of the backend may be. */

@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { concatMap } from '../../model/lists.ts';
 import {
   Cluster,
   Faults,
@@ -58,7 +59,7 @@ function lossesBy({ command, outcome, before }: Step): readonly Loss[] {
     return tablet === undefined ? [] : lossOf(before, tablet, command.backend);
   }
   const isWhole = command.do === 'failDisk' && Cluster.backendNamed(before, command.backend)?.disks.length === 1;
-  return isWhole ? Cluster.allTablets(before).flatMap((tablet) => lossOf(before, tablet, command.backend)) : [];
+  return isWhole ? concatMap(Cluster.allTablets(before), (tablet) => lossOf(before, tablet, command.backend)) : [];
 }
 
 function lossOf(before: Observation, tablet: TabletView, name: string): readonly Loss[] {

@@ -66,13 +66,15 @@ function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
   );
 }
 
+const ends = [
+  { end: 'source', isEnd: Slots.isSource },
+  { end: 'destination', isEnd: Slots.isDestination },
+];
+
 function judgeEnds(step: Step, say: Say): void {
   for (const task of step.after.running) {
     if (!Slots.areListedFor(step.profile, task)) continue;
-    for (const [end, isEnd] of [
-      ['source', Slots.isSource],
-      ['destination', Slots.isDestination],
-    ] as const) {
+    for (const { end, isEnd } of ends) {
       const path = step.after.slots.find((candidate) => isEnd(task, candidate));
       if (path === undefined) continue;
       say.exercised();

@@ -1,3 +1,4 @@
+import { memoizedLatest } from '../../model/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
@@ -71,7 +72,8 @@ function restart({ afterMs, command }: SharedDataStep, leftovers: Map<string, Le
   }
 }
 
-function leftoversIn(step: SharedDataStep): Leftover[] {
+/** Several properties watch the same folders, so each must copy what it changes. */
+const leftoversIn = memoizedLatest((step: SharedDataStep): readonly Leftover[] => {
   const { after, afterMs, profile } = step;
   return Folders.ownIn(step).flatMap((folder) => {
     const row = Jobs.named(after, folder.name);
@@ -82,10 +84,10 @@ function leftoversIn(step: SharedDataStep): Leftover[] {
     const hadTrouble = !canDelete(step) || isLeftBehind(Jobs.named(step.before, folder.name));
     return [{ folder, row, sinceMs: afterMs, hadTrouble, isPartial: false, wasCleanedUp: false }];
   });
-}
+});
 
 /** Folders that nobody needs since this step, and that went within it: a store may delete faster than anybody looks. */
-function goneAtOnce(step: SharedDataStep): Leftover[] {
+const goneAtOnce = memoizedLatest((step: SharedDataStep): readonly Leftover[] => {
   const { before, after, afterMs, story } = step;
   if (before.jobs === after.jobs || !canDelete(step)) return [];
   return before.bucket.folders.flatMap((folder) => {
@@ -96,7 +98,7 @@ function goneAtOnce(step: SharedDataStep): Leftover[] {
     if (!wasNeeded || !isGone || story.foreign.has(key)) return [];
     return [{ folder, row, sinceMs: afterMs, hadTrouble: false, isPartial: true, wasCleanedUp: true }];
   });
-}
+});
 
 function isLeftBehind(row: ClusterSnapshotJobRow | undefined): boolean {
   return row?.STATE === 'ERROR' || row?.STATE === 'EXPIRED' || row?.STATE === 'DELETED';
@@ -106,7 +108,7 @@ function follow(step: SharedDataStep, leftovers: Map<string, Leftover>, key: str
   const { before, after, command, outcome, afterMs } = step;
   const was = leftovers.get(key);
   if (was === undefined) {
-    leftovers.set(key, now);
+    leftovers.set(key, { ...now });
     return;
   }
   const earlier = Folders.withIdentity(before, key);
@@ -117,7 +119,8 @@ function follow(step: SharedDataStep, leftovers: Map<string, Leftover>, key: str
   const begins = command.do === 'failStore' || command.do === 'breakStore' || command.do === 'heal';
   const cleanedNow = cleansUp && Jobs.named(after, now.folder.name) !== undefined;
   leftovers.set(key, {
-    ...now,
+    folder: now.folder,
+    row: now.row,
     sinceMs: begins || (cleansUp && !was.wasCleanedUp) ? afterMs : was.sinceMs,
     hadTrouble: was.hadTrouble || !canDelete(step),
     isPartial: was.isPartial || (shrank && command.do !== 'damageSnapshot'),

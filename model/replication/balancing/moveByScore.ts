@@ -51,6 +51,8 @@ interface Pair {
   readonly destination: Standing;
   readonly from: Backend;
   readonly to: Backend;
+  /** By the size of a replica, whether moving it would help now. The tablets of a partition are all alike in that. */
+  readonly helps: Map<number, boolean>;
 }
 
 function moveBetween(
@@ -65,7 +67,7 @@ function moveBetween(
   const from = backendById(draft.state, source.load.id);
   const to = backendById(draft.state, destination.load.id);
   if (from === undefined || to === undefined || moves.length >= most) return;
-  const pair = { load, source, destination, from, to };
+  const pair = { load, source, destination, from, to, helps: new Map<number, boolean>() };
   const waiting = candidatesOf(draft, medium, pair, new Set(moves.map(({ tablet }) => tablet)));
   let offered: ChosenMove[] = [];
   while (moves.length < most) {
@@ -77,6 +79,7 @@ function moveBetween(
     const bytes = bytesOn(chosen.tablet, from.id);
     shift(source, -1, -bytes);
     shift(destination, 1, bytes);
+    pair.helps.clear();
   }
 }
 
@@ -112,7 +115,15 @@ function* candidatesOf(
   }
 }
 
-function improves(draft: Draft, { load, source, destination }: Pair, bytes: number): boolean {
+function improves(draft: Draft, pair: Pair, bytes: number): boolean {
+  const known = pair.helps.get(bytes);
+  if (known !== undefined) return known;
+  const helps = bringsCloser(draft, pair, bytes);
+  pair.helps.set(bytes, helps);
+  return helps;
+}
+
+function bringsCloser(draft: Draft, { load, source, destination }: Pair, bytes: number): boolean {
   const score = (of: Standing, replicas: number, added: number): number =>
     draft.rules.loadScore(factsOf(of, replicas, added), load.averages, draft.state.config.capacityHighWater).score;
   return draft.rules.improves(

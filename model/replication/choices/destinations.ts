@@ -1,3 +1,4 @@
+import { memoizedLatest } from '../../memo.ts';
 import type { Medium } from '../../scenario.ts';
 import { isFree } from '../cloneSlots.ts';
 import { mixScore } from '../decisions/clusterLoad.ts';
@@ -22,10 +23,11 @@ export function endOf({ backendId, pathHash }: Replica): CloneEnd {
 /** The paths of a backend that can take so many bytes; in releases the emptiest first. */
 export function pathsFor({ rules, state }: Draft, backend: Backend, bytes: number): Path[] {
   const fitting = backend.disks.filter((disk) => disk.online && rules.fits(roomOf(state, disk), bytes));
-  if (state.config.destinationBy === 'loadScore' && fitting.length > 1) {
-    fitting.sort((left, right) => usedShareOf(state, left) - usedShareOf(state, right));
-  }
-  return fitting.map(({ pathHash, medium }) => ({ backendId: backend.id, pathHash, medium }));
+  const isRanked = state.config.destinationBy === 'loadScore' && fitting.length > 1;
+  const ordered = isRanked
+    ? fitting.toSorted((left, right) => usedShareOf(state, left) - usedShareOf(state, right))
+    : fitting;
+  return ordered.map(({ pathHash, medium }) => ({ backendId: backend.id, pathHash, medium }));
 }
 
 /** The path of a backend that takes a replica: one of the medium or, when `anyMedium` will do, another. */
@@ -42,10 +44,17 @@ export function pathOn(
 
 /** Whether a backend may be given a replica of the tablet: the hosts of its replicas are different ones (R01, R08). */
 export function isDestination({ rules, state }: Draft, { replicas }: Tablet, backend: Backend): boolean {
-  const isHere = ({ backendId }: Replica): boolean =>
-    backendId === backend.id || backendById(state, backendId)?.host === backend.host;
-  return rules.isDestination(backend, replicas.some(isHere));
+  const mayShare = shareHosts(state.backends);
+  for (const { backendId } of replicas) {
+    if (backendId === backend.id || (mayShare && backendById(state, backendId)?.host === backend.host))
+      return rules.isDestination(backend, true);
+  }
+  return rules.isDestination(backend, false);
 }
+
+const shareHosts = memoizedLatest(
+  (backends: readonly Backend[]) => new Set(backends.map(({ host }) => host)).size < backends.length,
+);
 
 /**
  * The paths on which a new replica may be made now, or why there is none (R08, R24, R29): those of the tablet's medium if any

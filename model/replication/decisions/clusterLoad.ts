@@ -148,9 +148,13 @@ function shareOf(usedBytes: number, totalBytes: number): number {
 /** What is ONLINE counts. */
 function sumsOf(backend: BackendLoadFacts, medium: Medium): Sums {
   const paths = backend.paths.filter((path) => path.medium === medium);
-  const online = paths.filter((path) => path.online);
-  const usedBytes = online.reduce((sum, path) => sum + path.usedBytes, 0);
-  const totalBytes = online.reduce((sum, path) => sum + path.totalBytes, 0);
+  let usedBytes = 0;
+  let totalBytes = 0;
+  for (const path of paths) {
+    if (!path.online) continue;
+    usedBytes += path.usedBytes;
+    totalBytes += path.totalBytes;
+  }
   return {
     id: backend.id,
     available: backend.available,

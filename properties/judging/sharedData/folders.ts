@@ -1,4 +1,4 @@
-import { memoized } from '../../../model/memo.ts';
+import { memoized, memoizedLatest } from '../../../model/memo.ts';
 import type { SnapshotPart } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView, SnapshotFolderView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
@@ -11,8 +11,10 @@ export function identity(view: SharedDataView, folder: SnapshotFolderView): stri
 type Volumes = SharedDataView['catalog']['volumes'];
 
 /** Most properties ask for it in every step, and most steps leave volumes and folders the objects that they were. */
-const identities = memoized((volumes: Volumes) =>
-  memoized((folder: SnapshotFolderView) => `${locationIn(volumes, folder)}|${folder.serviceId}|${folder.name}`),
+const identities = memoizedLatest(
+  memoized((volumes: Volumes) =>
+    memoized((folder: SnapshotFolderView) => `${locationIn(volumes, folder)}|${folder.serviceId}|${folder.name}`),
+  ),
 );
 
 /** Parts without which nothing can be restored, that a folder lacks (storage.md#files). */

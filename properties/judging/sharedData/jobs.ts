@@ -34,6 +34,9 @@ export function isTerminal({ STATE }: ClusterSnapshotJobRow): boolean {
 
 /** Order of ids, which are 64-bit numbers as text: negative when the first one is smaller. */
 export function compareIds(one: string, other: string): number {
+  // Rounding keeps the order, so only ids that it makes equal need all their digits.
+  const roughly = Math.sign(Number(one) - Number(other));
+  if (roughly !== 0) return roughly;
   const [a, b] = [BigInt(one), BigInt(other)];
   return a < b ? -1 : Number(a > b);
 }
@@ -52,8 +55,13 @@ export function withId({ jobs }: SharedDataView, id: string): ClusterSnapshotJob
 }
 
 export function named({ jobs }: SharedDataView, name: string): ClusterSnapshotJobRow | undefined {
-  return jobs.find((row) => row.SNAPSHOT_NAME === name);
+  return byName(jobs).get(name);
 }
+
+/** The first job of each name. Names share a long beginning, which makes comparing them slow. */
+const byName = memoized(
+  (jobs: readonly ClusterSnapshotJobRow[]) => new Map(jobs.map((row) => [row.SNAPSHOT_NAME, row] as const).reverse()),
+);
 
 export function listed({ snapshots }: SharedDataView, name: string): ClusterSnapshotRow | undefined {
   return snapshots.find((row) => row.SNAPSHOT_NAME === name);

@@ -21,8 +21,9 @@ export const diskLetters: readonly Letter[] = [
     kind: 'fillDisk',
     isEnabled: hasRunning,
     draw: (state, random) => {
-      const { totalBytes, ...place } = drawDiskWithSize(state, random);
-      return { do: 'fillDisk', ...place, usedBytes: Math.round(totalBytes * oneOf(random, shares)) };
+      const { backend, disk } = drawDisk(state, random, isOnline);
+      const totalBytes = state.backends.find(({ name }) => name === backend)?.disks[disk]?.totalBytes ?? 1;
+      return { do: 'fillDisk', backend, disk, usedBytes: Math.round(totalBytes * oneOf(random, shares)) };
     },
   },
 ];
@@ -61,15 +62,6 @@ function drawDisk(
 }
 
 function nthSuiting({ disks }: Backend, random: Random, suits: (disk: Disk) => boolean): number {
-  const places = disks.flatMap((disk, nth) => (suits(disk) ? [nth] : []));
+  const places = disks.map((disk, nth) => (suits(disk) ? nth : -1)).filter((nth) => nth >= 0);
   return places.length === 0 ? 0 : oneOf(random, places);
-}
-
-function drawDiskWithSize(
-  state: State,
-  random: Random,
-): { readonly backend: string; readonly disk: number; readonly totalBytes: number } {
-  const place = drawDisk(state, random, isOnline);
-  const disks = state.backends.find(({ name }) => name === place.backend)?.disks;
-  return { ...place, totalBytes: disks?.[place.disk]?.totalBytes ?? 1 };
 }

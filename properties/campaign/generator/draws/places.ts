@@ -57,7 +57,11 @@ export function drawTablet(state: State, random: Random): { readonly ref: Tablet
 /** The place of a replica: on a backend that has a record of the tablet, where there is any. */
 export function drawReplica(state: State, random: Random): Omit<OnReplica<string>, 'do'> {
   const { ref, tablet } = drawTablet(state, random);
-  return { ...ref, backend: drawHolder(state, tablet, random).name };
+  return replicaOf(ref, drawHolder(state, tablet, random));
+}
+
+function replicaOf({ table, partition, bucket }: TabletRef, { name }: Backend): Omit<OnReplica<string>, 'do'> {
+  return { table, partition, bucket, backend: name };
 }
 
 function drawHolder(state: State, tablet: Tablet | undefined, random: Random): Backend {
@@ -77,7 +81,7 @@ export function drawClonedReplica(state: State, random: Random): Omit<OnReplica<
   const task = tasks.length === 0 ? undefined : oneOf(random, tasks);
   const ref = task === undefined ? undefined : placeOf(state, task);
   const backend = state.backends.find(({ id }) => id === task?.destination?.backendId);
-  return ref === undefined || backend === undefined ? drawReplica(state, random) : { ...ref, backend: backend.name };
+  return ref === undefined || backend === undefined ? drawReplica(state, random) : replicaOf(ref, backend);
 }
 
 /** The place of a replica of a tablet whose task waits; of any other where none does. */
@@ -85,7 +89,7 @@ export function drawWaitingReplica(state: State, random: Random): Omit<OnReplica
   const task = state.pending.length === 0 ? undefined : oneOf(random, state.pending);
   const ref = task === undefined ? undefined : placeOf(state, task);
   if (task === undefined || ref === undefined) return drawReplica(state, random);
-  return { ...ref, backend: drawHolder(state, at(state.tablets, task.ordinal), random).name };
+  return replicaOf(ref, drawHolder(state, at(state.tablets, task.ordinal), random));
 }
 
 /** The place of a replica of a tablet that may be unhealthy, whose complete replicas are soon cloned from; else of any. */
@@ -94,7 +98,7 @@ export function drawNeededReplica(state: State, random: Random): Omit<OnReplica<
   const ordinal = ordinals.length === 0 ? undefined : oneOf(random, ordinals);
   const ref = ordinal === undefined ? undefined : placeOf(state, { ordinal });
   if (ordinal === undefined || ref === undefined) return drawReplica(state, random);
-  return { ...ref, backend: drawHolder(state, at(state.tablets, ordinal), random).name };
+  return replicaOf(ref, drawHolder(state, at(state.tablets, ordinal), random));
 }
 
 function placeOf(state: State, { ordinal }: Pick<Task, 'ordinal'>): TabletRef | undefined {

@@ -1,3 +1,4 @@
+import { concatMap } from '../../../../model/lists.ts';
 import { nameOf } from '../../../../model/replication/names.ts';
 import type { State } from '../../../../model/replication/state.ts';
 import type { ShowReplicaStatus, ShowTablets, StatusFilter } from '../../../../model/scenario.ts';
@@ -102,7 +103,7 @@ const replicaStates: readonly string[] = ['NORMAL', 'NORMAL', 'CLONE', 'DECOMMIS
 function drawWhere(state: State, random: Random): NonNullable<ShowTablets['where']> {
   const version = oneOf(
     random,
-    state.tables.flatMap(({ partitions }) => partitions),
+    concatMap(state.tables, ({ partitions }) => partitions),
   ).visibleVersion;
   const first = random.below(3);
   return {
