@@ -70,6 +70,7 @@ export async function runMutant(given: Planting, mutant: Mutant): Promise<Mutant
     profile: options.profile,
     properties: options.properties.filter((property) => property.id === search.found?.failure.property),
     executions: options.shrinkExecutions,
+    isUntold: options.stopsAtShortestKnown === true,
     shortEnough: options.stopsAtShortestKnown === true ? (options.shortestKnown.get(mutant.name) ?? 0) : 0,
   });
   return resultOf(options, mutant, search.by, search.runs, counterexample);

@@ -84,7 +84,7 @@ const PREFIX = 'automated_cluster_snapshot_';
 
 /** A location without slashes at its end (storage.md#location). */
 export function withoutSlashes(location: string): string {
-  return location.replace(/\/+$/, '');
+  return location.endsWith('/') ? location.replace(/\/+$/, '') : location;
 }
 
 /** Whether a job is under way in this state. */

@@ -1,3 +1,4 @@
+import { memoizedByValue } from '../memo.ts';
 import { hasFolder, stored, withObject } from './bucket.ts';
 import type { SnapshotPart } from './commands.ts';
 import { runLoadJob } from './data.ts';
@@ -43,10 +44,12 @@ function newJob(draft: SharedDataDraft, volume: string): Job {
   const { jobs } = state.meta.manager;
   const last = jobs.at(-1);
   const lastMs = jobs.length === 0 ? undefined : epochMs(Math.max(...jobs.map(({ createdMs }) => createdMs)));
-  const isTaken = (ms: number) => {
-    const dir = dirOf(draft, volume, rules.snapshotName(ms));
+  // Where names are coarser than the clock, thousands of moments have the same one.
+  const isUsed = memoizedByValue((name: string) => {
+    const dir = dirOf(draft, volume, name);
     return dir !== undefined && hasFolder(state.bucket, dir);
-  };
+  });
+  const isTaken = (ms: number): boolean => isUsed(rules.snapshotName(ms));
   const createdMs = rules.createdTime(epochMs(clockOf(state)), lastMs, isTaken, state.profile);
   return {
     id: rules.jobId(takeId(draft), last?.id),

@@ -28,7 +28,7 @@ export async function witnessed(scenario: Scenario, found: Found, options: Minim
   const { adapter, properties, profile, endMs = never } = options;
   const judge = newJudge(properties, profile);
   const { interrupted: _, ...seen } =
-    adapter.mode === 'async' && isOver(endMs)
+    options.isUntold === true || (adapter.mode === 'async' && isOver(endMs))
       ? { scenario, trace: [], interrupted: undefined }
       : await witness(adapter, scenario, judge);
   const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;

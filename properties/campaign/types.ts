@@ -21,6 +21,8 @@ export interface CampaignOptions {
    * waited for.
    */
   readonly timeLimitMs: number | undefined;
+  /** How much of the time limit to leave unused, for a report of so many findings. */
+  readonly reportMs?: (findings: number) => number;
   /**
    * Executions that shrinking one counterexample may cost. Behind a wire, where each takes a thousand times as long, the default of
    * 5,000 stands for 250.
@@ -207,6 +209,8 @@ export interface MinimizeOptions {
   readonly reference?: SyncAdapter;
   /** Shrinking ends as soon as the scenario has no more commands than this. */
   readonly shortEnough?: number;
+  /** Whether to leave out the trace and the timeline, which cost hundreds of executions. */
+  readonly isUntold?: boolean;
   /** Told of every better scenario. */
   readonly onBetter?: (scenario: Scenario) => void;
   /** Told of failures of other kinds that candidates show. */
