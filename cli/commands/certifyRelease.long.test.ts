@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { RunningServer } from '../../adapters/server/serve.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { exits } from '../exits.ts';
@@ -81,6 +81,24 @@ test(
   },
   60_000 + START_MS,
 );
+
+test('a run that was killed goes on with what it had found', { timeout: 300_000 }, async () => {
+  const checkpoint = join(folder, 'report.checkpoint.json');
+  const saved = (): string => (existsSync(checkpoint) ? readFileSync(checkpoint, 'utf8') : '');
+  const endless = [...short, '--runs', '100', '--profile', 'documented-3.4', '--no-history'];
+  const env = { ...process.env, XDG_STATE_HOME: folder };
+  const kit = spawn(process.execPath, [builtProgram, ...certifying(...endless)], { cwd: root, env, stdio: 'ignore' });
+  const ended = new Promise((resolve) => kit.once('exit', resolve));
+  await vi.waitUntil(() => saved().includes('wrong number of rows'), 2 * START_MS).finally(() => kit.kill('SIGKILL'));
+  await ended;
+  const elsewhere = await certify(...endless, '--resume', '--target', `mysql://root@localhost:${server.port}/`);
+  expect(elsewhere.err).toContain('belongs to another campaign: it has target');
+  // The time is used up, so whatever is reported comes from the checkpoint.
+  const resumed = await certify(...endless, '--resume', '--time', '1s');
+  expect(resumed.err).toContain('resuming after');
+  expect(resumed.out).toContain('SQL-11: wrong number of rows');
+  expect(saved()).toBe('');
+});
 
 test.runIf(minutes > 0)(
   'a release is certified with the shipped list',

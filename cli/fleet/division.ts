@@ -10,6 +10,7 @@ import {
   tallyOf,
 } from '../../properties/campaign/index.ts';
 import type { Io } from '../context.ts';
+import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import type { DrawOptions, ProfileOptions } from '../options.ts';
 import { tallyWithoutSecrets } from '../secrets.ts';
@@ -48,9 +49,10 @@ export interface Division {
 /** @throws UsageError when the options ask for something that the target does not allow. */
 export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Options, io: Io): Division {
   if (options.shard !== undefined) expectDivisible('--shard', target);
-  if (options.resume === true) expectDivisible('--resume', target);
   const threads = threadsFor(spec, target, options, io);
-  if (isDivisible(target)) return divided(spec, target, threads, options, io);
+  if (target.recording === undefined) return divided(spec, target, threads, options, io);
+  if (options.resume === true)
+    throw new UsageError('--resume has no use with a recording, which is always judged as a whole');
   return { isPart: false, run: runCampaign, finish: (code) => code };
 }
 

@@ -56,7 +56,7 @@ const compared = ['kit', 'target', 'profile', 'suites', 'seed', 'runs', 'length'
  * @throws UsageError with the first difference.
  */
 export function expectSameCampaign(what: string, found: Manifest, expected: Manifest): void {
-  const name = compared.find((each) => comparable(found[each]) !== comparable(expected[each]));
+  const name = compared.find((each) => comparable(found, each) !== comparable(expected, each));
   if (name !== undefined) {
     throw new UsageError(`${what} belongs to another campaign: it has ${name} ${found[name]}, not ${expected[name]}`);
   }
@@ -69,9 +69,10 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
   }
 }
 
-/** Each machine may run its own copy of a server, at an address of its own. */
-function comparable(value: Manifest[keyof Manifest]): string {
-  return String(value).replace(/^mysql:.*/, 'mysql:');
+/** Each machine may run its own copy of a server, at an address of its own. Two running clusters are never the same. */
+function comparable(manifest: Manifest, field: keyof Manifest): string {
+  const text = String(manifest[field]);
+  return manifest.capabilities.includes('virtualTime') ? text.replace(/^mysql:.*/, 'mysql:') : text;
 }
 
 /** Whether a campaign on the target can be cut into jobs: the same scenario always goes the same way there. */

@@ -3,9 +3,11 @@ import type { Scenario } from '../../model/scenario.ts';
 import { coverageGuided } from './generator/coverageGuided.ts';
 import { drawFaultless } from './generator/faultless.ts';
 import { drawEpisodes } from './generator/liveEpisodes.ts';
-import { seeded } from './generator/seeded.ts';
+import { seeded, seededForRun } from './generator/seeded.ts';
+import { jobsOf } from './jobs.ts';
 import { inLanes } from './lanes.ts';
 import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
+import { tallyOf } from './tally.ts';
 import { isOver } from './timeLimit.ts';
 import type { CampaignOptions } from './types.ts';
 
@@ -40,7 +42,8 @@ export async function judgeLiveScenarios(underway: Underway, reference: SyncAdap
   const drawing = walkOptionsOf(options);
   const length = canShare(options) ? Math.min(options.length, MOST_COMMANDS) : options.length;
   const seek = coverageGuided({ ...drawing, length }, reference, judged, isExercised);
-  const random = seeded(options.seed);
+  // A campaign that is resumed must not draw its first scenarios again.
+  const random = gathered.runs === 0 ? seeded(options.seed) : seededForRun(options.seed, gathered.runs);
   const runsLeft = (): number => (isOver(scenariosEnd(underway)) ? 0 : options.runs - gathered.runs);
   const runsToSpare = (): number => (canShare(options) ? runsLeft() - RUNS_KEPT : 0);
   const unexercised = (): string[] => judged.map(({ id }) => id).filter((id) => !isExercised(id));
@@ -91,6 +94,12 @@ async function judgeTogether(underway: Underway, scenarios: readonly Scenario[])
     await judgeScenario(underway, scenario, first + nth).catch((error: unknown) => {
       if (!(error instanceof UnrestError)) errors.push(error);
     });
+    if (errors.length === 0) saveCheckpoint(underway);
   });
   if (errors.length > 0) throw errors[0];
+}
+
+/** Of the numbered jobs only the laws exist here, and those are done. */
+function saveCheckpoint({ options, gathered }: Underway): void {
+  options.onCheckpoint?.({ next: jobsOf(options).laws, open: [], tally: tallyOf(gathered) });
 }
