@@ -8,6 +8,9 @@ const LINE_LENGTH = 600;
 /** Control characters, invisible ones, those that change the direction of writing, and halves of characters. */
 const UNSHOWABLE = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029\uFFFE\uFFFF]/gu;
 
+/** Most texts are printable ASCII with single blanks, and a report has hundreds of thousands. */
+const UNUSUAL = /[^ -~]| {2}/;
+
 /**
  * What Markdown, HTML or a link gives a meaning to within a line. What has one only at its start is no danger: our own words
  * stand there.
@@ -22,6 +25,7 @@ const MARKED = /[\\`*_[\]<>#|~&@$]|:(?=\/\/)|(?<=www)\./gi;
  * @param length how many UTF-16 units may stay.
  */
 export function plain(text: string, length: number = LINE_LENGTH): string {
+  if (!UNUSUAL.test(text)) return clip(text.trim(), length);
   return clip(showable(text).replace(/ +/g, ' ').trim(), length);
 }
 

@@ -18,6 +18,7 @@ import { type Watching, watchCampaign } from './campaign.ts';
 import { type DeviationOptions, type Knowledge, writeFound } from './deviations.ts';
 import type { Recorder } from './recorder.ts';
 import { throttled } from './throttle.ts';
+import { timeBudget } from './timeBudget.ts';
 
 /** The options of `certify` that decide what is drawn and where the report goes. */
 export type JudgeOptions = ProfileOptions &
@@ -30,13 +31,15 @@ export interface Circumstances {
   readonly knowledge: Knowledge;
   readonly recorder: Recorder | undefined;
   readonly named: NamedTarget;
+  /** When the command began, as `performance.now()` counts. */
+  readonly startMs: number;
 }
 
 /** Runs the campaign; what it finds is on disk at once, so that nothing ends it without a trace. */
 export async function judge(
   opened: OpenTarget,
   options: JudgeOptions,
-  { division, knowledge, recorder, named }: Circumstances,
+  { division, knowledge, recorder, named, startMs }: Circumstances,
   io: Context,
 ): Promise<CampaignResult> {
   const { stderr } = io;
@@ -67,7 +70,7 @@ export async function judge(
       ...judgeOf(target),
     };
     const { isKnown } = knowledge;
-    const campaign = { ...campaignOptions(options, target), isKnown };
+    const campaign = { ...campaignOptions(options, target, startMs), isKnown };
     // A draft of deviations says after how many drawn runs each one shows.
     const remembers = options.history !== false && options.writeDeviations === undefined;
     const judged = { target: target.redact(target.adapter.target), profile: campaign.profile.name, isKnown };
@@ -102,10 +105,7 @@ function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
   };
 }
 
-/** The part of `--time` that is kept for starting, for the command that is under way at the end, and for the report. */
-const reserve = { share: 0.15, mostMs: 10_000 };
-
-function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget): CampaignOptions {
+function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget, startMs: number): CampaignOptions {
   const profile = adapter.inForce ?? options.profile;
   const likely = memoryAdapter(adapter.behaviour ?? profile, {}, 'memory');
   return {
@@ -117,7 +117,7 @@ function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget): Campai
     seed: options.seed,
     runs: options.runs,
     length: options.length,
-    timeLimitMs: options.time && options.time - Math.min(reserve.share * options.time, reserve.mostMs),
+    ...timeBudget(options.time, performance.now() - startMs, !adapter.capabilities.has('virtualTime')),
     shrinkExecutions: options.shrink,
   };
 }

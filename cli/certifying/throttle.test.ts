@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { throttled } from './throttle.ts';
 
-test('cheap work is done at once, and after dear work only the latest call, a little later', () => {
+test('work is done at once until it adds up, and then only the latest call, a little later', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const done: number[] = [];
@@ -9,8 +9,8 @@ test('cheap work is done at once, and after dear work only the latest call, a li
     done.push(tookMs);
     vi.advanceTimersByTime(tookMs);
   });
-  for (const tookMs of [1, 2, 1_000, 3, 4]) call(tookMs);
-  expect(done).toEqual([1, 2, 1_000]);
+  for (const tookMs of [180, 180, 180, 3, 4]) call(tookMs);
+  expect(done).toEqual([180, 180, 180]);
   vi.advanceTimersByTime(5_000);
-  expect(done).toEqual([1, 2, 1_000, 4]);
+  expect(done).toEqual([180, 180, 180, 4]);
 });

@@ -1,7 +1,7 @@
-/** Work that is quicker than this is never put off. */
-const CHEAP_MS = 200;
-/** After dearer work, the pause is so many times as long as the work was. */
-const PAUSE_FACTOR = 5;
+/** Until it has taken so long in all, the work is never put off. */
+const CHEAP_MS = 500;
+/** From then on, the pause is so many times as long as the work was. */
+const PAUSE_FACTOR = 10;
 
 /** Work of which only the latest call matters. */
 export interface Throttled<T> {
@@ -15,6 +15,7 @@ export interface Throttled<T> {
 /** Keeps work that grows with every call, such as saving all findings so far, from taking most of the time. */
 export function throttled<T>(work: (value: T) => void): Throttled<T> {
   let notBeforeMs = 0;
+  let spentMs = 0;
   let waiting: { readonly value: T; readonly timer: NodeJS.Timeout } | undefined;
   const cancel = (): void => {
     clearTimeout(waiting?.timer);
@@ -25,7 +26,8 @@ export function throttled<T>(work: (value: T) => void): Throttled<T> {
     const startMs = performance.now();
     work(value);
     const tookMs = performance.now() - startMs;
-    notBeforeMs = tookMs < CHEAP_MS ? 0 : performance.now() + PAUSE_FACTOR * tookMs;
+    spentMs += tookMs;
+    notBeforeMs = spentMs < CHEAP_MS ? 0 : performance.now() + PAUSE_FACTOR * tookMs;
   };
   const flush = (): void => {
     try {

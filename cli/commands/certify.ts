@@ -33,6 +33,7 @@ export function defineCertify(command: Command, context: Context): void {
 }
 
 async function certify(given: CertifyOptions, isGiven: (option: string) => boolean, context: Context): Promise<number> {
+  const startMs = performance.now();
   const spec = parseTarget(given.target, context.env);
   expectReportFolder(given.out);
   expectWritable(given);
@@ -56,7 +57,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const knowledge = knowledgeOf(deviations, target.adapter.capabilities, context.now?.() ?? new Date());
       const named = namedTarget(spec, target, options);
       const division = divisionOf(spec, target, options, context);
-      const result = await judge(target, options, { division, knowledge, recorder, named }, context);
+      const result = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
       const told = {
         evidence: evidenceOf(result, target, recorder, context),
         inForce: target.adapter.inForce ?? options.profile,

@@ -4,7 +4,7 @@ import { type Jobs, jobsOf, judgedOf } from './jobs.ts';
 import { inLanes } from './lanes.ts';
 import { judgeLiveScenarios } from './liveScenarios.ts';
 import { nothingGathered, resultOf } from './result.ts';
-import { scenariosEnd, tellProgress, type Underway } from './scenarios.ts';
+import { scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './scenarios.ts';
 import { keep, shrinkFindings } from './shrinkFindings.ts';
 import { addTally, putInOrder, tallyOf } from './tally.ts';
 import { type EndMs, endAfter, fairEnd, isOver } from './timeLimit.ts';
@@ -29,7 +29,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   }
   addEarlier(gathered, earlier);
   putInOrder(gathered);
-  await shrinkFindings(options, underway.judged, gathered, underway.endMs);
+  await shrinkFindings(options, underway.judged, gathered, shrinkingEnd(underway));
   return resultOf(options, gathered);
 }
 

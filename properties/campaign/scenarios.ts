@@ -28,8 +28,15 @@ export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOpti
   return { profile, suite: suites.join(','), length, capabilities, ...(topology === undefined ? {} : { topology }) };
 }
 
+/** When shrinking must end: the more has failed, the longer the report takes. */
+export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
+  return endMs - (options.reportMs?.(gathered.found.size) ?? 0);
+}
+
 /** When scenarios must end: what has failed needs time to be run again and shortened, unless it is known. */
-export function scenariosEnd({ options, gathered, endMs }: Underway): EndMs {
+export function scenariosEnd(underway: Underway): EndMs {
+  const { options, gathered } = underway;
+  const endMs = shrinkingEnd(underway);
   const isShrinking = [...gathered.found.values()].some((each) => isNew(options, each));
   return isShrinking
     ? endMs - Math.min(MOST_FOR_SHRINKING_MS[options.adapter.mode], SHARE_FOR_SHRINKING * (options.timeLimitMs ?? 0))
