@@ -80,7 +80,7 @@ class MemorySession implements SyncSession {
   #state: State;
   #shown: State;
   readonly #run: Run<State, StepResult>;
-  #touched = new Set<number>();
+  #touched = noTouch;
   #observation: Observation;
   readonly #indices = new Map<string, number>();
 
@@ -94,17 +94,21 @@ class MemorySession implements SyncSession {
   apply(command: Command, choices: readonly number[]): Outcome {
     const result = this.#run.keep(this.#run.attempt(command, choices));
     this.#state = result.state;
-    for (const ordinal of result.touched) this.#touched.add(ordinal);
+    if (result.touched.size > 0) this.#touch(result.touched);
     return result.outcome;
   }
 
   observe(): Observation {
-    const touched = this.#touched.size === 0 ? noTouch : [...this.#touched];
+    const touched = this.#touched;
     this.#observation = nextObservation(this.#state, this.#shown, this.#observation, touched);
-    for (const ordinal of touched) this.#index(ordinal);
+    for (let ordinal = this.#shown.tablets.size; ordinal < this.#state.tablets.size; ordinal += 1) this.#index(ordinal);
     this.#shown = this.#state;
-    if (touched.length > 0) this.#touched = new Set();
+    this.#touched = noTouch;
     return this.#observation;
+  }
+
+  #touch(ordinals: ReadonlySet<number>): void {
+    this.#touched = [...(this.#touched.length === 0 ? ordinals : new Set([...this.#touched, ...ordinals]))];
   }
 
   #index(ordinal: number): void {

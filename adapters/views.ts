@@ -49,7 +49,7 @@ export function nextObservation(
     scheduled: state.scheduled === shown.scheduled ? previous.scheduled : scheduledIds(state),
     ended: state.history === shown.history ? noRows : taskRows(state, newRows(state.history, shown.history)),
     slots: state.slots === shown.slots ? previous.slots : slotRows(state.slots),
-    hints: state.hints.length === 0 && shown.hints.length === 0 ? previous.hints : hintRows(state),
+    hints: isSameHints(state, shown) ? previous.hints : hintRows(state),
     load: state.statistics.load === shown.statistics.load ? previous.load : loadRows(state),
   };
 }
@@ -75,6 +75,16 @@ export function backendViews(state: State): BackendView[] {
 /** What disks hold is told when load statistics are made. */
 function isSameBackends(state: State, shown: State): boolean {
   return state.backends === shown.backends && state.statistics.usedBytes === shown.statistics.usedBytes;
+}
+
+/** A hint shows the time that it has left. */
+function isSameHints(state: State, shown: State): boolean {
+  const isUnchanged =
+    state.hints === shown.hints &&
+    state.nowMs === shown.nowMs &&
+    state.tables === shown.tables &&
+    state.databases === shown.databases;
+  return isUnchanged || state.hints.length + shown.hints.length === 0;
 }
 
 /** The tables as SHOW CREATE TABLE and SHOW PARTITIONS show them. */

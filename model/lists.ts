@@ -1,4 +1,4 @@
-// For the hot path, where the methods of arrays cost several times as much as these loops.
+// For the hot path, where the built-in ways cost several times as much as these loops.
 
 /** The same as `values.flatMap(listOf)`. */
 export function concatMap<T, U>(values: readonly T[], listOf: (value: T) => readonly U[]): U[] {
@@ -12,4 +12,13 @@ export function countOf<T>(values: readonly T[], counts: (value: T) => boolean):
   let count = 0;
   for (const value of values) if (counts(value)) count += 1;
   return count;
+}
+
+/** The same as `new Map(map)`. */
+export function copyOfMap<Key, Value>(map: ReadonlyMap<Key, Value>): Map<Key, Value> {
+  const copy = new Map<Key, Value>();
+  map.forEach((value, key) => {
+    copy.set(key, value);
+  });
+  return copy;
 }

@@ -83,8 +83,8 @@ export function replicaStatusRow(
     CommittedVersion: visibleVersion,
     SchemaHash: state.profile.columns === 'main' ? 0 : -1,
     VersionNum: -1,
-    IsBad: String(rules.shownBad(replica)),
-    IsSetBadForce: String(replica.setBadForce),
+    IsBad: rules.shownBad(replica) ? 'true' : 'false',
+    IsSetBadForce: replica.setBadForce ? 'true' : 'false',
     State: rules.shownState(replica),
     Status: rules.shownStatus(dead, rules.isShownBehind(replica, visibleVersion)),
   };

@@ -70,13 +70,18 @@ export function newReplica(
 
 /** The replica with other values in some fields. */
 export function replicaWith(replica: Replica, change: Partial<Replica>): Replica {
-  const copy: Replica = {
+  return Object.assign(withVersions(replica, replica), change);
+}
+
+/** The replica with these versions. */
+export function withVersions(replica: Replica, versions: ReplicaVersions): Replica {
+  return {
     id: replica.id,
     backendId: replica.backendId,
     pathHash: replica.pathHash,
-    version: replica.version,
-    lastFailedVersion: replica.lastFailedVersion,
-    lastSuccessVersion: replica.lastSuccessVersion,
+    version: versions.version,
+    lastFailedVersion: versions.lastFailedVersion,
+    lastSuccessVersion: versions.lastSuccessVersion,
     state: replica.state,
     bad: replica.bad,
     setBadForce: replica.setBadForce,
@@ -84,7 +89,6 @@ export function replicaWith(replica: Replica, change: Partial<Replica>): Replica
     watermark: replica.watermark,
     tooFarBehind: replica.tooFarBehind,
   };
-  return Object.assign(copy, change);
 }
 
 /** The tablet with other values in some fields. */

@@ -14,14 +14,14 @@ import { enqueue } from './tasks.ts';
  * and has none. Tablets outside `suspects` are known to be healthy, which is why a round need not look at them.
  */
 export function checkTablets(draft: Draft): void {
-  const waiting = new Set<number>();
+  const waiting: number[] = [];
   for (const ordinal of ordinalsIn(draft.state.suspects)) {
     const tablet = tabletAt(draft, ordinal);
     if (tablet === undefined || !remainsSuspect(draft, tablet, waiting)) {
       draft.state.suspects = removeOrdinal(draft.state.suspects, ordinal);
     }
   }
-  if (draft.state.config.hintsEndIdle) dropIdleHints(draft, waiting);
+  if (draft.state.config.hintsEndIdle) dropIdleHints(draft, new Set(waiting));
 }
 
 /** Whether a round of the checker would change anything. */
@@ -30,7 +30,7 @@ export function hasToCheck({ suspects, hints, config }: State): boolean {
 }
 
 /** @param waiting takes in the partition when the tablet needs a task and has none yet */
-function remainsSuspect(draft: Draft, tablet: Tablet, waiting: Set<number>): boolean {
+function remainsSuspect(draft: Draft, tablet: Tablet, waiting: number[]): boolean {
   const diagnosis = diagnosisOf(draft, tablet);
   if (diagnosis === undefined) return false;
   if (!draft.rules.needsTask(diagnosis)) {
@@ -40,7 +40,7 @@ function remainsSuspect(draft: Draft, tablet: Tablet, waiting: Set<number>): boo
   const sinceMs = tablet.unhealthySinceMs < 0 ? lastRoundMs(draft) : tablet.unhealthySinceMs;
   setUnhealthySince(draft, tablet, sinceMs);
   const isWaiting = !isQueued(draft, tablet);
-  if (isWaiting && draft.state.hints.length > 0) waiting.add(homeOf(draft.state, tablet)?.partition.id ?? -1);
+  if (isWaiting && draft.state.hints.length > 0) waiting.push(homeOf(draft.state, tablet)?.partition.id ?? -1);
   const isDue = isWaiting && draft.rules.checks(tablet.bucket) && isReady(draft, tablet, diagnosis, sinceMs);
   if (isDue && mayHaveSource(draft, tablet, diagnosis)) enqueue(draft, tablet, diagnosis);
   return true;

@@ -1,3 +1,4 @@
+import { copyOfMap } from '../lists.ts';
 import { pairKey } from '../pairKey.ts';
 import { freeSlot, type PathKey, type Slot, type SlotPool, slotOf, takeSlot } from './decisions/slots.ts';
 import type { Draft } from './draft.ts';
@@ -24,10 +25,7 @@ export function addPaths(draft: Draft, { id }: Pick<Backend, 'id'>, disks: reado
   const { balanceSlotsPerPath } = state.config;
   const keys = disks.map((disk) => slotKey({ backendId: id, pathHash: disk.pathHash }));
   const fresh = (pool: SlotPool, slots: number): SlotPool =>
-    new Map([
-      ...pool,
-      ...keys.map((key) => [key, rules.slotsOfNewPath(slots, pool.get(key))] satisfies [string, Slot]),
-    ]);
+    keys.reduce((grown, key) => grown.set(key, rules.slotsOfNewPath(slots, pool.get(key))), copyOfMap(pool));
   state.slots = fresh(state.slots, state.slotsPerPath);
   if (balanceSlotsPerPath > 0) state.balanceSlots = fresh(state.balanceSlots, balanceSlotsPerPath);
 }
@@ -96,7 +94,7 @@ function release(draft: Draft, type: Task['type'], end: CloneEnd): void {
 /** A step copies a pool once, however many clones begin and end in it. */
 function ownPool({ own }: Draft): (pool: SlotPool) => Map<PathKey, Slot> {
   return (pool) => {
-    if (own.slots === undefined || own.slots !== pool) own.slots = new Map(pool);
+    if (own.slots === undefined || own.slots !== pool) own.slots = copyOfMap(pool);
     return own.slots;
   };
 }

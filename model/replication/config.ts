@@ -45,8 +45,10 @@ function take(draft: Draft, { name, value: text }: Setting, starts: boolean): Ou
 
 function change(draft: Draft, changed: Partial<Config>, starts: boolean): void {
   draft.changes += 1;
-  draft.state.config = copyWith(draft.state.config, changed);
-  if (changed.slotsPerPath === undefined) return;
-  draft.state.config = copyWith(draft.state.config, { slotsPerPath: draft.rules.clampSlots(changed.slotsPerPath) });
+  const { slotsPerPath } = changed;
+  const clamped =
+    slotsPerPath === undefined ? changed : copyWith(changed, { slotsPerPath: draft.rules.clampSlots(slotsPerPath) });
+  draft.state.config = copyWith(draft.state.config, clamped);
+  if (slotsPerPath === undefined) return;
   if (starts || draft.state.config.slotsChange === 'atOnce') takeOverSlots(draft);
 }

@@ -6,9 +6,11 @@ export function blankCopy(backendId: number): Copy {
   return { backendId, version: 0, rowsets: [] };
 }
 
+const firstVersion: readonly Rowset[] = [{ first: 1, last: 1, loads: [] }];
+
 /** The copy of a new tablet: version 1 without rows (loads.md#replica-versions). */
 export function newCopy(backendId: number): Copy {
-  return { backendId, version: 1, rowsets: [{ first: 1, last: 1, loads: [] }] };
+  return { backendId, version: 1, rowsets: firstVersion };
 }
 
 /** The copy with one more rowset; versions that it already holds are not stored twice. */

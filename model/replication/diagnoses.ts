@@ -1,3 +1,4 @@
+import { memoizedLatest } from '../memo.ts';
 import type { Diagnosis } from './decisions/health.ts';
 import { backendById } from './draft.ts';
 import type { State, Tablet } from './state.ts';
@@ -45,10 +46,17 @@ function isAlike(one: Tablet, other: Tablet): boolean {
 
 /** Time alone changes a diagnosis when a mark for further repair ends, and when a backend has been silent for too long. */
 function expiryMs(state: State, { replicas }: Tablet): number {
-  const coming = (ms: number): number => (ms >= state.nowMs ? ms : Number.POSITIVE_INFINITY);
-  return replicas.reduce((soonestMs, { backendId, furtherRepairUntilMs }) => {
-    const backend = backendById(state, backendId);
-    const deadMs = backend?.alive === false ? backend.lastHeartbeatMs + state.config.backendDownToleranceMs : -1;
-    return Math.min(soonestMs, coming(furtherRepairUntilMs), coming(deadMs));
-  }, Number.POSITIVE_INFINITY);
+  const { nowMs, config } = state;
+  const hasSilent = !areAllAlive(state.backends);
+  let soonestMs = Number.POSITIVE_INFINITY;
+  for (const { backendId, furtherRepairUntilMs } of replicas) {
+    const backend = hasSilent ? backendById(state, backendId) : undefined;
+    const deadMs = backend?.alive === false ? backend.lastHeartbeatMs + config.backendDownToleranceMs : -1;
+    if (deadMs >= nowMs) soonestMs = Math.min(soonestMs, deadMs);
+    if (furtherRepairUntilMs >= nowMs) soonestMs = Math.min(soonestMs, furtherRepairUntilMs);
+  }
+  return soonestMs;
 }
+
+/** Whether every backend is believed to be alive. */
+export const areAllAlive = memoizedLatest((backends: State['backends']) => backends.every(({ alive }) => alive));

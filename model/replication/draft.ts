@@ -1,4 +1,5 @@
 import { copyWith } from '../copyWith.ts';
+import { copyOfMap } from '../lists.ts';
 import { addOrdinal, noOrdinals, type OrdinalSet, ordinalsIn, removeOrdinal } from '../ordinals.ts';
 import { at, set } from '../vector.ts';
 import { type Mutable, openState, tabletWith } from './change.ts';
@@ -121,7 +122,7 @@ function holdingOf(draft: Draft, backendId: number): OrdinalSet {
 }
 
 function putHolding({ own, state }: Draft, backendId: number, holding: OrdinalSet): void {
-  if (own.holdings === undefined || own.holdings !== state.holdings) own.holdings = new Map(state.holdings);
+  if (own.holdings === undefined || own.holdings !== state.holdings) own.holdings = copyOfMap(state.holdings);
   state.holdings = own.holdings.set(backendId, holding);
 }
 

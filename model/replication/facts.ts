@@ -5,7 +5,7 @@ import {
   type ReplicaFacts,
   type TabletFacts,
 } from './decisions/health.ts';
-import { keepDiagnosis, knownDiagnosis } from './diagnoses.ts';
+import { areAllAlive, keepDiagnosis, knownDiagnosis } from './diagnoses.ts';
 import { type Draft, placeOfBackend, tableById } from './draft.ts';
 import type { Backend, Partition, Replica, State, Table, Tablet } from './state.ts';
 
@@ -60,7 +60,7 @@ let latest:
 
 /** The facts of all backends; a round judges many tablets at the same moment, so the latest ones are kept. */
 function clusterFacts({ backends, nowMs }: State): readonly BackendFacts[] {
-  if (latest?.of !== backends || (latest.nowMs !== nowMs && !latest.facts.every(({ alive }) => alive))) {
+  if (latest?.of !== backends || (latest.nowMs !== nowMs && !areAllAlive(backends))) {
     latest = { of: backends, nowMs, facts: backends.map((backend) => backendFacts(nowMs, backend)) };
   }
   return latest.facts;

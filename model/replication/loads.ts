@@ -1,8 +1,8 @@
 import { copyWith } from '../copyWith.ts';
 import type { BeginLoad, Load, Outcome } from '../scenario.ts';
-import { partitionWith, replicaWith, tabletWith } from './change.ts';
+import { partitionWith, replicaWith, tabletWith, withVersions } from './change.ts';
 import { withRowset } from './copies.ts';
-import { hasPublished, type ReplicaVersions } from './decisions/versions.ts';
+import { hasPublished } from './decisions/versions.ts';
 import {
   backendById,
   copyOn,
@@ -342,9 +342,4 @@ function publishInPart(draft: Draft, table: Table, transaction: LoadTransaction,
 
 function forget(draft: Draft, transaction: LoadTransaction): void {
   draft.state.loads = draft.state.loads.filter((other) => other.id !== transaction.id);
-}
-
-function withVersions(replica: Replica, versions: ReplicaVersions): Replica {
-  const { version, lastFailedVersion, lastSuccessVersion } = versions;
-  return replicaWith(replica, { version, lastFailedVersion, lastSuccessVersion });
 }

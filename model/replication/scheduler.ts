@@ -54,10 +54,12 @@ export function nextAgingMs(draft: Draft): number {
 /** A task that has waited long rises one priority (R21; scheduler.md#priorities). */
 function aged(draft: Draft, task: Task): Task {
   const { nowMs, config } = draft.state;
-  if (task.lastAdjustedMs < 0) return taskWith(task, { lastAdjustedMs: nowMs });
-  if (!draft.rules.isAged(nowMs - task.lastAdjustedMs, config.priorityAgingMs)) return task;
-  const priority = draft.rules.raisePriority(task.priority, task.originalPriority);
-  return taskWith(task, { lastAdjustedMs: nowMs, priority });
+  const isNew = task.lastAdjustedMs < 0;
+  if (!isNew && !draft.rules.isAged(nowMs - task.lastAdjustedMs, config.priorityAgingMs)) return task;
+  const adjusted = openTask(task);
+  adjusted.lastAdjustedMs = nowMs;
+  if (!isNew) adjusted.priority = draft.rules.raisePriority(task.priority, task.originalPriority);
+  return adjusted;
 }
 
 function visit(draft: Draft, waiting: Task): void {

@@ -90,10 +90,15 @@ export function putTask(draft: Draft, task: Task): void {
   else draft.state.running = draft.state.running.map(replaced);
 }
 
+/** The same list if it does not have the task, so that its rows are not made and judged again. */
+function without(tasks: readonly Task[], { id }: Task): readonly Task[] {
+  return tasks.some((other) => other.id === id) ? tasks.filter((other) => other.id !== id) : tasks;
+}
+
 /** Moves a task from the queue to the running ones. */
 export function start(draft: Draft, task: Task): void {
   draft.changes += 1;
-  draft.state.pending = draft.state.pending.filter((other) => other.id !== task.id);
+  draft.state.pending = without(draft.state.pending, task);
   draft.state.running = [...draft.state.running, task];
 }
 
@@ -131,8 +136,8 @@ export function end(draft: Draft, task: Task, ended: TaskState, message: string)
   draft.changes += 1;
   if (task.state === 'RUNNING' && rules.releasesSlots(ended, task.type)) releaseSlots(draft, task);
   if (task.state === 'PENDING' && ended !== 'FINISHED' && !rules.purgeKeepsSlots()) freeAllSlots(draft);
-  state.pending = state.pending.filter((other) => other.id !== task.id);
-  state.running = state.running.filter((other) => other.id !== task.id);
+  state.pending = without(state.pending, task);
+  state.running = without(state.running, task);
   if (rules.freesTablet(ended, task.type)) ownScheduled(draft).delete(task.ordinal);
   if (ended !== 'FINISHED' && rules.removesUnfinishedCopy(ended, task.type)) removeUnfinishedCopy(draft, task);
   const row = openTask(task);

@@ -1,3 +1,4 @@
+import { copyOfMap } from '../lists.ts';
 import { pairKey } from '../pairKey.ts';
 import type { Medium } from '../scenario.ts';
 import type { Mutable } from './change.ts';
@@ -57,7 +58,7 @@ const none: readonly Replica[] = [];
 
 function enter(draft: Draft, replica: Replica, medium: Medium, sign: 1 | -1, rowBytes: number): void {
   addBytes(draft, replica.pathHash, sign * bytesAt(replica.version, rowBytes));
-  draft.own.replicaCounts ??= new Map(draft.state.replicaCounts);
+  draft.own.replicaCounts ??= copyOfMap(draft.state.replicaCounts);
   draft.state.replicaCounts = draft.own.replicaCounts;
   add(draft.own.replicaCounts, countKey(replica.backendId, mediumCounted(draft, replica, medium)), sign);
 }
@@ -71,7 +72,7 @@ export function mediumCounted({ rules, state }: Draft, { backendId, pathHash }: 
 
 function addBytes(draft: Draft, pathHash: string, bytes: number): void {
   if (bytes === 0) return;
-  draft.own.usedBytes ??= new Map(draft.state.usedBytes);
+  draft.own.usedBytes ??= copyOfMap(draft.state.usedBytes);
   draft.state.usedBytes = draft.own.usedBytes;
   add(draft.own.usedBytes, pathHash, bytes);
 }

@@ -1,6 +1,4 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
-import { countOf } from '../../model/lists.ts';
-import { pairKey } from '../../model/pairKey.ts';
 import type { Medium } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
@@ -132,7 +130,7 @@ function judgeCoefficients(
 
 /** Replicas by backend and medium as they are, kept up to date tablet by tablet. */
 interface Counts {
-  readonly of: Map<string, number>;
+  readonly of: Readonly<Record<Medium, Map<string, number>>>;
   readonly mediums: Map<number, Medium>;
   backends: readonly BackendView[];
   changedMs: number;
@@ -143,7 +141,7 @@ interface Counts {
 
 function watchCounts(): Watcher {
   const counts: Counts = {
-    of: new Map(),
+    of: { HDD: new Map(), SSD: new Map() },
     mediums: new Map(),
     backends: [],
     changedMs: 0,
@@ -166,16 +164,16 @@ function watchCounts(): Watcher {
 
 /** Whether new statistics count all replicas already, of which there must be some. */
 function areCounted({ backends, load }: Observation, { of }: Counts): boolean {
-  const right = new Set<string>();
+  let hasAny = false;
   for (const medium of mediums) {
-    for (const { BeId, ReplicaNum } of load[medium]) {
-      const key = mediumOnBackend(BeId, medium);
-      const count = of.get(key) ?? 0;
-      if (count > 0 && ReplicaNum === count + (backends.find(({ id }) => id === BeId)?.foreignReplicas ?? 0))
-        right.add(key);
+    for (const [backendId, count] of of[medium]) {
+      if (count <= 0) continue;
+      const held = count + (backends.find(({ id }) => id === backendId)?.foreignReplicas ?? 0);
+      if (!load[medium].some(({ BeId, ReplicaNum }) => BeId === backendId && ReplicaNum === held)) return false;
+      hasAny = true;
     }
   }
-  return right.size > 0 && right.size === countOf([...of.values()], (count) => count > 0);
+  return hasAny;
 }
 
 /** Statistics may leave out a backend that takes no replicas, but must not offer it. */
@@ -209,7 +207,7 @@ function addsUp(
     (sum, medium) => sum + (load[medium].find(({ BeId }) => BeId === id)?.ReplicaNum ?? 0),
     0,
   );
-  const held = mediums.reduce((sum, medium) => sum + (of.get(mediumOnBackend(id, medium)) ?? 0), foreignReplicas);
+  const held = mediums.reduce((sum, medium) => sum + (of[medium].get(id) ?? 0), foreignReplicas);
   const unfinished = running.filter((task) => task.DestBe === id && Tasks.addsReplica(task)).length;
   return shown === held || shown === held - unfinished || (shown < held && disks.some(({ online }) => !online));
 }
@@ -230,7 +228,7 @@ function judgeCount(seen: Observation, say: Say, counts: Counts, medium: Medium,
   // It is not shown on which disks the replicas of other users are.
   if (foreignReplicas > 0 && disks.some((disk) => disk.medium !== medium)) return;
   say.exercised();
-  const count = foreignReplicas + (of.get(mediumOnBackend(row.BeId, medium)) ?? 0);
+  const count = foreignReplicas + (of[medium].get(row.BeId) ?? 0);
   if (row.ReplicaNum === count || (dropped && row.ReplicaNum > count) || addsUp(seen, counts, backend)) return;
   say.violated(
     'old statistics',
@@ -260,14 +258,8 @@ function follow({ command, before, after }: Step, counts: Counts): void {
 }
 
 function enter({ of }: Counts, tablet: TabletView | undefined, medium: Medium, by: 1 | -1): void {
-  for (const { BackendId } of tablet?.replicas ?? []) {
-    const key = mediumOnBackend(BackendId, medium);
-    of.set(key, (of.get(key) ?? 0) + by);
-  }
-}
-
-function mediumOnBackend(backendId: string, medium: Medium): string {
-  return pairKey(backendId, medium);
+  const counts = of[medium];
+  for (const { BackendId } of tablet?.replicas ?? []) counts.set(BackendId, (counts.get(BackendId) ?? 0) + by);
 }
 
 /** Whether the same paths are there, and others have as much on them: how full they are does not matter here. */

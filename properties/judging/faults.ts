@@ -54,7 +54,9 @@ export function takesWrites(ledger: Ledger, backend: string): boolean {
   return !ledger.crashed.has(backend) && !ledger.dropped.has(backend) && !ledger.writesFail.has(backend);
 }
 
+const latestPlace = memoizedLatest(placeOf);
+
 /** Whether the kit may have destroyed the data that this backend holds of the tablet. */
 export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): boolean {
-  return ledger.lost.size > 0 && ledger.lost.has(pairKey(placeOf(tablet), backend));
+  return ledger.lost.size > 0 && ledger.lost.has(pairKey(latestPlace(tablet), backend));
 }

@@ -4,6 +4,7 @@ import type { Command } from '../../model/scenario.ts';
 import type { Ledger } from './ledger.ts';
 
 const queueLimitNames = ['tablet_sched_max_scheduling_tablets', 'max_scheduling_tablets'];
+const balanceSwitchNames = ['tablet_sched_disable_balance', 'disable_balance'];
 const slotNames = ['tablet_sched_slot_num_per_path', 'schedule_slot_num_per_path'];
 const minTimeoutNames = ['tablet_sched_min_clone_task_timeout_sec', 'min_clone_task_timeout_sec'];
 const maxTimeoutNames = ['tablet_sched_max_clone_task_timeout_sec', 'max_clone_task_timeout_sec'];
@@ -18,7 +19,7 @@ export function configured({ config }: Ledger, names: readonly string[]): string
 
 /** Whether balancing was switched off. */
 export function isBalancingOff(ledger: Ledger): boolean {
-  return configured(ledger, ['tablet_sched_disable_balance', 'disable_balance'])?.toLowerCase() === 'true';
+  return configured(ledger, balanceSwitchNames)?.toLowerCase() === 'true';
 }
 
 /** How many tasks may wait or run before the checker holds back, as it was configured last. */

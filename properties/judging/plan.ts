@@ -19,8 +19,9 @@ type SayOf = (property: Property, nth: number) => Say;
 
 /** A property, or a watcher in its place, and how it speaks. */
 interface Entry<S, Tablet = undefined> {
-  /** Bound, because looking a method up in a hundred differently shaped properties costs more than many of them do. */
+  /** Kept here, because looking a method up in a hundred differently shaped properties costs more than many of them do. */
   readonly judge: (step: S, say: Say, before: Tablet, after: Tablet) => void;
+  readonly property: Property;
   readonly say: Say;
 }
 
@@ -42,12 +43,11 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf): Plan<
   properties.forEach((property, nth) => {
     if (property.form === 'law' || property.of === 'sharedData') return;
     const say = sayOf(property, nth);
-    if (property.form === 'outcome') outcomes.add({ judge: property.judge.bind(property), say }, property.on);
-    else if (property.form === 'eventually') seen.all.add({ judge: property.start(), say });
-    else if (property.form === 'step')
-      both[property.of].add({ judge: property.judge.bind(property), say }, property.only);
-    else if (property.of === 'tasks') tasks.push({ judge: property.judge.bind(property), say });
-    else seen.tablet.add({ judge: (step, to, _, after) => property.judge(step, to, after), say });
+    if (property.form === 'outcome') outcomes.add({ judge: property.judge, property, say }, property.on);
+    else if (property.form === 'eventually') seen.all.add({ judge: property.start(), property, say });
+    else if (property.form === 'step') both[property.of].add({ judge: property.judge, property, say }, property.only);
+    else if (property.of === 'tasks') tasks.push({ judge: property.judge, property, say });
+    else seen.tablet.add({ judge: (step, to, _, after) => property.judge(step, to, after), property, say });
   });
   both.tablet.putFirst(seen.tablet.general);
   for (const watcher of seen.all.general) both.all.add(watcher);
@@ -76,7 +76,7 @@ function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step): 
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
     if (was === undefined || is === undefined) continue;
-    for (const { judge, say } of entries) judge(step, say, was, is);
+    for (const { judge, property, say } of entries) judge.call(property, step, say, was, is);
   }
 }
 
@@ -104,8 +104,8 @@ export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf): P
   properties.forEach((property, nth) => {
     if (property.form === 'law' || property.of !== 'sharedData') return;
     const say = sayOf(property, nth);
-    if (property.form === 'outcome') outcomes.add({ judge: property.judge.bind(property), say }, property.on);
-    else all.push({ judge: pausing(property), say });
+    if (property.form === 'outcome') outcomes.add({ judge: property.judge, property, say }, property.on);
+    else all.push({ judge: pausing(property), property, say });
   });
   const judgeOutcome = (step: SharedDataStep): void => judgeEach(outcomes.of(step.command.do), step);
   return {
@@ -131,5 +131,5 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
 }
 
 function judgeEach<S>(entries: readonly Entry<S>[], step: S): void {
-  for (const { judge, say } of entries) judge(step, say, undefined, undefined);
+  for (const { judge, property, say } of entries) judge.call(property, step, say, undefined, undefined);
 }

@@ -110,7 +110,8 @@ function isFinishedClone(task: TaskRow): boolean {
 /** Clones that have finished in this step, with the replica that each has made or repaired. */
 const finishedIn = memoizedLatest(({ after }: Step) => {
   const finished: { readonly task: TaskRow; readonly replicaId: string }[] = [];
-  for (const task of after.ended.filter(isFinishedClone)) {
+  for (const task of after.ended) {
+    if (!isFinishedClone(task)) continue;
     const row = Tablets.rowOn(Cluster.tabletWithId(after, task.TabletId), task.DestBe);
     if (row !== undefined) finished.push({ task, replicaId: row.ReplicaId });
   }

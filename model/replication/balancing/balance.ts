@@ -1,3 +1,4 @@
+import { countOf } from '../../lists.ts';
 import type { Draft } from '../draft.ts';
 import { enqueueMove } from '../tasks.ts';
 import { movesByDiskAndTablet } from './moveByCount.ts';
@@ -25,8 +26,8 @@ function selectMoves(draft: Draft): void {
   const { state, rules } = draft;
   if (!rules.balances(state.config.disableBalance)) return;
   if ([...state.pending, ...state.running].some(({ type }) => type === 'BALANCE')) return;
-  const failed = state.history.filter(({ type, state: ended }) => type === 'BALANCE' && ended !== 'FINISHED');
-  if (!rules.balancesAfter(failed.length)) return;
+  const failed = countOf(state.history, ({ type, state: ended }) => type === 'BALANCE' && ended !== 'FINISHED');
+  if (!rules.balancesAfter(failed)) return;
   const most = rules.mostMoves(state.config.maxBalancingTablets);
   const moves = state.config.balanceBy === 'loadScore' ? movesByScore(draft, most) : movesByDiskAndTablet(draft, most);
   for (const move of moves) enqueueMove(draft, move.tablet, move);

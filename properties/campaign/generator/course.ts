@@ -40,6 +40,8 @@ export function follow<State, Result extends { readonly state: State }>(
   const commands: Command[] = [];
   const choices: number[][] = [];
   const steps: RecordedStep<Result>[] = [];
+  // At once, so that the states of the run before are garbage while this one is drawn.
+  runs.remember(plan.topology, { profile, start, steps });
   const course = {
     state: start,
     commands,
@@ -58,7 +60,6 @@ export function follow<State, Result extends { readonly state: State }>(
     course.take(command);
   }
   if (plan.settles) settle(course);
-  runs.remember(plan.topology, { profile, start, steps });
   return { topology: plan.topology, commands, choices };
 }
 
