@@ -1,7 +1,7 @@
 import { homeOf } from '../model/replication/facts.ts';
 import { nameOf } from '../model/replication/names.ts';
 import { hintRows, loadRows, replicaStatusRows, slotRows, taskRow } from '../model/replication/show.ts';
-import type { State, Table, Tablet, Task } from '../model/replication/state.ts';
+import type { Backend, State, Table, Tablet, Task } from '../model/replication/state.ts';
 import { reportedFreeBytes } from '../model/replication/usage.ts';
 import { at, emptyVector, set, type Vector } from '../model/vector.ts';
 import type { TaskRow } from '../model/views/replication.ts';
@@ -39,8 +39,9 @@ export function nextObservation(
 ): Observation {
   return {
     nowMs: state.nowMs,
-    backends: isSameBackends(state, shown) ? previous.backends : backendViews(state),
-    tables: state.tables === shown.tables ? previous.tables : renewedTables(state, shown, previous.tables),
+    backends: isSameBackends(state, shown) ? previous.backends : renewedBackends(state, shown, previous.backends),
+    tables:
+      state.tables === shown.tables ? previous.tables : renewed(state.tables, shown.tables, previous.tables, tableView),
     tablets: touched.length === 0 ? previous.tablets : withViews(state, previous.tablets, touched),
     indices: previous.indices,
     touched,
@@ -56,7 +57,16 @@ export function nextObservation(
 
 /** The backends as SHOW PROC '/backends' shows them. */
 export function backendViews(state: State): BackendView[] {
-  return state.backends.map((backend) => ({
+  return state.backends.map((backend) => backendView(state, backend));
+}
+
+function renewedBackends(state: State, shown: State, previous: readonly BackendView[]): readonly BackendView[] {
+  if (state.statistics.usedBytes !== shown.statistics.usedBytes) return backendViews(state);
+  return renewed(state.backends, shown.backends, previous, (backend) => backendView(state, backend));
+}
+
+function backendView(state: State, backend: Backend): BackendView {
+  return {
     name: backend.name,
     id: String(backend.id),
     alive: backend.alive,
@@ -69,7 +79,7 @@ export function backendViews(state: State): BackendView[] {
       freeBytes: reportedFreeBytes(state, disk),
       online: disk.online,
     })),
-  }));
+  };
 }
 
 /** What disks hold is told when load statistics are made. */
@@ -109,12 +119,14 @@ function tableView(table: Table): TableView {
   };
 }
 
-/** Views of tables that are what they were are the same objects as before. */
-function renewedTables(state: State, shown: State, previous: readonly TableView[]): readonly TableView[] {
-  return state.tables.map((table, nth) => {
-    const view = shown.tables[nth] === table ? previous[nth] : undefined;
-    return view ?? tableView(table);
-  });
+/** The views of a list. What is as it was, and in the same place, keeps its view. */
+function renewed<T, View>(
+  now: readonly T[],
+  shown: readonly T[],
+  views: readonly View[],
+  viewOf: (value: T) => View,
+): readonly View[] {
+  return now.map((value, nth) => (shown[nth] === value ? views[nth] : undefined) ?? viewOf(value));
 }
 
 function withViews(
@@ -122,13 +134,13 @@ function withViews(
   views: Vector<TabletView | undefined>,
   touched: readonly number[],
 ): Vector<TabletView | undefined> {
-  let renewed = views;
-  while (renewed.size < state.tablets.size) renewed = set<TabletView | undefined>(renewed, renewed.size, undefined);
+  let next = views;
+  while (next.size < state.tablets.size) next = set<TabletView | undefined>(next, next.size, undefined);
   for (const ordinal of touched) {
     const tablet = at(state.tablets, ordinal);
-    renewed = set(renewed, ordinal, tablet === undefined ? undefined : tabletView(state, tablet));
+    next = set(next, ordinal, tablet === undefined ? undefined : tabletView(state, tablet));
   }
-  return renewed;
+  return next;
 }
 
 /** A tablet as ADMIN SHOW REPLICA STATUS shows it; undefined when its table is gone. */

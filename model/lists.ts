@@ -22,3 +22,30 @@ export function copyOfMap<Key, Value>(map: ReadonlyMap<Key, Value>): Map<Key, Va
   });
   return copy;
 }
+
+/** The same as `values.filter(stays)`, but the list itself if all of it stays. */
+export function keptOf<T>(values: readonly T[], stays: (value: T) => boolean): readonly T[] {
+  let kept: T[] | undefined;
+  let seen = 0;
+  for (const value of values) {
+    if (stays(value)) kept?.push(value);
+    else kept ??= values.slice(0, seen);
+    seen += 1;
+  }
+  return kept ?? values;
+}
+
+/** The same as `values.map(change)`, but the list itself if nothing changes. */
+export function updated<T>(values: readonly T[], change: (value: T) => T): readonly T[] {
+  let changed: T[] | undefined;
+  let place = 0;
+  for (const value of values) {
+    const next = change(value);
+    if (next !== value) {
+      changed ??= values.slice();
+      changed[place] = next;
+    }
+    place += 1;
+  }
+  return changed ?? values;
+}

@@ -1,4 +1,5 @@
 import { copyWith } from '../copyWith.ts';
+import { memoizedLatest } from '../memo.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus } from '../scenario.ts';
 import { backendWith, replicaWith } from './change.ts';
 import { addPaths, removePaths } from './cloneSlots.ts';
@@ -265,8 +266,12 @@ export function heartbeat(draft: Draft): void {
 export function hasNews(draft: Draft): boolean {
   if (draft.state.lost.some(({ ordinal, backendId }) => unreported(draft, ordinal, backendId) !== undefined))
     return true;
-  return draft.state.backends.some((backend) => backend.running !== backend.alive);
+  return hasUnnoticed(draft.state.backends);
 }
+
+const hasUnnoticed = memoizedLatest((backends: readonly Backend[]) =>
+  backends.some(({ running, alive }) => running !== alive),
+);
 
 function reportLost(draft: Draft, ordinal: number, backendId: number): void {
   const tablet = tabletAt(draft, ordinal);

@@ -49,7 +49,7 @@ export function freeAllSlots(draft: Draft): void {
 
 /** Whether a task of this kind could occupy a slot of this path now (R29, R31). */
 export function isFree(draft: Draft, end: CloneEnd, type: Task['type']): boolean {
-  const slot = slotOf(draft.state[poolOf(draft, type)], slotKey(end));
+  const slot = slotOf(poolOf(draft, type) === 'slots' ? draft.state.slots : draft.state.balanceSlots, slotKey(end));
   return slot !== undefined && draft.rules.hasFreeSlot(slot);
 }
 

@@ -131,13 +131,14 @@ function finish(draft: Draft, task: Task): void {
     fail(draft, task, tablet, replica, copied);
     return;
   }
-  putTablet(draft, withCopy(tablet, copied));
+  const filled = withCopy(tablet, copied);
+  putTablet(draft, filled);
   if (!draft.rules.acceptsReport(copied.version, task.visibleVersion)) {
     const versions = `${copied.version}, task visible version: ${task.visibleVersion}`;
     failRunning(draft, task, `the clone replica's version is stale. ${versions}`);
     return;
   }
-  accept(draft, task, withCopy(tablet, copied), replica, copied.version);
+  accept(draft, task, filled, replica, copied.version);
   end(draft, task, 'FINISHED', '');
   if (task.type === 'BALANCE') rememberMoved(draft, task, tablet);
   if (destinationOf(draft, task)?.faults.reportsTwice === true) {

@@ -41,11 +41,19 @@ export function cloned(
   version: number,
   loadsOf: (rowset: Rowset) => readonly string[],
 ): Copy {
+  const isAsIs = (rowset: Rowset): boolean => rowset.first <= version && loadsOf(rowset) === rowset.loads;
+  // The usual full clone, which need not be put together rowset by rowset.
+  if (destination.rowsets.length === 0 && destination.version === 0 && hasNoGap(source) && source.rowsets.every(isAsIs))
+    return { backendId: destination.backendId, version: source.version, rowsets: source.rowsets };
   let copy = destination;
   for (const rowset of source.rowsets) {
     if (rowset.first <= version) copy = withRowset(copy, arrived(rowset, loadsOf(rowset)));
   }
   return copy;
+}
+
+function hasNoGap({ version, rowsets }: Copy): boolean {
+  return rowsets.reduce((reached, { first, last }) => (first === reached + 1 ? last : -2), 0) === version;
 }
 
 function arrived(rowset: Rowset, loads: readonly string[]): Rowset {

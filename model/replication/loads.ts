@@ -1,4 +1,5 @@
 import { copyWith } from '../copyWith.ts';
+import { keptOf, updated } from '../lists.ts';
 import type { BeginLoad, Load, Outcome } from '../scenario.ts';
 import { partitionWith, replicaWith, tabletWith, withVersions } from './change.ts';
 import { withRowset } from './copies.ts';
@@ -45,7 +46,7 @@ export function beginLoad(draft: Draft, command: BeginLoad | Load): Outcome {
     const replicationNum = rules.replicationNumOf(partition?.replicationNum ?? 0, table.replicationNum);
     const quorum = rules.quorumSize(replicationNum, table.writeQuorum);
     for (const tablet of partition === undefined ? [] : tabletsOf(draft, partition)) {
-      const targets = tablet.replicas.filter((replica) => isTarget(draft, replica));
+      const targets = keptOf(tablet.replicas, (replica) => isTarget(draft, replica));
       if (!rules.admitsLoad(targets.length, quorum, replicationNum)) {
         return refused(lostReplicas(draft.state, tablet, targets.length, quorum));
       }
@@ -161,7 +162,7 @@ function successesOf(
   for (const { ordinal, written } of transaction.writes) {
     const tablet = tabletAt(draft, ordinal);
     if (tablet === undefined) continue;
-    const replicas = tablet.replicas.filter((replica) => isSuccess(replica, tablet, written.includes(replica.id)));
+    const replicas = keptOf(tablet.replicas, (replica) => isSuccess(replica, tablet, written.includes(replica.id)));
     const ofPartition = table.partitions[tablet.partition]?.replicationNum ?? 0;
     const quorum = rules.quorumSize(rules.replicationNumOf(ofPartition, table.replicationNum), table.writeQuorum);
     successes.push({ tablet, replicas, counts: { acknowledged: replicas.length, quorum } });
@@ -209,7 +210,7 @@ function publish(draft: Draft, transaction: LoadTransaction): boolean {
   if (table === undefined || !isNext(draft, table, transaction)) return false;
   for (const write of transaction.writes) publishWhereStored(draft, transaction, write);
   const ready = holders(draft, table, transaction);
-  const counted = ready.filter(({ tablet }) =>
+  const counted = keptOf(ready, ({ tablet }) =>
     draft.rules.publicationCovers('quorum', transaction.partitions.indexOf(tablet.partition)),
   );
   if (!draft.rules.loadSucceeds(counted.map((success) => success.counts))) return false;
@@ -249,18 +250,16 @@ function publishWhereStored(draft: Draft, transaction: LoadTransaction, { ordina
   const version = versionIn(transaction, tablet);
   const rowset = { first: version, last: version, loads: [transaction.label] };
   let { copies } = tablet;
-  const replicas = tablet.replicas.map((replica) => {
+  const replicas = updated(tablet.replicas, (replica) => {
     if (!written.includes(replica.id)) return replica;
     const copy = publishedCopy(draft, tablet, replica, rowset);
     if (copy === undefined) return replica;
-    if (copy !== copyOn(tablet, replica.backendId))
-      copies = copies.map((other) => (other.backendId === copy.backendId ? copy : other));
+    copies = updated(copies, (other) => (other.backendId === copy.backendId ? copy : other));
     const isNew = hasAllBefore(draft, replica, version) && !hasPublished(replica, version);
     return isNew ? withVersions(replica, draft.rules.afterPublish(replica, version, true)) : replica;
   });
-  if (replicas.some((replica, nth) => replica !== tablet.replicas[nth]))
+  if (replicas !== tablet.replicas || copies !== tablet.copies)
     putTablet(draft, tabletWith(tablet, { replicas, copies }));
-  else if (copies !== tablet.copies) putTablet(draft, tabletWith(tablet, { copies }));
 }
 
 /** Whether a replica lacks nothing that was committed before this version; what it has missed since does not matter here. */

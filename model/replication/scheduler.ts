@@ -1,4 +1,5 @@
 import { unreachable } from '../exhaustive.ts';
+import { keptOf, updated } from '../lists.ts';
 import { at } from '../vector.ts';
 import { moveReplica } from './balancing/moveReplica.ts';
 import { openTask, taskWith } from './change.ts';
@@ -19,7 +20,7 @@ import { bytesToPlace } from './usage.ts';
 /** One round of the tablet scheduler (R09): every waiting task is visited, in order of priority. */
 export function scheduleTasks(draft: Draft): void {
   if (draft.state.pending.length === 0) return;
-  draft.state.pending = draft.state.pending.map((task) => aged(draft, task));
+  draft.state.pending = updated(draft.state.pending, (task) => aged(draft, task));
   for (const task of inOrder(draft)) {
     visit(draft, task);
     if (!draft.rules.goesOnAfterBusy() && isBusy(draft, task)) return;
@@ -122,12 +123,12 @@ function visited(waiting: Task, status: Task['status'], partition: Partition, no
 /** R07: a lagging replica gets the versions that it lacks, on its own backend. */
 function repairInPlace(draft: Draft, task: Task, tablet: Tablet): void {
   const lagging = laggingReplicas(draft, tablet, task.visibleVersion);
-  const able = lagging.filter((candidate) => canGain(draft, tablet, task.visibleVersion, candidate));
+  const able = keptOf(lagging, (candidate) => canGain(draft, tablet, task.visibleVersion, candidate));
   if (lagging.length > 0 && able.length === 0 && needsRoomToPublish(draft, tablet)) {
     makeRoom(draft, task, tablet);
     return;
   }
-  const free = able.filter((candidate) => isFree(draft, endOf(candidate), 'REPAIR'));
+  const free = keptOf(able, (candidate) => isFree(draft, endOf(candidate), 'REPAIR'));
   const replica = pick(draft, draft.state.config.replicaBy === 'any' ? draft.rules.repairsFirst(free) : free);
   if (replica === undefined) {
     retry(draft, task, able.length > 0 ? PATH_BUSY : lagging.length > 0 ? NOTHING_NEWER : NOTHING_LAGS);

@@ -15,7 +15,7 @@ export function enqueue(draft: Draft, tablet: Tablet, { status, priority }: Diag
   const queued = Math.max(state.pending.length, state.running.length);
   if (!rules.admitsTask(queued, state.config.maxSchedulingTablets, urgent)) return;
   const origin = urgent ? rules.hintedPriority(priority) : priority;
-  queue(draft, Object.assign(newTask(draft, tablet), { status, originalPriority: origin, priority: origin }));
+  queue(draft, newTask(draft, tablet, status, origin));
 }
 
 /** Puts a move into the queue (R27). */
@@ -50,17 +50,22 @@ function addToHistory({ own, state, rules }: Draft, task: Task): void {
   own.history.push(task);
 }
 
-/** A repair task about which nothing is known yet. */
-export function newTask(draft: Draft, tablet: Tablet): Task {
+/** A repair task that has not been tried yet. */
+export function newTask(
+  draft: Draft,
+  tablet: Tablet,
+  status: Task['status'] = 'HEALTHY',
+  priority: Task['priority'] = 'LOW',
+): Task {
   return {
     id: takeId(draft),
     ordinal: tablet.ordinal,
     tabletId: tablet.id,
     type: 'REPAIR',
-    status: 'HEALTHY',
+    status,
     state: 'PENDING',
-    originalPriority: 'LOW',
-    priority: 'LOW',
+    originalPriority: priority,
+    priority,
     source: undefined,
     destination: undefined,
     clone: undefined,

@@ -1,5 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap } from '../../model/lists.ts';
+import { concatMap, keptOf } from '../../model/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { backendWithId, tabletsIn } from './cluster.ts';
 
@@ -32,8 +32,8 @@ export function isBad(row: ReplicaStatusRow): boolean {
   return row.IsBad !== 'false' && row.IsBad.toLowerCase() === 'true';
 }
 
-export function completeRows(tablet: TabletView): ReplicaStatusRow[] {
-  return tablet.replicas.filter((row) => isComplete(row, tablet.visibleVersion));
+export function completeRows(tablet: TabletView): readonly ReplicaStatusRow[] {
+  return keptOf(tablet.replicas, (row) => isComplete(row, tablet.visibleVersion));
 }
 
 /** Whether two views of a tablet list the same replicas on the same backends. */

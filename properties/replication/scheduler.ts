@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { countOf } from '../../model/lists.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
@@ -250,17 +251,15 @@ function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletVi
   const isLost = (row: ReplicaStatusRow): boolean =>
     Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.before, row.BackendId));
   // While nobody could know that a copy is gone, removing another one was not wrong.
-  if (complete.some(isLost)) return;
-  const sound = complete.filter(
+  if (step.ledger.lost.size > 0 && complete.some(isLost)) return;
+  const sound = countOf(
+    complete,
     (row) => row.Status === 'OK' && !step.ledger.crashed.has(Cluster.backendName(step.before, row.BackendId)),
   );
-  if (sound.length === 0 || mayForceOut(step, after)) return;
+  if (sound === 0 || mayForceOut(step, after)) return;
   say.exercised();
   if (Tablets.completeRows(after).length === 0)
-    say.violated(
-      'last copy removed',
-      `${Tablets.describe(after)} had ${sound.length} complete replicas and has none now`,
-    );
+    say.violated('last copy removed', `${Tablets.describe(after)} had ${sound} complete replicas and has none now`);
 }
 
 /** A load that becomes visible meanwhile, or a loss that is noticed, may leave fewer complete replicas than the scheduler counted. */

@@ -1,3 +1,4 @@
+import { keptOf } from '../../lists.ts';
 import { memoizedLatest } from '../../memo.ts';
 import type { Medium } from '../../scenario.ts';
 import { isFree } from '../cloneSlots.ts';
@@ -22,7 +23,7 @@ export function endOf({ backendId, pathHash }: Replica): CloneEnd {
 
 /** The paths of a backend that can take so many bytes; in releases the emptiest first. */
 export function pathsFor({ rules, state }: Draft, backend: Backend, bytes: number): Path[] {
-  const fitting = backend.disks.filter((disk) => disk.online && rules.fits(roomOf(state, disk), bytes));
+  const fitting = keptOf(backend.disks, (disk) => disk.online && rules.fits(roomOf(state, disk), bytes));
   const isRanked = state.config.destinationBy === 'loadScore' && fitting.length > 1;
   const ordered = isRanked
     ? fitting.toSorted((left, right) => usedShareOf(state, left) - usedShareOf(state, right))
@@ -77,9 +78,9 @@ export function destinationsFor(
     for (const path of offered) if (path !== undefined) paths.push(path);
   }
   if (paths.length === 0) return 'unable to find dest path for new replica';
-  const free = paths.filter((path) => isFree(draft, path, 'REPAIR'));
+  const free = keptOf(paths, (path) => isFree(draft, path, 'REPAIR'));
   if (free.length === 0) return PATH_BUSY;
-  const suiting = free.filter(({ medium }) => rules.suitsMedium(medium, tablet.medium));
+  const suiting = keptOf(free, ({ medium }) => rules.suitsMedium(medium, tablet.medium));
   const best = suiting.length > 0 ? suiting : free;
   return isAny ? best : leastLoaded(draft, best);
 }

@@ -1,3 +1,4 @@
+import { keptOf } from '../../lists.ts';
 import { isComplete } from '../decisions/versions.ts';
 import { backendById, type Draft } from '../draft.ts';
 import type { Replica, Tablet } from '../state.ts';
@@ -12,7 +13,7 @@ export function laggingReplicas({ state }: Draft, tablet: Tablet, visibleVersion
       !replica.bad && backendById(state, replica.backendId)?.alive === true && !isComplete(replica, visibleVersion),
   );
   return state.config.replicaBy === 'any'
-    ? lagging.filter((replica) => replica.state !== 'CLONE')
+    ? keptOf(lagging, (replica) => replica.state !== 'CLONE')
     : singledOut(lagging, state.nowMs);
 }
 

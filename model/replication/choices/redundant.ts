@@ -1,3 +1,4 @@
+import { countOf, keptOf } from '../../lists.ts';
 import { mixScore } from '../decisions/clusterLoad.ts';
 import { asksForLocation, locationsOffered, matchingLocation, type RequiredLocation } from '../decisions/location.ts';
 import type { ComparedReason, RedundancyReason } from '../decisions/redundancyReasons.ts';
@@ -29,9 +30,9 @@ export function redundantReplicas(draft: Draft, tablet: Tablet, wanted: Wanted, 
   const { redundancyReasons, forceRedundantBy, keepsLastCopy, replicaBy } = state.config;
   const all = candidatesOf(draft, tablet, wanted);
   const candidates = forced && forceRedundantBy === 'backend' ? all.filter(freesBackend) : all;
-  const complete = keepsLastCopy ? all.filter((other) => other.complete).length : Number.POSITIVE_INFINITY;
+  const complete = keepsLastCopy ? countOf(all, (other) => other.complete) : Number.POSITIVE_INFINITY;
   const { best: worst, value } = leastBy(
-    candidates.filter((other) => rules.mayRemove(other, complete)),
+    keptOf(candidates, (other) => rules.mayRemove(other, complete)),
     (other) => rules.redundancyRank(other, redundancyReasons),
   );
   const reason = redundancyReasons[value];

@@ -1,3 +1,4 @@
+import { keptOf } from '../../lists.ts';
 import { isFree } from '../cloneSlots.ts';
 import { backendById, type Draft } from '../draft.ts';
 import type { Replica, Tablet } from '../state.ts';
@@ -6,8 +7,8 @@ import { endOf } from './destinations.ts';
 import { leastBy } from './leastBy.ts';
 
 /** The replicas that have everything up to a version and can be copied from (R10). */
-export function healthyReplicas(draft: Draft, { replicas }: Tablet, version: number): Replica[] {
-  return replicas.filter((replica) =>
+export function healthyReplicas(draft: Draft, { replicas }: Tablet, version: number): readonly Replica[] {
+  return keptOf(replicas, (replica) =>
     draft.rules.isSource(replica, backendById(draft.state, replica.backendId), version),
   );
 }
@@ -23,7 +24,7 @@ export function sourcesFor(
   destinationId: number,
 ): readonly Replica[] | string {
   const { rules } = draft;
-  const healthy = healthyReplicas(draft, tablet, version).filter(({ backendId }) =>
+  const healthy = keptOf(healthyReplicas(draft, tablet, version), ({ backendId }) =>
     rules.mayClone(backendId, destinationId),
   );
   if (healthy.length === 0) return 'unable to find source replica';
@@ -31,7 +32,7 @@ export function sourcesFor(
   const staying = isRanked ? healthy.filter(({ state }) => state !== 'DECOMMISSION') : healthy;
   const sources = staying.length > 0 ? staying : healthy;
   const tried = sources.slice(0, rules.sourcesTried(sources.length));
-  const free = tried.filter((replica) => isFree(draft, endOf(replica), 'REPAIR'));
+  const free = keptOf(tried, (replica) => isFree(draft, endOf(replica), 'REPAIR'));
   if (free.length === 0) return PATH_BUSY;
   if (!isRanked) return rules.preferredSources(free);
   return leastBy(free, ({ version }) => -version).best;

@@ -1,3 +1,4 @@
+import { keptOf } from '../../lists.ts';
 import type { Medium } from '../../scenario.ts';
 import type { LoadAverages, LoadClass, LoadFacts, LoadScore } from './loadScore.ts';
 
@@ -94,7 +95,7 @@ function mediumLoad(
   rules: LoadRules,
   thresholds: LoadThresholds,
 ): MediumLoad | undefined {
-  const having = all.filter(({ paths }) => paths.some((path) => path.medium === medium));
+  const having = keptOf(all, ({ paths }) => paths.some((path) => path.medium === medium));
   if (having.length === 0) return undefined;
   const sums = having.map((backend) => sumsOf(backend, medium));
   const used = sums.reduce((sum, { usedBytes }) => sum + usedBytes, 0);
@@ -147,7 +148,7 @@ function shareOf(usedBytes: number, totalBytes: number): number {
 
 /** What is ONLINE counts. */
 function sumsOf(backend: BackendLoadFacts, medium: Medium): Sums {
-  const paths = backend.paths.filter((path) => path.medium === medium);
+  const paths = keptOf(backend.paths, (path) => path.medium === medium);
   let usedBytes = 0;
   let totalBytes = 0;
   for (const path of paths) {

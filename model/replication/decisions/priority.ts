@@ -10,7 +10,7 @@ const RANK: Readonly<Record<Priority, number>> = { LOW: 0, NORMAL: 1, HIGH: 2, V
  * Source: scheduler.md#order-of-tasks.
  */
 export function comparePriority(left: Priority, right: Priority): number {
-  return RANK[left] - RANK[right];
+  return left === right ? 0 : RANK[left] - RANK[right];
 }
 
 /**
