@@ -4,7 +4,7 @@ import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Ledger, Property, Say, Step, Watcher } from '../judging/index.ts';
 import { Cluster, Faults, Tablets, TaskMap, Tasks } from '../judging/index.ts';
-import { described, endsOf, isMoved, movesIn } from './moves.ts';
+import { described, endsOf, isMoved, isShort, movesIn } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -190,13 +190,15 @@ function watchLeftovers(): Watcher {
 function watchInheritedMoves(): Watcher {
   let finished: readonly TaskRow[] = [];
   let inherited: readonly TaskRow[] = [];
+  let firstEndMs = Number.POSITIVE_INFINITY;
   return (step, say) => {
     const { command, after } = step;
     if (finished.length + inherited.length + after.ended.length === 0) return;
-    if (command.do === 'changeLeader') [finished, inherited] = [[], finished];
+    if (command.do === 'changeLeader') [finished, inherited, firstEndMs] = [[], finished, Number.POSITIVE_INFINITY];
     else if (!Faults.areAbsent(step)) [finished, inherited] = [[], []];
     else if (after.ended.length > 0) {
-      for (const move of inherited) judgeInherited(step, say, move);
+      for (const { Finished } of after.ended) firstEndMs = Math.min(firstEndMs, Finished ?? 0);
+      for (const move of inherited) if (wereScoresSeen(step, move, firstEndMs)) judgeInherited(step, say, move);
       const isOpen = (move: TaskRow): boolean => move.State === 'FINISHED' && hasBothCopies(step, after, move);
       [finished, inherited] = [
         [...finished, ...after.ended.filter(Tasks.isMove)].filter(isOpen),
@@ -204,6 +206,14 @@ function watchInheritedMoves(): Watcher {
       ];
     }
   };
+}
+
+/**
+ * Whether the statistics by which a copy of this tablet was removed are known. Within a long wait, others may have come and gone, and
+ * they differ as soon as any task has ended under the new leader.
+ */
+function wereScoresSeen(step: Step, { TabletId }: TaskRow, firstEndMs: number): boolean {
+  return isShort(step) || Tasks.endedFor(step.after, TabletId).every(({ Finished }) => Finished === firstEndMs);
 }
 
 function hasBothCopies({ ledger }: Step, seen: Observation, { TabletId, SrcBe, DestBe }: TaskRow): boolean {
