@@ -2,7 +2,7 @@ import { bareLoop } from './bareLoop.ts';
 import { campaign, campaignWithoutRecall } from './campaign.ts';
 import { fcCommands } from './commands/variant.ts';
 import { type BenchDocument, documentOf } from './document.ts';
-import { earlierCampaign } from './earlier.ts';
+import { againstEarlier } from './earlier.ts';
 import { exploreSpeed } from './explore.ts';
 import { measure } from './rounds.ts';
 import { stepCosts } from './stepCost.ts';
@@ -39,8 +39,10 @@ export function variantsOf(setting: Setting): readonly Variant[] {
 /** Measures everything, in one process. */
 export async function bench(setting: Setting, effort: Effort): Promise<BenchDocument> {
   const { rounds, roundMs, seed, tablets, depth, against, onPhase } = effort;
-  const earlier = against === undefined ? [] : [await earlierCampaign(against, setting.profile.name)];
-  const variants = [...variantsOf(setting), ...earlier];
+  if (against !== undefined) onPhase('the campaign beside the earlier one');
+  const earlier =
+    against === undefined ? undefined : await againstEarlier(against, setting.profile.name, 4 * rounds, seed);
+  const variants = variantsOf(setting);
   onPhase(variants.map(({ name }) => name).join(', '));
   const measured = await measure(variants, { rounds, roundMs, warmUpMs: warmUpTurns * roundMs, seed });
   onPhase('steps in small and large clusters');
@@ -48,5 +50,12 @@ export async function bench(setting: Setting, effort: Effort): Promise<BenchDocu
   onPhase('the exhaustive search');
   const explored = await exploreSpeed(setting, rounds, roundMs, depth);
   onPhase('two threads');
-  return documentOf(setting.profile.name, measured, costs, explored, await threadSpeedUp(setting, rounds, roundMs));
+  return documentOf(
+    setting.profile.name,
+    measured,
+    costs,
+    explored,
+    await threadSpeedUp(setting, rounds, roundMs),
+    earlier,
+  );
 }

@@ -1,4 +1,5 @@
 import { cpus } from 'node:os';
+import type { Duel } from './duel.ts';
 import type { ExploreSpeed } from './explore.ts';
 import { type Measured, median, ratioOf } from './rounds.ts';
 import type { StepCost } from './stepCost.ts';
@@ -35,13 +36,14 @@ export interface BenchDocument {
   readonly targets: readonly Target[];
   readonly stepCost: readonly StepCostNumbers[];
   readonly explore: ExploreSpeed;
+  /** The campaign beside that of `--against`. */
+  readonly earlier?: Duel;
 }
 
 /** Ratios that are promised: how many times as fast the one must be as the other. */
 const promises = [
   { of: 'campaign', over: 'bare loop', atLeast: 0.4 },
   { of: 'campaign', over: 'fc.commands', atLeast: 3 },
-  { of: 'campaign', over: 'earlier campaign', atLeast: 2 },
 ] as const;
 
 /** Puts what was measured into numbers that can be compared. */
@@ -51,6 +53,7 @@ export function documentOf(
   costs: readonly StepCost[],
   explore: ExploreSpeed,
   threadSpeedUp: number,
+  earlier?: Duel,
 ): BenchDocument {
   const processors = cpus();
   return {
@@ -60,12 +63,14 @@ export function documentOf(
     variants: measured.map(numbersOf),
     targets: [
       ...promises.flatMap((promise) => targetOf(promise, measured)),
+      ...(earlier === undefined ? [] : [target('campaign / earlier campaign', earlier.ratio, 2)]),
       target('search / bare steps', explore.ratio, 0.5),
       target('largest / smallest cluster', (costs[0]?.judgedUs ?? 0) / (costs.at(-1)?.judgedUs ?? 1), 0.5),
       target('two threads / one', threadSpeedUp, 1.85),
     ],
     stepCost: costs.map((cost) => withGrowth(cost, costs[0] ?? cost)),
     explore,
+    ...(earlier === undefined ? {} : { earlier }),
   };
 }
 

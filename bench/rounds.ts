@@ -39,13 +39,17 @@ export async function measure(variants: readonly Variant[], timing: Timing): Pro
   return turns.map(({ variant, ...measured }) => ({ name: variant.name, ...measured }));
 }
 
+/** The runs of one turn draw other scenarios than each other, and than those of any other turn. */
+const SEEDS_APART = 100_003;
+
 /** On a busy machine a run may reach its limit before it has done anything, so runs follow until the turn is used up. */
 async function turnOf(variant: Variant, seed: number, timeMs: number): Promise<Done & { readonly seconds: number }> {
   const startMs = processorMs();
   const failures: string[] = [];
   let commands = 0;
+  let attempt = 0;
   do {
-    const done = await variant.run(seed, { runs: Number.MAX_SAFE_INTEGER, timeMs });
+    const done = await variant.run(seed + SEEDS_APART * attempt++, { runs: Number.MAX_SAFE_INTEGER, timeMs });
     commands += done.commands;
     failures.push(...done.failures);
   } while (processorMs() - startMs < timeMs);

@@ -1,5 +1,6 @@
 import { alignedTable } from '../cli/table.ts';
 import type { BenchDocument, StepCostNumbers, Target, VariantNumbers } from './document.ts';
+import type { Duel } from './duel.ts';
 import type { ExploreSpeed } from './explore.ts';
 
 /** The document as aligned tables for a terminal. */
@@ -9,6 +10,7 @@ export function tablesOf(document: BenchDocument): string {
     `Node ${machine.node}, ${machine.cores} x ${machine.cpu}, profile ${profile}, medians of ${rounds} rounds`,
     variantTable(document.variants),
     targetTable(document.targets),
+    ...(document.earlier === undefined ? [] : [earlierText(document.earlier)]),
     stepCostTable(document.stepCost),
     exploreTable(document.explore),
   ];
@@ -42,6 +44,15 @@ function targetTable(targets: readonly Target[]): string {
       reached ? 'yes' : 'no',
     ]),
   );
+}
+
+function earlierText({ commandsPerSecond, quarters, spoiled }: Duel): string {
+  const rates = commandsPerSecond.map((rate) => grouped(Math.round(rate))).join(' against ');
+  return [
+    `campaign and earlier campaign: ${rates} commands/s`,
+    `their ratio, quarter by quarter: ${quarters.map((ratio) => ratio.toFixed(2)).join(', ')}`,
+    ...(spoiled === 0 ? [] : [`rounds left out because the earlier one threw an error: ${spoiled}`]),
+  ].join('\n');
 }
 
 function stepCostTable(costs: readonly StepCostNumbers[]): string {

@@ -135,7 +135,7 @@ describe('no import goes round the linter', () => {
     [
       'computed specifiers',
       /(?<!\.)\bimport\s*\(\s*(?!')/,
-      ['cli/targets/loadModule.ts', 'bench/earlier.ts', 'tools/examples.test.ts'],
+      ['cli/targets/loadModule.ts', 'bench/cloneThread.ts', 'tools/examples.test.ts'],
     ],
     ['require', /\brequire\s*\(/, []],
   ])('%s', (_what, form, allowed) => {
