@@ -15,7 +15,7 @@ import {
   wordOf,
 } from '../keys/fingerprint.ts';
 import { commandsIn, type Scope } from '../scope.ts';
-import { backendClasses, placesByOrder } from './symmetry.ts';
+import { backendClasses, breaksTiesByOrder, placesByOrder } from './symmetry.ts';
 
 /** A replica as an owner. Backends are owners by their id or name. */
 export function replicaOwner(id: number | string): Owner {
@@ -48,7 +48,7 @@ export class Frame implements KeyContext {
     const most = (item: keyof Frame['longest']): number => Math.max(...configs.map((config) => config[item]));
     this.state = first;
     this.classes = backendClasses(scope, first.config);
-    this.placesByOrder = placesByOrder(scope);
+    this.placesByOrder = placesByOrder(scope) || breaksTiesByOrder(first.config);
     this.roundMs = configs.flatMap((config) => periodsOf(scope, config)).reduce(commonMultiple);
     this.longest = {
       backendDownToleranceMs: most('backendDownToleranceMs'),

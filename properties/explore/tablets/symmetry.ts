@@ -10,7 +10,7 @@ import { commandsIn, type Scope } from '../scope.ts';
 export function backendClasses(scope: Scope, behaviour: Profile): ReadonlyMap<string, number> {
   const classes = new Map<string, number>();
   const { backends } = scope.topology;
-  const isOrdered = scope.isOrdered === true || breaksTiesByOrder(behaviour);
+  const isOrdered = scope.isOrdered === true || (breaksTiesByOrder(behaviour) && mayBalance(scope));
   backends.forEach(({ name }, nth) => {
     const alike = backends.slice(0, nth).find((other) => !isOrdered && areAlike(scope, other.name, name));
     classes.set(name, (alike === undefined ? undefined : classes.get(alike.name)) ?? nth);
@@ -21,6 +21,21 @@ export function backendClasses(scope: Scope, behaviour: Profile): ReadonlyMap<st
 /** Where the documents leave a choice, releases take the first of equally good backends or replicas. */
 export function breaksTiesByOrder({ replicaBy, destinationBy }: Profile): boolean {
   return replicaBy !== 'any' || destinationBy !== 'any';
+}
+
+/**
+ * Whether a release could find something to move. Of its choices only these go by the order of backends; the others go by the order of
+ * replicas, which the key has. A single small tablet on empty disks is never moved.
+ */
+function mayBalance(scope: Scope): boolean {
+  const addsLoad = (each: Command): boolean =>
+    each.do === 'createTable'
+      ? each.buckets * each.partitions.length > 1 || each.rowBytes !== undefined
+      : each.do === 'fillDisk';
+  return (
+    commandsIn(scope).some(addsLoad) ||
+    scope.topology.backends.some(({ disks }) => disks.some(({ usedBytes = 0 }) => usedBytes > 0))
+  );
 }
 
 /** New replicas are dealt out round the backends from any start. That favours neighbours, unless it can give every placement. */
