@@ -1,6 +1,7 @@
 import { allCapabilities } from '../adapters/adapter.ts';
 import { jsonText } from '../fixtures/write.ts';
 import { profileNames } from '../model/profile.ts';
+import { subjects } from '../properties/campaign/index.ts';
 import { suites } from '../properties/judging/index.ts';
 import { arrayOf, flag, number, record, type Schema, text, texts } from './schemaParts.ts';
 
@@ -13,7 +14,7 @@ const mapOf = (values: Schema): Schema => ({ type: 'object', additionalPropertie
 /** Folders of the report are named after the property. */
 const finding = { property: { type: 'string', pattern: '^[A-Za-z][A-Za-z0-9-]{0,31}$' }, kind: text };
 
-const row = record({ subject: text, name: text, owners: texts, cells: mapOf(text) });
+const row = record({ subject: { enum: subjects }, name: text, owners: texts, cells: mapOf(text) });
 const timeline = record({
   moments: arrayOf(record({ step: count, atMs: number, changed: arrayOf(row), gone: texts })),
   aliases: arrayOf(record({ noun: text, id: text, name: text })),

@@ -61,6 +61,8 @@ describe('shards', () => {
     const text = readFileSync(at('shards/1/shard.json'), 'utf8');
     writeFileSync(at('damaged.json'), text.replace('"tally":{"runs":', '"tally":{"runs":-'));
     expect(await merge('damaged.json')).toMatchObject({ code: 65, err: expect.stringContaining('damaged.json:1:') });
+    writeFileSync(at('damaged.json'), text.replaceAll('"subject":"replica"', '"subject":"Replica"'));
+    expect(await merge('damaged.json')).toMatchObject({ code: 65, err: expect.stringContaining('damaged.json:1:') });
     expect(await tabletproof(['validate', at('shards/1/shard.json')])).toMatchObject({ code: 0 });
   });
 });

@@ -29,6 +29,7 @@ export { cutAfter } from './shrinker/scenarios.ts';
 export { byStep, findingKey, putInOrder, sumOf, tallyOf } from './tally.ts';
 export { rowsOf } from './timeline/timeline.ts';
 export type { Alias, Moment, Row, Subject, Timeline } from './timeline/types.ts';
+export { subjects } from './timeline/types.ts';
 export { witness, witnessSync } from './timeline/witness.ts';
 export type {
   Campaign,

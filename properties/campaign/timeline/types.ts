@@ -1,20 +1,22 @@
 /** What kind of thing a row describes. */
-export type Subject =
-  | 'backend'
-  | 'disk'
-  | 'slots'
-  | 'score'
-  | 'table'
-  | 'tablet'
-  | 'replica'
-  | 'task'
-  | 'hint'
-  | 'cluster'
-  | 'job'
-  | 'snapshot'
-  | 'folder'
-  | 'data'
-  | 'catalog';
+export const subjects = [
+  'backend',
+  'disk',
+  'slots',
+  'score',
+  'table',
+  'tablet',
+  'replica',
+  'task',
+  'hint',
+  'cluster',
+  'job',
+  'snapshot',
+  'folder',
+  'data',
+  'catalog',
+] as const;
+export type Subject = (typeof subjects)[number];
 
 /** One thing that a client can see. It is named as the scenario names it, so that two targets can be compared. */
 export interface Row {
