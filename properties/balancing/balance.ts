@@ -107,10 +107,11 @@ function isAllMid({ load }: Observation, medium: Medium): boolean {
  * balancing.md#which-moves-are-chosen, balancing.md#moves-by-tablet-count: disks are less used than matters, and no
  * partition has two replicas to spare.
  */
-function isEvenlyUsed({ before, profile }: Step, { load, backends }: Observation, medium: Medium): boolean {
+function isEvenlyUsed({ before, after, profile }: Step, { load }: Observation, medium: Medium): boolean {
   const rows = load[medium];
   if (rows.length === 0 || rows.some((row) => shareOf(row) >= profile.diskSafeThreshold)) return false;
-  const offering = backends.filter((backend) => offers(backend, medium));
+  // One that came and one that went within the step may both have been there when the move was picked.
+  const offering = [...before.backends, ...after.backends].filter((backend) => offers(backend, medium));
   for (const tablets of partitionsIn(before).values()) {
     const counts = offering.map(({ id }) => countedOn(tablets, id));
     if (Math.max(...counts) - Math.min(...counts) > 1) return false;

@@ -88,15 +88,25 @@ function watchTurns(): Watcher {
   };
 }
 
-/** The other lagging replicas that could have been repaired: their backends live and have a slot to spare. */
+/** The other lagging replicas that could have been repaired: they are finished, and their backends live and have a slot to spare. */
 function waitingBeside({ before, after }: Step, tablet: TabletView, { DestBe }: TaskRow): readonly ReplicaStatusRow[] {
   const isBusy = (id: string): boolean =>
     [...before.slots, ...after.slots].some((path) => path.BeId === id && path.AvailSlots <= 0);
   const stays = (id: string): boolean => Cluster.backendWithId(after, id)?.decommissioned === false;
-  return tablet.replicas.filter(
-    ({ BackendId: id, Status, Version }) =>
-      id !== DestBe && Status === 'VERSION_ERROR' && Version < tablet.visibleVersion && stays(id) && !isBusy(id),
-  );
+  // Within a long wait a replica may catch up by itself, by publishing what it had stored.
+  const isAsBefore = ({ ReplicaId, Version }: ReplicaStatusRow): boolean =>
+    Tablets.rowWithId(Cluster.tabletWithId(after, tablet.tabletId), ReplicaId)?.Version === Version;
+  return tablet.replicas
+    .filter(isAsBefore)
+    .filter(
+      ({ BackendId: id, State, Status, Version }) =>
+        id !== DestBe &&
+        State !== 'CLONE' &&
+        Status === 'VERSION_ERROR' &&
+        Version < tablet.visibleVersion &&
+        stays(id) &&
+        !isBusy(id),
+    );
 }
 
 /** Releases take the replica that ranks first, however long another has waited (scheduler.md#repair-in-place). */

@@ -140,7 +140,13 @@ function watchNames(): Watcher<SharedDataStep> {
       if (owner === undefined) {
         if (named.size > 0) say.exercised();
         named.set(name, id);
-      } else if (owner !== id) say.violated('name used twice', `jobs ${owner} and ${id} both make ${name}`);
+      } else if (owner !== id && !mayRepeat(step))
+        say.violated('name used twice', `jobs ${owner} and ${id} both make ${name}`);
     }
   };
+}
+
+/** The profile of a release says that it names a snapshot by its clock alone (snapshots.md#names-and-ids). */
+function mayRepeat({ profile, story }: SharedDataStep): boolean {
+  return profile.measuredBy === 'wallClock' && story.clockBackMs > 0;
 }

@@ -45,7 +45,12 @@ function forgets(step: SharedDataStep): boolean {
 
 function freshJobs(story: Story, step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
   if (Restores.areAbsent(step)) return Jobs.newIn(step);
-  return Jobs.inOrder(step.after.jobs.filter((row) => !story.numbered.includes(row.SNAPSHOT_NAME)));
+  const { command, before, after } = step;
+  // A restore brings old jobs back. But one that appears while the cluster simply runs is new, even under a name that was seen before.
+  const isRunning = command.do !== 'restore' && before.isUp && story.restoration?.isOver !== false;
+  const isFresh = ({ SNAPSHOT_NAME: name }: ClusterSnapshotJobRow): boolean =>
+    !story.numbered.includes(name) || (isRunning && Jobs.named(before, name) === undefined);
+  return Jobs.inOrder(after.jobs.filter(isFresh));
 }
 
 /** A restored cluster may use a name of a job that it has never heard of, when the clock was set back. */
