@@ -257,6 +257,8 @@ function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletVi
     (row) => row.Status === 'OK' && !step.ledger.crashed.has(Cluster.backendName(step.before, row.BackendId)),
   );
   if (sound === 0 || mayForceOut(step, after)) return;
+  // A load that became visible may have left the sound ones behind. A release then removes a dead replica, even the last complete one.
+  if (!step.profile.keepsLastCopy && before.visibleVersion !== after.visibleVersion && sound < complete.length) return;
   say.exercised();
   if (Tablets.completeRows(after).length === 0)
     say.violated('last copy removed', `${Tablets.describe(after)} had ${sound} complete replicas and has none now`);

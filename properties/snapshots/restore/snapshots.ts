@@ -81,9 +81,9 @@ function judgeRestored(step: SharedDataStep, say: Say): void {
 }
 
 /** The other jobs are what they were at the capture, or what may have become of that since. */
-function judgeOtherJobs({ after }: SharedDataStep, say: Say, { source, moments }: Ended): void {
+function judgeOtherJobs({ after, story }: SharedDataStep, say: Say, { source, moments }: Ended): void {
   for (const is of after.jobs) {
-    if (is.SNAPSHOT_NAME === source) continue;
+    if (is.SNAPSHOT_NAME === source || Jobs.isNameRepeated(story, is.SNAPSHOT_NAME)) continue;
     const was = moments.map(({ jobs }) => jobs.find((row) => row.SNAPSHOT_NAME === is.SNAPSHOT_NAME));
     if (!was.some((row) => row === undefined || Jobs.reachable[row.STATE].includes(is.STATE)))
       say.violated(
