@@ -77,10 +77,24 @@ function publish(draft: SharedDataDraft, table: Table, txn: Txn): void {
   const { rules, state } = draft;
   const found = storedVersion(state, table, txn.version);
   const isThere = found !== undefined && rules.isPublishedAlready(found, txn.gtid);
-  if (!isThere && !writeVersion(draft, table, txn)) return;
+  if (isThere) adoptVersion(draft, dataKey(table, txn.version));
+  else if (!writeVersion(draft, table, txn)) return;
   journal(draft, {
     tables: tablesWith(state.meta, { ...table, visibleVersion: txn.version }),
     txns: state.meta.txns.filter((other) => other !== txn),
+  });
+}
+
+/**
+ * A version that was written before a restore supersedes the one before it only now. By its old date, a vacuum would take what the
+ * snapshots since the restore need.
+ */
+function adoptVersion({ state }: SharedDataDraft, key: string): void {
+  const object = objectAt(state.bucket, key);
+  if (object?.content.kind !== 'data') return;
+  state.bucket = withObject(state.bucket, key, {
+    ...object,
+    content: { ...object.content, committedMs: measureOf(state) },
   });
 }
 

@@ -144,6 +144,8 @@ export function isCalm(step: Step): boolean {
   const isRepair = (task: TaskRow): boolean => task.Type !== 'BALANCE';
   if (before.pending.length > 0 || before.running.length > 0) return false;
   if (after.running.some(isRepair) || after.ended.some(isRepair)) return false;
+  // A removal that waits has marked its replica, which a balancer no longer counts.
+  if (after.pending.some(Tasks.removesReplica)) return false;
   return new Set(movesIn(step).map(({ Create }) => Create)).size <= 1;
 }
 
