@@ -7,11 +7,11 @@ import type { Setting } from './variant.ts';
 
 /** Each round has one run for so many milliseconds of a turn, which is enough for the wait for the last one not to matter. */
 const MS_OF_A_RUN = 2;
-const MOST_RUNS = 120;
+const MOST_RUNS = 300;
 
 /**
  * How many times as fast two threads do the same runs as one. This ratio alone is of wall time, and needs an idle machine.
- * The first half of the rounds warms both threads up.
+ * Twice as many rounds as count come first: while code is being compiled, one thread has a core to spare for that, and two have none.
  */
 export async function threadSpeedUp(
   { profile, suites, length }: Setting,
@@ -41,7 +41,7 @@ export async function threadSpeedUp(
       return performance.now() - startMs;
     };
     const ratios: number[] = [];
-    for (let round = 0; round < rounds / 2; round += 1) await timeWith(2);
+    for (let round = 0; round < rounds; round += 1) await timeWith(2);
     while (ratios.length < rounds / 2) ratios.push((await timeWith(1)) / (await timeWith(2)));
     return median(ratios);
   });

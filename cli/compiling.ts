@@ -1,18 +1,16 @@
 import { setFlagsFromString } from 'node:v8';
 
 /**
- * Flags that make the engine inline less and optimize sooner. A run spreads its time over a thousand small functions, and with the
+ * Flags that make the engine inline less. A run spreads its time over a thousand small functions, and with the
  * engine's defaults, compiling them takes almost half of the processor time of the first minute: time that other threads then lack.
- * From Node.js 22 on, the engine counts calls instead of byte code, and no longer knows the flag for the budget.
  */
 export const compilerFlags: readonly string[] = [
-  '--max-inlined-bytecode-size-cumulative=250',
+  '--max-inlined-bytecode-size-cumulative=100',
   '--no-turbo-loop-peeling',
   // A full collection throws away the compiled code of closures, which every run makes anew: so it should be rare.
   '--heap-growing-percent=300',
   // Little survives a step, and the other cores have work of their own.
   '--no-parallel-scavenge',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=60000'] : []),
 ];
 
 /** Sets them for all threads of this process. Only programs call this: a library has no business doing so. */
