@@ -94,7 +94,7 @@ function adoptVersion({ state }: SharedDataDraft, key: string): void {
   if (object?.content.kind !== 'data') return;
   state.bucket = withObject(state.bucket, key, {
     ...object,
-    content: { ...object.content, committedMs: measureOf(state) },
+    content: { ...object.content, republishedMs: measureOf(state) },
   });
 }
 

@@ -51,7 +51,7 @@ function mayVacuum(
   next: StoredVersion,
   limits: Pick<VersionFacts, 'boundaryMs' | 'isFull'>,
 ): boolean {
-  const supersededMs = next.content.committedMs;
+  const supersededMs = next.content.republishedMs ?? next.content.committedMs;
   return rules.mayVacuum({ committedMs, supersededMs, nowMs: measureOf(state), ...limits }, state.profile);
 }
 

@@ -174,6 +174,8 @@ export type Content =
       readonly gtid: number;
       /** On the clock by which garbage is measured. */
       readonly committedMs: number;
+      /** When it became visible once more, after a restore had undone that. It is no part of the stored bytes. */
+      readonly republishedMs?: number;
       readonly rows: Rows | undefined;
     }
   /** A load that is committed and not yet visible. */

@@ -33,7 +33,7 @@ function serialized(content: Content, mark: string, checksumOf: ChecksumOf): str
     case 'starmgrImage':
       return line({ mark, ...content.star, shards: [...content.star.shards] });
     case 'data':
-      return line({ mark, ...content, rows: loadsIn(content.rows) });
+      return line({ mark, ...content, republishedMs: undefined, rows: loadsIn(content.rows) });
     case 'txnLog':
       return line({ mark, ...content });
   }

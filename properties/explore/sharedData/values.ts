@@ -69,6 +69,7 @@ const fields: Readonly<Record<string, FieldEncoder<unknown, object, Frame>>> = {
   startedMs: measuredAge,
   onSinceMs: measuredAge,
   committedMs: garbage,
+  republishedMs: garbage,
   droppedMs: garbage,
   lastMs: loadAge,
 };
