@@ -92,12 +92,23 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves }: Quiet, table
   if (tablet === undefined) return;
   say.exercised();
   const atRest = withoutMovedReplica(withoutMovingCopy(tablet, step.after), step, moves.get(tablet.tabletId));
-  if (Tablets.isHealthy(atRest, step.after)) return;
+  if (Tablets.isHealthy(atRest, step.after) || keepsSurplus(step, atRest)) return;
   const replicas = tablet.replicas.map((row) => replicaText(step.after, row)).join(', ');
   say.violated(
     kind,
     `${Tablets.describe(tablet)} should be healthy by now, but has ${tablet.missing} replicas missing and these: ${replicas}`,
   );
+}
+
+/** Of equally good replicas a release removes none while all their load scores are 0 (scheduler.md#redundant-replicas). */
+function keepsSurplus({ profile, after }: Step, tablet: TabletView): boolean {
+  const { replicas, replicationNum } = tablet;
+  if (profile.replicaBy !== 'rank' || replicas.length <= replicationNum) return false;
+  const scores = Object.values(after.load)
+    .flat()
+    .filter(({ BeId }) => Tablets.rowOn(tablet, BeId) !== undefined);
+  if (scores.length === 0 || scores.some(({ Score }) => Score > 0)) return false;
+  return Tablets.isHealthy({ ...tablet, replicationNum: replicas.length }, after);
 }
 
 /** A good replica makes no tablet healthy on a backend that is to be emptied. */

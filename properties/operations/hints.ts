@@ -1,5 +1,14 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, type Property, repairWatcher, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
+import {
+  Cluster,
+  isRelease,
+  type Property,
+  repairWatcher,
+  type Say,
+  type Step,
+  Tasks,
+  type Watcher,
+} from '../judging/index.ts';
 import { isListed, namedIn, newHints } from './hinted.ts';
 import { watchLifetimes } from './hintLifetimes.ts';
 
@@ -124,7 +133,7 @@ function judgeCancel(step: Step, say: Say, table: string, tableId: string | unde
   const own = before.hints.filter((row) => row.Table === tableId);
   const given = [...ledger.hints.keys()].filter((key) => key.startsWith(`${table}/`));
   // A hint that ended by itself cannot be told from the others, so then nothing is known of the rest.
-  if (own.length === 0 || own.length !== given.length) return;
+  if (own.length === 0 || own.length !== given.length || mayHaveOtherHints(step, table)) return;
   say.exercised();
   const named = namedIn(step).map((partition) => Cluster.partitionKey(table, partition));
   const expected = given.filter((key) => !named.includes(key)).length;
@@ -134,6 +143,13 @@ function judgeCancel(step: Step, say: Say, table: string, tableId: string | unde
       left > expected ? 'hint not withdrawn' : 'too many withdrawn',
       `of ${own.length} hints of ${table} ${left} are left instead of ${expected}`,
     );
+}
+
+/** Whether a release may have hinted a partition of the table that the kit has not, because a replica was set bad there. */
+function mayHaveOtherHints({ ledger, profile }: Step, table: string): boolean {
+  return (
+    isRelease(profile) && [...ledger.statusSet].some((key) => key.startsWith(`${table}/`) && !ledger.hints.has(key))
+  );
 }
 
 function judgeTasksKept({ before, after }: Step, say: Say): void {

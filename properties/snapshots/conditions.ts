@@ -1,11 +1,17 @@
+import { countOf } from '../../model/lists.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { Restores, type SharedDataStep } from '../judging/index.ts';
 
 const SLACK_MS = 5_000;
 
 /** How long a job, the hand-over after it or one pass of deletions may take at most, on a store that works. */
-export function jobBoundMs({ story, profile }: SharedDataStep): number {
-  return (20 + 2 * story.mostFiles) * profile.snapshotStepMs + SLACK_MS;
+export function jobBoundMs(step: SharedDataStep): number {
+  return (20 + 2 * step.story.mostFiles + 2 * foldersDeletedAgain(step)) * step.profile.snapshotStepMs + SLACK_MS;
+}
+
+/** In every pass, a release goes through the folders of all failed jobs that it still lists. */
+function foldersDeletedAgain({ profile, after }: SharedDataStep): number {
+  return profile.failedFolders === 'everyCleanUp' ? countOf(after.jobs, ({ STATE }) => STATE === 'ERROR') : 0;
 }
 
 /** How long it may take until a folder that nobody needs is gone, with a retry for every request that may fail. */
