@@ -121,23 +121,23 @@ export function makeImage(draft: SharedDataDraft, job: Job, of: 'feImage' | 'sta
 }
 
 /** Puts one of the parts that are left; which one is open (storage.md#upload-and-deletion). */
-export function upload(draft: SharedDataDraft, job: Job, parts: readonly SnapshotPart[]): void {
+export function upload(draft: SharedDataDraft, job: Job, task: Extract<Task, { do: 'upload' }>): void {
   const { rules, state } = draft;
+  const { parts, dir = dirOf(draft, job.volume, job.name) } = task;
   const part = parts[parts.length < 2 ? 0 : draft.choose(parts.length)];
-  const problem = part === undefined ? undefined : putPart(draft, job, part);
+  const problem = part === undefined ? undefined : putPart(draft, job, part, dir);
   if (problem !== undefined && !rules.goesOnAfterFailedPut()) {
     failJob(draft, job.id, problem, parts.length < rules.uploads().length ? 'unknown' : 'none');
     return;
   }
   const rest = parts.filter((other) => other !== part);
-  if (rest.length > 0) state.work = [{ do: 'upload', jobId: job.id, parts: rest }, ...state.work];
+  if (rest.length > 0) state.work = [{ do: 'upload', jobId: job.id, parts: rest, dir }, ...state.work];
   else if (state.profile.stampsFinishTwice) noteFinish(draft, job);
 }
 
 /** Answers why the part is not in the bucket, or undefined. */
-function putPart(draft: SharedDataDraft, job: Job, part: SnapshotPart): string | undefined {
+function putPart(draft: SharedDataDraft, job: Job, part: SnapshotPart, dir: string | undefined): string | undefined {
   const { rules, state } = draft;
-  const dir = dirOf(draft, job.volume, job.name);
   if (dir === undefined) return `Unknown storage volume: ${job.volume}`;
   if (!rules.canPut(asks(draft, 'put'))) return `upload image failed, err msg: Failed to copy local image to ${dir}`;
   const key = `${dir}/${rules.partPath(part, state.images)}`;

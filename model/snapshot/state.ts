@@ -200,7 +200,13 @@ export interface Cut {
 /** What the leader still has to do for snapshots, one atom each; only in its memory. */
 export type Task =
   | { readonly do: 'capture' | 'feImage' | 'starmgrImage' | 'show' | 'finish' | 'cancel'; readonly jobId: number }
-  | { readonly do: 'upload'; readonly jobId: number; readonly parts: readonly SnapshotPart[] }
+  | {
+      readonly do: 'upload';
+      readonly jobId: number;
+      readonly parts: readonly SnapshotPart[];
+      /** Where the first part went: the volume is looked up only once. */
+      readonly dir?: string | undefined;
+    }
   /** Takes no time: plans what follows from the states of the jobs. */
   | { readonly do: 'cleanUp'; readonly jobId: number | undefined }
   | { readonly do: 'expire' | 'markDeleted'; readonly jobId: number | undefined; readonly target: number }

@@ -94,7 +94,7 @@ function performForJob(draft: SharedDataDraft, task: JobTask): void {
       makeImage(draft, job, task.do);
       return;
     case 'upload':
-      upload(draft, job, task.parts);
+      upload(draft, job, task);
       return;
     case 'show':
       showFinished(draft, job);

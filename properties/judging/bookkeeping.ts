@@ -227,7 +227,8 @@ function enterHints(
   for (const partition of named ?? partitionsOf(after, table, undefined)) {
     const key = Cluster.partitionKey(table, partition);
     const known = ledger.hints.get(key);
-    const isOver = known === undefined || nowMs - known.firstMs >= lifetimeMs;
+    // The first hint may have been dropped early, so any later one may be the one that is in force.
+    const isOver = known === undefined || nowMs - known.latestMs >= lifetimeMs;
     ledger.hints.set(key, { firstMs: isOver ? nowMs : known.firstMs, latestMs: nowMs });
   }
 }

@@ -88,8 +88,14 @@ function tellRepaired(
   }
 }
 
-function judgeTablet(step: Step, say: Say, kind: string, { moves }: Quiet, tablet: TabletView | undefined): void {
-  if (tablet === undefined) return;
+function judgeTablet(
+  step: Step,
+  say: Say,
+  kind: string,
+  { moves, first }: Quiet,
+  tablet: TabletView | undefined,
+): void {
+  if (tablet === undefined || hasGivenUpTheLast(first, tablet)) return;
   say.exercised();
   const atRest = withoutMovedReplica(withoutMovingCopy(tablet, step.after), step, moves.get(tablet.tabletId));
   if (Tablets.isHealthy(atRest, step.after) || keepsSurplus(step, atRest)) return;
@@ -98,6 +104,13 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves }: Quiet, table
     kind,
     `${Tablets.describe(tablet)} should be healthy by now, but has ${tablet.missing} replicas missing and these: ${replicas}`,
   );
+}
+
+/** A release removes replicas that are dead or marked even if no other is complete, and then has no source (scheduler.md#forced-removal). */
+function hasGivenUpTheLast({ profile, before }: Step, tablet: TabletView): boolean {
+  const was = at(before.tablets, tablet.index);
+  if (profile.keepsLastCopy || was === undefined || Tablets.completeRows(tablet).length > 0) return false;
+  return Tablets.completeRows(was).every(({ Status, State }) => Status !== 'OK' || State === 'DECOMMISSION');
 }
 
 /** Of equally good replicas a release removes none while all their load scores are 0 (scheduler.md#redundant-replicas). */

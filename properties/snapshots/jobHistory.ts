@@ -1,6 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { Jobs, type Say, type SharedDataProperty, type SharedDataStep } from '../judging/index.ts';
-import { isSeen } from './conditions.ts';
+import { isPoisoned, isSeen } from './conditions.ts';
 
 const described = { of: 'sharedData', suite: 'snapshot', needs: [], form: 'step' } as const;
 
@@ -46,9 +46,10 @@ function judgeHistory(step: SharedDataStep, say: Say): void {
 }
 
 /** Whether the job can have come to its end, and its row have been given up for others, within the step. */
-function mayHaveEnded({ after, command, story, profile }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+function mayHaveEnded(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  const { after, command, story, profile } = step;
   const newer = after.jobs.filter((other) => Jobs.isNewer(other, row));
-  if (Jobs.isUnfinished(row) || row.STATE === 'EXPIRED') return newer.length > 0;
+  if (Jobs.isUnfinished(row) || row.STATE === 'EXPIRED' || isPoisoned(step)) return newer.length > 0;
   if (command.do === 'disableSnapshots' || story.automation.state !== 'on') return newer.length > 0;
   // A release ends the old snapshot before the new one has finished, which may still fail.
   return newer.some(

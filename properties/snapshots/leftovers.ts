@@ -2,7 +2,7 @@ import { memoizedLatest } from '../../model/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
-import { canDelete, deletionBoundMs, isSeen, isStoreUsable, jobBoundMs } from './conditions.ts';
+import { canDelete, deletionBoundMs, isPoisoned, isSeen, isStoreUsable, jobBoundMs } from './conditions.ts';
 
 /** A folder that nobody needs any more. */
 export interface Leftover {
@@ -131,6 +131,7 @@ function follow(step: SharedDataStep, leftovers: Map<string, Leftover>, key: str
 /** A release without retries deletes in the next clean-up alone, and what fails then waits for the one after it. */
 function isDue(step: SharedDataStep, { sinceMs, hadTrouble, wasCleanedUp }: Leftover): boolean {
   const { profile, afterMs } = step;
+  if (isPoisoned(step)) return false;
   if (profile.deleteRetryMs === null) {
     return !hadTrouble && wasCleanedUp && afterMs - sinceMs > 2 * jobBoundMs(step);
   }

@@ -48,8 +48,8 @@ function freshJobs(story: Story, step: SharedDataStep): readonly ClusterSnapshot
   const { command, before, after } = step;
   // A restore brings old jobs back. But one that appears while the cluster simply runs is new, even under a name that was seen before.
   const isRunning = command.do !== 'restore' && before.isUp && story.restoration?.isOver !== false;
-  const isFresh = ({ SNAPSHOT_NAME: name }: ClusterSnapshotJobRow): boolean =>
-    !story.numbered.includes(name) || (isRunning && Jobs.named(before, name) === undefined);
+  const isFresh = ({ SNAPSHOT_NAME: name, JOB_ID: id }: ClusterSnapshotJobRow): boolean =>
+    !story.numbered.includes(name) || (isRunning && Jobs.withId(before, id)?.SNAPSHOT_NAME !== name);
   return Jobs.inOrder(after.jobs.filter(isFresh));
 }
 
