@@ -170,8 +170,13 @@ function judgeUnused(step: SharedDataStep, say: Say): void {
   const used = new Set(
     [...before.catalog.volumes, ...after.catalog.volumes].map(({ location }) => Folders.normalised(location)),
   );
+  // An upload goes on where it began, even if its volume is dropped meanwhile.
+  const upload =
+    story.droppedVolumes.size > 0
+      ? before.jobs.findLast(({ STATE }) => STATE === 'UPLOADING')?.SNAPSHOT_NAME
+      : undefined;
   for (const location of new Set(before.bucket.folders.map((folder) => Folders.locationOf(before, folder)))) {
-    if (!used.has(location) && foldersAt(before, location) !== foldersAt(after, location))
+    if (!used.has(location) && foldersAt(before, location, upload) !== foldersAt(after, location, upload))
       say.violated(
         'original snapshot changed',
         `no volume is at ${location} any more, but snapshots there have changed`,
@@ -179,7 +184,9 @@ function judgeUnused(step: SharedDataStep, say: Say): void {
   }
 }
 
-function foldersAt(view: SharedDataStep['after'], location: string): string {
-  const there = view.bucket.folders.filter((folder) => Folders.locationOf(view, folder) === location);
+function foldersAt(view: SharedDataStep['after'], location: string, except?: string): string {
+  const there = view.bucket.folders.filter(
+    (folder) => folder.name !== except && Folders.locationOf(view, folder) === location,
+  );
   return JSON.stringify(there.map((folder) => [folder.serviceId, folder.name, Folders.contentOf(folder)]).sort());
 }
