@@ -16,7 +16,8 @@ function candidatesOf(...commands: readonly Command[]): (readonly Command[])[] {
 }
 
 test('only waits that end up under the default interval are stretched', () => {
-  expect(candidatesOf(every(30), on, wait(44), every(15), wait(70))).toEqual([[on, wait(614), every(15), wait(70)]]);
+  // 44 s end 14 s after the first interval, which is 1,800 s by default.
+  expect(candidatesOf(every(30), on, wait(44), every(15), wait(70))).toEqual([[on, wait(1_814), every(15), wait(70)]]);
 });
 
 test('a wait is not stretched to thousands of jobs', () => {
