@@ -1,6 +1,5 @@
 import { unreachable } from '../exhaustive.ts';
 import { keptOf, updated } from '../lists.ts';
-import { at } from '../vector.ts';
 import { moveReplica } from './balancing/moveReplica.ts';
 import { openTask, taskWith } from './change.ts';
 import { destinationsFor, endOf } from './choices/destinations.ts';
@@ -14,7 +13,7 @@ import { diagnosisOf, homeOf } from './facts.ts';
 import { keepReplicas, removeRedundant } from './redundancy.ts';
 import { startClone, startFullClone } from './startClone.ts';
 import { isHealthy, type Partition, type Replica, type Tablet, type Task } from './state.ts';
-import { end, PATH_BUSY, retry } from './tasks.ts';
+import { end, isStuck, PATH_BUSY, retry } from './tasks.ts';
 import { bytesToPlace } from './usage.ts';
 
 /** One round of the tablet scheduler (R09): every waiting task is visited, in order of priority. */
@@ -32,15 +31,8 @@ function isBusy({ state }: Draft, { id }: Task): boolean {
 }
 
 function inOrder(draft: Draft): readonly Task[] {
-  const ready = draft.state.pending.filter((task) => !isStuck(draft, task));
+  const ready = draft.state.pending.filter((task) => !isStuck(draft.state, task));
   return ready.length < 2 ? ready : ready.sort(draft.rules.compareTasks);
-}
-
-function isStuck({ state }: Draft, { stuckOn }: Task): boolean {
-  if (stuckOn === undefined || stuckOn.backends !== state.backends || stuckOn.slots !== state.slots) return false;
-  if (stuckOn.balanceSlots !== state.balanceSlots || stuckOn.usedBytes !== state.usedBytes) return false;
-  if (at(state.tablets, stuckOn.tablet.ordinal) !== stuckOn.tablet) return false;
-  return state.tables.includes(stuckOn.table);
 }
 
 /** When the priority of the next waiting task rises. */

@@ -1,9 +1,10 @@
+import { at } from '../vector.ts';
 import { openTask, tabletWith, taskWith } from './change.ts';
 import { freeAllSlots, releaseSlots } from './cloneSlots.ts';
 import type { Diagnosis } from './decisions/health.ts';
 import { backendById, type Draft, putTablet, suspect, tableById, tabletAt, takeId, withoutCopy } from './draft.ts';
 import { isHinted } from './facts.ts';
-import type { BalanceKind, CloneEnd, Replica, Tablet, Task, TaskState } from './state.ts';
+import type { BalanceKind, CloneEnd, Replica, State, Surroundings, Tablet, Task, TaskState } from './state.ts';
 
 /** Why a task waits whose clone finds no free slot. */
 export const PATH_BUSY = 'path busy, wait for next round';
@@ -109,16 +110,27 @@ export function start(draft: Draft, task: Task): void {
 
 /** Leaves the task in the queue, with the reason. */
 export function retry(draft: Draft, task: Task, message: string): void {
-  const { backends, slots, balanceSlots, usedBytes } = draft.state;
-  const tablet = tabletAt(draft, task.ordinal);
-  const table = tablet === undefined ? undefined : tableById(draft.state, tablet.tableId);
-  const stuckOn =
-    tablet === undefined || table === undefined || tablet.replicas.some(isMarked)
-      ? undefined
-      : { tablet, table, backends, slots, balanceSlots, usedBytes };
+  const stuckOn = surroundingsOf(draft.state, task);
   // The pools are compared by identity, so this step must not write to them any more.
   draft.own.slots = undefined;
   wait(draft, task, message, stuckOn);
+}
+
+/** What decides whether a task can be scheduled; undefined if more does. */
+export function surroundingsOf(state: State, { ordinal }: Task): Surroundings | undefined {
+  const { backends, slots, balanceSlots, usedBytes } = state;
+  const tablet = at(state.tablets, ordinal);
+  const table = tablet === undefined ? undefined : tableById(state, tablet.tableId);
+  if (tablet === undefined || table === undefined || tablet.replicas.some(isMarked)) return undefined;
+  return { tablet, table, backends, slots, balanceSlots, usedBytes };
+}
+
+/** Whether trying to schedule the task again is in vain: what it was tried in are these very objects. */
+export function isStuck(state: State, { stuckOn }: Task): boolean {
+  if (stuckOn === undefined || stuckOn.backends !== state.backends || stuckOn.slots !== state.slots) return false;
+  if (stuckOn.balanceSlots !== state.balanceSlots || stuckOn.usedBytes !== state.usedBytes) return false;
+  if (at(state.tablets, stuckOn.tablet.ordinal) !== stuckOn.tablet) return false;
+  return state.tables.includes(stuckOn.table);
 }
 
 /** Leaves the task in the queue after a failed attempt. */

@@ -1,6 +1,6 @@
 import type { Fingerprint } from './keys/fingerprint.ts';
 
-const FIRST_SLOTS = 1 << 10;
+const FIRST_SLOTS = 1 << 6;
 
 /** A slot holds both halves of a fingerprint, and its number plus 1, because 0 marks an empty slot. */
 const WORDS = 3;
@@ -12,13 +12,20 @@ export class VisitedSet {
   private mask = FIRST_SLOTS - 1;
 
   /** Adds the fingerprint; false if it was there already. */
-  add({ left, right }: Fingerprint): boolean {
+  add(print: Fingerprint): boolean {
+    const { size } = this;
+    return this.enter(print) === size;
+  }
+
+  /** Adds the fingerprint unless it is there, and returns its number. */
+  enter({ left, right }: Fingerprint): number {
     const place = this.placeOf(left, right);
-    if (this.table[place + 2] !== 0) return false;
+    const mark = this.table[place + 2] ?? 0;
+    if (mark !== 0) return mark - 1;
     this.size += 1;
     this.put(place, left, right, this.size);
     if (4 * this.size > 3 * (this.mask + 1)) this.grow();
-    return true;
+    return this.size - 1;
   }
 
   /** How many were added before this one; -1 if it is not there. */

@@ -68,11 +68,19 @@ export function rememberInputs(draft: Draft): void {
   draft.state.statistics = copyWith(draft.state.statistics, { seen: inputsOf(draft) });
 }
 
+/** The statistics of a state, such that `hasLoadNews` gives this answer. */
+export function withLoadNews(state: State, hasNews: boolean): Statistics {
+  return copyWith(state.statistics, { seen: hasNews ? undefined : inputsIn(state) });
+}
+
 /** Maps that are remembered must not be written to any more, whatever this step still does. */
 function inputsOf({ state, own }: Draft): BalanceInputs {
   own.usedBytes = undefined;
   own.replicaCounts = undefined;
   own.scheduled = undefined;
-  const { backends, tables, usedBytes, replicaCounts, scheduled, suspects, config } = state;
+  return inputsIn(state);
+}
+
+function inputsIn({ backends, tables, usedBytes, replicaCounts, scheduled, suspects, config }: State): BalanceInputs {
   return { backends, tables, usedBytes, replicaCounts, scheduled, suspects, config };
 }

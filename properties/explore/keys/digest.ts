@@ -6,12 +6,11 @@ export type Owner = number | string;
 /** What a number means in the whole state: the age of a time, for example. */
 export type Resolve<Context> = (value: number, context: Context) => number;
 
-/** The state whose key is being made. */
-export interface KeyContext {
-  readonly state: object;
+/** What a part of a state can ask about the rest. */
+export type KeyContext = object & {
   /** Adds the halves of a fingerprint to the sum of everything that belongs to an owner. */
   credit?(owner: Owner, left: number, right: number): void;
-}
+};
 
 /** A number that cannot be hashed without the whole state. The fingerprint says where it stands. */
 interface Deferred<Context> extends Fingerprint {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Digest, type KeyContext } from './digest.ts';
-import { cached, type Encoder, exact, list, record, relative } from './encoders.ts';
+import { digestOf, type Encoder, exact, list, record, relative } from './encoders.ts';
 import { sameExcept } from './shapes.ts';
 
 interface Clock extends KeyContext {
@@ -63,12 +63,14 @@ describe('the encoder of a record', () => {
   });
 });
 
-it('resolves the times in a cached digest anew for each state', () => {
-  const ages = cached(list(relative<Clock>((ms, { state }) => state.nowMs - ms)));
-  const times = [1, 2];
-  expect(hash(ages, times, 5)).toBe(hash(ages, [11, 12], 15));
-  expect(hash(ages, times, 5)).not.toBe(hash(ages, times, 6));
-  expect(hash(ages, times, 5)).not.toBe(hash(ages, [2, 1], 5));
+it('resolves the times in a digest anew for each state', () => {
+  const digestOfAges = (...times: number[]) =>
+    digestOf(list(relative<Clock>((ms, { state }) => state.nowMs - ms)), times);
+  const append: Encoder<Digest<Clock>, Clock> = (digest, out) => out.append(digest);
+  const ages = digestOfAges(1, 2);
+  expect(hash(append, ages, 5)).toBe(hash(append, digestOfAges(11, 12), 15));
+  expect(hash(append, ages, 5)).not.toBe(hash(append, ages, 6));
+  expect(hash(append, ages, 5)).not.toBe(hash(append, digestOfAges(2, 1), 5));
 });
 
 it('compares all fields but the ignored ones', () => {

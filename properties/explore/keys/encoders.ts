@@ -1,4 +1,3 @@
-import { memoized } from '../../../model/memo.ts';
 import { at, type Vector } from '../../../model/vector.ts';
 import { Digest, type KeyContext, type Owner, type Resolve } from './digest.ts';
 import { mix, mixWord, wordOf } from './fingerprint.ts';
@@ -86,6 +85,15 @@ export function list<T, C extends KeyContext>(encode: Encoder<T, C>): Encoder<re
   };
 }
 
+/** The same for the keys and values of a map. */
+export function map<T, C extends KeyContext>(encode: Encoder<T, C>): Encoder<ReadonlyMap<string | number, T>, C> {
+  return (entries, out) => {
+    mixWord(out, entries.size);
+    for (const key of entries.keys()) mix(out, key);
+    for (const value of entries.values()) encode(value, out);
+  };
+}
+
 /** The same for a vector, whose elements may be gone. */
 export function vector<T, C extends KeyContext>(encode: Encoder<T, C>): Encoder<Vector<T | undefined>, C> {
   const element = optional(encode);
@@ -136,16 +144,4 @@ export function digestOf<T, C extends KeyContext>(encode: Encoder<T, C>, value: 
   const digest = new Digest<C>();
   encode(value, digest);
   return digest;
-}
-
-/** Hashes each object only once. The objects must be immutable. */
-export function cached<T extends object, C extends KeyContext>(encode: Encoder<T, C>): Encoder<T, C> {
-  const digestFor = memoized((value: T) => digestOf(encode, value));
-  let latest: T | undefined;
-  let digest = new Digest<C>();
-  return (value, out) => {
-    if (value !== latest) digest = digestFor(value);
-    latest = value;
-    out.append(digest);
-  };
 }

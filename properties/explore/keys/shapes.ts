@@ -1,3 +1,4 @@
+import { memoizedByValue } from '../../../model/memo.ts';
 import { FIRST_TAG, mixWordSource } from './fingerprint.ts';
 
 // A loop over the fields of objects of many shapes is several times slower than code that names them. So that code is generated,
@@ -52,3 +53,25 @@ function comparerOf(fields: readonly string[]): (one: object, other: object) => 
   const tests = fields.map((field) => `one[${JSON.stringify(field)}] === other[${JSON.stringify(field)}]`);
   return new Function(`return (one, other) => ${tests.join(' && ')}`)();
 }
+
+/** Code between records and their rows. `columns` has a `Column` for each field. */
+export interface RowCode<T> {
+  /** Writes into `row`, which is that of `before`, the numbers of the fields that differ. */
+  rowAfter(columns: readonly object[], record: T, before: T, row: number[]): number[];
+  recordOf(columns: readonly object[], row: readonly number[]): T;
+}
+
+/** The code for records with these fields. Every search gets the same functions, which the engine has optimized already. */
+export function compileRows<T>(fields: readonly string[]): RowCode<T> {
+  const names = fields.map((field) => JSON.stringify(field));
+  const renewals = names.map(
+    (name, nth) => `if (record[${name}] !== before[${name}]) row[${nth}] = columns[${nth}].numberOf(record[${name}]);`,
+  );
+  const values = names.map((name, nth) => `${name}: columns[${nth}].values[row[${nth}]]`);
+  return resultOf(`return {
+    rowAfter(columns, record, before, row) { ${renewals.join('\n')} return row; },
+    recordOf: (columns, row) => ({ ${values.join(',\n')} }),
+  }`);
+}
+
+const resultOf = memoizedByValue((source: string) => new Function(source)());

@@ -1,52 +1,60 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import { type Ledger, newLedger } from '../../judging/index.ts';
-import { views } from './viewPrints.ts';
-
-/** What somebody has asked about a step. */
-export interface Asked {
-  /** Of what a client sees, as bits of the places of `viewParts`. */
-  viewParts: number;
-  /** Fields of the ledger, as bits of their places in `ledgerFields`. */
-  ledger: number;
-}
-
-/**
- * What can be asked besides the ledger: the parts of what a client saw before the step and afterwards, which tasks have
- * ended, and why the command was refused.
- */
-export const viewParts = { before: 0, after: 8, ended: 16, message: 17 } as const;
+import type { Facts } from '../keys/recall.ts';
+import { SOURCES, views } from './viewNumbers.ts';
 
 /** The fields of a ledger. */
 export const ledgerFields = Object.keys(newLedger());
+
+/** What can be asked about a transition, as the numbers of facts. Of several, this is the first. */
+export const questions = {
+  /** How the step ended, how long it took and what it touched, as two halves of a fingerprint. */
+  course: 0,
+  /** Why the command was refused. */
+  message: 2,
+  /** Which tasks have ended. */
+  ended: 3,
+  nowMs: 4,
+  wholeLedger: 5,
+  /** What a client saw before the step, and what it sees afterwards. */
+  before: 6,
+  after: 6 + SOURCES,
+  ledger: 6 + 2 * SOURCES,
+} as const;
+
+/** How many facts that makes. */
+export const QUESTIONS = questions.ledger + ledgerFields.length;
 
 /** A getter for each field of a ledger. A proxy would do the same, several times slower. */
 const ledgerGetters = {};
 ledgerFields.forEach((field, nth) => {
   Object.defineProperty(ledgerGetters, field, {
-    get(this: { held: Readonly<Record<string, unknown>>; asked: Asked }) {
-      this.asked.ledger |= 1 << nth;
+    get(this: { held: Readonly<Record<string, unknown>>; facts: Facts }) {
+      this.facts.ask(questions.ledger + nth);
       return this.held[field];
     },
   });
 });
 
 /** The ledger, but noting which of its fields are read. */
-export function askedLedger(held: Ledger, asked: Asked): Ledger {
-  return Object.assign(Object.create(ledgerGetters), { held, asked });
+export function askedLedger(held: Ledger, facts: Facts): Ledger {
+  return Object.assign(Object.create(ledgerGetters), { held, facts });
 }
 
 /** An observation that notes what is asked of it. The time and what was touched may be asked for nothing. */
 export class AskedObservation implements Observation {
   private readonly look: Observation;
   private readonly first: number;
-  private readonly asked: Asked;
+  private readonly facts: Facts;
+  /** The sources that were noted already, as bits. */
+  private noted = 0;
 
-  /** @param first the place of its first part among `viewParts`. */
-  constructor(look: Observation, first: number, asked: Asked) {
+  /** @param first the number of its first fact. */
+  constructor(look: Observation, first: number, facts: Facts) {
     this.look = look;
     this.first = first;
-    this.asked = asked;
+    this.facts = facts;
   }
 
   get nowMs(): number {
@@ -58,7 +66,7 @@ export class AskedObservation implements Observation {
   }
 
   get ended(): Observation['ended'] {
-    this.asked.viewParts |= 1 << viewParts.ended;
+    this.facts.ask(questions.ended);
     return this.look.ended;
   }
 
@@ -112,18 +120,21 @@ export class AskedObservation implements Observation {
     return this.look.load;
   }
 
-  private note(view: number): void {
-    this.asked.viewParts |= 1 << (this.first + view);
+  /** Properties ask for the same views hundreds of times. */
+  private note(sources: number): void {
+    if ((this.noted & sources) === sources) return;
+    this.noted |= sources;
+    for (let nth = 0; nth < SOURCES; nth += 1) if ((sources & (1 << nth)) !== 0) this.facts.ask(this.first + nth);
   }
 }
 
 /** The outcome, but noting whether anybody asks why a command was refused. */
-export function askedOutcome(outcome: Outcome, asked: Asked): Outcome {
+export function askedOutcome(outcome: Outcome, facts: Facts): Outcome {
   if (outcome.kind !== 'refused') return outcome;
   return {
     kind: 'refused',
     get message() {
-      asked.viewParts |= 1 << viewParts.message;
+      facts.ask(questions.message);
       return outcome.message;
     },
   };

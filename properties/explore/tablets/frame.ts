@@ -1,148 +1,145 @@
-import { referenceRules } from '../../../model/replication/rules.ts';
-import type { Config, State } from '../../../model/replication/state.ts';
-import { step } from '../../../model/replication/step.ts';
-import { at } from '../../../model/vector.ts';
+import type { State } from '../../../model/replication/state.ts';
+import { toArray } from '../../../model/vector.ts';
 import { Digest, type KeyContext, type Owner } from '../keys/digest.ts';
-import {
-  addPrint,
-  type Fingerprint,
-  isSamePrint,
-  mixWord,
-  newFingerprint,
-  nextLeft,
-  nextRight,
-  restart,
-  wordOf,
-} from '../keys/fingerprint.ts';
-import { commandsIn, type Scope } from '../scope.ts';
-import { backendClasses, breaksTiesByOrder, placesByOrder } from './symmetry.ts';
+import { exact } from '../keys/encoders.ts';
+import { mixWord, nextLeft, nextRight, restart } from '../keys/fingerprint.ts';
+import { Numbering } from '../keys/numbering.ts';
+import { Facts } from '../keys/recall.ts';
+import { type Column, Derived, type Row, type Rows } from '../keys/rows.ts';
+import type { Horizon } from './horizon.ts';
+import { COMMON, type Summands, Sums } from './sums.ts';
 
 /** A replica as an owner. Backends are owners by their id or name. */
 export function replicaOwner(id: number | string): Owner {
   return -Number(id);
 }
 
+/** What stands for each load, by the word of its label. */
+export type LoadNumbers = ReadonlyMap<number, number>;
+
+/** What the meaning of a part may depend on. */
+const facts = { nowMs: 0, tables: 1, loads: 2, pending: 3, running: 4, names: 5, homes: 6, loadNumbers: 7 } as const;
+type Fields = Extract<keyof typeof facts, keyof State>;
+
 /**
- * Where the keys of a scope are made. Whatever belongs to a backend goes into a sum of its own, and the key adds those sums up.
- * Backends are related only through tablets, tasks and loads, whose positions do not depend on backends. So two states get the
- * same key if backends of one class have changed places.
+ * The rest of a state, as one of its parts sees it: what time it is, which backend an id belongs to. It notes what is asked, so
+ * that the share of a part in a key can be used again wherever the answers are the same.
  */
 export class Frame implements KeyContext {
-  state: State;
-  /** What stands for each load, by the word of its label. */
-  loadNumbers: ReadonlyMap<number, number> = new Map();
-  /** After this long all daemons are in step again. */
-  readonly roundMs: number;
-  /** The largest values that the scope can configure. Ages beyond them make no difference. */
-  readonly longest: Pick<Config, 'backendDownToleranceMs' | 'repairDelayMs' | 'statisticsIntervalMs'>;
-  private readonly classes: ReadonlyMap<string, number>;
-  private readonly placesByOrder: boolean;
-  private readonly key = new Digest<Frame>(this);
-  /** By position in `state.backends`, followed by those of `departed`. */
-  private readonly sums: Fingerprint[] = [];
-  /** Backends that have left the cluster and are still referred to. */
-  private departed: readonly Owner[] = nobody;
+  readonly horizon: Horizon;
+  readonly facts = new Facts(Object.keys(facts).length);
+  readonly sums = new Sums();
+  private readonly columns: { readonly [Field in Fields]: Column<State[Field]> };
+  private readonly names: Meanings<State['backends'], string>;
+  private readonly homes: Meanings<State['tablets'], Home>;
+  private readonly out = new Digest<Frame>(this);
+  private row: Row = [];
+  private loadOrder: LoadNumbers = new Map();
+  private summands: number[] = [];
 
-  constructor(scope: Scope, first: State) {
-    const configs = configsOf(scope, first);
-    const most = (item: keyof Frame['longest']): number => Math.max(...configs.map((config) => config[item]));
-    this.state = first;
-    this.classes = backendClasses(scope, first.config);
-    this.placesByOrder = placesByOrder(scope) || breaksTiesByOrder(first.config);
-    this.roundMs = configs.flatMap((config) => periodsOf(scope, config)).reduce(commonMultiple);
-    this.longest = {
-      backendDownToleranceMs: most('backendDownToleranceMs'),
-      repairDelayMs: most('repairDelayMs'),
-      statisticsIntervalMs: most('statisticsIntervalMs'),
+  constructor(rows: Rows<State>, horizon: Horizon) {
+    this.horizon = horizon;
+    this.columns = {
+      nowMs: rows.column('nowMs'),
+      tables: rows.column('tables'),
+      loads: rows.column('loads'),
+      pending: rows.column('pending'),
+      running: rows.column('running'),
     };
+    this.names = meaningsIn(rows.column('backends'), (backends) => backends.map(({ id, name }) => [id, name]));
+    this.homes = meaningsIn(rows.column('tablets'), homesOf);
   }
 
-  /** Begins the key of a state, which overwrites the one before. */
-  begin(state: State, loadNumbers: ReadonlyMap<number, number>): Digest<Frame> {
-    this.state = state;
-    this.loadNumbers = loadNumbers;
-    this.departed = nobody;
-    this.sums.forEach(restart);
-    restart(this.key);
-    return this.key;
+  /**
+   * Turns to another state, and returns the facts that have changed, as bits.
+   *
+   * @param number stands for `loadNumbers`.
+   */
+  turnTo(row: Row, loadNumbers: LoadNumbers, number: number): number {
+    const { nowMs, tables, loads, pending, running } = this.columns;
+    this.row = row;
+    this.loadOrder = loadNumbers;
+    return (
+      this.answer(facts.nowMs, nowMs.numberIn(row)) |
+      this.answer(facts.tables, tables.numberIn(row)) |
+      this.answer(facts.loads, loads.numberIn(row)) |
+      this.answer(facts.pending, pending.numberIn(row)) |
+      this.answer(facts.running, running.numberIn(row)) |
+      this.answer(facts.names, this.names.of(row).number) |
+      this.answer(facts.homes, this.homes.of(row).number) |
+      this.answer(facts.loadNumbers, number)
+    );
   }
 
-  /** Completes the key. A backend that joins later is in a class of its own. */
-  finish(): Fingerprint {
-    const { backends, tablets } = this.state;
-    for (let nth = 0; nth < backends.length + this.departed.length; nth += 1) {
-      const sum = this.sumAt(nth);
-      const name = backends[nth]?.name;
-      mixWord(sum, name === undefined ? -1 : (this.classes.get(name) ?? wordOf(name)));
-      // A scope creates one table. Until then, the order of the backends may matter.
-      if (this.placesByOrder && tablets.size === 0 && name !== undefined) mixWord(sum, nth);
-      addPrint(this.key, sum.left, sum.right);
-    }
-    return this.key;
+  /** What a part with this digest adds to the sums of the present state. `word` tells it from the same in another place. */
+  summandsOf(word: number, digest: Digest<Frame>): Summands {
+    const { out } = this;
+    this.summands = [];
+    restart(out);
+    mixWord(out, word);
+    out.append(digest);
+    this.sums.credit(this.summands, COMMON, out.left, out.right);
+    return this.summands;
   }
 
-  /** The backends of the latest key that are like an earlier one in everything, as bits of their positions. */
-  twins(): number {
-    let twins = 0;
-    for (let nth = 1; nth < this.state.backends.length; nth += 1) {
-      for (let other = 0; other < nth; other += 1)
-        if (isSamePrint(this.sumAt(nth), this.sumAt(other))) twins |= 1 << nth;
-    }
-    return twins;
+  /** A field of the present state. */
+  read<Field extends Fields>(field: Field): State[Field] {
+    this.facts.ask(facts[field]);
+    return this.columns[field].valueIn(this.row);
+  }
+
+  get loadNumbers(): LoadNumbers {
+    this.facts.ask(facts.loadNumbers);
+    return this.loadOrder;
   }
 
   credit(owner: Owner, left: number, right: number): void {
     if (typeof owner === 'number' && owner < 0) this.creditReplica(-owner, left, right);
-    else addPrint(this.sumAt(this.positionOf(owner)), left, right);
+    else this.sums.credit(this.summands, this.sums.numberOf(this.nameOf(owner)), left, right);
   }
 
   /** A replica is identified by its backend and its tablet. Ids are never used again, so one that is gone means nothing. */
   private creditReplica(id: number, left: number, right: number): void {
-    const { tablets } = this.state;
-    for (let ordinal = 0; ordinal < tablets.size; ordinal += 1) {
-      const replica = at(tablets, ordinal)?.replicas.find((each) => each.id === id);
-      if (replica !== undefined)
-        addPrint(this.sumAt(this.positionOf(replica.backendId)), nextLeft(left, ordinal), nextRight(right, ordinal));
-    }
+    this.facts.ask(facts.homes);
+    const home = this.homes.of(this.row).byId.get(id);
+    if (home !== undefined) this.credit(home.backendId, nextLeft(left, home.ordinal), nextRight(right, home.ordinal));
   }
 
-  private positionOf(backend: Owner): number {
-    const { backends } = this.state;
-    for (let nth = 0; nth < backends.length; nth += 1) {
-      if (typeof backend === 'number' ? backends[nth]?.id === backend : backends[nth]?.name === backend) return nth;
-    }
-    return backends.length + this.departedPositionOf(backend);
+  private nameOf(backend: Owner): Owner {
+    if (typeof backend === 'string') return backend;
+    this.facts.ask(facts.names);
+    return this.names.of(this.row).byId.get(backend) ?? backend;
   }
 
-  private departedPositionOf(backend: Owner): number {
-    if (!this.departed.includes(backend)) this.departed = [...this.departed, backend];
-    return this.departed.indexOf(backend);
-  }
-
-  private sumAt(nth: number): Fingerprint {
-    this.sums[nth] ??= newFingerprint();
-    return this.sums[nth];
+  private answer(fact: number, number: number): number {
+    const { answers } = this.facts;
+    const bit = answers[fact] === number ? 0 : 1 << fact;
+    answers[fact] = number;
+    return bit;
   }
 }
 
-const nobody: readonly Owner[] = [];
-
-/** The first configuration, and what each setting of the scope makes of it. */
-function configsOf(scope: Scope, first: State): readonly Config[] {
-  const settings = commandsIn(scope).filter((command) => command.do === 'setConfig');
-  return [first.config, ...settings.map((command) => step(referenceRules, first, command, () => 0).state.config)];
+interface Home {
+  readonly backendId: number;
+  readonly ordinal: number;
 }
 
-function periodsOf(scope: Scope, config: Config): readonly number[] {
-  const periods = [config.heartbeatIntervalMs, config.checkerIntervalMs, config.schedulerIntervalMs];
-  // Statistics are renewed by their age. Only the dismissal of emptied backends goes by multiples of their interval.
-  if (commandsIn(scope).some((command) => command.do === 'decommissionBackend'))
-    periods.push(config.statisticsIntervalMs);
-  return periods.filter((ms) => ms > 0);
+function homesOf(tablets: State['tablets']): [number, Home][] {
+  return toArray(tablets).flatMap((tablet, ordinal) =>
+    (tablet?.replicas ?? []).map(({ id, backendId }): [number, Home] => [id, { backendId, ordinal }]),
+  );
 }
 
-function commonMultiple(left: number, right: number): number {
-  let multiple = left;
-  while (multiple % right !== 0) multiple += left;
-  return multiple;
+/** What the ids in a part stand for, with a number of its own: far fewer of these differ than parts do. */
+type Meanings<Part, Value> = Derived<Part, { readonly number: number; readonly byId: ReadonlyMap<number, Value> }>;
+
+function meaningsIn<Part, Value>(
+  column: Column<Part>,
+  entriesOf: (part: Part) => [number, Value][],
+): Meanings<Part, Value> {
+  const numbering = new Numbering(exact);
+  return new Derived(column, (part) => {
+    const entries = entriesOf(part);
+    return { number: numbering.numberOf(entries), byId: new Map(entries) };
+  });
 }

@@ -1,44 +1,48 @@
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import { Faults, type Ledger, newLedger } from '../../judging/index.ts';
 import { branch } from '../branch.ts';
-import { digestOf, exact } from '../keys/encoders.ts';
-import { type Fingerprint, mixPrint, newFingerprint } from '../keys/fingerprint.ts';
-import { VisitedSet } from '../visited.ts';
-import { ledgerFields } from './asking.ts';
+import { exact } from '../keys/encoders.ts';
+import { Numbering } from '../keys/numbering.ts';
+import { type Row, Rows } from '../keys/rows.ts';
 import { type LedgerKey, ledgerKey } from './key.ts';
 
 /** A ledger that is never changed again. */
 export interface History {
   readonly ledger: Ledger;
+  /** Its fields as numbers, in their order. */
+  readonly row: Row;
   readonly key: LedgerKey;
   /** Its number among the different ledgers of a search. */
   readonly number: number;
-  /** The fingerprint of each field, in the order of `ledgerFields`. */
-  readonly fields: readonly Fingerprint[];
+  /** The same for its `key.loadNumbers`, of which there are fewer still. */
+  readonly loadOrder: number;
 }
 
 /** The ledgers of a search, each kept once: there are far fewer of them than states. */
 export class Histories {
-  private readonly seen = new VisitedSet();
+  readonly first: History;
+  private readonly rows = new Rows(newLedger(), {});
+  private readonly numbering = new Numbering<Row>(exact);
+  private readonly loadOrders = new Numbering(exact);
   private readonly all: History[] = [];
-  readonly first = this.intern(newLedger(), undefined);
 
-  /** The history after something was written to a copy of its ledger. */
-  next(before: History, write: (ledger: Ledger) => void): History {
-    return this.intern(branch(before.ledger, write, copyOfValue), before);
+  constructor() {
+    const ledger = newLedger();
+    this.first = this.intern(ledger, this.rows.rowOf(ledger));
   }
 
-  private intern(ledger: Ledger, before: History | undefined): History {
-    const fields = ledgerFields.map((field, nth) => {
-      const value: unknown = Reflect.get(ledger, field);
-      const isShared = before !== undefined && Reflect.get(before.ledger, field) === value;
-      return (isShared ? before.fields[nth] : undefined) ?? digestOf(exact, value);
-    });
-    const print = newFingerprint();
-    for (const field of fields) mixPrint(print, field);
-    const known = this.seen.add(print) ? undefined : this.all[this.seen.numberOf(print)];
+  /** The history after something was written to a copy of its ledger. */
+  next({ ledger: record, row }: History, write: (ledger: Ledger) => void): History {
+    const ledger = branch(record, write, copyOfValue);
+    return this.intern(ledger, this.rows.rowAfter(ledger, { record, row }));
+  }
+
+  private intern(ledger: Ledger, row: Row): History {
+    const number = this.numbering.numberOf(row);
+    const known = this.all[number];
     if (known !== undefined) return known;
-    const history = { ledger, key: ledgerKey(ledger), number: this.all.length, fields };
+    const key = ledgerKey(ledger);
+    const history = { ledger, row, key, number, loadOrder: this.loadOrders.numberOf(key.loadNumbers) };
     this.all.push(history);
     return history;
   }
@@ -52,7 +56,9 @@ function copyOfValue(value: unknown): unknown {
 
 /** Whether the ledger stays as it is: only time has passed, or a read has shown no load that was still awaited. */
 export function leavesHistory({ ledger: { waiting } }: History, command: Command, outcome: Outcome): boolean {
-  if (!Faults.isQuiet(command)) return false;
-  if (waiting.size === 0 || outcome.kind !== 'answered') return true;
-  return !outcome.contents.some(({ loads }) => loads.some((label) => waiting.has(label)));
+  return Faults.isQuiet(command) && (waiting.size === 0 || !showsAny(outcome, waiting));
+}
+
+function showsAny(outcome: Outcome, waiting: Ledger['waiting']): boolean {
+  return outcome.kind === 'answered' && outcome.contents.some(({ loads }) => loads.some((label) => waiting.has(label)));
 }

@@ -6,10 +6,12 @@ import type { Backend, Replica, State, Tablet, Task } from '../../../model/repli
 import { initialState, step } from '../../../model/replication/step.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { at, set } from '../../../model/vector.ts';
-import { type Ledger, newLedger } from '../../judging/index.ts';
+import { enter, type Ledger, newLedger } from '../../judging/index.ts';
 import { once, type Scope } from '../scope.ts';
-import { Frame } from './frame.ts';
-import { ledgerKey, stateKey } from './key.ts';
+import { Histories } from './history.ts';
+import { Interner } from './interning.ts';
+import { KeyMaker } from './keyMaker.ts';
+import { firstLook, nextLook } from './looking.ts';
 import { scopes } from './scopes.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
@@ -19,12 +21,21 @@ function scopeNamed(name: string): Scope {
 }
 
 const repair = scopeNamed('repair');
-const frame = new Frame(repair, initialState(profile, repair.topology));
 
-function keyText(state: State, ledger = newLedger(), within = frame): string {
-  const { left, right } = stateKey(within, { state, canonical: state }, ledgerKey(ledger));
-  return `${left}/${right}`;
+/** The keys of one search of a scope, as texts. */
+function keysOf(scope: Scope): (state: State, ledger?: Ledger) => string {
+  const first = initialState(profile, scope.topology);
+  const interner = new Interner(first);
+  const histories = new Histories();
+  const maker = new KeyMaker(scope, first, interner.rows, 1_000);
+  return (state, ledger = newLedger()) => {
+    const history = histories.next(histories.first, (copy) => Object.assign(copy, ledger));
+    const { left, right } = maker.keyOf(interner.intern(state, interner.open(interner.first)), history);
+    return `${left}/${right}`;
+  };
 }
+
+const keyText = keysOf(repair);
 
 interface Move {
   readonly command: Command;
@@ -126,13 +137,13 @@ describe('key of a state', () => {
 
   it('notices since when a tablet is unhealthy, if a start delay may be configured later', () => {
     const delay = once({ do: 'setConfig', name: 'tablet_sched_repair_delay_factor_second', value: '600' });
-    const delaying = new Frame({ ...repair, alphabet: [delay] }, busy);
+    const delaying = keysOf({ ...repair, alphabet: [delay] });
     const since = (unhealthySinceMs: number): State => ({
       ...busy,
       tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, unhealthySinceMs }),
     });
     expect(keyText(since(0))).toBe(keyText(since(20_000)));
-    expect(keyText(since(0), newLedger(), delaying)).not.toBe(keyText(since(20_000), newLedger(), delaying));
+    expect(delaying(since(0))).not.toBe(delaying(since(20_000)));
   });
 
   it('notices which replicas a load has found, also after something else has happened', () => {
@@ -151,9 +162,24 @@ describe('key of a state', () => {
     expect(keyText(busy, found(String(replica.id)))).not.toBe(keyText(busy, found()));
   });
 
-  it('does not depend on the keys that were made before', () => {
-    const fresh = new Frame(repair, busy);
-    expect(keyText(busy, newLedger(), fresh)).toBe(keyText(busy, newLedger(), fresh));
+  it.each(scopes)('does not depend on the keys that were made before, in $name', (scope) => {
+    const command = fc.constantFrom(...scope.alphabet.flatMap(({ commands }) => commands));
+    const seasoned = keysOf(scope);
+    const histories = new Histories();
+    fc.assert(
+      fc.property(fc.array(fc.record({ command, choice: fc.nat(3) }), { minLength: 8, maxLength: 20 }), (moves) => {
+        let [state, history] = [initialState(profile, scope.topology), histories.first];
+        let look = firstLook(state);
+        for (const { command, choice } of moves) {
+          const result = step(referenceRules, state, command, (count) => choice % count);
+          const after = nextLook(result.state, state, look, result.touched);
+          history = histories.next(history, (ledger) => enter(ledger, command, result.outcome, after, profile));
+          [state, look] = [result.state, after];
+          expect(seasoned(state, history.ledger)).toBe(keysOf(scope)(state, history.ledger));
+        }
+      }),
+      { numRuns: 12 },
+    );
   });
 
   it('forgets when it is, apart from where daemons are in their rounds', () => {

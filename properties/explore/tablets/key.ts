@@ -1,6 +1,5 @@
+import { countOf } from '../../../model/lists.ts';
 import { memoizedByValue } from '../../../model/memo.ts';
-import type { OrdinalSet } from '../../../model/ordinals.ts';
-import { hasLoadNews } from '../../../model/replication/balancing/statistics.ts';
 import { endOfKey } from '../../../model/replication/cloneSlots.ts';
 import type {
   BackendLoad,
@@ -10,12 +9,10 @@ import type {
 } from '../../../model/replication/decisions/clusterLoad.ts';
 import type { SlotPool } from '../../../model/replication/decisions/slots.ts';
 import type * as Model from '../../../model/replication/state.ts';
-import { at } from '../../../model/vector.ts';
 import type { HintGiven, Ledger, LoadInFlight } from '../../judging/index.ts';
 import type { Digest, Resolve } from '../keys/digest.ts';
 import {
   byOwner,
-  cached,
   digestOf,
   type Encoder,
   type Exceptions,
@@ -23,15 +20,14 @@ import {
   list,
   listed,
   normalized,
+  type Omitted,
   optional,
   record,
   relative,
   vector,
 } from '../keys/encoders.ts';
-import { type Fingerprint, mix, wordOf } from '../keys/fingerprint.ts';
-import { type Frame, replicaOwner } from './frame.ts';
-import type { Interned } from './interning.ts';
-import { breaksTiesByOrder } from './symmetry.ts';
+import { mix, wordOf } from '../keys/fingerprint.ts';
+import { type Frame, type LoadNumbers, replicaOwner } from './frame.ts';
 
 // Every field of the state and of the ledger is part of the key. This file declares the exceptions, each with its reason.
 
@@ -40,11 +36,11 @@ const allBut = <T extends object>(exceptions: Exceptions<T, Frame>): Of<T> => re
 
 const ownId = { omit: 'its position identifies it' };
 const owner = { omit: 'backends of one class are interchangeable; the record goes into the sum of its backend' };
-const compared = { omit: 'it is only compared with the present state, and `stateKey` adds the result' };
+const compared = { omit: 'it is only compared with the present state, and the key has the result' };
 const counted = { omit: 'counted from the tablets' };
 
 /** Decisions depend on how long ago something was, never on the date. */
-const age: Of<number> = relative((ms, { state }) => state.nowMs - ms);
+const age: Of<number> = relative((ms, frame) => frame.read('nowMs') - ms);
 
 /** Disks get their ids right after their backend, so the difference numbers them. */
 const pathHash: Of<string> = (hash, out) => mix(out, Number(hash) - Number(out.owner));
@@ -59,11 +55,11 @@ const backendNames: Of<Iterable<string>> = listed(byOwner((name) => name));
 const onBackends = <T extends { readonly backendId: number }>(encode: Of<T>): Of<readonly T[]> =>
   byOwner(({ backendId }) => backendId, encode);
 const placements = onBackends(allBut<Model.Placement>({ backendId: owner }));
-const tableId: Of<number> = relative((id, { state }) => state.tables.findIndex((table) => table.id === id));
+const tableId: Of<number> = relative((id, frame) => frame.read('tables').findIndex((table) => table.id === id));
 
 /** Once a backend counts as dead, it no longer matters for how long. */
-const downtime: Of<number> = relative((ms, { state, longest }) =>
-  Math.min(state.nowMs - ms, longest.backendDownToleranceMs + 1),
+const downtime: Of<number> = relative((ms, frame) =>
+  Math.min(frame.read('nowMs') - ms, frame.horizon.longest.backendDownToleranceMs + 1),
 );
 
 const backend = allBut<Model.Backend>({
@@ -74,7 +70,7 @@ const backend = allBut<Model.Backend>({
   startedMs: { omit: 'only SHOW BACKENDS reads it' },
   // A crash sets it anew, so it means nothing while all is well.
   lastHeartbeatMs: (ms, out, { alive, running }) => (alive ? age(running ? -1 : ms, out) : downtime(ms, out)),
-  disks: cached(list(allBut<Model.Disk>({ pathHash: ownId }))),
+  disks: list(allBut<Model.Disk>({ pathHash: ownId })),
   faults: allBut<Model.BackendFaults>({}),
 });
 
@@ -85,14 +81,15 @@ const replicas = onBackends(
     pathHash,
     furtherRepairUntilMs: age,
     // It only says which loads in flight are waited for.
-    watermark: relative((mark, { state }) => state.loads.filter(({ id }) => id < mark).length),
+    watermark: relative((mark, frame) => frame.read('loads').filter(({ id }) => id < mark).length),
   }),
 );
 
 const order: Of<readonly Model.Replica[]> = (all, out) => {
   for (const [nth, { backendId }] of all.entries()) out.addTo(backendId, exact, nth);
 };
-const orderOfAll = cached(vector<Model.Tablet, Frame>((each, out) => order(each.replicas, out)));
+/** The order of all replicas, by which releases break ties. */
+export const orderOfAll = vector<Model.Tablet, Frame>((each, out) => order(each.replicas, out));
 
 const tablet = allBut<Model.Tablet>({
   id: ownId,
@@ -112,9 +109,10 @@ const tablet = allBut<Model.Tablet>({
 });
 
 /** Only start delays ask since when a tablet has been unhealthy, and the longest is three times the configured factor. */
-function startDelayPassed(sinceMs: number, { state, longest }: Frame): number {
-  if (sinceMs < 0 || longest.repairDelayMs === 0) return -1;
-  return Math.min(state.nowMs - sinceMs, 3 * longest.repairDelayMs + 1);
+function startDelayPassed(sinceMs: number, frame: Frame): number {
+  const { repairDelayMs } = frame.horizon.longest;
+  if (sinceMs < 0 || repairDelayMs === 0) return -1;
+  return Math.min(frame.read('nowMs') - sinceMs, 3 * repairDelayMs + 1);
 }
 
 const cloneEnds = onBackends(allBut<Model.CloneEnd>({ backendId: owner, pathHash }));
@@ -122,7 +120,7 @@ const cloneEnd: Of<Model.CloneEnd | undefined> = optional((end, out) => cloneEnd
 
 const task = allBut<Model.Task>({
   // Ids only break ties in the queue.
-  id: relative((id, { state }) => countBelow(state.pending, id) + countBelow(state.running, id)),
+  id: relative((id, frame) => countBelow(frame.read('pending'), id) + countBelow(frame.read('running'), id)),
   tabletId: { omit: 'the ordinal identifies the tablet' },
   source: cloneEnd,
   destination: cloneEnd,
@@ -142,19 +140,6 @@ const task = allBut<Model.Task>({
 
 function countBelow(tasks: readonly Model.Task[], id: number): number {
   return tasks.reduce((count, other) => count + Number(other.id < id), 0);
-}
-
-/** Whether trying to schedule the task again is in vain: what it was tried in are these very objects. */
-function isStuck(state: Model.State, tried: Model.Surroundings | undefined): boolean {
-  return (
-    tried !== undefined &&
-    tried.backends === state.backends &&
-    tried.slots === state.slots &&
-    tried.balanceSlots === state.balanceSlots &&
-    tried.usedBytes === state.usedBytes &&
-    at(state.tablets, tried.tablet.ordinal) === tried.tablet &&
-    state.tables.includes(tried.table)
-  );
 }
 
 const slots: Of<SlotPool> = listed(
@@ -179,8 +164,8 @@ const mediumLoad = optional(
 
 const statistics = allBut<Model.Statistics>({
   // Once they are stale, it no longer matters for how long.
-  madeMs: relative((ms, { state, longest }) => Math.min(state.nowMs - ms, longest.statisticsIntervalMs)),
-  load: cached(allBut<ClusterLoad>({ HDD: mediumLoad, SSD: mediumLoad })),
+  madeMs: relative((ms, frame) => Math.min(frame.read('nowMs') - ms, frame.horizon.longest.statisticsIntervalMs)),
+  load: allBut<ClusterLoad>({ HDD: mediumLoad, SSD: mediumLoad }),
   backends: { omit: '`load` tells which were available, and their disks' },
   usedBytes: { omit: '`load` has the bytes of each path' },
   seen: compared,
@@ -195,52 +180,52 @@ const load = allBut<Model.LoadTransaction>({
 
 const hint = allBut<Model.RepairHint>({
   tableId,
-  partitionId: relative((id, { state }) =>
-    Math.max(...state.tables.map(({ partitions }) => partitions.findIndex((each) => each.id === id))),
+  partitionId: relative((id, frame) =>
+    Math.max(...frame.read('tables').map(({ partitions }) => partitions.findIndex((each) => each.id === id))),
   ),
   untilMs: age,
 });
 
-const cluster = allBut<Model.State>({
+/** The fields of a state that are not hashed as they are. */
+export const stateExceptions: { readonly [Field in keyof Model.State]?: Of<Model.State[Field]> | Omitted } = {
   profile: { omit: 'constant; `config` has what can change' },
-  config: cached(exact),
   // Daemons run at multiples of their periods.
-  nowMs: relative((ms, { roundMs }) => ms % roundMs),
-  backends: cached(byOwner(({ id }) => id, backend)),
-  databases: cached(exact),
-  tables: cached(
-    list(
-      allBut<Model.Table>({
-        id: ownId,
-        requiredLocation: exact,
-        partitions: list(allBut<Model.Partition>({ id: ownId, indexId: ownId })),
-      }),
-    ),
+  nowMs: relative((ms, { horizon }) => ms % horizon.roundMs),
+  backends: byOwner(({ id }) => id, backend),
+  tables: list(
+    allBut<Model.Table>({
+      id: ownId,
+      requiredLocation: exact,
+      partitions: list(allBut<Model.Partition>({ id: ownId, indexId: ownId })),
+    }),
   ),
-  tablets: cached(vector(tablet)),
-  loads: cached(list(load)),
-  pending: cached(list(task)),
-  running: cached(list(task)),
+  tablets: vector(tablet),
+  loads: list(load),
+  pending: list(task),
+  running: list(task),
   abandoned: list(task),
   // A task is judged in the step in which it ends. Later, only the rule `balancesAfter` asks how many moves have failed.
-  history: normalized((ended) => ended.filter(({ type, state }) => type === 'BALANCE' && state !== 'FINISHED').length),
+  history: (ended, out) =>
+    mix(
+      out,
+      countOf(ended, ({ type, state }) => type === 'BALANCE' && state !== 'FINISHED'),
+    ),
   // Only membership is asked.
-  scheduled: cached((ordinals, out) => exact([...ordinals].sort(), out)),
-  suspects: allBut<OrdinalSet>({}),
+  scheduled: (ordinals, out) => exact([...ordinals].sort(), out),
   holdings: counted,
   usedBytes: counted,
   replicaCounts: counted,
-  slots: cached(slots),
-  balanceSlots: cached(slots),
+  slots: slots,
+  balanceSlots: slots,
   statistics,
   hints: list(hint),
-  moved: cached((moved, out) => replicaIds(moved.values(), out)),
+  moved: (moved, out) => replicaIds(moved.values(), out),
   // No decision asks since when.
-  avoided: cached(listed(byOwner(([id]) => id))),
+  avoided: listed(byOwner(([id]) => id)),
   lost: placements,
   garbage: placements,
   nextId: { omit: 'it is larger than every id in use, whatever its value' },
-});
+};
 
 const loadsInFlight = list(
   allBut<LoadInFlight>({ replicas: replicaIds, present: replicaIds, leaving: replicaIds, unreachable: backendNames }),
@@ -294,26 +279,11 @@ const bookkeeping = allBut<Ledger>({
 /** The share of a ledger in the keys of all states that have it. */
 export interface LedgerKey {
   readonly digest: Digest<Frame>;
-  readonly loadNumbers: ReadonlyMap<number, number>;
+  readonly loadNumbers: LoadNumbers;
 }
 
 /** Hashes a ledger that is not changed any more. */
 export function ledgerKey(ledger: Ledger): LedgerKey {
   const loadNumbers = new Map(loadsInOrder(ledger).map((each, nth) => [wordOf(each), nth + 1]));
   return { digest: digestOf(bookkeeping, ledger), loadNumbers };
-}
-
-/** The key of a state and its ledger. The next call overwrites it. */
-export function stateKey(
-  frame: Frame,
-  { state, canonical }: Interned,
-  { digest, loadNumbers }: LedgerKey,
-): Fingerprint {
-  const out = frame.begin(canonical, loadNumbers);
-  cluster(canonical, out);
-  mix(out, Number(hasLoadNews(state)));
-  for (const { stuckOn } of state.pending) mix(out, Number(isStuck(state, stuckOn)));
-  if (breaksTiesByOrder(state.config)) orderOfAll(canonical.tablets, out);
-  out.append(digest);
-  return frame.finish();
 }

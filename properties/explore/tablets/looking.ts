@@ -80,3 +80,25 @@ export function atRest(look: Observation): Observation {
 }
 
 const noRows: Observation['ended'] = [];
+
+/** Which parts of a look are the very same objects after a step, as bits. Properties tell by this that nothing has happened. */
+export function sharedParts(state: State, other: State): number {
+  const { backends, tables, tablets, statistics } = state;
+  const isHomeShared = backends === other.backends && tables === other.tables;
+  return (
+    (backends === other.backends && statistics.usedBytes === other.statistics.usedBytes ? 1 : 0) |
+    (tables === other.tables ? 2 : 0) |
+    (tablets === other.tablets && isHomeShared ? 4 : 0) |
+    (hasSameTasks(state, other) ? 8 : 0) |
+    (state.slots === other.slots ? 16 : 0) |
+    (state.hints.length === 0 && other.hints.length === 0 ? 32 : 0) |
+    (statistics.load === other.statistics.load ? 64 : 0)
+  );
+}
+
+/** Ages of tasks change with the time. */
+function hasSameTasks(state: State, other: State): boolean {
+  const { pending, running, scheduled } = state;
+  if (pending !== other.pending || running !== other.running || scheduled !== other.scheduled) return false;
+  return state.nowMs === other.nowMs || (pending.length === 0 && running.length === 0);
+}

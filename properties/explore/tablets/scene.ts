@@ -2,87 +2,90 @@ import { newRows } from '../../../adapters/views.ts';
 import { done } from '../../../model/replication/outcomes.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { StepResult } from '../../../model/replication/step.ts';
-import type { Outcome } from '../../../model/scenario.ts';
-import { Digest } from '../keys/digest.ts';
-import { exact, record } from '../keys/encoders.ts';
-import { type Fingerprint, mix, mixPrint, mixWord, restart, wordOf } from '../keys/fingerprint.ts';
-import { type Asked, ledgerFields, viewParts } from './asking.ts';
+import type { Outcome, TabletContent } from '../../../model/scenario.ts';
+import { Digest, type KeyContext } from '../keys/digest.ts';
+import { exact, list, record } from '../keys/encoders.ts';
+import { mix, mixWord, restart, wordOf } from '../keys/fingerprint.ts';
+import { Numbering } from '../keys/numbering.ts';
+import { Facts } from '../keys/recall.ts';
+import type { Numbered, Row, Rows } from '../keys/rows.ts';
+import { ledgerFields, QUESTIONS, questions } from './asking.ts';
 import type { History } from './history.ts';
-import type { Interned } from './interning.ts';
-import type { Answers } from './recall.ts';
-import { sharedParts, ViewPrints } from './viewPrints.ts';
+import { sharedParts } from './looking.ts';
+import { ViewNumbers } from './viewNumbers.ts';
 
 const hintField = ledgerFields.indexOf('hints');
-const loaded = record<Extract<Outcome, { kind: 'loaded' }>, ViewPrints>({});
+const contents = list(record<TabletContent, KeyContext>({ loads: list(exact) }));
+const NONE = -1;
 
-/** Everything that can be asked about one transition, as fingerprints. */
-export class Scene implements Answers {
-  /** What every judgement depends on: how the step ended, how long it took, what it touched. */
-  readonly about = new Digest<ViewPrints>();
-  private readonly before: ViewPrints;
-  private readonly after: ViewPrints;
-  private history: History;
-  private outcome: Outcome = done;
-  /** The views that the step has left as they were, as bits. */
-  private shared = 0;
-  private isSeen = false;
+/** The answers to all `questions` about one transition. */
+export class Scene {
+  readonly facts = new Facts(QUESTIONS);
+  private readonly views: ViewNumbers;
+  private readonly course = new Digest();
+  private readonly timedHints = new Numbering(exact);
+  private from: Numbered<State> | undefined;
+  private history: History | undefined;
 
-  constructor(first: State, history: History) {
-    this.before = new ViewPrints(first);
-    this.after = new ViewPrints(first);
-    this.history = history;
+  constructor(rows: Rows<State>) {
+    this.views = new ViewNumbers(rows);
   }
 
-  /** Turns to a transition; `isSeen`: it has changed what a client sees. */
-  turnTo(
-    from: Interned,
-    history: History,
-    { state, outcome, touched }: StepResult,
-    canonical: State,
-    isSeen: boolean,
-  ): void {
-    const { about } = this;
-    if (from.canonical !== this.before.state) this.before.turnTo(from.canonical);
-    this.history = history;
-    this.outcome = outcome;
-    this.isSeen = isSeen;
-    restart(about);
-    // The reason for a refusal is a question of its own.
-    if (outcome.kind === 'refused' || outcome === done) mixWord(about, Number(outcome === done));
-    else if (outcome.kind === 'loaded') loaded(outcome, about);
-    else exact(outcome, about);
-    if (!isSeen) return;
-    this.after.turnTo(canonical);
-    this.shared = sharedParts(state, from.state);
-    mixWord(about, this.shared);
-    mix(about, state.nowMs - from.state.nowMs);
-    for (const ordinal of touched) mixWord(about, ordinal);
-  }
-
-  mixAnswers(print: Fingerprint, asked: Asked): void {
-    const { fields, ledger } = this.history;
-    for (let rest = asked.viewParts; rest !== 0; rest &= rest - 1) this.mixAnswer(print, lowestBit(rest));
-    for (let rest = asked.ledger; rest !== 0; rest &= rest - 1) {
-      const field = fields[lowestBit(rest)];
-      if (field !== undefined) mixPrint(print, field);
-    }
+  /** Turns to the transitions that leave a state. */
+  leave(from: Numbered<State>, history: History): void {
+    if (from === this.from && history === this.history) return;
+    const { answers } = this.facts;
+    const { nowMs } = from.record;
+    this.views.write(from.row, answers, questions.before);
+    if (history !== this.history) answers.set(history.row, questions.ledger);
+    answers[questions.wholeLedger] = history.number;
+    answers[questions.nowMs] = wordOf(nowMs);
     // The ledger has the absolute times of hints.
-    if ((asked.ledger & (1 << hintField)) !== 0 && ledger.hints.size > 0) mix(print, this.before.state.nowMs);
+    if (history.ledger.hints.size > 0)
+      answers[questions.ledger + hintField] = -1 - this.timedHints.numberOf([history.row[hintField], nowMs]);
+    this.from = from;
+    this.history = history;
   }
 
-  private mixAnswer(print: Fingerprint, question: number): void {
-    const { before, after, outcome } = this;
-    if (question < viewParts.after) mixPrint(print, before.of(question));
-    else if (question < viewParts.ended) {
-      const view = question - viewParts.after;
-      mixPrint(print, ((this.shared & (1 << view)) !== 0 ? before : after).of(view));
-    } else if (question === viewParts.message) mixWord(print, outcome.kind === 'refused' ? wordOf(outcome.message) : 0);
-    else if (this.isSeen && after.state.history !== before.state.history) {
-      mixPrint(print, after.ofTasks(newRows(after.state.history, before.state.history)));
-    }
+  /** Turns to one that changes nothing that a client sees, so that only `before` is asked. */
+  turnToUnseen(outcome: Outcome): void {
+    this.begin(outcome);
+    this.finish(NONE);
   }
-}
 
-function lowestBit(bits: number): number {
-  return 31 - Math.clz32(bits & -bits);
+  /** Turns to any other. `row` is that of the state after it. */
+  turnToSeen(before: State, { state, outcome, touched }: StepResult, row: Row): void {
+    const { course, views } = this;
+    this.begin(outcome);
+    mixWord(course, sharedParts(state, before));
+    mix(course, state.nowMs - before.nowMs);
+    for (const ordinal of touched) mixWord(course, ordinal);
+    views.write(row, this.facts.answers, questions.after);
+    this.finish(state.history === before.history ? NONE : views.numberOfTasks(newRows(state.history, before.history)));
+  }
+
+  /** What was asked since the last call, and what every result depends on. */
+  takeAsked(): readonly number[] {
+    this.facts.ask(questions.course);
+    this.facts.ask(questions.course + 1);
+    return this.facts.takeAsked();
+  }
+
+  private begin(outcome: Outcome): void {
+    const { course } = this;
+    restart(course);
+    // The reason for a refusal is a question of its own.
+    this.facts.answers[questions.message] = outcome.kind === 'refused' ? wordOf(outcome.message) : NONE;
+    if (outcome.kind === 'refused' || outcome === done) mixWord(course, outcome === done ? -1 : -2);
+    else if (outcome.kind === 'loaded') mix(course, outcome.status);
+    else if (outcome.kind === 'answered') contents(outcome.contents, course);
+    else exact(outcome, course);
+  }
+
+  private finish(ended: number): void {
+    const { answers } = this.facts;
+    answers[questions.course] = this.course.left;
+    answers[questions.course + 1] = this.course.right;
+    answers[questions.ended] = ended;
+  }
 }

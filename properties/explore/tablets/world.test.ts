@@ -9,9 +9,10 @@ import { initialState, step } from '../../../model/replication/step.ts';
 import { properties } from '../../catalog.ts';
 import { pinnedProfile } from '../pins.ts';
 import { search } from '../search.ts';
+import { Interner } from './interning.ts';
 import { atRest, firstLook, lookAt, nextLook } from './looking.ts';
 import { scopes } from './scopes.ts';
-import { ViewPrints, views } from './viewPrints.ts';
+import { SOURCES, ViewNumbers, views } from './viewNumbers.ts';
 import { TabletWorld } from './world.ts';
 
 const profile = profileNamed(pinnedProfile) ?? expect.fail('no such profile');
@@ -57,7 +58,7 @@ it('takes a refused load for a change when later loads avoid its backend', () =>
     world.judge(taken);
     return world.reached(taken) ?? node;
   }, world.first);
-  expect(last.state.avoided.size).toBe(1);
+  expect(world.open(last).record.avoided.size).toBe(1);
 });
 
 describe('what a client sees', () => {
@@ -91,13 +92,19 @@ describe('what a client sees', () => {
     search({ scope, profile, properties: [], maxStates: 5 * maxStates, onState });
   });
 
-  it.each(scopes)("is the same where its prints are in '$name'", { tags: 'long' }, (scope) => {
+  it.each(scopes)("is the same where its numbers are in '$name'", { tags: 'long' }, (scope) => {
     const start = initialState(profile, scope.topology);
     const shown = firstLook(start);
     const known = new Map<string, string>();
+    const { rows } = new Interner(start);
+    const numbering = new ViewNumbers(rows);
+    const numbers = new Int32Array(SOURCES);
     const onState = (state: State): void => {
-      for (const [part, text] of Object.entries(textsOf(state, lookAt(state, start, shown)))) {
-        const print = printOf(state, part);
+      const texts: Record<string, string> = textsOf(state, lookAt(state, start, shown));
+      numbering.write(rows.rowOf(state), numbers, 0);
+      for (const [part, sources] of Object.entries(views)) {
+        const text = texts[part] ?? expect.fail(`no text of ${part}`);
+        const print = `${part} ${numbers.filter((_, nth) => (sources & (1 << nth)) !== 0)}`;
         expect(known.get(print) ?? text).toBe(text);
         known.set(print, text);
       }
@@ -124,9 +131,4 @@ function textsOf({ nowMs }: State, look: Observation): Record<keyof typeof views
     hints: serialized(hints),
     load: serialized(load),
   };
-}
-
-function printOf(state: State, part: string): string {
-  const print = new ViewPrints(state).of(Object.keys(views).indexOf(part));
-  return `${part} ${print.left} ${print.right}`;
 }

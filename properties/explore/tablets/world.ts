@@ -6,22 +6,23 @@ import { initialState, type StepResult, step } from '../../../model/replication/
 import type { Command } from '../../../model/scenario.ts';
 import { enter, type Property, type Step, tabletPlan } from '../../judging/index.ts';
 import { counted, type Judgement, judgesTransitions, noObjections, Verdicts } from '../judging.ts';
-import { type Fingerprint, mix, mixPrint, newFingerprint, restart } from '../keys/fingerprint.ts';
+import type { Fingerprint } from '../keys/fingerprint.ts';
+import { Recall } from '../keys/recall.ts';
+import type { Numbered } from '../keys/rows.ts';
 import { sameExcept } from '../keys/shapes.ts';
 import type { Objection } from '../result.ts';
 import type { SearchOptions, World } from '../world.ts';
-import { type Asked, AskedObservation, askedLedger, askedOutcome, viewParts } from './asking.ts';
-import { Frame } from './frame.ts';
+import { AskedObservation, askedLedger, askedOutcome, questions } from './asking.ts';
 import { Histories, type History, leavesHistory } from './history.ts';
 import { type Interned, Interner } from './interning.ts';
-import { stateKey } from './key.ts';
+import { KeyMaker } from './keyMaker.ts';
 import { firstLook, isInvisible, lookAt, nextLook } from './looking.ts';
-import { Recall } from './recall.ts';
 import { Scene } from './scene.ts';
 import { isRepetition } from './symmetry.ts';
 
 /** A state and what the kit had done until then. What a client sees follows from the state. */
-interface Node extends Interned {
+interface Node {
+  readonly interned: Interned;
   readonly history: History;
   /** Positions of backends that are like an earlier one in everything, as bits. Found together with the key. */
   twins: number;
@@ -33,9 +34,10 @@ type Way = (typeof ways)[keyof typeof ways];
 
 interface Taken {
   readonly node: Node;
+  readonly from: Numbered<State>;
   readonly command: Command;
   readonly result: StepResult;
-  readonly canonical: State;
+  readonly to: Interned;
   readonly way: Way;
   /** A number for the command and the way. */
   readonly topic: number;
@@ -60,15 +62,17 @@ export class TabletWorld implements World<Node, Taken> {
   readonly first: Node;
   readonly verdicts: Verdicts;
   private readonly options: SearchOptions;
-  private readonly frame: Frame;
+  private readonly keyMaker: KeyMaker;
   private readonly scene: Scene;
   private readonly ofCommands: Group;
   private readonly ofCluster: Group;
-  private readonly interner = new Interner();
+  private readonly interner: Interner;
   private readonly histories = new Histories();
   private readonly nextHistories: Recall<History>;
-  private readonly aboutHistory = newFingerprint();
   private readonly commands: Command[] = [];
+  /** The node that commands were taken from last, and its state. */
+  private node: Node;
+  private opened: Numbered<State>;
   /** The state that was looked at last, and what a client sees there. */
   private shown: State;
   private look: Observation;
@@ -78,17 +82,20 @@ export class TabletWorld implements World<Node, Taken> {
     const properties = options.properties.filter(judgesTransitions);
     const state = initialState(behaviour, scope.topology);
     this.options = options;
-    this.first = { state, canonical: state, history: this.histories.first, twins: 0 };
+    this.interner = new Interner(state);
+    this.first = { interned: this.interner.first, history: this.histories.first, twins: 0 };
+    this.node = this.first;
+    this.opened = this.interner.open(this.interner.first);
     this.verdicts = new Verdicts(properties);
-    this.frame = new Frame(scope, state);
-    this.scene = new Scene(state, this.histories.first);
-    this.nextHistories = new Recall(this.scene, mostRemembered);
+    this.keyMaker = new KeyMaker(scope, state, this.interner.rows, mostRemembered);
+    this.scene = new Scene(this.interner.rows);
+    this.nextHistories = new Recall(this.scene.facts, mostRemembered);
     const group = (aboutCommands: boolean): Group => ({
       plan: tabletPlan(
         properties.filter((property) => isAboutCommands(property) === aboutCommands),
         this.verdicts.sayOf,
       ),
-      judgements: new Recall(this.scene, mostRemembered),
+      judgements: new Recall(this.scene.facts, mostRemembered),
     });
     this.ofCommands = group(true);
     this.ofCluster = group(false);
@@ -96,26 +103,29 @@ export class TabletWorld implements World<Node, Taken> {
     this.look = firstLook(state);
   }
 
-  leave({ state, twins }: Node, spent: number): void {
-    this.options.onState?.(state, spent, twins);
+  leave(node: Node, spent: number): void {
+    this.options.onState?.(this.open(node).record, spent, node.twins);
   }
 
-  isRepetition({ state, twins }: Node, command: Command): boolean {
-    return isRepetition(state, twins, command);
+  isRepetition(node: Node, command: Command): boolean {
+    return isRepetition(this.open(node).record, node.twins, command);
   }
 
   take(node: Node, command: Command, choose: Choose): Taken {
-    const result = step(this.options.rules ?? referenceRules, node.state, command, choose);
-    const way = wayOf(node, command, result);
+    const from = this.open(node);
+    const result = step(this.options.rules ?? referenceRules, from.record, command, choose);
+    const way = wayOf(from.record, node.history, command, result);
     const known = this.commands.indexOf(command);
     const number = known < 0 ? this.commands.push(command) - 1 : known;
-    const canonical = way === ways.idle ? node.canonical : this.interner.canonical(result.state, node);
-    return { node, command, result, canonical, way, topic: 3 * number + way, after: undefined };
+    const to = way === ways.idle ? node.interned : this.interner.intern(result.state, from);
+    return { node, from, command, result, to, way, topic: 3 * number + way, after: undefined };
   }
 
   judge(taken: Taken): readonly Objection[] {
-    const { node, result, way } = taken;
-    this.scene.turnTo(node, node.history, result, taken.canonical, way === ways.seen);
+    const { node, from, result, to, way } = taken;
+    this.scene.leave(from, node.history);
+    if (way === ways.seen) this.scene.turnToSeen(from.record, result, to.row);
+    else this.scene.turnToUnseen(result.outcome);
     const objections = this.judgeBy(this.ofCommands, taken);
     if (way !== ways.seen) return objections;
     const more = this.judgeBy(this.ofCluster, taken);
@@ -123,60 +133,61 @@ export class TabletWorld implements World<Node, Taken> {
   }
 
   reached(taken: Taken): Node | undefined {
-    return taken.way === ways.idle
-      ? undefined
-      : { state: taken.result.state, canonical: taken.canonical, history: this.historyAfter(taken), twins: 0 };
+    return taken.way === ways.idle ? undefined : { interned: taken.to, history: this.historyAfter(taken), twins: 0 };
   }
 
   key(node: Node): Fingerprint {
-    const key = stateKey(this.frame, node, node.history.key);
-    node.twins = this.frame.twins();
+    const key = this.keyMaker.keyOf(node.interned, node.history);
+    node.twins = this.keyMaker.twins();
     return key;
   }
 
+  /** The state of a node. */
+  open(node: Node): Numbered<State> {
+    if (node !== this.node) this.opened = this.interner.open(node.interned);
+    this.node = node;
+    return this.opened;
+  }
+
   private judgeBy(group: Group, taken: Taken): readonly Objection[] {
-    return counted(group.judgements.find(taken.topic, this.scene.about) ?? this.judgeAnew(group, taken));
+    return counted(group.judgements.find(taken.topic) ?? this.judgeAnew(group, taken));
   }
 
   private judgeAnew(group: Group, taken: Taken): Judgement {
-    const asked = { viewParts: 0, ledger: 0 };
-    const seen = this.stepOf(taken, asked);
+    const seen = this.stepOf(taken);
     if (taken.way === ways.seen) group.plan.judge(seen);
     else group.plan.judgeOutcome(seen);
-    return group.judgements.keep(taken.topic, this.scene.about, this.verdicts.take(), asked);
+    return group.judgements.keep(taken.topic, this.verdicts.take(), this.scene.takeAsked());
   }
 
   private historyAfter(taken: Taken): History {
     const { node, command, result, topic } = taken;
     if (leavesHistory(node.history, command, result.outcome)) return node.history;
-    const about = this.aboutHistory;
-    restart(about);
-    mixPrint(about, this.scene.about);
-    mix(about, node.history.number);
-    // The ledger notes when a hint was given.
-    if (command.do === 'repairTable') mix(about, result.state.nowMs);
-    return this.nextHistories.find(topic, about) ?? this.enterAnew(taken);
+    return this.nextHistories.find(topic) ?? this.enterAnew(taken);
   }
 
   private enterAnew(taken: Taken): History {
-    const asked = { viewParts: 0, ledger: 0 };
-    const { command, outcome, after, profile } = this.stepOf(taken, asked);
+    const { command, outcome, after, profile } = this.stepOf(taken);
     const history = this.histories.next(taken.node.history, (ledger) =>
       enter(ledger, command, outcome, after, profile),
     );
-    return this.nextHistories.keep(taken.topic, this.aboutHistory, history, asked);
+    this.scene.facts.ask(questions.wholeLedger);
+    // The ledger notes when a hint was given.
+    if (command.do === 'repairTable') this.scene.facts.ask(questions.nowMs);
+    return this.nextHistories.keep(taken.topic, history, this.scene.takeAsked());
   }
 
-  /** The transition as properties see it. What they read of it is noted in `asked`. */
-  private stepOf(taken: Taken, asked: Asked): Step {
-    const { node, command, result, way } = taken;
-    if (this.shown !== node.canonical) this.look = lookAt(node.canonical, this.shown, this.look);
-    this.shown = node.canonical;
-    taken.after ??= nextLook(result.state, node.state, this.look, result.touched);
-    const before = new AskedObservation(this.look, viewParts.before, asked);
-    const after = way === ways.seen ? new AskedObservation(taken.after, viewParts.after, asked) : before;
-    const outcome = askedOutcome(result.outcome, asked);
-    const ledger = askedLedger(node.history.ledger, asked);
+  /** The transition as properties see it. The scene notes what they read of it. */
+  private stepOf(taken: Taken): Step {
+    const { node, from, command, result, way } = taken;
+    const { facts } = this.scene;
+    if (this.shown !== from.record) this.look = lookAt(from.record, this.shown, this.look);
+    this.shown = from.record;
+    taken.after ??= nextLook(result.state, from.record, this.look, result.touched);
+    const before = new AskedObservation(this.look, questions.before, facts);
+    const after = way === ways.seen ? new AskedObservation(taken.after, questions.after, facts) : before;
+    const outcome = askedOutcome(result.outcome, facts);
+    const ledger = askedLedger(node.history.ledger, facts);
     return { index: 0, command, outcome, before, after, ledger, profile: this.options.profile };
   }
 }
@@ -186,7 +197,7 @@ function isAboutCommands({ form, id }: Property): boolean {
   return form === 'outcome' || id.startsWith('WQ-');
 }
 
-function wayOf({ state, history }: Node, command: Command, { state: next, outcome, touched }: StepResult): Way {
+function wayOf(state: State, history: History, command: Command, { state: next, outcome, touched }: StepResult): Way {
   const isKept = outcome.kind === 'refused' || leavesHistory(history, command, outcome);
   if (isKept && isUnchanged(next, state)) return ways.idle;
   return touched.size === 0 && isInvisible(next, state) ? ways.unseen : ways.seen;

@@ -1,29 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { mix, newFingerprint } from '../keys/fingerprint.ts';
-import { type Asked, ledgerFields, viewParts } from './asking.ts';
-import { Recall } from './recall.ts';
+import { Facts, Recall } from './recall.ts';
 
 /** A world of two facts, and a function that asks for the second one only when the first one is above 0. */
 function newWorld(most: number) {
-  const facts = { first: 0, second: 0 };
+  const facts = new Facts(2);
+  const recall = new Recall<number>(facts, most);
   let evaluations = 0;
-  const recall = new Recall<number>(
-    {
-      mixAnswers: (print, { viewParts: asked }) => {
-        if ((asked & 1) !== 0) mix(print, facts.first);
-        if ((asked & 2) !== 0) mix(print, facts.second);
-      },
-    },
-    most,
-  );
   const ask = (first: number, second: number): number => {
-    Object.assign(facts, { first, second });
-    const known = recall.find(0, newFingerprint());
+    facts.answers.set([first, second]);
+    const known = recall.find(0);
     if (known !== undefined) return known;
     evaluations += 1;
-    const asked: Asked = { viewParts: first > 0 ? 3 : 1, ledger: 0 };
-    const value = first > 0 ? second : -1;
-    return recall.keep(0, newFingerprint(), value, asked);
+    facts.ask(0);
+    if (first > 0) facts.ask(1);
+    return recall.keep(0, first > 0 ? second : -1, facts.takeAsked());
   };
   return { ask, evaluations: () => evaluations };
 }
@@ -44,10 +34,5 @@ describe('recall', () => {
     const { ask, evaluations } = newWorld(0);
     expect([ask(1, 5), ask(1, 5), ask(1, 5)]).toEqual([5, 5, 5]);
     expect(evaluations()).toBe(3);
-  });
-
-  it('has room for all questions in one number', () => {
-    expect(Math.max(...Object.values(viewParts))).toBeLessThan(31);
-    expect(ledgerFields.length).toBeLessThanOrEqual(32);
   });
 });
