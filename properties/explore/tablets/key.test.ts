@@ -78,6 +78,18 @@ const replica: Replica = tablet.replicas[0] ?? expect.fail('no replica');
 const task: Task = busy.running[0] ?? expect.fail('no clone is running');
 const place = { ordinal: 0, backendId: backend.id };
 
+function withReplica(change: Partial<Replica>): State {
+  const replicas = [{ ...replica, ...change }, ...tablet.replicas.slice(1)];
+  return { ...busy, tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, replicas }) };
+}
+
+/** A ledger with a load in flight that has found these replicas. */
+function ledgerOfLoadWith(...ids: string[]): Ledger {
+  const none = new Set<string>();
+  const load = { table: 't1', partitions: ['p1'], present: none, leaving: none, unreachable: none, disturbed: true };
+  return { ...newLedger(), inFlight: new Map([['l2', { ...load, replicas: new Set(ids) }]]) };
+}
+
 /** For each part of a state another value that the key has to notice, or why it needs none. */
 const changes: Readonly<Record<keyof State, Partial<State> | 'constant' | 'counted' | 'never matters again'>> = {
   profile: 'constant',
@@ -129,10 +141,20 @@ describe('key of a state', () => {
     { backendId: busy.backends[3]?.id ?? -1 },
   ];
   it.each(replicaChanges)('notices %o of a replica', (change) => {
-    const replicas = [{ ...replica, ...change }, ...tablet.replicas.slice(1)];
-    expect(keyText({ ...busy, tablets: set<Tablet | undefined>(busy.tablets, 0, { ...tablet, replicas }) })).not.toBe(
-      keyText(busy),
-    );
+    expect(keyText(withReplica(change))).not.toBe(keyText(busy));
+  });
+
+  it('looks up again where the replicas of a load are, although the load is the same', () => {
+    const moved = withReplica({ backendId: busy.backends[3]?.id ?? -1 });
+    const ledger = ledgerOfLoadWith(String(replica.id));
+    keyText(busy, ledger);
+    expect(keyText(moved, ledger)).toBe(keysOf(repair)(moved, ledger));
+  });
+
+  it('looks up again in which order loads were committed, although the state is the same', () => {
+    const committed = (...labels: string[]): Ledger => ({ ...newLedger(), committed: new Map([['t1/p1', labels]]) });
+    keyText(busy, committed('l1', 'l2'));
+    expect(keyText(busy, committed('l2', 'l1'))).toBe(keysOf(repair)(busy, committed('l2', 'l1')));
   });
 
   it('notices since when a tablet is unhealthy, if a start delay may be configured later', () => {
@@ -147,19 +169,7 @@ describe('key of a state', () => {
   });
 
   it('notices which replicas a load has found, also after something else has happened', () => {
-    const found = (...ids: string[]): Ledger => {
-      const none = new Set<string>();
-      const load = {
-        table: 't1',
-        partitions: ['p1'],
-        present: none,
-        leaving: none,
-        unreachable: none,
-        disturbed: true,
-      };
-      return { ...newLedger(), inFlight: new Map([['l2', { ...load, replicas: new Set(ids) }]]) };
-    };
-    expect(keyText(busy, found(String(replica.id)))).not.toBe(keyText(busy, found()));
+    expect(keyText(busy, ledgerOfLoadWith(String(replica.id)))).not.toBe(keyText(busy, ledgerOfLoadWith()));
   });
 
   it.each(scopes)('does not depend on the keys that were made before, in $name', (scope) => {
