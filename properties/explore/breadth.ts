@@ -1,10 +1,10 @@
 import type { Command } from '../../model/scenario.ts';
 import { noObjections } from './judging.ts';
 import { mix } from './keys/fingerprint.ts';
+import { VisitedSet } from './keys/visited.ts';
 import { newOdometer } from './odometer.ts';
 import type { Objection, SearchResult, Violation } from './result.ts';
 import { type Move, movesAfter } from './scope.ts';
-import { VisitedSet } from './visited.ts';
 import type { SearchOptions, World } from './world.ts';
 
 /**

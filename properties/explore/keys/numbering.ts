@@ -1,7 +1,7 @@
-import { VisitedSet } from '../visited.ts';
 import { Digest, type KeyContext } from './digest.ts';
 import type { Encoder } from './encoders.ts';
 import { restart } from './fingerprint.ts';
+import { VisitedSet } from './visited.ts';
 
 /** Numbers values in the order in which they come. Those that an encoder does not tell apart get the same number. */
 export class Numbering<T, Context extends KeyContext = KeyContext> {

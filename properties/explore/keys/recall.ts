@@ -1,5 +1,5 @@
-import { VisitedSet } from '../visited.ts';
 import { type Fingerprint, newFingerprint, nextLeft, nextRight } from './fingerprint.ts';
+import { VisitedSet } from './visited.ts';
 
 /** All that some pure functions may read, as numbered facts. */
 export class Facts {

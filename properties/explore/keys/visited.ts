@@ -1,4 +1,4 @@
-import type { Fingerprint } from './keys/fingerprint.ts';
+import type { Fingerprint } from './fingerprint.ts';
 
 const FIRST_SLOTS = 1 << 6;
 
