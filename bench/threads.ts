@@ -5,13 +5,13 @@ import { inLanes, OPENING_RUNS } from '../properties/campaign/index.ts';
 import { median } from './rounds.ts';
 import type { Setting } from './variant.ts';
 
-/** Each round has one run for so many milliseconds of a turn, which is enough for the wait for the last one not to matter. */
-const MS_OF_A_RUN = 2;
+/** A round has so many runs for each millisecond of a turn: with the defaults, the compiler needs ten such rounds to come to rest. */
+const RUNS_FOR_A_MS = 1.5;
 const MOST_RUNS = 300;
 
 /**
  * How many times as fast two threads do the same runs as one. This ratio alone is of wall time, and needs an idle machine.
- * Twice as many rounds as count come first: while code is being compiled, one thread has a core to spare for that, and two have none.
+ * As many rounds as count come first: while code is being compiled, one thread has a core to spare for that, and two have none.
  */
 export async function threadSpeedUp(
   { profile, suites, length }: Setting,
@@ -19,7 +19,7 @@ export async function threadSpeedUp(
   roundMs: number,
 ): Promise<number> {
   const runs = Array.from(
-    { length: Math.min(MOST_RUNS, Math.ceil(roundMs / MS_OF_A_RUN)) },
+    { length: Math.min(MOST_RUNS, Math.ceil(roundMs * RUNS_FOR_A_MS)) },
     (_, nth) => OPENING_RUNS + 1 + nth,
   );
   const target = await openTarget(parseTarget('memory', {}), profile, false);
@@ -42,7 +42,7 @@ export async function threadSpeedUp(
     };
     const ratios: number[] = [];
     for (let round = 0; round < rounds; round += 1) await timeWith(2);
-    while (ratios.length < rounds / 2) ratios.push((await timeWith(1)) / (await timeWith(2)));
+    while (ratios.length < rounds) ratios.push((await timeWith(1)) / (await timeWith(2)));
     return median(ratios);
   });
 }
