@@ -5,7 +5,7 @@ import { counted, plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../fleet/manifest.ts';
-import { queueJobs, withQueue } from '../fleet/queue.ts';
+import { busyWorkers, queueJobs, withQueue } from '../fleet/queue.ts';
 import { REDIS_VARIABLE, withRedis } from '../fleet/redis.ts';
 import { CampaignStore } from '../fleet/store.ts';
 import { giveVerdict, type VerdictOptions, withVerdict } from '../fleet/verdict.ts';
@@ -100,7 +100,7 @@ const status: Action<OutputOptions> = async (store, { format }, context) => {
   const { manifest, gathered, isFinished, waiting } = await resultsOf(store);
   const { runs, commands } = gathered;
   const findings = gathered.counterexamples.map(({ property, kind, message }) => ({ property, kind, message }));
-  const workers = await withQueue(store, (queue) => queue.getActiveCount());
+  const workers = await busyWorkers(store);
   const counts = { runs, of: manifest.runs, commands, workers, shrinking: waiting.length };
   print(context, format, { name: store.name, finished: isFinished, ...counts, findings }, () =>
     [

@@ -65,6 +65,18 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
     expect(reportIn('queued')).toBe(reportIn('alone'));
   });
 
+  test('does not call a dead worker busy', { timeout: 300_000 }, async () => {
+    await campaign('submit', 'deserted', '--suite', 'replication', '--runs', '100000');
+    const worker = started(['campaign', 'work', 'deserted', '--redis', server.url]);
+    const busy = async () => (await statusOf('deserted')).workers;
+    try {
+      await expect.poll(busy, { timeout: 200_000, interval: 200 }).toBe(1);
+    } finally {
+      await worker.kill();
+    }
+    await expect.poll(busy, { timeout: 30_000, interval: 1_000 }).toBe(0);
+  });
+
   test('keeps the earliest run of a failure, and the most harmful', () =>
     withRedis(server.url, async (redis) => {
       const store = new CampaignStore(redis, 'harm');

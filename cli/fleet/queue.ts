@@ -56,5 +56,13 @@ export function takeEntries({ name, redis }: CampaignStore, work: (entry: string
   return new Worker(name, (job) => work(job.name), { connection: redis, prefix, ...patience }).on('error', ignore);
 }
 
+/** How many workers are busy. The entry of a dead one stays active until another takes it over, but its lock runs out. */
+export async function busyWorkers(store: CampaignStore): Promise<number> {
+  const locks = await withQueue(store, async (queue) =>
+    (await queue.getRanges(['active'], 0, -1)).map((id) => `${queue.toKey(id)}:lock`),
+  );
+  return locks.length === 0 ? 0 : store.redis.exists(locks);
+}
+
 /** A lost lock does no harm, and a lost server is reported by the store. */
 function ignore(): void {}
