@@ -1,5 +1,5 @@
-/** With more keys than this all are forgotten, so that memory stays bounded. */
-const MOST_KEYS = 20_000;
+/** With more keys than this all are forgotten. A long campaign gets there within minutes, so its memory does not creep up. */
+const MOST_KEYS = 4_000;
 
 const keys = new Map<string | number, Map<string, string>>();
 let count = 0;
