@@ -214,7 +214,7 @@ function judgeRoom(step: Step, say: Say): void {
   for (const task of step.after.ended) {
     if (task.Status !== 'FORCE_REDUNDANT' || task.State !== 'FINISHED') continue;
     const tablet = Cluster.tabletWithId(step.before, task.TabletId);
-    if (tablet === undefined || hadEarlierTask(step, task)) continue;
+    if (tablet === undefined || !hasLostReplica(step, tablet) || hadEarlierTask(step, task)) continue;
     say.exercised();
     const free = step.profile.forceRedundantBy === 'count' ? undefined : freeBackend(step, tablet, task);
     if (free !== undefined)
@@ -223,6 +223,12 @@ function judgeRoom(step: Step, say: Say): void {
         `a replica of ${Tablets.describe(tablet)} was removed to make room, but ${free.name} has room and none of the tablet`,
       );
   }
+}
+
+/** The status alone does not prove a removal: where every backend holds a replica, such a task may repair one in place. */
+function hasLostReplica({ after }: Step, tablet: TabletView): boolean {
+  const now = Cluster.tabletWithId(after, tablet.tabletId);
+  return now !== undefined && tablet.replicas.some(({ ReplicaId }) => !Tablets.has(now, ReplicaId));
 }
 
 /** What another task has done meanwhile nobody can tell. */
