@@ -34,15 +34,21 @@ export function slots(ledger: Ledger): number | undefined {
 
 /**
  * How long a clone without a report may run at the most, in milliseconds: a second for every 5 MiB of the largest tablet,
- * within the limits that are configured (scheduler.md#clone-timeout).
+ * within the limits (scheduler.md#clone-timeout). Lowering them does not count: a clone keeps the timeout with which it began.
  */
 export function longestTimeoutMs(ledger: Ledger, profile: Profile, observation: Observation): number {
   const least = numberOf(ledger, minTimeoutNames);
   const most = numberOf(ledger, maxTimeoutNames);
   const leastMs = Math.max(profile.cloneTimeoutMinMs, (least ?? 0) * 1000);
-  const mostMs = most === undefined ? profile.cloneTimeoutMaxMs : most * 1000;
+  const mostMs = Math.max(profile.cloneTimeoutMaxMs, (most ?? 0) * 1000);
   const bytes = mostBytes(ledger, observation) / Math.max(1, observation.tablets.size);
   return Math.max(profile.cloneTimeoutMinMs, Math.min(Math.max(leastMs, (bytes / 5_242_880) * 1000), mostMs));
+}
+
+/** Whether clones were given less time than any of them has by default, so that none may be able to finish. */
+export function cutsClonesShort(ledger: Ledger, profile: Profile): boolean {
+  const most = numberOf(ledger, maxTimeoutNames);
+  return most !== undefined && most * 1000 < profile.cloneTimeoutMinMs;
 }
 
 /** The command's new number of clone slots, or undefined when it is about something else. */

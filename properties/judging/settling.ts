@@ -52,7 +52,7 @@ interface Quiet {
 export function repairWatcher(kind: string, concerns: (step: Step, tablet: TabletView) => boolean): Watcher {
   let quiet: Quiet | undefined;
   return (step, say) => {
-    if (!Faults.areAbsent(step) || limitsQueue(step)) {
+    if (!Faults.areAbsent(step) || hindersRepairs(step)) {
       quiet = undefined;
       return;
     }
@@ -148,7 +148,7 @@ function withoutMovedReplica(tablet: TabletView, { after, profile }: Step, move:
 /** Whether enough backends are sound, and have room, for all replicas that the tablet is to have. */
 export function canBeWhole(step: Step, tablet: TabletView): boolean {
   const rooms = roomsIn(step);
-  if (limitsQueue(step) || rooms.length < tablet.replicationNum) return false;
+  if (hindersRepairs(step) || rooms.length < tablet.replicationNum) return false;
   if (step.profile.forceRedundantBy === 'backend') return true;
   // A release that only counts may keep a lost replica where its successor should be.
   const usable = rooms.filter(({ id, name }) => {
@@ -206,9 +206,9 @@ function mayLoseTheLast({ before, ledger }: Step, tablet: TabletView): boolean {
   );
 }
 
-/** Whether the queue may be full of tasks that wait for what never comes, so that others are never queued. */
-function limitsQueue({ ledger, profile, after }: Step): boolean {
-  return Limits.queue(ledger, profile) < Cluster.mostTablets(after);
+/** Whether no clone may have the time to finish, or the queue may be full of tasks that wait for what never comes. */
+function hindersRepairs({ ledger, profile, after }: Step): boolean {
+  return Limits.cutsClonesShort(ledger, profile) || Limits.queue(ledger, profile) < Cluster.mostTablets(after);
 }
 
 /** Whether some disk of the backend would take any tablet under every reading of the limits. */

@@ -1,5 +1,5 @@
 import type { CatalogView, SharedTableView } from '../../../model/views/sharedData.ts';
-import type { Say, SharedDataProperty, SharedDataStep, Watcher } from '../../judging/index.ts';
+import { Restores, type Say, type SharedDataProperty, type SharedDataStep, type Watcher } from '../../judging/index.ts';
 import { isSeen, isStoreUsable, jobBoundMs } from '../conditions.ts';
 import { movedBy, tableNamed } from '../differences.ts';
 import { type Ended, hasKeptData, knownRestore, restoredDifferences } from '../endedRestore.ts';
@@ -139,11 +139,13 @@ function rowKind(message: string): string {
 function watchCommitted(): Watcher<SharedDataStep> {
   const waiting = new Map<string, string>();
   let sinceMs = 0;
+  let mayBeBlocked = false;
   return (step, say) => {
     const { command, after, afterMs, story } = step;
     const ended = knownRestore(step);
     if (command.do === 'restore') waiting.clear();
-    if (ended !== undefined && hasKeptData(step, ended))
+    mayBeBlocked ||= mayBlockLoads(step, ended);
+    if (ended !== undefined && hasKeptData(step, ended) && !mayBeBlocked)
       for (const [load, path] of certain(ended)) waiting.set(load, path);
     if (waiting.size === 0) return;
     const goesOn = ended === undefined && after.isUp && isStoreUsable(step) && !story.publishHeld;
@@ -164,6 +166,13 @@ function watchCommitted(): Watcher<SharedDataStep> {
       }
     }
   };
+}
+
+/** Whether a restore brings back committed loads whose data may be gone. Later loads wait behind those, also in later snapshots. */
+function mayBlockLoads(step: SharedDataStep, ended: Ended | undefined): boolean {
+  if (ended === undefined) return Restores.endedIn(step) !== undefined;
+  if (hasKeptData(step, ended)) return false;
+  return step.story.hadLoadJobs || ended.moments.some(({ committed, possible }) => committed.size + possible.size > 0);
 }
 
 function certain({ moments, volumes }: Ended): readonly (readonly [load: string, path: string])[] {
