@@ -170,13 +170,9 @@ function judgeUnused(step: SharedDataStep, say: Say): void {
   const used = new Set(
     [...before.catalog.volumes, ...after.catalog.volumes].map(({ location }) => Folders.normalised(location)),
   );
-  // An upload goes on where it began, even if its volume is dropped meanwhile.
-  const upload =
-    story.droppedVolumes.size > 0
-      ? before.jobs.findLast(({ STATE }) => STATE === 'UPLOADING')?.SNAPSHOT_NAME
-      : undefined;
+  const own = story.droppedVolumes.size > 0 ? unfinishedIn(before) : [];
   for (const location of new Set(before.bucket.folders.map((folder) => Folders.locationOf(before, folder)))) {
-    if (!used.has(location) && foldersAt(before, location, upload) !== foldersAt(after, location, upload))
+    if (!used.has(location) && foldersAt(before, location, own) !== foldersAt(after, location, own))
       say.violated(
         'original snapshot changed',
         `no volume is at ${location} any more, but snapshots there have changed`,
@@ -184,9 +180,14 @@ function judgeUnused(step: SharedDataStep, say: Say): void {
   }
 }
 
-function foldersAt(view: SharedDataStep['after'], location: string, except?: string): string {
+/** An upload goes on where it began, and what a failed one has left is removed there, even if the volume is dropped meanwhile. */
+function unfinishedIn({ jobs }: SharedDataStep['before']): readonly string[] {
+  return jobs.filter(({ STATE }) => STATE === 'UPLOADING' || STATE === 'ERROR').map((row) => row.SNAPSHOT_NAME);
+}
+
+function foldersAt(view: SharedDataStep['after'], location: string, except: readonly string[] = []): string {
   const there = view.bucket.folders.filter(
-    (folder) => folder.name !== except && Folders.locationOf(view, folder) === location,
+    (folder) => !except.includes(folder.name) && Folders.locationOf(view, folder) === location,
   );
   return JSON.stringify(there.map((folder) => [folder.serviceId, folder.name, Folders.contentOf(folder)]).sort());
 }
