@@ -15,6 +15,7 @@ export {
 export { enter } from './bookkeeping.ts';
 export * as Cluster from './cluster.ts';
 export { conventionsBind } from './conventions.ts';
+export { declines, type Excuses, excuses } from './excuses.ts';
 export * as Faults from './faults.ts';
 export { type Failure, type Judge, newJudge } from './judge.ts';
 export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
