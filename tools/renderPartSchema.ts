@@ -33,7 +33,8 @@ const evidence = {
   ],
 };
 const harm = record({ lostLoads: count, outageMs: number });
-const circumstances = { type: 'array', minItems: 1, items: mapOf({ anyOf: [text, flag] }) };
+const facts = mapOf({ anyOf: [text, flag] });
+const circumstances = { type: 'array', minItems: 1, items: facts };
 const counterexample = record(
   {
     ...finding,
@@ -62,6 +63,27 @@ const found = record(
   },
   { worst: record({ scenario, run: count, harm }) },
 );
+const capabilities = arrayOf({ enum: allCapabilities });
+const knownDeviation = record(
+  { property: text, kinds: texts, reason: text },
+  {
+    clauses: texts,
+    when: facts,
+    habit: text,
+    suspected: flag,
+    link: text,
+    until: text,
+    withinRuns: count,
+    needs: capabilities,
+    onlyThere: flag,
+  },
+);
+const deviations = record({
+  profile: { enum: profileNames },
+  deviations: arrayOf(knownDeviation),
+  unable: arrayOf(record({ capabilities, reason: text })),
+});
+const terms = record({ without: capabilities, conventions: flag }, { deviations });
 const ofShards = { type: 'integer', minimum: 1, maximum: 9_999 };
 const part = {
   version: { const: 1 },
@@ -82,7 +104,7 @@ const $defs = {
       kit: text,
       target: text,
       title: text,
-      capabilities: arrayOf({ enum: allCapabilities }),
+      capabilities,
       profile: { enum: profileNames },
       suites: { type: 'array', items: { enum: suites }, minItems: 1 },
       seed: { type: 'integer' },
@@ -90,7 +112,7 @@ const $defs = {
       length: { type: 'integer', minimum: 1, maximum: 100_000 },
       shrink: count,
     },
-    { only: texts, causes: record({}, { release: { enum: profileNames } }) },
+    { only: texts, terms, causes: record({}, { release: { enum: profileNames } }) },
   ),
   tally: record(
     {

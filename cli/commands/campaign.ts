@@ -3,20 +3,14 @@ import type { Profile } from '../../model/profile.ts';
 import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../properties/campaign/index.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
-import { type DeviationOptions, givenDeviations } from '../certifying/deviations.ts';
+import { type DeviationOptions, givenDeviations, promisedBy } from '../certifying/deviations.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
-import {
-  campaignOf,
-  causesFor,
-  expectDivisible,
-  expectSameCampaign,
-  judgedWith,
-  manifestOf,
-} from '../fleet/manifest.ts';
+import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../fleet/manifest.ts';
 import { busyWorkers, queueJobs, withQueue } from '../fleet/queue.ts';
 import { REDIS_VARIABLE, withRedis } from '../fleet/redis.ts';
 import { CampaignStore } from '../fleet/store.ts';
+import { termsOf } from '../fleet/terms.ts';
 import { giveVerdict, type VerdictOptions, withVerdict } from '../fleet/verdict.ts';
 import { CampaignWorker } from '../fleet/worker.ts';
 import {
@@ -53,7 +47,7 @@ export function defineCampaign(command: Command, context: Context): void {
   const submitting = define('submit', 'put the runs of a campaign into the queue', submit);
   withDrawing(withProfile(withAnyTarget(submitting))).option(
     '--deviations <file>',
-    'the list of known deviations that report will be given, so that the workers look for their causes',
+    'known deviations to tolerate, as for certify',
   );
   withAnyTarget(define('work', 'do jobs until the campaign is finished; start one worker for each core', work));
   withFormat(define('status', 'show how far the campaign has come, and what it has found', status));
@@ -81,15 +75,16 @@ async function opened(options: TargetOptions, profile: Profile, { env }: Context
 
 type SubmitOptions = TargetOptions & DrawOptions & ProfileOptions & Pick<DeviationOptions, 'deviations'>;
 
-const submit: Action<SubmitOptions> = async (store, options, context, command) => {
-  if (options.runs > MOST_RUNS) throw new UsageError(`a queued campaign can have at most ${MOST_RUNS} runs`);
-  const causes = causesFor(givenDeviations(options));
+const submit: Action<SubmitOptions> = async (store, given, context, command) => {
+  if (given.runs > MOST_RUNS) throw new UsageError(`a queued campaign can have at most ${MOST_RUNS} runs`);
+  const deviations = givenDeviations(given);
+  const options = promisedBy(deviations, given, command.getOptionValueSource('profile') !== 'default');
   const target = await opened(options, options.profile, context, (each) => expectDivisible('a queue', each));
   await target.close();
   const isChosen = command.getOptionValueSource('suite') !== 'default';
   const suite = isChosen ? options.suite : drawableSuites(options.suite, target.adapter.capabilities);
   const manifest = manifestOf(parseTarget(options.target, context.env).name, target, { ...options, suite });
-  await store.create({ ...manifest, ...causes });
+  await store.create({ ...manifest, terms: termsOf(options, deviations) });
   await withQueue(store, (queue) => queueJobs(queue, jobsOf(campaignOf(manifest)).count));
   context.stdout.write(`${store.name}: ${counted(manifest.runs, 'run')} submitted, about ${suite.join(', ')}\n`);
 };
@@ -100,7 +95,8 @@ const work: Action<TargetOptions> = async (store, options, context, command) => 
   const { name } = parseTarget(target, context.env);
   const check = (own: OpenTarget): void =>
     expectSameCampaign('this worker', { ...manifest, ...judgedWith(name, own) }, manifest);
-  const open = () => opened({ ...options, target }, profileValue(manifest.profile), context, check);
+  const without = options.without ?? manifest.terms?.without ?? [];
+  const open = () => opened({ ...options, target, without }, profileValue(manifest.profile), context, check);
   const runs = await new CampaignWorker(store, manifest, open).work();
   context.stdout.write(`${store.name} is finished; this worker made ${counted(runs, 'run')}\n`);
 };

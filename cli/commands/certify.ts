@@ -20,6 +20,7 @@ import { startRecorder } from '../certifying/recorder.ts';
 import type { Context } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
+import { termsOf } from '../fleet/terms.ts';
 import { UNLIMITED_RUNS, withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import { narrowed, type SelectOptions, withSelection } from '../selecting.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
@@ -83,7 +84,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         context.now?.() ?? new Date(),
       );
       const named = namedTarget(spec, target, options);
-      const division = divisionOf(spec, target, options, context);
+      const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
       const result = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
       const told = {
         evidence: evidenceOf(result, target, recorder, context),

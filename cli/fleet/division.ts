@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import type { Terms } from '../../fixtures/parts/format.ts';
 import {
   type CampaignOptions,
   type CampaignResult,
@@ -25,7 +26,10 @@ import { shardValue, writeShard } from './shards.ts';
 /** Options of `certify` that divide a campaign among cores, machines and successive processes. */
 export type DivisionOptions = JobsOptions & { readonly shard?: Shard; readonly resume?: true };
 
-type Options = DivisionOptions & DrawOptions & ProfileOptions & TargetOptions & { readonly out: string };
+type Options = DivisionOptions &
+  DrawOptions &
+  ProfileOptions &
+  TargetOptions & { readonly out: string; readonly terms: Terms };
 
 /** With fewer commands to run, a thread takes longer to get up to speed than it saves. */
 const COMMANDS_OF_A_THREAD = 10_000;
@@ -66,9 +70,10 @@ function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options
 }
 
 function divided(spec: TargetSpec, target: OpenTarget, threads: number, options: Options, io: Io): Division {
-  const { out, without = [], shard = { index: 1, count: 1 } } = options;
-  const owner = { manifest: manifestOf(spec.name, target, options), shard };
-  const order = { manifest: owner.manifest, target: options.target, without, env: { ...io.env } };
+  const { out, terms, without = [], shard = { index: 1, count: 1 } } = options;
+  const manifest = manifestOf(spec.name, target, options);
+  const owner = { manifest: { ...manifest, terms }, shard };
+  const order = { manifest, target: options.target, without, env: { ...io.env } };
   const resumed = checkpointToResume(out, owner, options.resume === true, io);
   const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);
   let tally = resumed?.tally ?? tallyOf(nothingGathered());

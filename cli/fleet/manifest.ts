@@ -2,14 +2,16 @@ import { createHash } from 'node:crypto';
 import type { Adapter } from '../../adapters/adapter.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
-import { type Campaign, type CampaignOptions, type Deviations, releaseOf } from '../../properties/campaign/index.ts';
+import type { Campaign, CampaignOptions } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';
+import { knowledgeOf } from '../certifying/deviations.ts';
 import { UsageError } from '../errors.ts';
 import type { DrawOptions, ProfileOptions } from '../options.ts';
 import { judgedIn, type Only } from '../selecting.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { profileValue } from '../values.ts';
+import { differingOption } from './terms.ts';
 
 const digest = createHash('sha256').update(properties.map(({ id }) => id).join());
 
@@ -59,16 +61,9 @@ export function campaignOn(adapter: Adapter, manifest: Manifest): CampaignOption
   return { ...campaign, adapter, profile, length, shrinkExecutions, timeLimitMs: undefined, known: knownIn(manifest) };
 }
 
-function knownIn({ causes }: Manifest): CampaignOptions['known'] {
-  if (causes === undefined) return undefined;
-  return causes.release === undefined ? [] : deviationsOf(profileValue(causes.release));
-}
-
-/** The part of a manifest that lets workers note what a list of known deviations asks for. */
-export function causesFor(list: Deviations | undefined): Pick<Manifest, 'causes'> {
-  if (list === undefined) return {};
-  const release = releaseOf(list.deviations);
-  return { causes: release === undefined ? {} : { release: release.name } };
+function knownIn({ terms, causes, capabilities }: Manifest): CampaignOptions['known'] {
+  if (causes !== undefined) return causes.release === undefined ? [] : deviationsOf(profileValue(causes.release));
+  return knowledgeOf(terms?.deviations, new Set(capabilities), new Date()).known;
 }
 
 const compared = ['kit', 'target', 'profile', 'suites', 'only', 'seed', 'runs', 'length', 'shrink'] as const;
@@ -84,6 +79,8 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
   if (name !== undefined) {
     throw new UsageError(`${what} belongs to another campaign: it has ${name} ${found[name]}, not ${expected[name]}`);
   }
+  const option = differingOption(found, expected);
+  if (option !== undefined) throw new UsageError(`${what} belongs to another campaign: it differs in ${option}`);
   const [one, other] = [found.capabilities, expected.capabilities];
   const uneven = [...one, ...other].filter((each) => one.includes(each) !== other.includes(each));
   if (uneven.length > 0) {

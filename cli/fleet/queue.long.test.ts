@@ -113,18 +113,21 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
     expect((await campaign('status', 'idle')).err).toContain('there is no campaign idle');
   });
 
-  test('looks for the causes of known deviations when it is submitted with their list, and says when it was not', async () => {
+  test('is judged by the terms with which it was submitted, and by no list whose causes nobody has looked for', async () => {
     const list = ['--deviations', 'starrocks-main'];
     const drawn = ['--target', 'memory:starrocks-main', '--suite', 'snapshot', '--runs', '1', '--length', '40'];
-    const reported = async (name: string, ...given: string[]) => {
+    const terms = [...list, '--without', 'stepClock'];
+    for (const [name, given] of Object.entries({ told: terms, untold: [] })) {
       await campaign('submit', name, ...drawn, '--shrink', '0', ...given);
       await campaign('work', name);
-      return campaign('report', name, ...list, ...out(name));
-    };
-    const [told, untold] = [await reported('told', ...list), await reported('untold')];
-    for (const each of [told, untold]) expect(each.out).toContain('is known, seen');
-    expect(told.err).not.toContain('tolerated by their kind alone');
-    expect(untold.err).toContain('tolerated by their kind alone');
+    }
+    await tabletproof(['certify', ...drawn, '--shrink', '0', ...terms, ...out('single')]);
+    expect((await campaign('report', 'told', ...out('told'))).out).toContain('is known, seen');
+    expect(reportIn('told')).toBe(reportIn('single'));
+    expect(await campaign('report', 'untold', ...list, ...out('untold'))).toMatchObject({
+      code: 64,
+      err: expect.stringContaining('the cause was not noted'),
+    });
   });
 
   test('is worked on only with a target that the worker names, and only with the right one', async () => {
