@@ -10,6 +10,8 @@ import { renderProperties } from './renderProperties.ts';
 import { renderRecordingSchema } from './renderRecordingSchema.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
+import { renderReportSchema } from './schemas/report.ts';
+import { renderScenarioSchema } from './schemas/scenario.ts';
 
 /** One page of the documentation, or a schema, that is made from the code. */
 export interface GeneratedPage {
@@ -37,5 +39,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   { path: 'fixtures/schemas/law-types.schema.json', render: renderLawSchema },
   { path: 'fixtures/schemas/part.schema.json', render: renderPartSchema },
   { path: 'fixtures/schemas/recording.schema.json', render: renderRecordingSchema },
+  { path: 'fixtures/schemas/report.schema.json', render: renderReportSchema },
+  { path: 'fixtures/schemas/scenario.schema.json', render: renderScenarioSchema },
   { path: 'tools/rooms.json', render: renderRooms },
 ];

@@ -1,0 +1,247 @@
+import type {
+  JudgedDeviation,
+  JudgedDeviations,
+  Note,
+  PropertyResult,
+  SessionAccount,
+  SituationResult,
+} from '../../properties/campaign/index.ts';
+import type { Basis } from '../../properties/judging/index.ts';
+import type { Report, ReportedCounterexample } from '../../reports/report.ts';
+import {
+  between,
+  closed,
+  count,
+  described,
+  either,
+  exactly,
+  flag,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  oneOf,
+  optional,
+  schemaFile,
+  text,
+} from './typed.ts';
+
+const word = text(64);
+const kind = text(200, 1);
+const message = text(100_000);
+const tally = integer({ minimum: 0 });
+
+const clause = named('clause', described('A clause of the specification.', matching('^[RS][0-9]{2}$')));
+const clauses = listOf(clause, 64);
+
+const property = named('property', described('The id of a property.', matching('^[A-Za-z][A-Za-z0-9_-]{0,31}$')));
+
+const basis = named(
+  'basis',
+  described(
+    'What a demand rests on.',
+    closed<Basis>({
+      is: described(
+        'Whether the documentation states it, implies it, or leaves it to a convention of StarRocks.',
+        oneOf(['stated', 'implied', 'convention']),
+      ),
+      source: described('The section of the documentation, or where StarRocks has the convention.', text(1_000)),
+      text: described('The sentence, the argument, or what StarRocks does.', text(2_000)),
+      declarable: optional(
+        described('The numbers by which it is measured, as a program can declare them.', listOf(text(200), 100)),
+      ),
+    }),
+  ),
+);
+
+const note = closed<Note>({
+  kind: described('The kind of divergence.', text(1_000)),
+  message: described('What was seen first.', text(20_001)),
+  basis,
+});
+
+const propertyResult = named(
+  'propertyResult',
+  described(
+    'One property and its verdict.',
+    closed<PropertyResult>({
+      id: property,
+      title: text(1_000, 1),
+      clauses,
+      level: oneOf(['must', 'should']),
+      suite: word,
+      verdict: oneOf(['pass', 'vacuous', 'unknown', 'fail']),
+      exercised: described('How often it had something to judge.', count),
+      reason: optional(message),
+      skipped: optional(
+        described(
+          'How often it declined to judge, by the reason, the most frequent first.',
+          mapOf(integer({ minimum: 1 })),
+        ),
+      ),
+      notes: optional(described('Where the target departs from conventions that do not bind it.', listOf(note, 1_000))),
+      unable: optional(described('What the property needs and the target cannot do.', listOf(word, 1_000))),
+      tolerated: optional(
+        described(
+          'It does not count against the certificate: a known deviation, or something that the target cannot do by its nature.',
+          exactly(true),
+        ),
+      ),
+    }),
+  ),
+);
+
+const counterexample = named(
+  'counterexample',
+  described(
+    'What broke, with the shortest case that shows it.',
+    closed<ReportedCounterexample>({
+      property,
+      clauses,
+      kind,
+      message,
+      commands: described('Length of the shrunk scenario; 0 for a law.', count),
+      basis: optional(basis),
+      foundCommands: count,
+      foundRun: count,
+      shrinkExecutions: count,
+      repetition: optional(
+        described(
+          'How often it failed again, on a target whose time passes by itself.',
+          closed({ runs: between(0, 1_000_000), failures: between(0, 1_000_000) }),
+        ),
+      ),
+      path: described(
+        'Where it can be replayed from, within the report.',
+        matching('^counterexamples/[A-Za-z0-9._-]+/(fixture|law)\\.json$'),
+      ),
+      tolerated: optional(described('It is a known deviation.', exactly(true))),
+    }),
+  ),
+);
+
+const situation = closed<SituationResult>({
+  subject: text(200),
+  situation: text(200),
+  properties: listOf(word),
+  reason: optional(text(1_000)),
+});
+
+const linesWithReasons = named(
+  'linesWithReasons',
+  listOf(closed<SessionAccount['notRead'][number]>({ reason: text(1_000), lines: listOf(integer({ minimum: 1 })) })),
+);
+
+const session = described(
+  'How much of a recorded session was read and judged. An answer is named by the line at which it begins.',
+  closed<SessionAccount>({
+    lines: tally,
+    answers: tally,
+    judged: tally,
+    judgedInPart: linesWithReasons,
+    notJudged: linesWithReasons,
+    notRead: linesWithReasons,
+  }),
+);
+
+const interrupted = described(
+  'Why the run ended before its time.',
+  closed<NonNullable<Report['interrupted']>>({ fault: word, message }),
+);
+
+const deviation = named(
+  'deviation',
+  described(
+    'A known deviation.',
+    closed<JudgedDeviation>({
+      property,
+      clauses: optional(clauses),
+      kinds: listOf(kind, 1_000, 1),
+      reason: text(2_000),
+      link: optional(text(2_048)),
+      until: optional(described('The last day on which it is tolerated.', text(10))),
+      when: optional(
+        described(
+          'The facts that must hold of an occurrence; it is tolerated whatever they are when absent.',
+          mapOf(either(text(200), flag), 64),
+        ),
+      ),
+      suspected: optional(described('It was read in the source, and no run of the real system has shown it.', flag)),
+      habit: optional(described('The habit of a release that shows in this way.', word)),
+      onlyThere: optional(described('Whether it is tolerated only on targets that have what it needs.', flag)),
+      withinRuns: optional(
+        described('It shows at least once in so many runs; in every campaign when absent.', between(1, 1_000_000_000)),
+      ),
+      needs: optional(
+        described(
+          'What a target must be able to do for it to show, beside what the property needs; elsewhere it is not expected.',
+          listOf(word, 1_000, 1),
+        ),
+      ),
+      lacking: optional(
+        described(
+          'What of it the target cannot do, so that it cannot show; absent when it can.',
+          listOf(word, 1_000, 1),
+        ),
+      ),
+      seen: described('Whether this run showed it; if not, it was too short to say that it is gone.', flag),
+    }),
+  ),
+);
+
+const notJudged = named(
+  'notJudged',
+  closed<JudgedDeviations['notJudged'][number]>({
+    property,
+    unable: described('What the property needs and the target cannot do.', listOf(word, 1_000)),
+    reason: message,
+  }),
+);
+
+const deviations = described(
+  'What became of the known deviations that the target was judged with.',
+  closed<JudgedDeviations>({
+    known: described('The entries of the list that this run could judge.', listOf(deviation, 10_000)),
+    notJudged: described(
+      'Properties that are not judged because of what the target cannot do by its nature.',
+      listOf(notJudged, 10_000),
+    ),
+    outdated: described(
+      'What the list says and this run has refuted; any of it forbids a certificate.',
+      listOf(message, 20_000),
+    ),
+  }),
+);
+
+const report = described(
+  'What a certification found. The same seed gives the same bytes: it holds no times and no host names.',
+  closed<Report & { readonly $schema?: string }>({
+    $schema: optional(described('Where this schema lies; for editors.', text(1_024))),
+    kind: exactly('tabletproof-report'),
+    version: exactly(1),
+    verdict: oneOf(['conforms', 'violates', 'unknown']),
+    complete: described('False while the run goes on, and for ever when it was killed.', flag),
+    target: described('The judged system, without secrets.', text(2_048)),
+    profile: word,
+    seed: integer(),
+    runs: count,
+    commands: count,
+    properties: listOf(propertyResult, 10_000),
+    counterexamples: listOf(counterexample, 10_000),
+    situations: optional(
+      described(
+        'What became of the plan of core promises on a running cluster. A situation with a reason was not put to the test.',
+        listOf(situation),
+      ),
+    ),
+    session: optional(session),
+    interrupted: optional(interrupted),
+    deviations: optional(deviations),
+  }),
+);
+
+/** `fixtures/schemas/report.schema.json`. */
+export function renderReportSchema(): string {
+  return schemaFile('urn:tabletproof:schema:report:1', 'Report', report);
+}

@@ -1,0 +1,99 @@
+import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
+import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
+import { snapshotCommands } from './snapshotCommands.ts';
+import { tabletCommands } from './tabletCommands.ts';
+import {
+  type Cases,
+  closed,
+  count,
+  described,
+  flag,
+  listOf,
+  named,
+  optional,
+  schemaFile,
+  tagged,
+  text,
+} from './typed.ts';
+import { host, location, medium, name, tableName } from './words.ts';
+
+const disk = named(
+  'disk',
+  described(
+    'One storage path of a backend.',
+    closed<DiskSpec>({ medium, usedBytes: optional(count), totalBytes: count }),
+  ),
+);
+
+const backend = named(
+  'backend',
+  described(
+    'One backend as it is at the start: running, empty.',
+    closed<BackendSpec>({ name, disks: listOf(disk, 64, 1) }),
+  ),
+);
+
+const volume = named(
+  'volume',
+  described('A storage volume as it is at the start.', closed<VolumeSpec>({ name, location })),
+);
+
+const sharedData = named(
+  'sharedData',
+  described(
+    'A cluster whose data lies in an object store (S01); the first volume is the default one, the first frontend the leader.',
+    closed<SharedDataSpec>({
+      volumes: listOf(volume, 64, 1),
+      frontends: listOf(host, 64, 1),
+      computeNodes: listOf(host, 256),
+      neighbour: optional(described('Another cluster has a snapshot in the location of the first volume.', flag)),
+    }),
+  ),
+);
+
+const topology = named(
+  'topology',
+  described(
+    'The cluster in which a scenario starts.',
+    closed<Topology>({ backends: listOf(backend, 256), sharedData: optional(sharedData) }),
+  ),
+);
+
+const { alterSnapshotInterval, showSnapshotStatus, addNode, ...ofFirstEdition } = snapshotCommands;
+
+/** Messages list the commands in this order: those of later editions come last. */
+const commands: Cases<Command, 'do'> = {
+  ...tabletCommands,
+  ...ofFirstEdition,
+  showBalance: [
+    'Shows the views of balance of the cluster and of one partition (R32 to R34).',
+    { table: tableName, partition: name },
+  ],
+  alterSnapshotInterval,
+  showSnapshotStatus,
+  addNode,
+};
+
+const command = named(
+  'command',
+  described('One thing that a client, an operator or misfortune does.', tagged<Command, 'do'>('do', commands)),
+);
+
+const scenario = described(
+  'A run that can be repeated on any target: where it starts, what happens, how open choices are decided.',
+  closed<Scenario>({
+    profile: described('The profile whose numbers hold.', text(64)),
+    suite: described('The suites that the scenario belongs to, with commas between.', text(64)),
+    topology,
+    commands: listOf(command, 100_000),
+    choices: described(
+      'For the i-th command the decisions it takes, in order; missing ones are 0.',
+      listOf(listOf(count, 100_000), 100_000),
+    ),
+  }),
+);
+
+/** `fixtures/schemas/scenario.schema.json`. */
+export function renderScenarioSchema(): string {
+  return schemaFile('urn:tabletproof:schema:scenario:1', 'Scenario', scenario);
+}

@@ -1,0 +1,137 @@
+/**
+ * JSON Schemas that the compiler holds against their types. A member that a type gains, loses or makes optional, and a word that
+ * one of its unions gains, is an error until the schema follows. Bounds, patterns and descriptions are what a schema adds.
+ */
+import { jsonText } from '../../fixtures/write.ts';
+
+/** A schema for values of type `T`. */
+export interface SchemaOf<T> {
+  readonly json: object;
+  /** What it refers to under `$defs`. */
+  readonly defs?: Readonly<Record<string, object>>;
+  /** Never set. It tells the compiler which values fit. */
+  readonly fits?: (value: T) => void;
+}
+
+/** A member that may be absent. */
+interface Optional<T> {
+  readonly ifPresent: SchemaOf<T>;
+}
+
+/** A schema for each member of `T`. Their order is the order in which messages name them. */
+export type Members<T> = {
+  readonly [Key in keyof T]-?: T extends Required<Pick<T, Key>>
+    ? SchemaOf<T[Key]>
+    : Optional<Exclude<T[Key], undefined>>;
+};
+
+type AnyMembers = Readonly<Record<string, SchemaOf<never> | Optional<never>>>;
+
+/** For each value of the tag of a union: what it means, and its other members. */
+export type Cases<Union, Tag extends keyof Union> = {
+  readonly [Case in Union as Case[Tag] & string]: readonly [description: string, members: Members<Omit<Case, Tag>>];
+};
+
+export const flag: SchemaOf<boolean> = { json: { type: 'boolean' } };
+
+export function integer(bounds: { readonly minimum?: number; readonly maximum?: number } = {}): SchemaOf<number> {
+  return { json: { type: 'integer', ...bounds } };
+}
+
+export function between(minimum: number, maximum: number): SchemaOf<number> {
+  return integer({ minimum, maximum });
+}
+
+/** A whole number from 0 that JavaScript holds exactly. */
+export const count = between(0, Number.MAX_SAFE_INTEGER);
+
+export function text(maxLength: number, minLength?: number): SchemaOf<string> {
+  return { json: { type: 'string', minLength, maxLength } };
+}
+
+export function matching(pattern: string): SchemaOf<string> {
+  return { json: { type: 'string', pattern } };
+}
+
+export function exactly<const Value>(value: Value): SchemaOf<Value> {
+  return { json: { const: value } };
+}
+
+export function oneOf<const Words extends readonly string[]>(words: Words): SchemaOf<Words[number]> {
+  return { json: { enum: words } };
+}
+
+export function either<One, Other>(one: SchemaOf<One>, other: SchemaOf<Other>): SchemaOf<One | Other> {
+  return { json: { anyOf: [one.json, other.json] }, defs: defsOf([one, other]) };
+}
+
+export function listOf<T>(item: SchemaOf<T>, maxItems?: number, minItems?: number): SchemaOf<readonly T[]> {
+  return { json: { type: 'array', items: item.json, minItems, maxItems }, defs: defsOf([item]) };
+}
+
+export function mapOf<T>(value: SchemaOf<T>, maxProperties?: number): SchemaOf<Readonly<Record<string, T>>> {
+  return { json: { type: 'object', additionalProperties: value.json, maxProperties }, defs: defsOf([value]) };
+}
+
+export function optional<T>(schema: SchemaOf<T>): Optional<T> {
+  return { ifPresent: schema };
+}
+
+/** An object with these members and no others. */
+export function closed<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T> {
+  return objectOf(members, false);
+}
+
+/** An object with these members, and any others. */
+export function open<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T> {
+  return objectOf(members, undefined);
+}
+
+export function described<T>(description: string, schema: SchemaOf<T>): SchemaOf<T> {
+  return { ...schema, json: { description, ...schema.json } };
+}
+
+/** The same schema, kept once under `$defs`. Other schemas may refer to it there, so a name stays. */
+export function named<T>(name: string, { json, defs }: SchemaOf<T>): SchemaOf<T> {
+  return { json: { $ref: `#/$defs/${name}` }, defs: { ...defs, [name]: json } };
+}
+
+/** A union whose cases are told apart by one member. Each case is named after its tag, which is how messages list them. */
+export function tagged<Union, Tag extends keyof Union & string>(tag: Tag, cases: Cases<Union, Tag>): SchemaOf<Union> {
+  const all = Object.entries<readonly [string, AnyMembers]>(cases).map(([name, [description, members]]) =>
+    named(name, described(description, objectOf({ [tag]: exactly(name), ...members }, false))),
+  );
+  const json = { type: 'object', discriminator: { propertyName: tag }, oneOf: all.map((each) => each.json) };
+  return { json, defs: defsOf(all) };
+}
+
+/** The text of the file of a schema. */
+export function schemaFile(id: string, title: string, { json, defs }: SchemaOf<never>): string {
+  const head = {
+    $schema: 'https://json-schema.org/draft/2020-12/schema',
+    $id: id,
+    $comment: 'Made by `npm run docs`.',
+  };
+  return jsonText({ ...head, title, ...json, $defs: defs });
+}
+
+function objectOf(members: AnyMembers, additionalProperties: false | undefined): SchemaOf<unknown> {
+  const all = Object.entries(members).map(([key, member]) =>
+    'ifPresent' in member ? { key, ...member.ifPresent, isRequired: false } : { key, ...member, isRequired: true },
+  );
+  const properties = Object.fromEntries(all.map(({ key, json }) => [key, json]));
+  const required = all.filter(({ isRequired }) => isRequired).map(({ key }) => key);
+  return {
+    json: { type: 'object', properties, ...(required.length > 0 && { required }), additionalProperties },
+    defs: defsOf(all),
+  };
+}
+
+/** @throws RangeError when one name stands for two schemas. */
+function defsOf(schemas: readonly SchemaOf<never>[]): Readonly<Record<string, object>> {
+  const all = schemas.flatMap(({ defs = {} }) => Object.entries(defs));
+  const defs = Object.fromEntries(all);
+  const twice = all.find(([name, json]) => defs[name] !== json);
+  if (twice !== undefined) throw new RangeError(`two schemas are named ${twice[0]}`);
+  return defs;
+}
