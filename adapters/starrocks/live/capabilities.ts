@@ -9,7 +9,7 @@ import type { FaultInjector } from './faultInjector.ts';
 const harmless: readonly CommandKind[] = [...ownTableKinds, 'showBalance', 'heal'];
 
 /** Faults that only whoever runs the backends can make. */
-const faults: readonly CommandKind[] = [
+export const backendFaults: readonly CommandKind[] = [
   'crashBackend',
   'restartBackend',
   'loseReplica',
@@ -94,5 +94,5 @@ const faultsOfShared: readonly CommandKind[] = [
 
 /** The faults that stay unexercised because nobody can make them. */
 export function missingFaults(capabilities: ReadonlySet<Capability>, isShared: boolean): readonly CommandKind[] {
-  return (isShared ? faultsOfShared : faults).filter((kind) => !capabilities.has(kind));
+  return (isShared ? faultsOfShared : backendFaults).filter((kind) => !capabilities.has(kind));
 }

@@ -2,6 +2,7 @@ import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, rm
 import { join } from 'node:path';
 import { Ajv2020, type JSONSchemaType } from 'ajv/dist/2020.js';
 import { TargetError } from '../../adapter.ts';
+import { isRunning } from '../../processes.ts';
 
 /** What a run has changed on a target and has to put back, kept on disk so that a kill does not lose it. */
 export interface Manifest<T> {
@@ -45,6 +46,12 @@ export function manifestFor<T>({ folder, target }: ManifestPlace, kind: string, 
     write: (value) => onDisk(path, () => replace(folder, path, `${JSON.stringify(value, null, 2)}\n`)),
     remove: () => onDisk(path, () => rmSync(path, { force: true })),
   };
+}
+
+/** The process that has written a manifest, if that is another one and still runs. What it has changed is then its own to put back. */
+export function otherOwnerOf(written: { readonly process: number } | undefined): number | undefined {
+  const owner = written?.process;
+  return owner !== undefined && owner !== process.pid && isRunning(owner) ? owner : undefined;
 }
 
 function textIn(path: string): string | undefined {

@@ -1,12 +1,11 @@
 import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import type { Profile } from '../../../model/profile.ts';
 import { TargetError } from '../../adapter.ts';
-import { isRunning } from '../../processes.ts';
 import { mustDo } from '../connection/ask.ts';
 import type { Wire } from '../connection/wire.ts';
 import { cell, rows } from '../sharedData/catalog.ts';
 import { doubleQuoted } from '../statements/quoting.ts';
-import { type Manifest, type ManifestPlace, manifestFor } from './manifest.ts';
+import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from './manifest.ts';
 import { profileInForce } from './profileInForce.ts';
 import { type Limits, limitsOn } from './safeSettings.ts';
 
@@ -69,8 +68,8 @@ const form: JSONSchemaType<TunedTarget> = {
  */
 export async function tune(wire: Wire, profile: Profile, place: ManifestPlace, isAlone = false): Promise<Tuned> {
   const manifest = manifestFor(place, 'tuned', form);
-  const owner = manifest.read()?.process;
-  if (owner !== undefined && owner !== process.pid && isRunning(owner)) {
+  const owner = otherOwnerOf(manifest.read());
+  if (owner !== undefined) {
     throw new TargetError(
       'unable',
       `process ${owner} has tuned ${place.target}; wait for its end, or remove ${manifest.path} if it is none of tabletproof`,
@@ -110,7 +109,7 @@ export async function tune(wire: Wire, profile: Profile, place: ManifestPlace, i
 export async function restoreTuned(wire: Wire, place: ManifestPlace): Promise<readonly string[]> {
   const manifest: Manifest<TunedTarget> = manifestFor(place, 'tuned', form);
   const tuned = manifest.read();
-  if (tuned === undefined || (tuned.process !== process.pid && isRunning(tuned.process))) return [];
+  if (tuned === undefined || otherOwnerOf(tuned) !== undefined) return [];
   const present = valuesOf(await configOf(wire));
   const left: string[] = [];
   for (const { name, before, set, previous } of tuned.items) {

@@ -1,11 +1,10 @@
 import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import { TargetError } from '../../../adapter.ts';
-import { isRunning } from '../../../processes.ts';
 import { mustDo } from '../../connection/ask.ts';
 import type { Wire } from '../../connection/wire.ts';
 import { cell, rows } from '../../sharedData/catalog.ts';
 import { quotedText } from '../../statements/quoting.ts';
-import { type Manifest, type ManifestPlace, manifestFor } from '../manifest.ts';
+import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
 import { faultyBackends } from './backends.ts';
 
 /** An item of the configuration of one backend. */
@@ -77,7 +76,7 @@ export class BackendSettings {
 
   /** Puts back what this run has set, or one that was killed. Does nothing while another process has the target. */
   async restore(wire: Wire): Promise<void> {
-    if (this.#otherOwner() !== undefined) return;
+    if (otherOwnerOf(this.#manifest.read()) !== undefined) return;
     const failures: TargetError[] = [];
     for (const change of this.#changes()) {
       await this.reset(wire, change).catch((error: unknown) => {
@@ -88,14 +87,10 @@ export class BackendSettings {
     if (failures[0] !== undefined) throw failures[0];
   }
 
-  #otherOwner(): number | undefined {
-    const owner = this.#manifest.read()?.process;
-    return owner !== undefined && owner !== process.pid && isRunning(owner) ? owner : undefined;
-  }
-
   #changes(): readonly Change[] {
-    const owner = this.#otherOwner();
-    if (owner === undefined) return this.#manifest.read()?.changes ?? [];
+    const found = this.#manifest.read();
+    const owner = otherOwnerOf(found);
+    if (owner === undefined) return found?.changes ?? [];
     throw new TargetError('unable', `process ${owner} changes the backends of this target, too`);
   }
 

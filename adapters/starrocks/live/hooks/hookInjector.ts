@@ -1,9 +1,8 @@
 import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
-import { isRunning } from '../../../processes.ts';
 import type { FaultInjector, FaultyBackend } from '../faultInjector.ts';
-import { type Manifest, type ManifestPlace, manifestFor } from '../manifest.ts';
+import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
 import { changeBy, commandsOf, expectPlain, isSame, type PlacedFault, valuesOf } from './fault.ts';
 import { type FaultHook, type FaultHooks, filled, type HookCommand, hookedFaults } from './faultHooks.ts';
 import { runProgram } from './runProgram.ts';
@@ -105,8 +104,7 @@ class HookInjector implements FaultInjector {
   }
 
   async heal(): Promise<void> {
-    const owner = this.#manifest.read()?.process;
-    if (owner !== undefined && owner !== process.pid && isRunning(owner)) return;
+    if (otherOwnerOf(this.#manifest.read()) !== undefined) return;
     const failures: string[] = [];
     for (const fault of [...this.#inForce()].reverse()) {
       await this.#end(fault).catch((error: unknown) => {
@@ -124,10 +122,11 @@ class HookInjector implements FaultInjector {
 
   #inForce(): readonly PlacedFault[] {
     const found = this.#manifest.read();
-    if (found === undefined || found.process === process.pid || !isRunning(found.process)) return found?.faults ?? [];
+    const owner = otherOwnerOf(found);
+    if (owner === undefined) return found?.faults ?? [];
     throw new TargetError(
       'unable',
-      `process ${found.process} makes faults there, too; wait for its end, or remove ${this.#manifest.path} if it is none of tabletproof`,
+      `process ${owner} makes faults there, too; wait for its end, or remove ${this.#manifest.path} if it is none of tabletproof`,
     );
   }
 
