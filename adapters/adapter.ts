@@ -1,7 +1,7 @@
 import { laterKinds } from '../model/editions.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import type { Rules } from '../model/replication/rules.ts';
-import type { Command, CommandKind, Medium, Outcome, Topology } from '../model/scenario.ts';
+import type { Command, CommandKind, Medium, Outcome, Scenario, Topology } from '../model/scenario.ts';
 import type { RestoreFileAnswer } from '../model/snapshot/restoreFile/file.ts';
 import type { Vector } from '../model/vector.ts';
 import type { HintRow, LoadRow, ReplicaStatusRow, SlotsRow, TaskRow } from '../model/views/replication.ts';
@@ -147,6 +147,17 @@ export interface AsyncSession {
   prepare?(command: Command): Promise<void>;
   apply(command: Command, choices: readonly number[]): Promise<Outcome>;
   observe(): Promise<Observation>;
+  /**
+   * Says that exactly these commands will be applied, with one look before the first and after each, unless the session ends early.
+   * The target may then begin with the next command as soon as it has been looked at.
+   */
+  foresee?(scenario: Scenario): void;
+  /**
+   * Asked after the last command. Rejects with an `UnreliableError` if what was observed turns out not to be what the target has.
+   *
+   * @param findings a name for each kind of failure that rests on it.
+   */
+  confirm?(findings: readonly string[]): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -317,5 +328,12 @@ export class TargetError extends Error {
 export class UnrestError extends TargetError {
   constructor(message: string) {
     super('timeout', message);
+  }
+}
+
+/** What was observed in a scenario is not what the target has, so nothing counts that was found in it. */
+export class UnreliableError extends TargetError {
+  constructor(message: string) {
+    super('nonsense', message);
   }
 }

@@ -9,6 +9,8 @@ import { unlessEqual, unlessSame } from './same.ts';
 export interface Memory {
   readonly observation: Observation;
   readonly history: readonly TaskRow[];
+  /** The tables of the last look. */
+  readonly tables: readonly TableLook[];
   /** Index of every tablet that was ever seen, by its id. */
   readonly indices: Map<string, number>;
 }
@@ -16,24 +18,25 @@ export interface Memory {
 /** Before anything was observed. */
 export function newMemory(): Memory {
   const indices = new Map<string, number>();
-  return { observation: { ...noTablets, nowMs: 0, indices }, history: [], indices };
+  return { observation: { ...noTablets, nowMs: 0, indices }, history: [], tables: [], indices };
 }
 
 /**
  * The observation that a look amounts to, after the one that is remembered. New tablets get the next indices, in order of
  * their partitions' ids and their own.
  */
-export function remember({ observation: before, history, indices }: Memory, look: Look): Memory {
-  countIn(indices, look.tables);
-  const tablets = withTablets(before.tablets, indices, look.tables);
+export function remember(memory: Memory, look: Look): Memory {
+  const { observation: before, history, indices } = memory;
+  const { tables, tablets, touched } =
+    look.tables === memory.tables
+      ? { tables: before.tables, tablets: before.tablets, touched: [] }
+      : withTables(memory, look.tables);
   const observation: Observation = {
     nowMs: look.nowMs,
     backends: unlessSame(before.backends, look.backends),
-    tables: unlessSame(
-      before.tables,
-      look.tables.map((table) => tableView(table, indices, before.tables)),
-    ),
-    ...tablets,
+    tables,
+    tablets,
+    touched,
     indices,
     pending: look.pending,
     running: look.running,
@@ -43,7 +46,16 @@ export function remember({ observation: before, history, indices }: Memory, look
     hints: look.hints,
     load: look.load,
   };
-  return { observation, history: look.history, indices };
+  return { observation, history: look.history, tables: look.tables, indices };
+}
+
+function withTables(
+  { observation: before, indices }: Memory,
+  looks: readonly TableLook[],
+): Pick<Observation, 'tables' | 'tablets' | 'touched'> {
+  countIn(indices, looks);
+  const tables = looks.map((table) => tableView(table, indices, before.tables));
+  return { tables: unlessSame(before.tables, tables), ...withTablets(before.tablets, indices, looks) };
 }
 
 function countIn(indices: Map<string, number>, tables: readonly TableLook[]): void {
@@ -58,29 +70,24 @@ function withTablets(
   indices: ReadonlyMap<string, number>,
   tables: readonly TableLook[],
 ): Pick<Observation, 'tablets' | 'touched'> {
-  const present = new Map(tables.flatMap((table) => viewsOf(table, indices, before)).map((view) => [view.index, view]));
+  const present = new Array<TabletView | undefined>(indices.size);
+  for (const table of tables) {
+    for (const partition of table.partitions) {
+      partition.tablets.forEach((tablet, bucket) => {
+        const index = indices.get(tablet.tabletId) ?? -1;
+        present[index] = tabletView(table, partition, tablet, bucket, index, at(before, index));
+      });
+    }
+  }
   const touched: number[] = [];
   let tablets = before;
   for (let index = 0; index < indices.size; index += 1) {
-    const view = present.get(index);
+    const view = present[index];
     if (index < before.size && at(before, index) === view) continue;
     tablets = set<TabletView | undefined>(tablets, index, view);
     touched.push(index);
   }
   return { tablets, touched };
-}
-
-function viewsOf(
-  table: TableLook,
-  indices: ReadonlyMap<string, number>,
-  before: Vector<TabletView | undefined>,
-): TabletView[] {
-  return table.partitions.flatMap((partition) =>
-    partition.tablets.map((tablet, bucket) => {
-      const index = indices.get(tablet.tabletId) ?? -1;
-      return tabletView(table, partition, tablet, bucket, index, at(before, index));
-    }),
-  );
 }
 
 function tabletView(

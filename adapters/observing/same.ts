@@ -10,7 +10,11 @@ export function unlessSame<T>(left: readonly T[], right: readonly T[]): readonly
 
 /** `next`, or `before` when all fields of both are the same. */
 export function unlessEqual<T extends object>(before: T | undefined, next: T): T {
-  if (before === undefined) return next;
-  const known = new Map<string, unknown>(Object.entries(before));
-  return Object.entries(next).every(([name, value]) => value === known.get(name)) ? before : next;
+  return before !== undefined && hasSameFields(before, next) ? before : next;
+}
+
+/** Whether each field of `next` is the same in `before`. */
+export function hasSameFields<T extends object>(before: T, next: T): boolean {
+  for (const name in next) if (before[name] !== next[name]) return false;
+  return true;
 }

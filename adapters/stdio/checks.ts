@@ -2,22 +2,36 @@ import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { Flaw } from '../../model/flaw.ts';
 import { firstFlaw } from '../documents/schemaErrors.ts';
 import schema from './stdio-answer.schema.json' with { type: 'json' };
-import type { Answers } from './wireTypes.ts';
+import type { Answers, WireShown } from './wireTypes.ts';
 
+/** `passed` is an observation that had the right form and cannot have changed since. Its lists are not checked again. */
 type Check<Name extends keyof Answers> = (
   value: unknown,
+  passed?: WireShown,
 ) => { readonly value: Answers[Name] } | { readonly flaw: Flaw };
 
 /** Judges whether what a program answered has the form that belongs to the request. */
 export type Checks = { readonly [Name in keyof Answers]: Check<Name> };
 
-/** Compiles `stdio-answer.schema.json`, once for each program. */
+/** The checks of `stdio-answer.schema.json`. Each is compiled when it is first needed. */
 export function createChecks(): Checks {
-  const ajv = new Ajv2020({ strict: true, strictTypes: false, discriminator: true, allErrors: false, verbose: true });
+  const ajv = new Ajv2020({
+    strict: true,
+    strictTypes: false,
+    discriminator: true,
+    verbose: true,
+    // A test does this once, instead of every start.
+    validateSchema: false,
+    code: { optimize: false },
+  });
   ajv.addSchema(schema);
   const checkOf = <Name extends keyof Answers>(name: Name): Check<Name> => {
-    const validate: ValidateFunction<Answers[Name]> = ajv.compile({ $ref: `${schema.$id}#/$defs/${name}` });
-    return (value) => (validate(value) ? { value } : { flaw: firstFlaw(validate.errors) });
+    let validate: ValidateFunction | undefined;
+    const fits = (value: unknown, passed: WireShown | undefined): value is Answers[Name] => {
+      validate ??= ajv.compile({ $ref: `${schema.$id}#/$defs/${name}` });
+      return validate(passed === undefined ? value : withoutListsOf(passed, value));
+    };
+    return (value, passed) => (fits(value, passed) ? { value } : { flaw: firstFlaw(validate?.errors) });
   };
   return {
     hello: checkOf('hello'),
@@ -27,4 +41,19 @@ export function createChecks(): Checks {
     decided: checkOf('decided'),
     failed: checkOf('failed'),
   };
+}
+
+/** The answer with empty lists in the place of those that are the same object as in `passed`. */
+function withoutListsOf(passed: WireShown, answer: unknown): unknown {
+  if (!isObject(answer) || !isObject(answer.observation)) return answer;
+  const observation = { ...answer.observation };
+  for (const [name, list] of Object.entries(passed)) {
+    if (Array.isArray(list) && observation[name] === list) observation[name] = [];
+  }
+  return { ...answer, observation };
+}
+
+/** Whether a value is what JSON calls an object. */
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,9 +1,10 @@
 import type { Flaw } from '../../model/flaw.ts';
 import { TargetError } from '../adapter.ts';
 import { parseJson } from '../documents/json.ts';
-import type { Checks } from './checks.ts';
+import { type Checks, isObject } from './checks.ts';
+import { JsonReader } from './jsonReader.ts';
 import { type Program, strayLine } from './program.ts';
-import type { Answers } from './wireTypes.ts';
+import type { Answers, WireShown } from './wireTypes.ts';
 
 /** What is asked: the fields of `stdio-request.schema.json` but for the id. */
 export type Request = { readonly ask: string } & Readonly<Record<string, unknown>>;
@@ -12,6 +13,7 @@ export type Request = { readonly ask: string } & Readonly<Record<string, unknown
 export class Conversation {
   readonly #program: Program;
   readonly #checks: Checks;
+  readonly #reader = new JsonReader();
   #asked = 0;
 
   constructor(program: Program, checks: Checks) {
@@ -23,46 +25,52 @@ export class Conversation {
    * Asks, and checks that the answer has the form that it must have.
    *
    * @param form the definition of `stdio-answer.schema.json` that the answer must fit.
+   * @param passed an observation from earlier answers; what the answer repeats of it is not checked again.
    * @throws TargetError when there is no answer, none that fits, or one that says that the request cannot be carried out.
    */
-  async ask<Form extends keyof Answers>(form: Form, request: Request, timeoutMs: number): Promise<Answers[Form]> {
+  async ask<Form extends keyof Answers>(
+    form: Form,
+    request: Request,
+    timeoutMs: number,
+    passed?: WireShown,
+  ): Promise<Answers[Form]> {
     this.#asked += 1;
     const id = this.#asked;
     const line = await this.#program.exchange(JSON.stringify({ id, ...request }), timeoutMs);
     const value = this.#parse(line);
     if (isLogRecord(value)) throw this.#program.giveUp('nonsense', strayLine('has no field of an answer', line));
-    const answered = typeof value === 'object' && value !== null && 'id' in value ? value.id : undefined;
+    const answered = isObject(value) ? value.id : undefined;
     if (answered !== undefined && answered !== id) {
       throw this.#program.giveUp(
         'nonsense',
         `the program answered request ${String(answered)}, asked was ${id} (${request.ask})`,
       );
     }
-    const failed = this.#checks.failed(value);
-    if ('value' in failed) {
+    const failed = isObject(value) && 'error' in value ? this.#checks.failed(value) : undefined;
+    if (failed !== undefined && 'value' in failed) {
       const message = `the program answered ${request.ask} with an error: ${failed.value.error}`;
       // A program may answer some decisions and not others; anything else that it cannot do leaves the cluster in the unknown.
       throw form === 'decided' ? new TargetError('unable', message) : this.#program.giveUp('unable', message);
     }
-    const checked = this.#checks[form](value);
+    const checked = this.#checks[form](value, passed);
     if ('value' in checked) return checked.value;
     throw this.#program.giveUp('nonsense', misfit(request.ask, checked.flaw));
   }
 
   #parse(line: string): unknown {
     try {
-      return JSON.parse(line);
+      return this.#reader.read(line);
     } catch {
       throw this.#program.giveUp('nonsense', line.startsWith('{') ? brokenJson(line) : strayLine('is no JSON', line));
     }
   }
 }
 
-const answerFields = ['id', 'protocol', 'outcome', 'observation', 'answer', 'error'];
+const answerFields = ['id', 'protocol', 'outcome', 'observation', 'changes', 'answer', 'error'];
 
 /** Loggers write JSON, too. */
 function isLogRecord(value: unknown): boolean {
-  const fields = typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
+  const fields = isObject(value) ? Object.keys(value) : [];
   return fields.length > 0 && !fields.some((field) => answerFields.includes(field));
 }
 

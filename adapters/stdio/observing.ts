@@ -1,118 +1,124 @@
-import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
-import type { BackendView, Observation } from '../adapter.ts';
+import type { BackendView, DiskView, Observation } from '../adapter.ts';
 import type { Look, PartitionLook, TableLook, TabletLook } from '../observing/look.ts';
 import { type Memory, newMemory, remember } from '../observing/remember.ts';
 import { unlessEqual, unlessSame } from '../observing/same.ts';
 import { withoutTablets } from '../withoutTablets.ts';
-import { createRowKeeper } from './rowKeeper.ts';
+import { createRowKeeper, type RowKeeper } from './rowKeeper.ts';
+import { diskView, hintRow, loadRow, replicaRow, slotsRow, taskRow } from './rows.ts';
 import { sharedDataView } from './sharedData.ts';
 import { wrongTabletIds } from './tabletIds.ts';
-import type {
-  WireBackend,
-  WireObservation,
-  WirePartition,
-  WireReplica,
-  WireShown,
-  WireTable,
-  WireTablet,
-  WireTask,
-} from './wireTypes.ts';
+import type { WireBackend, WireObservation, WirePartition, WireShown, WireTable, WireTablet } from './wireTypes.ts';
+
+/** What is kept of a tablet from one look to the next. */
+interface KeptTablet {
+  readonly keep: RowKeeper<ReplicaStatusRow, ReplicaStatusRow>;
+  look?: TabletLook;
+}
 
 /** Makes observations of what a program shows; what did not change is the same object as before. */
 export class Observer {
-  readonly #pending = createRowKeeper<TaskRow>();
-  readonly #running = createRowKeeper<TaskRow>();
-  readonly #history = createRowKeeper<TaskRow>();
-  readonly #slots = createRowKeeper<Look['slots'][number]>();
-  readonly #hints = createRowKeeper<Look['hints'][number]>();
-  readonly #hdd = createRowKeeper<Look['load']['HDD'][number]>();
-  readonly #ssd = createRowKeeper<Look['load']['SSD'][number]>();
-  readonly #disks = new Map<string, (disks: BackendView['disks']) => BackendView['disks']>();
-  readonly #replicas = new Map<string, (rows: readonly ReplicaStatusRow[]) => readonly ReplicaStatusRow[]>();
-  #tablets = new Map<string, TabletLook>();
+  readonly #pending = createRowKeeper(taskRow, 'TabletId');
+  readonly #running = createRowKeeper(taskRow, 'TabletId');
+  readonly #history = createRowKeeper(taskRow, 'Finished');
+  readonly #slots = createRowKeeper(slotsRow, 'PathHash');
+  readonly #hints = createRowKeeper(hintRow, 'Partition');
+  readonly #hdd = createRowKeeper(loadRow, 'BeId');
+  readonly #ssd = createRowKeeper(loadRow, 'BeId');
+  readonly #disks = new Map<string, RowKeeper<DiskView, DiskView>>();
+  readonly #tablets = new Map<string, KeptTablet>();
   #memory: Memory = newMemory();
   #sharedData: SharedDataView | undefined;
 
-  /** The observation that is shown, or what is wrong with the ids of its tablets. */
-  take(shown: WireShown): { readonly observation: Observation } | { readonly nonsense: string } {
+  /**
+   * The observation that is shown, or what is wrong with the ids of its tablets.
+   *
+   * @param earlier what was taken the time before, if nobody can have changed it since. What is the same object in both is passed over.
+   */
+  take(shown: WireShown, earlier?: WireShown): { readonly observation: Observation } | { readonly nonsense: string } {
     if ('sharedData' in shown) {
       this.#sharedData = sharedDataView(shown.sharedData, shown.nowMs, this.#sharedData);
       return { observation: withoutTablets(shown.nowMs, this.#sharedData) };
     }
-    const look = this.#look(shown);
-    const nonsense = wrongTabletIds(look.tables, this.#memory);
+    const look = this.#look(shown, earlier === undefined || 'sharedData' in earlier ? undefined : earlier);
+    const nonsense = look.tables === this.#memory.tables ? undefined : wrongTabletIds(look.tables, this.#memory);
     if (nonsense !== undefined) return { nonsense };
     this.#memory = remember(this.#memory, look);
     return { observation: this.#memory.observation };
   }
 
-  #look({ nowMs, backends, tables, pending, running, history, scheduled, slots, hints, load }: WireObservation): Look {
-    const before = this.#memory.observation;
+  #look(shown: WireObservation, earlier: WireObservation | undefined): Look {
+    const { observation: before, tables } = this.#memory;
     return {
-      nowMs,
-      backends: backends.map((backend) => this.#backend(backend, before.backends)),
-      tables: this.#tables(tables),
-      pending: this.#pending(pending.map(taskRow)),
-      running: this.#running(running.map(taskRow)),
-      history: this.#history(history.map(taskRow)),
-      scheduled: unlessSame(before.scheduled, scheduled),
-      slots: this.#slots(slots.map((row) => ({ ...row, AvgRate: '' }))),
-      hints: this.#hints(hints ?? []),
+      nowMs: shown.nowMs,
+      backends: renewed(shown.backends, earlier?.backends, before.backends, (backend) => this.#backend(backend)),
+      tables: renewed(shown.tables, earlier?.tables, tables, (table, was, look) => this.#table(table, was, look)),
+      pending: this.#pending(shown.pending, earlier?.pending),
+      running: this.#running(shown.running, earlier?.running),
+      history: this.#history(shown.history, earlier?.history),
+      scheduled: unlessSame(before.scheduled, [...shown.scheduled]),
+      slots: this.#slots(shown.slots, earlier?.slots),
+      hints: this.#hints(shown.hints ?? [], earlier?.hints),
       load: unlessEqual(before.load, {
-        HDD: this.#hdd((load?.HDD ?? []).map(loadRow)),
-        SSD: this.#ssd((load?.SSD ?? []).map(loadRow)),
+        HDD: this.#hdd(shown.load?.HDD ?? [], earlier?.load?.HDD),
+        SSD: this.#ssd(shown.load?.SSD ?? [], earlier?.load?.SSD),
       }),
     };
   }
 
-  #backend({ name, id, alive, decommissioned, disks: shown }: WireBackend, known: readonly BackendView[]): BackendView {
-    const keep = this.#disks.get(id) ?? createRowKeeper<BackendView['disks'][number]>();
+  #backend({ name, id, alive, decommissioned, disks: shown }: WireBackend): BackendView {
+    const keep = this.#disks.get(id) ?? createRowKeeper(diskView, 'pathHash');
     this.#disks.set(id, keep);
     const disks = keep(shown);
     const freeBytes = disks.reduce((sum, disk) => sum + disk.freeBytes, 0);
-    const before = known.find((backend) => backend.id === id);
+    const before = this.#memory.observation.backends.find((backend) => backend.id === id);
     return unlessEqual(before, { name, id, alive, decommissioned, freeBytes, disks });
   }
 
-  #tables(shown: readonly WireTable[]): readonly TableLook[] {
-    const tablets = new Map<string, TabletLook>();
-    const tables = shown.map(({ altering = false, partitions, ...table }) => ({
-      ...table,
-      altering,
-      partitions: partitions.map((partition) => this.#partition(partition, tablets)),
-    }));
-    this.#tablets = tablets;
-    return tables;
+  #table(table: WireTable, earlier: WireTable | undefined, before: TableLook | undefined): TableLook {
+    const { name, replicationNum, writeQuorum, medium, altering = false } = table;
+    const partitions = renewed(table.partitions, earlier?.partitions, before?.partitions ?? [], (shown, was, look) =>
+      this.#partition(shown, was, look),
+    );
+    return { name, replicationNum, writeQuorum, medium, altering, partitions };
   }
 
-  #partition(partition: WirePartition, tablets: Map<string, TabletLook>): PartitionLook {
-    const { name, visibleVersion, replicationNum } = partition;
-    const looks = partition.tablets.map((tablet) => this.#tablet(tablet, partition));
-    for (const look of looks) tablets.set(look.tabletId, look);
+  #partition(
+    shown: WirePartition,
+    earlier: WirePartition | undefined,
+    before: PartitionLook | undefined,
+  ): PartitionLook {
+    const { name, visibleVersion, replicationNum } = shown;
+    // The look of a tablet also holds what follows from these two.
+    const isAlike = earlier?.visibleVersion === visibleVersion && earlier.replicationNum === replicationNum;
+    const tablets = renewed(shown.tablets, isAlike ? earlier.tablets : undefined, before?.tablets ?? [], (tablet) =>
+      this.#tablet(tablet, shown),
+    );
     // Partitions are told apart by their first tablets, whose ids are never given again.
-    return { id: looks[0]?.tabletId ?? '', name, visibleVersion, replicationNum, tablets: looks };
+    return { id: tablets[0]?.tabletId ?? '', name, visibleVersion, replicationNum, tablets };
   }
 
   #tablet({ id, replicas: shown }: WireTablet, { visibleVersion, replicationNum }: WirePartition): TabletLook {
-    const keep = this.#replicas.get(id) ?? createRowKeeper<ReplicaStatusRow>();
-    this.#replicas.set(id, keep);
-    const replicas = keep(shown.map((replica) => replicaRow(replica, id, visibleVersion)));
+    const kept = this.#tablets.get(id) ?? { keep: createRowKeeper((row: ReplicaStatusRow) => row, 'ReplicaId') };
+    this.#tablets.set(id, kept);
+    const replicas = kept.keep(shown.map((replica) => replicaRow(replica, id, visibleVersion)));
     const missing = Math.max(0, replicationNum - replicas.length);
-    return unlessEqual(this.#tablets.get(id), { tabletId: id, replicas, missing });
+    kept.look = unlessEqual(kept.look, { tabletId: id, replicas, missing });
+    return kept.look;
   }
 }
 
-function taskRow(task: WireTask): TaskRow {
-  const unjudged = { Rate: '', FailedRunning: -1, LstAdjPrio: null, VisibleVerHash: -1, CmtVer: -1, CmtVerHash: -1 };
-  return { FailedSched: 0, ...unjudged, ...task };
-}
-
-function loadRow(row: NonNullable<NonNullable<WireObservation['load']>['HDD']>[number]): Look['load']['HDD'][number] {
-  return { ...row, Cluster: '', BackendDiskBalanceStat: undefined };
-}
-
-function replicaRow({ IsBad, ...row }: WireReplica, TabletId: string, CommittedVersion: number): ReplicaStatusRow {
-  const unjudged = { SchemaHash: -1, VersionNum: -1, IsSetBadForce: undefined };
-  return { TabletId, CommittedVersion, ...unjudged, ...row, IsBad: String(IsBad) };
+/** Makes something of each element that is shown. Where that is the same object as `earlier`, what was made `before` stays. */
+function renewed<Shown, Made>(
+  shown: readonly Shown[],
+  earlier: readonly Shown[] | undefined,
+  before: readonly Made[],
+  make: (shown: Shown, earlier: Shown | undefined, before: Made | undefined) => Made,
+): readonly Made[] {
+  if (shown === earlier) return before;
+  return shown.map((each, nth) => {
+    const made = before[nth];
+    return made !== undefined && each === earlier?.[nth] ? made : make(each, earlier?.[nth], made);
+  });
 }

@@ -17,6 +17,10 @@ type UnjudgedColumn = 'Rate' | 'FailedRunning' | 'LstAdjPrio' | 'VisibleVerHash'
 
 export type WireTask = Omit<TaskRow, UnjudgedColumn | 'FailedSched'> & { readonly FailedSched?: number };
 
+export type WireSlots = Omit<SlotsRow, 'AvgRate'>;
+
+export type WireLoad = Omit<LoadRow, 'Cluster' | 'BackendDiskBalanceStat'>;
+
 export interface WireTablet {
   readonly id: string;
   readonly replicas: readonly WireReplica[];
@@ -55,9 +59,9 @@ export interface WireObservation {
   readonly running: readonly WireTask[];
   readonly history: readonly WireTask[];
   readonly scheduled: readonly string[];
-  readonly slots: readonly Omit<SlotsRow, 'AvgRate'>[];
+  readonly slots: readonly WireSlots[];
   readonly hints?: readonly HintRow[];
-  readonly load?: Readonly<Partial<Record<Medium, readonly Omit<LoadRow, 'Cluster' | 'BackendDiskBalanceStat'>[]>>>;
+  readonly load?: Readonly<Partial<Record<Medium, readonly WireLoad[]>>>;
 }
 
 type SharedDataOption =
@@ -88,6 +92,9 @@ export interface WireSharedDataObservation {
 /** Either kind of cluster. */
 export type WireShown = WireObservation | WireSharedDataObservation;
 
+/** The fields of an observation that differ from the one before. */
+export type WireChanges = Partial<WireObservation & WireSharedDataObservation>;
+
 /** What a program answers, by the definition of `stdio-answer.schema.json` that the answer must fit. */
 export interface Answers {
   readonly hello: {
@@ -96,7 +103,7 @@ export interface Answers {
     readonly config?: Readonly<Record<string, number>>;
   };
   readonly done: { readonly observation?: WireShown };
-  readonly applied: { readonly outcome: Outcome; readonly observation?: WireShown };
+  readonly applied: { readonly outcome: Outcome; readonly observation?: WireShown; readonly changes?: WireChanges };
   readonly observed: { readonly observation: WireShown };
   readonly decided: { readonly answer: unknown };
   readonly failed: { readonly error: string };

@@ -117,21 +117,35 @@ const keepsComputeNodes: Fault = {
   caughtBy: ['RS-11'],
 };
 
-/** The properties that fail when the example has this fault. */
-async function failuresWith(fault: Fault, args: readonly string[]): Promise<readonly string[]> {
+type Edit = Pick<Fault, 'file' | 'right' | 'wrong'>;
+
+const answersInFull: Edit = {
+  file: 'main.py',
+  right: '"changes": changes(cluster.observation(), told)',
+  wrong: '"observation": cluster.observation()',
+};
+
+/** Certifies a copy of the example with these edits. Temporary folders have one name in what is said. */
+async function certifyWith(edits: readonly Edit[], args: readonly string[]): Promise<{ code: number; out: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-python-'));
   try {
     cpSync(example, folder, { recursive: true });
-    const file = join(folder, fault.file);
-    writeFileSync(file, readFileSync(file, 'utf8').replace(fault.right, fault.wrong));
+    for (const { file, right, wrong } of edits)
+      writeFileSync(join(folder, file), readFileSync(join(folder, file), 'utf8').replace(right, wrong));
     const { code, out } = await certify(`stdio:python3 ${folder}/main.py`, args);
-    expect(code).toBe(exits.violates);
-    return JSON.parse(out)
-      .properties.filter(({ verdict }: { verdict: string }) => verdict === 'fail')
-      .map(({ id }: { id: string }) => id);
+    return { code, out: out.replace(/tabletproof-(?:python|target)-\w+/g, 'FOLDER') };
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** The properties that fail when the example has this fault. */
+async function failuresWith(fault: Fault, args: readonly string[]): Promise<readonly string[]> {
+  const { code, out } = await certifyWith([fault], args);
+  expect(code).toBe(exits.violates);
+  return JSON.parse(out)
+    .properties.filter(({ verdict }: { verdict: string }) => verdict === 'fail')
+    .map(({ id }: { id: string }) => id);
 }
 
 describe.skipIf(!isPythonThere)('the example in Python', () => {
@@ -173,6 +187,30 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect(await failuresWith(keepsComputeNodes, args)).toContain('RS-11');
   });
 
+  it.each([
+    ['replication', faults.slice(3, 4)],
+    ['snapshot', [keepsSnapshots]],
+  ])('gets the same report on %s whether it answers with changes or in full', async (suite, planted) => {
+    const args = ['--suite', suite, ...common, '--runs', '2', '--shrink', '3'];
+    const withChanges = await certifyWith(planted, args);
+    expect(withChanges.code).toBe(exits.violates);
+    expect(await certifyWith([...planted, answersInFull], args)).toEqual(withChanges);
+  });
+
+  it.each(['nowMs', 'backends', 'tables', 'running', 'slots'])(
+    'is told when it leaves out the changes of %s, and is accused of nothing else',
+    async (field) => {
+      const forgets = {
+        file: 'main.py',
+        right: '!= told.get(name)',
+        wrong: `!= told.get(name) and (not told or name != "${field}")`,
+      };
+      const { code, out } = await certifyWith([forgets], drawn);
+      expect(out).toMatch(new RegExp(`left out a change.* /${field}\\b`));
+      expect(code).toBe(exits.unknown);
+    },
+  );
+
   it('answers what docs/programs.md shows', () => {
     const page = readFileSync(fileURLToPath(new URL('../../docs/programs.md', import.meta.url)), 'utf8');
     const [, conversation = ''] = /```text\n(> {"id":1,"ask":"hello".*?)```/s.exec(page) ?? [];
@@ -187,11 +225,11 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect(shown.length).toBe(asked.length);
     for (const [nth, form] of shown.entries()) expect(answers[nth]).toMatch(form);
     const [, tables = ''] = /its `tables`\s+are:\n\n```json\n(.*?)```/s.exec(page) ?? [];
-    expect(JSON.parse(answers[3] ?? '').observation.tables).toEqual(JSON.parse(tables));
+    expect(JSON.parse(answers[3] ?? '').changes.tables).toEqual(JSON.parse(tables));
   });
 
   it('has each text that a fault replaces once', () => {
-    for (const { file, right } of [...faults, keepsSnapshots, keepsComputeNodes])
+    for (const { file, right } of [...faults, keepsSnapshots, keepsComputeNodes, answersInFull])
       expect(readFileSync(join(example, file), 'utf8').split(right).length, right).toBe(2);
   });
 

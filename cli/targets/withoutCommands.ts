@@ -44,6 +44,10 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
           return session.apply(command, choices);
         },
         observe: () => session.observe(),
+        foresee: (scenario) => {
+          if (!scenario.commands.some((command) => without.includes(command.do))) session.foresee?.(scenario);
+        },
+        confirm: async (findings) => session.confirm?.(findings),
         close: () => session.close(),
       };
     },

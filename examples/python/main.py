@@ -49,8 +49,16 @@ def apply(cluster, command):
         return {"kind": "refused", "message": str(refusal)}
 
 
+def changes(observation, told):
+    """The fields that differ from what was told before. `told` keeps their JSON, because the cluster may alter the objects."""
+    texts = {name: json.dumps(value) for name, value in observation.items()}
+    changed = {name: observation[name] for name in texts if texts[name] != told.get(name)}
+    told.update(texts)
+    return changed
+
+
 def main():
-    cluster = None
+    cluster, told = None, {}
     for line in sys.stdin:
         request = json.loads(line)
         ask = request["ask"]
@@ -61,9 +69,12 @@ def main():
         elif ask == "open":
             topology = request["topology"]
             cluster = SnapshotCluster(topology) if "sharedData" in topology else Cluster(topology)
-            answer = {"observation": cluster.observation()}
+            told = {}
+            answer = {"observation": changes(cluster.observation(), told)}  # At first that is everything.
         elif ask == "apply":
-            answer = {"outcome": apply(cluster, request["command"]), "observation": cluster.observation()}
+            outcome = apply(cluster, request["command"])
+            # Answering in full is as right: "observation": cluster.observation()
+            answer = {"outcome": outcome, "changes": changes(cluster.observation(), told)}
         elif ask == "observe":
             answer = {"observation": cluster.observation()}
         else:

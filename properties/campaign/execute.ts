@@ -1,4 +1,4 @@
-import { type Adapter, type Observation, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, type Observation, TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import { type Failure, type Judge, newJudge, type Property } from '../judging/index.ts';
@@ -55,6 +55,7 @@ export function runSync(
  * Runs a scenario on an adapter behind a wire. Rejects with a TargetError when the conversation breaks.
  *
  * @param endMs when the scenario is broken off: the command that is under way then is the last one.
+ * @param isForeseen whether the target may work one command ahead of the judge. Not where `onStep` stops the run.
  */
 export async function runAsync(
   adapter: Extract<Adapter, { mode: 'async' }>,
@@ -62,20 +63,23 @@ export async function runAsync(
   judge: Judge,
   onStep?: OnStep,
   endMs: EndMs = never,
+  isForeseen = false,
 ): Promise<void> {
   const opened = await adapter.open(scenario.topology);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const take = isStill ? stepInVirtualTime : stepsInRealTime(crashesOn(adapter));
+  if (isStill && isForeseen) session.foresee?.(scenario);
   try {
     let before = await session.observe();
     for (const [nth, given] of scenario.commands.entries()) {
-      if (isOver(endMs)) return;
+      if (isOver(endMs)) break;
       const command = isStill ? given : waitingUntil(endMs, given);
       const step = await take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
-      if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') return;
+      if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') break;
       before = step.after;
     }
+    await session.confirm?.(judge.failures.map(({ property, kind }) => `${property} ${kind}`));
   } finally {
     await session.close().catch(() => undefined);
   }
@@ -101,12 +105,18 @@ export async function executeScenario(
     trace.push({ command, outcome, nowMs: after.nowMs, changes: changesBetween(before, after) });
     return undefined;
   };
+  let isReliable = true;
   const interrupted = await interruption(async () => {
-    if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-    else await runAsync(adapter, scenario, judge, onStep);
+    try {
+      if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
+      else await runAsync(adapter, scenario, judge, onStep);
+    } catch (error) {
+      isReliable = !(error instanceof UnreliableError);
+      throw error;
+    }
   });
   const exercised = new Map(properties.map((property, nth) => [property.id, judge.exercised[nth] ?? 0]));
-  const execution = { failures: judge.failures, exercised, executed: trace.length, trace };
+  const execution = { failures: isReliable ? judge.failures : [], exercised, executed: trace.length, trace };
   return interrupted === undefined ? execution : { ...execution, interrupted };
 }
 

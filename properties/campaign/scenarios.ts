@@ -1,3 +1,4 @@
+import { UnreliableError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Judge, Property } from '../judging/index.ts';
 import { judgeOf } from './deviations/knowingJudge.ts';
@@ -54,7 +55,7 @@ export function scenariosEnd(underway: Underway): EndMs {
  * @param run its number in the campaign.
  * @param follow told of each step once it is judged.
  * @returns the judge, who knows what this run has exercised.
- * @throws TargetError when the conversation breaks; what was seen until then is gathered.
+ * @throws TargetError when the conversation breaks; what was seen until then is gathered, unless it was unreliable.
  */
 export async function judgeScenario(
   underway: Underway,
@@ -72,11 +73,13 @@ export async function judgeScenario(
   };
   try {
     if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-    else await runAsync(adapter, scenario, judge, onStep, scenariosEnd(underway));
-    return judge;
-  } finally {
-    gather(underway, scenario, run, judge, steps);
+    else await runAsync(adapter, scenario, judge, onStep, scenariosEnd(underway), true);
+  } catch (error) {
+    if (!(error instanceof UnreliableError)) gather(underway, scenario, run, judge, steps);
+    throw error;
   }
+  gather(underway, scenario, run, judge, steps);
+  return judge;
 }
 
 function gather(underway: Underway, scenario: Scenario, run: number, judge: Judge, steps: readonly Answered[]): void {
