@@ -27,6 +27,8 @@ export interface Profile extends HealthRules, SnapshotProfile {
   readonly checkerIntervalMs: number;
   /** Period of the tablet scheduler and of attempts to publish. */
   readonly schedulerIntervalMs: number;
+  /** Whether that period is a promise. The documents give the scheduler none, so any that keeps up with the checker will do. */
+  readonly keepsSchedulerInterval?: boolean;
   /** Whether a tablet is queued for a clone when no replica could be its source. */
   readonly queuesWithoutSource: boolean;
   /** A repair starts after this long without health, times 1 for HIGH, 2 for NORMAL, 3 for LOW priority. */
@@ -215,6 +217,8 @@ const starrocksMain: Profile = {
   backendDownToleranceMs: 900_000,
   // health.md#removal-before-repair: counts of replicas and backends are compared, not which backend holds what.
   forceRedundantBy: 'count',
+  // scheduler.md#one-round
+  keepsSchedulerInterval: true,
   // checker.md#what-is-checked
   queuesWithoutSource: false,
   // health.md#repair-delay: tablet_sched_repair_delay_factor_second = 60.

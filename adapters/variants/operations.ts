@@ -15,6 +15,7 @@ export const operationVariants: readonly SoundVariant[] = [
     clauses: ['R28'],
     story: 'the history keeps 3,000 tasks',
     profile: { historyLimit: 3_000 },
+    differs: ['SC-7'],
   },
   {
     name: 'clones-given-5-minutes',

@@ -1,24 +1,16 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import {
-  Cluster,
-  convention,
-  isRelease,
-  Limits,
-  type Property,
-  type Say,
-  type Step,
-  stated,
-} from '../judging/index.ts';
+import { Cluster, convention, excuses, Limits, type Property, type Say, type Step, stated } from '../judging/index.ts';
 import { gapProperties } from './gaps.ts';
 import { loadLaws } from './loadLaws.ts';
 import type { Ends } from './moves.ts';
 import {
   countedOn,
-  described,
+  describeMove,
   endsOf,
-  isCalm,
+  goesByScore,
+  hasUnknownPlacement,
   isFresh,
   judgeMoves,
   mediumBalanced,
@@ -26,7 +18,6 @@ import {
   offers,
   partitionsIn,
   shareOf,
-  tabletOf,
 } from './moves.ts';
 import { moveOutcomes } from './outcomes.ts';
 import { pickProperties } from './picks.ts';
@@ -66,8 +57,8 @@ export const balanceProperties: readonly Property[] = [
     only: ['advance'],
     judge: (step, say) => {
       const kind = 'moves to the higher load';
-      if (!isRelease(step.profile)) judgeMoves(step, say, kind, tabletOf(step), () => true, climbs);
-      judgeMoves(step, say, kind, tabletOf(step), isForDisks(step), fillsUp);
+      if (goesByScore(step)) judgeMoves(step, say, kind, () => true, climbs);
+      judgeMoves(step, say, kind, isForDisks(step, say), fillsUp);
     },
   },
   {
@@ -82,7 +73,7 @@ export const balanceProperties: readonly Property[] = [
     only: ['advance'],
     judge: (step, say) => {
       const kind = 'too few replicas to move one';
-      if (!isRelease(step.profile)) judgeMoves(step, say, kind, tabletOf(step), isByCount, hasTooFew);
+      if (goesByScore(step)) judgeMoves(step, say, kind, (_, ends) => ends.every(isByCount), hasTooFew);
       judgeCounts(step, say);
     },
   },
@@ -95,21 +86,25 @@ function judgeNeedlessMoves(step: Step, say: Say): void {
   const isOff = Limits.isBalancingOff(step.ledger);
   if (isOff) say.exercised();
   for (const task of newMoves(step)) {
-    if (isOff) say.violated('moved while disabled', `${described(task)} was picked, but balancing is switched off`);
-    else if (isEven(step, task))
-      say.violated('moved without need', `${described(task)} was picked, but the load is even`);
+    if (isOff) say.violated('moved while disabled', `${describeMove(task)} was picked, but balancing is switched off`);
+    else if (isEven(step, say, task))
+      say.violated('moved without need', `${describeMove(task)} was picked, but the load is even`);
   }
 }
 
 /** Whether nothing needed to move on the medium of the tablet when this move was picked. */
-function isEven(step: Step, task: TaskRow): boolean {
-  const tablet = tabletOf(step)(task);
-  const medium = tablet === undefined ? undefined : mediumBalanced(step, task, tablet);
+function isEven(step: Step, say: Say, task: TaskRow): boolean {
+  const medium = mediumBalanced(step, task);
+  const looks = [step.before, step.after];
   if (medium === undefined) return false;
-  if (!isRelease(step.profile))
-    return isFresh(step, task) && [step.before, step.after].every((seen) => isAllMid(seen, medium));
-  return isCalm(step) && [step.before, step.after].every((seen) => isEvenlyUsed(step, seen, medium));
+  return goesByScore(step)
+    ? looks.every((seen) => isAllMid(seen, medium)) && !hasStaleClasses(say, step, task)
+    : looks.every((seen) => isEvenlyUsed(step, seen, medium)) && !hasUnknownPlacement(say, step);
 }
+
+const hasStaleClasses = excuses<[Step, TaskRow]>({
+  'the statistics of the move were not seen': (step, task) => !isFresh(step, task),
+});
 
 /** Interpretation 14: with only classes MID nothing moves. */
 function isAllMid({ load }: Observation, medium: Medium): boolean {
@@ -133,23 +128,22 @@ function isEvenlyUsed({ before, after, profile }: Step, { load }: Observation, m
 }
 
 /** A move that says what it evens out is taken at its word. Older releases move for the same reasons without saying so. */
-function hidesTypes({ profile }: Step): boolean {
-  return isRelease(profile) && !profile.showsBalanceTypes;
+function hidesTypes(step: Step): boolean {
+  return !goesByScore(step) && !step.profile.showsBalanceTypes;
 }
 
 /** Which moves even out the use of disks. */
-function isForDisks(step: Step): (task: TaskRow) => boolean {
+function isForDisks(step: Step, say: Say): (task: TaskRow) => boolean {
   if (!hidesTypes(step)) return ({ Status }) => Status === 'INTER_NODE_DISK_USAGE';
   // Where the type of a move is not shown, only a move that numbers of replicas cannot explain is by load.
   const partitions = newMoves(step).length === 0 ? new Map() : partitionsIn(step.before);
-  return (task) => isCalm(step) && (surplusOf(step, task, partitions) ?? 2) < 2;
+  return (task) => (surplusOf(step, task, partitions) ?? 2) < 2 && !hasUnknownPlacement(say, step);
 }
 
 /** Which moves even out numbers of replicas; where the type is not shown, those that no disk explains. */
 function isForCounts(step: Step, task: TaskRow): boolean {
   if (!hidesTypes(step)) return task.Status === 'INTER_NODE_TABLET_DISTRIBUTION';
-  const tablet = tabletOf(step)(task);
-  const ends = tablet === undefined ? [] : endsOf(step, task, tablet);
+  const ends = endsOf(step, task);
   return ends.length > 0 && ends.every(({ source, destination }) => shareOf(source) <= shareOf(destination));
 }
 
@@ -164,22 +158,22 @@ function surplusOf(
   return tablets === undefined ? undefined : countedOn(tablets, SrcBe) - countedOn(tablets, DestBe);
 }
 
-function climbs(_task: TaskRow, { source, destination }: Ends): string | undefined {
+function climbs({ source, destination }: Ends): string | undefined {
   if (source.Score > destination.Score) return undefined;
   return `the scores are ${source.Score} and ${destination.Score}`;
 }
 
-function fillsUp(_task: TaskRow, { source, destination }: Ends): string | undefined {
+function fillsUp({ source, destination }: Ends): string | undefined {
   if (shareOf(source) > shareOf(destination)) return undefined;
   return `the disks are used to ${shareOf(source)} and ${shareOf(destination)}`;
 }
 
 /** Below half of the capacity both parts of the score weigh the same, so that fuller disks never lower it. */
-function isByCount(_task: TaskRow, { source, destination }: Ends): boolean {
+function isByCount({ source, destination }: Ends): boolean {
   return shareOf(source) <= shareOf(destination) && shareOf(destination) < 0.5;
 }
 
-function hasTooFew(_task: TaskRow, { source, destination }: Ends): string | undefined {
+function hasTooFew({ source, destination }: Ends): string | undefined {
   if (source.ReplicaNum - destination.ReplicaNum >= 2) return undefined;
   return `the source has ${source.ReplicaNum} replicas and no fuller disks, the destination ${destination.ReplicaNum}`;
 }
@@ -187,13 +181,13 @@ function hasTooFew(_task: TaskRow, { source, destination }: Ends): string | unde
 /** In a release the replicas of each partition are evened out by themselves (balancing.md#moves-by-tablet-count). */
 function judgeCounts(step: Step, say: Say): void {
   const moves = newMoves(step).filter((task) => isForCounts(step, task));
-  if (moves.length === 0 || !isCalm(step)) return;
+  if (moves.length === 0 || hasUnknownPlacement(say, step)) return;
   const partitions = partitionsIn(step.before);
   for (const task of moves) {
     const surplus = surplusOf(step, task, partitions);
     if (surplus === undefined) continue;
     say.exercised();
     if (surplus < 2)
-      say.violated('too few replicas to move one', `${described(task)}: it has ${surplus} more of the partition`);
+      say.violated('too few replicas to move one', `${describeMove(task)}: it has ${surplus} more of the partition`);
   }
 }

@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { Cluster, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
-import { countedOn, described, endsOf, isFresh, newMoves, shareOf } from './moves.ts';
+import { countedOn, describeMove, endsOf, hasUnknownLoad, newMoves, shareOf } from './moves.ts';
 
 /** The direction of moves, whatever a balancer takes for load (R23). */
 export const directionProperties: readonly Property[] = [
@@ -25,17 +25,14 @@ export const directionProperties: readonly Property[] = [
 /** StarRocks evens out each partition by itself, and so rightly moves against the load score at times. Never against all of these. */
 function judgeMove(step: Step, say: Say, move: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.before, move.TabletId);
-  const ends = tablet === undefined || !isFresh(step, move) ? [] : endsOf(step, move, tablet);
-  if (tablet === undefined || ends.length === 0) return;
+  if (tablet === undefined || hasUnknownLoad(say, step, move)) return;
   const neighbours = Cluster.tabletsIn(step.before, tablet.table, [tablet.partition]) ?? [];
-  if (hasChangedBefore(step, move, neighbours)) {
-    say.skipped?.('replicas came or went before the move was picked');
-    return;
-  }
+  if (hasChangedBefore(step, move, neighbours))
+    return void say.skipped?.('replicas came or went before the move was picked');
   say.exercised();
   const given = Tablets.countOn(neighbours, move.SrcBe);
   const taken = countedOn(neighbours, move.DestBe);
-  const isUphill = ends.every(
+  const isUphill = endsOf(step, move).every(
     ({ source, destination }) =>
       source.Score < destination.Score &&
       source.ReplicaNum < destination.ReplicaNum &&
@@ -44,7 +41,7 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   if (given < taken && isUphill)
     say.violated(
       'moves from low to high',
-      `${described(move)}: the source has the lower score, no fuller disks, and ${given} replicas of the partition against ${taken}`,
+      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${given} replicas of the partition against ${taken}`,
     );
 }
 

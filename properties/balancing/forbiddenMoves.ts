@@ -45,7 +45,8 @@ export const moveProperties: readonly Property[] = [
     of: 'tasks',
     judge: (step, say) => {
       const { running, ended } = step.after;
-      for (const task of [...running, ...ended]) if (task.Type === 'BALANCE') judgeMove(step, say, task);
+      for (const task of step.command.do === 'advance' ? [...running, ...ended] : [])
+        if (task.Type === 'BALANCE') judgeMove(step, say, task);
     },
   },
 ];
@@ -54,7 +55,8 @@ function judgeMedium(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);
   const medium = tablet === undefined ? undefined : Cluster.table(step.after, tablet.table)?.medium;
   const chosen = Cluster.backendWithId(step.after, task.DestBe)?.disks.find((disk) => disk.pathHash === task.DestPath);
-  if (tablet === undefined || medium === undefined || chosen === undefined) return;
+  if (tablet === undefined || medium === undefined) return;
+  if (chosen === undefined) return void say.skipped?.('the disk of the destination is not shown');
   say.exercised();
   if (chosen.medium === medium) return;
   const better = step.after.backends.find((backend) =>
@@ -76,11 +78,15 @@ function wouldTake(step: Step, task: TaskRow, tablet: TabletView, backend: Backe
   const earlier = was?.disks.find((other) => other.pathHash === disk.pathHash);
   const held = Tablets.rowOn(at(step.before.tablets, tablet.index), backend.id) ?? Tablets.rowOn(tablet, backend.id);
   if (!isAvailable || held !== undefined || earlier?.online !== true || !disk.online) return false;
-  return hasRoom(step, task, earlier) && hasRoom(step, task, disk) && hasSlot(step, backend, disk);
+  return staysHalfEmpty(step, task, earlier) && staysHalfEmpty(step, task, disk) && alwaysHadSlot(step, backend, disk);
 }
 
 /** A disk that would be half empty even with all that there is takes a tablet under every reading of the limits. */
-function hasRoom({ after, ledger }: Step, { SrcBe, SrcPath }: TaskRow, { freeBytes, totalBytes }: DiskView): boolean {
+function staysHalfEmpty(
+  { after, ledger }: Step,
+  { SrcBe, SrcPath }: TaskRow,
+  { freeBytes, totalBytes }: DiskView,
+): boolean {
   const source = Cluster.backendWithId(after, SrcBe)?.disks.find((disk) => disk.pathHash === SrcPath);
   const needed = Math.max(
     Limits.mostBytes(ledger, after),
@@ -89,7 +95,7 @@ function hasRoom({ after, ledger }: Step, { SrcBe, SrcPath }: TaskRow, { freeByt
   return freeBytes - needed > totalBytes / 2;
 }
 
-function hasSlot(step: Step, { id }: BackendView, { pathHash }: DiskView): boolean {
+function alwaysHadSlot(step: Step, { id }: BackendView, { pathHash }: DiskView): boolean {
   const { before, after, command } = step;
   const path = after.slots.find((row) => row.BeId === id && row.PathHash === pathHash);
   if (path === undefined || command.do !== 'advance') return false;
@@ -100,16 +106,17 @@ function hasSlot(step: Step, { id }: BackendView, { pathHash }: DiskView): boole
 function judgeMove(step: Step, say: Say, task: TaskRow): void {
   const before = Cluster.tabletWithId(step.before, task.TabletId);
   const after = Cluster.tabletWithId(step.after, task.TabletId);
-  if (before === undefined || after === undefined || step.command.do !== 'advance') return;
-  const waited = step.before.pending.some((other) => other.TabletId === task.TabletId && other.Create === task.Create);
+  const waited = Tasks.sameIn(step.before.pending, task) !== undefined;
   const isStarted = task.State !== 'CANCELLED' && (task.LstSched ?? 0) > step.before.nowMs;
-  if (!waited && !isStarted) return;
+  const hadItsTurn = waited || isStarted;
+  if (!hadItsTurn || before === undefined || after === undefined) return;
+  if (isStarted && before.visibleVersion !== after.visibleVersion)
+    return void say.skipped?.('a load became visible meanwhile');
   say.exercised();
-  if (!isStarted || before.visibleVersion !== after.visibleVersion) return;
   const wrong = before.replicas.find(
     (row) => isUnfit(row, before) && isUnfit(Tablets.rowWithId(after, row.ReplicaId), after),
   );
-  if (wrong !== undefined)
+  if (isStarted && wrong !== undefined)
     say.violated(
       'unhealthy tablet moved',
       `${Tablets.describe(after)} is moved, although its replica on ${Cluster.backendName(step.after, wrong.BackendId)} is bad or behind`,

@@ -5,9 +5,10 @@ import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   declarable,
+  excuses,
   Faults,
-  isRelease,
   Limits,
+  Loads,
   type Property,
   type Say,
   type Step,
@@ -16,7 +17,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
-import { countedOn, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
+import { countedOn, goesByScore, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -54,7 +55,7 @@ function watchGaps(): Watcher {
   let wasUneven = false;
   return (step, say) => {
     const { before, after } = step;
-    if (!Faults.isQuiet(step.command) || !Faults.areNone(step.ledger) || !mayBalance(step)) {
+    if (!Faults.isQuiet(step.command) || mayPause(say, step)) {
       [sinceMs, wasUneven] = [after.nowMs + MINUTE_MS, false];
       return;
     }
@@ -100,19 +101,19 @@ function busyUntilMs(step: Step): number {
   return untilMs;
 }
 
-/** Moves that are picked and never run even nothing out. But releases pick some that they then have to cancel. */
-function isProgress({ profile }: Step, { State }: TaskRow): boolean {
-  return isRelease(profile) || (State !== 'PENDING' && State !== 'CANCELLED');
+/** Moves that are picked and never run even nothing out. But who balances by disks and counts picks some that it then has to cancel. */
+function isProgress(step: Step, { State }: TaskRow): boolean {
+  return !goesByScore(step) || (State !== 'PENDING' && State !== 'CANCELLED');
 }
 
-function mayBalance({ ledger, profile, after }: Step): boolean {
-  return (
-    !Limits.isBalancingOff(ledger) &&
-    (movesAllowed(ledger) ?? 1) > 0 &&
-    (after.pending.length === 0 || after.pending.length < Limits.queue(ledger, profile)) &&
-    ledger.inFlight.size + ledger.waiting.size === 0
-  );
-}
+/** Why a balancer may leave the load as it is. */
+const mayPause = excuses<[Step]>({
+  'a fault is in force': ({ ledger }) => !Faults.areNone(ledger),
+  'balancing is switched off': ({ ledger }) => Limits.isBalancingOff(ledger) || movesAllowed(ledger) === 0,
+  'the queue is full': ({ ledger, profile, after: { pending } }) =>
+    pending.length > 0 && pending.length >= Limits.queue(ledger, profile),
+  'a load is unfinished': Loads.areUnfinished,
+});
 
 /**
  * A medium whose load is so uneven that every balancer of the profile has something to move.
@@ -124,7 +125,7 @@ function unevenIn(step: Step, seen: Observation): Medium | undefined {
   return mediums.find((medium) => {
     const rows = step.after.load[medium];
     if (rows.length === 0 || rows.some((row) => shareOf(row) >= HALF)) return false;
-    return isRelease(step.profile) ? hasSkew(step, seen, medium) : hasHighAndLow(step, seen, medium, rows);
+    return goesByScore(step) ? hasHighAndLow(step, seen, medium, rows) : hasSkew(step, seen, medium);
   });
 }
 
@@ -133,8 +134,8 @@ const HALF = 0.5;
 
 /** By scores: a tablet whose move brings a HIGH and a LOW backend closer in both parts of the score. */
 function hasHighAndLow(step: Step, seen: Observation, medium: Medium, rows: readonly LoadRow[]): boolean {
-  const sources = rows.filter((row) => row.Class === 'HIGH' && isSteady(step, seen, row.BeId, medium));
-  const destinations = rows.filter((row) => row.Class === 'LOW' && isSteady(step, seen, row.BeId, medium));
+  const sources = rows.filter((row) => row.Class === 'HIGH' && canTrade(step, seen, row.BeId, medium));
+  const destinations = rows.filter((row) => row.Class === 'LOW' && canTrade(step, seen, row.BeId, medium));
   const pairs = concatMap(sources, (source) => destinations.map((destination) => ({ source, destination })));
   const bytes = bytesOfOne(step, seen);
   return pairs.some(({ source, destination }) => {
@@ -153,7 +154,7 @@ function bytesOfOne({ ledger }: Step, seen: Observation): number {
 /** By numbers: a partition of which each of the fullest backends can give something to each of the emptiest ones. */
 function hasSkew(step: Step, seen: Observation, medium: Medium): boolean {
   const hosts = seen.backends.filter((backend) => offers(backend, medium));
-  if (hosts.length === 0 || !hosts.every(({ id }) => isSteady(step, seen, id, medium) && isListed(step, id, medium)))
+  if (hosts.length === 0 || !hosts.every(({ id }) => canTrade(step, seen, id, medium) && isListed(step, id, medium)))
     return false;
   return [...partitionsIn(seen).values()].some((tablets) => {
     const counts = new Map(hosts.map(({ id }) => [id, countedOn(tablets, id)]));
@@ -162,7 +163,7 @@ function hasSkew(step: Step, seen: Observation, medium: Medium): boolean {
     const fullest = hosts.filter(({ id }) => counts.get(id) === most);
     const emptiest = hosts.filter(({ id }) => counts.get(id) === least);
     // A balancer need not even out numbers of replicas where that would fill disks.
-    if (!emptiest.every(({ id }) => staysHalfEmpty(step, seen, id, medium))) return false;
+    if (!emptiest.every(({ id }) => canTakeOne(step, seen, id, medium))) return false;
     return fullest.every((from) =>
       emptiest.every((to) => tablets.some((tablet) => isMovable(seen, tablet, medium, from.id, to.id))),
     );
@@ -178,7 +179,7 @@ function isMovable(seen: Observation, tablet: TabletView, medium: Medium, from: 
   );
 }
 
-function staysHalfEmpty(step: Step, seen: Observation, backendId: string, medium: Medium): boolean {
+function canTakeOne(step: Step, seen: Observation, backendId: string, medium: Medium): boolean {
   const row = step.after.load[medium].find(({ BeId }) => BeId === backendId);
   return row !== undefined && row.UsedCapacity + bytesOfOne(step, seen) < HALF * row.Capacity;
 }
@@ -188,11 +189,11 @@ function isListed({ after }: Step, backendId: string, medium: Medium): boolean {
 }
 
 /** Whether a backend can give and take replicas of the medium: half of each disk is left. */
-function isSteady({ ledger }: Step, seen: Observation, backendId: string, medium: Medium): boolean {
+function canTrade({ ledger }: Step, seen: Observation, backendId: string, medium: Medium): boolean {
   const backend: BackendView | undefined = Cluster.backendWithId(seen, backendId);
-  return backend !== undefined && offers(backend, medium) && Faults.disksOf(ledger, backend).every(hasRoom);
+  return backend !== undefined && offers(backend, medium) && Faults.disksOf(ledger, backend).every(isHalfEmpty);
 }
 
-function hasRoom({ online, freeBytes, totalBytes }: BackendView['disks'][number]): boolean {
+function isHalfEmpty({ online, freeBytes, totalBytes }: BackendView['disks'][number]): boolean {
   return online && freeBytes * 2 > totalBytes;
 }

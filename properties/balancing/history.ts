@@ -4,7 +4,7 @@ import {
   Cluster,
   convention,
   declarable,
-  isRelease,
+  excuses,
   Limits,
   type Property,
   type Say,
@@ -122,12 +122,16 @@ function judgeState(say: Say, task: TaskRow): void {
     say.violated('no time', `the task of tablet ${task.TabletId} has finished, but not at any time`);
 }
 
+const mayVanish = excuses<[Step]>({
+  'a table was dropped with its tasks': ({ command }) => command.do === 'dropTable',
+  'more tasks have ended than the history keeps': ({ after, profile }) => after.ended.length >= profile.historyLimit,
+});
+
 /** A task that neither waits nor runs any more is in the history, unless that has overflowed. */
-function judgeVanished({ command, before, after, profile, isRunning }: Step, say: Say): void {
+function judgeVanished(step: Step, say: Say): void {
+  const { before, after, isRunning } = step;
   const tasks = Tasks.openIn(before);
-  if (tasks.length === 0 || command.do === 'dropTable') return;
-  if (after.ended.length >= profile.historyLimit)
-    return void say.skipped?.('more tasks have ended than the history keeps');
+  if (tasks.length === 0 || mayVanish(say, step)) return;
   say.exercised();
   const kindOfLoss = after.ended.length >= SHORT_HISTORY ? 'history too short' : 'not in the history';
   const isListed = (task: TaskRow): boolean =>
@@ -146,8 +150,7 @@ function judgeListing({ outcome, profile }: Step, say: Say, ended: number): void
   if (result === undefined) return;
   say.exercised();
   const { length } = result.rows;
-  // The documents do not forbid a longer history.
-  if (length > profile.historyLimit && isRelease(profile))
+  if (length > profile.historyLimit)
     say.violated('history too long', `the history lists ${length} tasks; it keeps ${profile.historyLimit}`);
   if (length < Math.min(ended, profile.historyLimit))
     say.violated(

@@ -2,7 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import { concatMap } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
-import { Cluster, type Ledger, Limits, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, excuses, type Ledger, Limits, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
 
 /** How properties look at moves between backends (R23, R27; balancing.md#which-moves-are-chosen). */
 
@@ -10,11 +10,6 @@ import { Cluster, type Ledger, Limits, type Say, type Step, Tablets, Tasks } fro
 const FRESH_MS = 20_000;
 
 export const mediums: readonly Medium[] = ['HDD', 'SSD'];
-
-/** Whether the task moves a replica to another backend. */
-export function isMove(task: TaskRow): boolean {
-  return task.Type === 'BALANCE' && task.SrcBe !== task.DestBe;
-}
 
 /** What the moves of a step are, worked out once for all properties. */
 interface Moves {
@@ -44,7 +39,7 @@ export function isMoved(step: Step, { tabletId }: TabletView): boolean {
 function movesOf(step: Step): Moves {
   if (latest?.step === step) return latest.moves;
   const { pending, running, ended } = step.after;
-  const isMoving = pending.some(isMove) || running.some(isMove) || ended.some(isMove);
+  const isMoving = pending.some(Tasks.isMove) || running.some(Tasks.isMove) || ended.some(Tasks.isMove);
   const moves = isMoving ? foundIn(step) : noMoves;
   latest = { step, moves };
   return moves;
@@ -52,7 +47,7 @@ function movesOf(step: Step): Moves {
 
 function foundIn(step: Step): Moves {
   const { pending, running, ended } = step.after;
-  const all = [...pending, ...running, ...ended].filter(isMove);
+  const all = [...pending, ...running, ...ended].filter(Tasks.isMove);
   return { all, picked: pickedOf(step, all), tabletIds: idsOf(all) };
 }
 
@@ -81,6 +76,20 @@ export function isFresh(step: Step, { Create }: TaskRow): boolean {
   return isShort(step) || !after.ended.some(({ Finished }) => (Finished ?? 0) >= sinceMs);
 }
 
+/** Whether the balancer goes by the documented load score, and not by the use of disks and then numbers of replicas. */
+export function goesByScore({ profile }: Step): boolean {
+  return profile.balanceBy === 'loadScore';
+}
+
+/** Why nobody knows the load by which a move was picked. */
+export const hasUnknownLoad = excuses<[Step, TaskRow]>({
+  'the statistics of the move were not seen': (step, task) => !isFresh(step, task),
+  'the statistics do not show both ends of the move': (step, task) => endsOf(step, task).length === 0,
+});
+
+/** Why nobody knows where the replicas were when the moves of the step were picked. */
+export const hasUnknownPlacement = excuses<[Step]>({ 'other tasks ran meanwhile': (step) => !hasOnlyNewMoves(step) });
+
 /** The two ends of a move in the load statistics of its medium. */
 export interface Ends {
   readonly source: LoadRow;
@@ -89,8 +98,8 @@ export interface Ends {
 }
 
 /** The ends of a fresh move in the statistics that it may be based on: those before the step and those after it. */
-export function endsOf(step: Step, task: TaskRow, tablet: TabletView): Ends[] {
-  const medium = mediumBalanced(step, task, tablet);
+export function endsOf(step: Step, task: TaskRow): Ends[] {
+  const medium = mediumBalanced(step, task);
   return concatMap([step.before, step.after], ({ load }) => {
     const all = medium === undefined ? [] : load[medium];
     const source = all.find((row) => row.BeId === task.SrcBe);
@@ -100,8 +109,9 @@ export function endsOf(step: Step, task: TaskRow, tablet: TabletView): Ends[] {
 }
 
 /** The medium whose load a move evens out: that of its table. Unknown when it ends on another one, for replicas may be counted under either. */
-export function mediumBalanced(step: Step, task: TaskRow, tablet: TabletView): Medium | undefined {
-  const asked = mediumOf(step, tablet);
+export function mediumBalanced(step: Step, task: TaskRow): Medium | undefined {
+  const tablet = tabletOf(step, task);
+  const asked = tablet && mediumOf(step, tablet);
   return (pathIn(step, task.DestBe, task.DestPath)?.medium ?? asked) === asked ? asked : undefined;
 }
 
@@ -118,37 +128,32 @@ export function shareOf({ UsedCapacity, Capacity }: LoadRow): number {
 /**
  * Judges new moves by the statistics that they may be based on: a move is wrong when it is wrong by all of them.
  *
+ * @param concerns whether a move is the subject, given its ends in each of those statistics.
  * @param wrong what is wrong with a move by some statistics, or undefined.
  */
 export function judgeMoves(
   step: Step,
   say: Say,
   kind: string,
-  tabletOf: (task: TaskRow) => TabletView | undefined,
-  concerns: (task: TaskRow, ends: Ends) => boolean,
-  wrong: (task: TaskRow, ends: Ends) => string | undefined,
+  concerns: (task: TaskRow, ends: readonly Ends[]) => boolean,
+  wrong: (ends: Ends) => string | undefined,
 ): void {
   for (const task of newMoves(step)) {
-    if (!isFresh(step, task)) {
-      say.skipped?.('the statistics of the move were not seen');
-      continue;
-    }
-    const tablet = tabletOf(task);
-    const ends = tablet === undefined ? [] : endsOf(step, task, tablet);
-    if (ends.length === 0 || !ends.every((each) => concerns(task, each))) continue;
+    const ends = endsOf(step, task);
+    if (!concerns(task, ends) || hasUnknownLoad(say, step, task)) continue;
     say.exercised();
-    const reasons = ends.map((each) => wrong(task, each));
-    if (reasons.every((reason) => reason !== undefined)) say.violated(kind, `${described(task)}: ${reasons.at(-1)}`);
+    const reasons = ends.map(wrong);
+    if (reasons.every((reason) => reason !== undefined)) say.violated(kind, `${describeMove(task)}: ${reasons.at(-1)}`);
   }
 }
 
 /** A move in words. */
-export function described({ TabletId, SrcBe, DestBe, Status }: TaskRow): string {
+export function describeMove({ TabletId, SrcBe, DestBe, Status }: TaskRow): string {
   return `the move of tablet ${TabletId} from backend ${SrcBe} to ${DestBe} (${Status})`;
 }
 
 /** Whether nothing but one set of moves was going on, so that where replicas were before is what these are based on. */
-export function isCalm(step: Step): boolean {
+export function hasOnlyNewMoves(step: Step): boolean {
   const { before, after } = step;
   const isRepair = (task: TaskRow): boolean => task.Type !== 'BALANCE';
   if (before.pending.length > 0 || before.running.length > 0) return false;
@@ -192,8 +197,8 @@ export function movesAllowed(ledger: Ledger): number | undefined {
 }
 
 /** The tablet that a task is about. */
-export function tabletOf(step: Step): (task: TaskRow) => TabletView | undefined {
-  return ({ TabletId }) => Cluster.tabletWithId(step.after, TabletId) ?? Cluster.tabletWithId(step.before, TabletId);
+export function tabletOf({ before, after }: Step, { TabletId }: TaskRow): TabletView | undefined {
+  return Cluster.tabletWithId(after, TabletId) ?? Cluster.tabletWithId(before, TabletId);
 }
 
 /** One end of a move. */

@@ -5,8 +5,9 @@ import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts
 import {
   Cluster,
   convention,
+  declines,
+  excuses,
   Faults,
-  isRelease,
   type Property,
   type Say,
   type Step,
@@ -14,7 +15,17 @@ import {
   Tablets,
   Tasks,
 } from '../judging/index.ts';
-import { described, isShort, mediumOf, mediums, movesAllowed, movesIn, newMoves, pathIn, tabletOf } from './moves.ts';
+import {
+  describeMove,
+  goesByScore,
+  isShort,
+  mediumOf,
+  mediums,
+  movesAllowed,
+  newMoves,
+  pathIn,
+  tabletOf,
+} from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'], form: 'step', of: 'all' } as const;
 
@@ -65,14 +76,17 @@ export const pickProperties: readonly Property[] = [
   },
 ];
 
+const mayHaveBeenHealthy = excuses<[before: TabletView, after: TabletView]>({
+  'a load became visible meanwhile': (before, after) => before.visibleVersion !== after.visibleVersion,
+});
+
 function judgePicked(step: Step, say: Say): void {
   const twice = movedTwice(Tasks.openIn(step.after));
   if (twice !== undefined) say.violated('moved twice at once', `tablet ${twice.TabletId} has two moves at once`);
-  if (step.command.do !== 'advance') return;
-  for (const task of newMoves(step)) {
+  for (const task of step.command.do === 'advance' ? newMoves(step) : []) {
     const before = Cluster.tabletWithId(step.before, task.TabletId);
     const after = Cluster.tabletWithId(step.after, task.TabletId);
-    if (before === undefined || after === undefined || before.visibleVersion !== after.visibleVersion) continue;
+    if (before === undefined || after === undefined || mayHaveBeenHealthy(say, before, after)) continue;
     say.exercised();
     const reason = ailment(step, before, after);
     if (reason !== undefined)
@@ -120,17 +134,18 @@ function judgeSpread(step: Step, say: Say): void {
     if (held !== undefined && Tablets.has(after, held.ReplicaId))
       say.violated(
         'backend holds the tablet',
-        `${described(task)}: the destination already has replica ${held.ReplicaId}`,
+        `${describeMove(task)}: the destination already has replica ${held.ReplicaId}`,
       );
   }
 }
 
 function judgeMedium(step: Step, say: Say): void {
   for (const task of newMoves(step)) {
-    const tablet = tabletOf(step)(task);
+    const tablet = tabletOf(step, task);
     const wanted = tablet === undefined ? undefined : mediumOf(step, tablet);
     const to = pathIn(step, task.DestBe, task.DestPath)?.medium;
-    if (tablet === undefined || wanted === undefined || to === undefined) continue;
+    if (tablet === undefined || wanted === undefined) continue;
+    if (declines(say, to === undefined ? 'the disk of the destination is not shown' : undefined)) continue;
     say.exercised();
     // A replica that lies on another medium than its table asks for may be moved within that one.
     const other =
@@ -138,7 +153,7 @@ function judgeMedium(step: Step, say: Say): void {
         ? undefined
         : otherPlace(step, tablet, wanted, task.DestBe);
     if (other !== undefined)
-      say.violated('medium changed', `${described(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
+      say.violated('medium changed', `${describeMove(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
   }
 }
 
@@ -149,7 +164,7 @@ function otherPlace(
   medium: Medium,
   destination: string,
 ): BackendView | undefined {
-  const hasRoom = (backend: BackendView | undefined): boolean =>
+  const hasHalfEmptyDisk = (backend: BackendView | undefined): boolean =>
     backend?.alive === true &&
     !backend.decommissioned &&
     Faults.disksOf(ledger, backend).some(
@@ -157,21 +172,19 @@ function otherPlace(
     );
   return after.backends.find(
     (backend) =>
-      hasRoom(backend) &&
-      hasRoom(Cluster.backendWithId(before, backend.id)) &&
+      hasHalfEmptyDisk(backend) &&
+      hasHalfEmptyDisk(Cluster.backendWithId(before, backend.id)) &&
       (backend.id === destination || Tablets.rowOn(tablet, backend.id) === undefined),
   );
 }
 
-/** Each medium is balanced by itself, and a release rounds the share of every backend up (balancing.md#moves-by-disk-use). */
+/** By disks and counts each medium is balanced by itself, and the share of every backend is rounded up (balancing.md#moves-by-disk-use). */
 function judgeNumber(step: Step, say: Say): void {
   const limit = movesAllowed(step.ledger);
-  if (limit === undefined) return;
-  const isOpen = ({ State }: TaskRow): boolean => State === 'PENDING' || State === 'RUNNING';
-  const open = movesIn(step).filter(isOpen);
-  if (open.length === 0) return;
+  const open = limit === undefined ? [] : Tasks.openIn(step.after).filter(Tasks.isMove);
+  if (limit === undefined || open.length === 0) return;
   const before = Tasks.openIn(step.before).filter(Tasks.isMove).length;
-  const most = isRelease(step.profile) ? mediums.length * (limit + step.after.backends.length) : limit;
+  const most = goesByScore(step) ? limit : mediums.length * (limit + step.after.backends.length);
   say.exercised();
   if (open.length > Math.max(most, before))
     say.violated('too many moves', `${open.length} moves wait or run, but ${limit} are allowed`);

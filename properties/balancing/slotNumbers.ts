@@ -5,6 +5,7 @@ import {
   convention,
   declarable,
   everySecond,
+  excuses,
   Faults,
   implied,
   Limits,
@@ -72,7 +73,8 @@ export const slotNumberProperties: readonly Property[] = [
       ),
     },
     only: ['advance', 'addBackend', 'replaceDisk'],
-    judge: judgePaths,
+    judge: (step: Step, say: Say) =>
+      step.command.do === 'advance' ? judgeFormerPaths(step, say) : judgeNewPaths(step, say),
   },
 ];
 
@@ -81,7 +83,9 @@ function usedSlots(step: Step, path: SlotsRow): number {
 }
 
 function judgeFailedAttempts(step: Step, say: Say): void {
-  if (step.before.pending === step.after.pending || !step.after.pending.some((task) => hasFailed(step, task))) return;
+  const { before, after } = step;
+  const hasFailedAttempt = before.pending !== after.pending && after.pending.some((task) => wasPutBack(step, task));
+  if (!hasFailedAttempt) return;
   for (const path of step.after.slots) {
     say.exercised();
     const used = usedSlots(step, path);
@@ -94,7 +98,7 @@ function judgeFailedAttempts(step: Step, say: Say): void {
   }
 }
 
-function hasFailed({ before }: Step, task: TaskRow): boolean {
+function wasPutBack({ before }: Step, task: TaskRow): boolean {
   const was = Tasks.sameIn(before.pending, task);
   return task.FailedSched > (was?.FailedSched ?? 0);
 }
@@ -138,16 +142,16 @@ function judgeLowered(step: Step, say: Say): void {
   const { command, outcome, before, after } = step;
   if (Limits.slotsSetBy(command) !== undefined && outcome.kind === 'done' && before.nowMs === after.nowMs)
     judgeKept(step, say);
-  if (command.do !== 'advance' || after.running.length === 0) return;
+  if (command.do === 'advance' && after.running.length > 0) judgeFullPaths(step, say);
+}
+
+function judgeFullPaths(step: Step, say: Say): void {
+  const { before, after } = step;
   for (const path of after.slots) {
     const own = Slots.takersOf(path, after.running, step);
     const older = own.filter((task) => (task.LstSched ?? 0) <= before.nowMs);
-    // The first round of the step may still have gone by the number that was shown before it.
-    if (
-      older.length < path.TotalSlots ||
-      before.slots.some((was) => isSamePath(was, path) && was.TotalSlots > older.length)
-    )
-      continue;
+    const wasFull = older.length >= path.TotalSlots;
+    if (!wasFull || mayHaveHadSlot(say, step, path, older.length)) continue;
     say.exercised();
     // Clones that ran through the whole step were running when the newer one started.
     if (own.length > older.length)
@@ -157,6 +161,11 @@ function judgeLowered(step: Step, say: Say): void {
       );
   }
 }
+
+const mayHaveHadSlot = excuses<[step: Step, path: SlotsRow, taken: number]>({
+  'the first round may have gone by the former number': ({ before }, path, taken) =>
+    before.slots.some((was) => isSamePath(was, path) && was.TotalSlots > taken),
+});
 
 function judgeKept({ before, after }: Step, say: Say): void {
   for (const task of before.running) {
@@ -170,27 +179,33 @@ function judgeKept({ before, after }: Step, say: Say): void {
  * The scheduler takes a round to notice what is gone, so only what was gone before the step as well counts. A running target shows its
  * disks a moment before its slots: what had none before may have come back between the two.
  */
-function judgePaths(step: Step, say: Say): void {
-  const { command, outcome, before, after, profile } = step;
-  const hasRound = command.do === 'advance' && after.nowMs - before.nowMs >= profile.schedulerIntervalMs;
-  if (hasRound) say.exercised();
-  const isStray = (path: SlotsRow): boolean =>
-    !hasPath(before, path) && !hasPath(after, path) && before.slots.some((was) => isSamePath(was, path));
-  const stray = hasRound ? after.slots.find(isStray) : undefined;
+function judgeFormerPaths({ before, after, profile }: Step, say: Say): void {
+  const hasRound = after.nowMs - before.nowMs >= profile.schedulerIntervalMs;
+  if (!hasRound) return;
+  say.exercised();
+  const stray = after.slots.find(
+    (path) => !hasPath(before, path) && !hasPath(after, path) && before.slots.some((was) => isSamePath(was, path)),
+  );
   if (stray !== undefined)
     say.violated('slots of what is gone', `path ${stray.PathHash} of backend ${stray.BeId} is gone, but has slots`);
-  if (outcome.kind !== 'done' || (command.do !== 'addBackend' && command.do !== 'replaceDisk')) return;
-  const id = Cluster.backendNamed(after, command.backend)?.id;
-  for (const path of after.slots) {
-    const isNew = !before.slots.some((was) => isSamePath(was, path));
-    if (path.BeId !== id || (command.do === 'replaceDisk' && !isNew)) continue;
-    const used = usedSlots(step, path);
-    if (path.AvailSlots < path.TotalSlots - used)
+}
+
+function judgeNewPaths(step: Step, say: Say): void {
+  for (const path of pathsAddedIn(step)) {
+    if (path.AvailSlots < path.TotalSlots - usedSlots(step, path))
       say.violated(
         'new path not free',
         `${Slots.pathName(path)} has just come, but has ${path.AvailSlots} of ${path.TotalSlots} slots free`,
       );
   }
+}
+
+/** All paths of a backend that the command has added, or the one of a new disk. */
+function pathsAddedIn({ command, outcome, before, after }: Step): readonly SlotsRow[] {
+  if (outcome.kind !== 'done' || !('backend' in command)) return [];
+  const id = Cluster.backendNamed(after, command.backend)?.id;
+  const isNew = (path: SlotsRow): boolean => !before.slots.some((was) => isSamePath(was, path));
+  return after.slots.filter((path) => path.BeId === id && (command.do === 'addBackend' || isNew(path)));
 }
 
 function isSamePath(one: SlotsRow, other: SlotsRow): boolean {

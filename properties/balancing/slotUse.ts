@@ -1,9 +1,10 @@
 import { at } from '../../model/vector.ts';
-import type { TaskRow } from '../../model/views/replication.ts';
+import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
   declarable,
+  excuses,
   type Property,
   type Say,
   Slots,
@@ -28,11 +29,9 @@ export const slotUseProperties: readonly Property[] = [
     basis: convention('TabletScheduler', 'a task that finds no slot is put back, and the round goes on with the next'),
     only: ['advance'],
     judge: (step, say) => {
-      if (!step.after.slots.some((path) => path.AvailSlots <= 0)) return;
-      for (const waiting of passedOver(step)) {
-        if (!waiting.sources.some(Slots.areFree)) continue;
-        judgeWaiting(say, waiting, 'blocked by another path', Slots.areFree(waiting.destination));
-      }
+      const hasBusyPath = step.after.slots.some((path) => path.AvailSlots <= 0);
+      for (const waiting of hasBusyPath ? Slots.waitedFor(step) : [])
+        if (waiting.sources.some(Slots.areFree)) judgeWaiting(step, say, waiting, 'blocked by another path');
     },
   },
   {
@@ -46,15 +45,8 @@ export const slotUseProperties: readonly Property[] = [
     basis: convention('TabletSchedCtx', 'every healthy replica is tried as the source'),
     only: ['advance'],
     judge: (step, say) => {
-      for (const waiting of passedOver(step)) {
-        if (!waiting.sources.some(Slots.areBusy)) continue;
-        judgeWaiting(
-          say,
-          waiting,
-          'gave up at a busy source',
-          Slots.areFree(waiting.destination) && waiting.sources.some(Slots.areFree),
-        );
-      }
+      for (const waiting of Slots.waitedFor(step))
+        if (waiting.sources.some(Slots.areBusy)) judgeWaiting(step, say, waiting, 'gave up at a busy source');
     },
   },
   {
@@ -73,21 +65,21 @@ export const slotUseProperties: readonly Property[] = [
   },
 ];
 
-/**
- * The repairs that waited through a round. On a running target a slot that is free at both looks may have been taken in between, by a
- * clone that has ended since; and a round may come late, so the task must have been tried or have waited for several.
- */
-function passedOver(step: Step): readonly Slots.WaitingRepair[] {
-  const { before, after, profile, isRunning } = step;
-  if (isRunning !== true) return Slots.waitedFor(step);
-  if (after.ended.length > 0) return [];
-  const isLong = after.nowMs - before.nowMs >= 3 * profile.schedulerIntervalMs;
-  return Slots.waitedFor(step).filter(({ task, was }) => isLong || task.FailedSched > was.FailedSched);
-}
+/** Why a repair on a running target may have waited through the step although its slots are free at both looks. */
+const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
+  'a clone that has ended may have had the slot': ({ isRunning, after }) =>
+    isRunning === true && after.ended.length > 0,
+  'the scheduler may have had no round yet': ({ isRunning, before, after, profile }, { task, was }) =>
+    isRunning === true &&
+    task.FailedSched <= was.FailedSched &&
+    after.nowMs - before.nowMs < 3 * profile.schedulerIntervalMs,
+});
 
-function judgeWaiting(say: Say, { tablet, destination }: Slots.WaitingRepair, kind: string, couldStart: boolean): void {
+function judgeWaiting(step: Step, say: Say, waiting: Slots.WaitingRepair, kind: string): void {
+  if (mayHaveHadNoChance(say, step, waiting)) return;
   say.exercised();
-  if (couldStart)
+  const { tablet, destination, sources } = waiting;
+  if (Slots.areFree(destination) && sources.some(Slots.areFree))
     say.violated(
       kind,
       `the repair of ${Tablets.describe(tablet)} waits, although backend ${destination.is.BeId} and a source have free slots`,
@@ -103,15 +95,16 @@ function judgeBalanceSlots(step: Step, say: Say): void {
     if (moves.length > 0) say.exercised();
     return;
   }
-  for (const path of moves.length === 0 ? [] : step.after.slots) {
-    const own = moves.filter((task) => Slots.areUsedBy(task, path)).length;
-    if (own === 0) continue;
-    const repairs = step.after.running.filter((task) => task.Type === 'REPAIR' && Slots.areUsedBy(task, path)).length;
-    if (path.AvailSlots < path.TotalSlots - repairs)
-      say.violated('repair slot taken', `${own} moves use path ${path.PathHash}, and a slot for repairs is gone`);
-  }
+  for (const path of moves.length === 0 ? [] : step.after.slots) judgeRepairSlots(step, say, path, moves);
   judgeMovesOnPaths(say, moves, balanceSlotsPerPath);
   for (const task of step.after.pending) if (task.Type === 'BALANCE') judgeWaitingMove(step, say, task, moves);
+}
+
+function judgeRepairSlots(step: Step, say: Say, path: SlotsRow, moves: readonly TaskRow[]): void {
+  const own = moves.filter((task) => Slots.areUsedBy(task, path)).length;
+  const repairs = Slots.takersOf(path, step.after.running, step).length;
+  if (own > 0 && path.AvailSlots < path.TotalSlots - repairs)
+    say.violated('repair slot taken', `${own} moves use path ${path.PathHash}, and a slot for repairs is gone`);
 }
 
 /** This needs no list of slots, which says nothing about a path that the clones of others use as well. */
@@ -132,11 +125,9 @@ function judgeWaitingMove(step: Step, say: Say, task: TaskRow, running: readonly
   const { before, after, command, profile } = step;
   const lastsOneRound = command.do === 'advance' && command.seconds * 1000 >= profile.schedulerIntervalMs;
   const was = lastsOneRound ? Tasks.sameIn(before.pending, task) : undefined;
-  if (was === undefined || !isStillMovable(step, task)) return;
-  if (!Slots.wasTried(step, was, task)) return void say.skipped?.('the scheduler may have had no round yet');
   const ends = after.slots.filter((path) => Slots.areUsedBy(task, path));
   const lacksRepairSlot = ends.length === 2 && ends.some((path) => path.AvailSlots <= 0);
-  if (!lacksRepairSlot) return;
+  if (was === undefined || !lacksRepairSlot || mayWait(say, step, task, was)) return;
   say.exercised();
   const busy = [...before.running, ...running].filter((other) => other.Type === 'BALANCE');
   const isFull = ends.some(
@@ -145,6 +136,11 @@ function judgeWaitingMove(step: Step, say: Say, task: TaskRow, running: readonly
   if (!isFull)
     say.violated('move blocked by repairs', `a move of tablet ${task.TabletId} waits, although its own slots are free`);
 }
+
+const mayWait = excuses<[step: Step, task: TaskRow, was: TaskRow]>({
+  'the move may have become pointless': (step, task) => !isStillMovable(step, task),
+  'the scheduler may have had no round yet': (step, task, was) => !Slots.wasTried(step, was, task),
+});
 
 function isStillMovable(step: Step, task: TaskRow): boolean {
   const { before, after } = step;

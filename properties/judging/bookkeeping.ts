@@ -3,14 +3,15 @@ import type { AnyTabletCommand } from '../../model/editions.ts';
 import { unreachable } from '../../model/exhaustive.ts';
 import type { Profile } from '../../model/profile.ts';
 import { clampSlotsPerPath } from '../../model/replication/decisions/slots.ts';
-import type { Command, CreateTable, Outcome } from '../../model/scenario.ts';
+import type { Command, CreateTable, Outcome, TabletRef } from '../../model/scenario.ts';
 import { isSnapshotCommand } from '../../model/snapshot/commands.ts';
 import type { SlotsRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
 import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
-import { begun, enterLoad, settleWaiting } from './ledgerLoads.ts';
+import { begun, enterLoad, settleWaiting, stopWaiting } from './ledgerLoads.ts';
 import * as Limits from './limits.ts';
+import { shownVersion } from './loads.ts';
 import * as Slots from './slots.ts';
 import * as Tablets from './tablets.ts';
 
@@ -76,7 +77,7 @@ function enterSuccess(
     case 'load':
       ledger.labels.add(command.load);
       ledger.failed.delete(command.load);
-      enterLoad(ledger, command.load, command.table, command.partitions, outcome);
+      enterLoad(ledger, command.load, command, outcome, after);
       return;
     case 'beginLoad':
       ledger.labels.add(command.load);
@@ -86,7 +87,7 @@ function enterSuccess(
     case 'commitLoad': {
       const load = ledger.inFlight.get(command.load);
       ledger.inFlight.delete(command.load);
-      if (load !== undefined) enterLoad(ledger, command.load, load.table, load.partitions, outcome);
+      if (load !== undefined) enterLoad(ledger, command.load, load, outcome, after);
       return;
     }
     case 'abortLoad':
@@ -143,7 +144,7 @@ function enterSuccess(
       ledger.spoiledBytes?.delete(`${command.backend}/${command.disk}`);
       return;
     case 'compact':
-      ledger.compacted.add(Cluster.placeOf(command));
+      enterCompaction(ledger, command, after);
       return;
     case 'failWrites':
       toggle(ledger.writesFail, command.backend, command.on);
@@ -233,6 +234,13 @@ function enterLoss(ledger: Ledger, tablet: TabletView | undefined, backend: stri
   ledger.lostIds?.add(row.ReplicaId);
 }
 
+/** A backend may merge what it has of committed loads as well. */
+function enterCompaction(ledger: Ledger, tablet: TabletRef, after: Observation): void {
+  const place = Cluster.placeOf(tablet);
+  ledger.compacted.add(place);
+  ledger.mergedUpTo?.set(place, shownVersion(after, tablet.table, tablet.partition) + ledger.waiting.size);
+}
+
 function enterHints(
   ledger: Ledger,
   table: string,
@@ -254,6 +262,7 @@ function enterLeaderChange(ledger: Ledger, after: Observation): void {
   ledger.leaderChanges += 1;
   ledger.hints.clear();
   ledger.statusSet.clear();
+  for (const load of ledger.inFlight.values()) load.sawLeaderChange = true;
   const ids = new Set(after.backends.map(({ id }) => id));
   for (const { replicas } of Cluster.allTablets(after))
     for (const row of replicas) if (row.State === 'CLONE' && ids.has(row.BackendId)) ledger.orphans.add(row.ReplicaId);
@@ -265,7 +274,7 @@ function forgetTable(ledger: Ledger, table: string): void {
     for (const key of map.keys()) if (key.startsWith(`${table}/`)) map.delete(key);
   }
   for (const [label, load] of ledger.inFlight) if (load.table === table) ledger.inFlight.delete(label);
-  for (const [label, of] of ledger.waiting) if (of === table) ledger.waiting.delete(label);
+  for (const [label, of] of ledger.waiting) if (of === table) stopWaiting(ledger, label);
   for (const places of [lost, compacted]) {
     for (const place of places) if (place.startsWith(`${table}/`)) places.delete(place);
   }

@@ -2,6 +2,7 @@ import type { BackendView, DiskView, TabletView } from '../../adapters/adapter.t
 import { memoizedLatest } from '../../model/memo.ts';
 import { pairKey } from '../../model/pairKey.ts';
 import type { Command } from '../../model/scenario.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { placeOf } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
 import type { Step } from './property.ts';
@@ -61,6 +62,12 @@ const latestPlace = memoizedLatest(placeOf);
 export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): boolean {
   if (ledger.lost.size === 0 || !ledger.lost.has(pairKey(latestPlace(tablet), backend))) return false;
   return tablet.replicas.some(({ ReplicaId }) => ledger.lostIds?.has(ReplicaId) ?? true);
+}
+
+/** Whether the kit has had versions merged that the replica lacks. A running cluster merges when it likes, so there any version may be. */
+export function mayLackMerged({ ledger, isRunning }: Step, tablet: TabletView, { Version }: ReplicaStatusRow): boolean {
+  if (ledger.compacted.size === 0 || !ledger.compacted.has(latestPlace(tablet))) return false;
+  return isRunning === true || Version < (ledger.mergedUpTo?.get(latestPlace(tablet)) ?? Number.POSITIVE_INFINITY);
 }
 
 /**

@@ -20,6 +20,7 @@ export * as Faults from './faults.ts';
 export { type Failure, type Judge, newJudge } from './judge.ts';
 export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
 export * as Limits from './limits.ts';
+export * as Loads from './loads.ts';
 export { missingFor } from './needs.ts';
 export { sharedDataPlan, tabletPlan } from './plan.ts';
 export { isRelease } from './profiles.ts';
@@ -44,6 +45,7 @@ export {
 export { isSafety } from './safety.ts';
 export {
   canBeWhole,
+  hasRoomOnEveryDisk,
   isPublished,
   keptFree,
   overtimeMs,
@@ -61,3 +63,5 @@ export * as Slots from './slots.ts';
 export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
+
+export { Twins } from './twins.ts';

@@ -12,6 +12,14 @@ export interface LoadInFlight {
   readonly unreachable: ReadonlySet<string>;
   /** Whether anything but time happened to the system since then. */
   disturbed: boolean;
+  /** Whether another FE has become the leader since then, so that it may have ended with the former one. */
+  sawLeaderChange?: true;
+}
+
+/** The version from which on a partition shows a committed load. */
+export interface DueVersion {
+  readonly partition: string;
+  readonly version: number;
 }
 
 /** When a hint was given, in milliseconds of the target's clock; whether a second time renews it is left open. */
@@ -39,6 +47,8 @@ export interface Ledger {
   readonly lostIds?: Set<string>;
   /** Tablets of which some replica was compacted, as `table/partition/bucket`. */
   readonly compacted: Set<string>;
+  /** For each of those the highest version that may have been merged with the earlier ones. */
+  readonly mergedUpTo?: Map<string, number>;
   /** Backends of which a disk has ever failed. The built-in properties go by `spoiledBytes`; those of users may read this. */
   readonly disturbedBackends: Set<string>;
   /** How much of a disk the kit has made useless, in bytes, as `backend/disk`: all of it when it has failed. */
@@ -49,8 +59,10 @@ export interface Ledger {
   readonly committed: Map<string, string[]>;
   /** Loads that were refused, aborted or never committed: nobody may ever see them. */
   readonly failed: Set<string>;
-  /** Loads that were answered COMMITTED or indefinitely and may become visible at any time, with their table. */
+  /** Loads that were answered COMMITTED or indefinitely and that no reader has found yet, with their table. */
   readonly waiting: Map<string, string>;
+  /** For those of them whose place in the order of commits is known, the versions with which they are visible. */
+  readonly dueVersions?: Map<string, readonly DueVersion[]>;
   readonly inFlight: Map<string, LoadInFlight>;
   readonly labels: Set<string>;
   /** Tables whose schema is being changed. */
@@ -86,12 +98,14 @@ export function newLedger(): Ledger {
     lost: new Set(),
     lostIds: new Set(),
     compacted: new Set(),
+    mergedUpTo: new Map(),
     disturbedBackends: new Set(),
     spoiledBytes: new Map(),
     acknowledged: new Map(),
     committed: new Map(),
     failed: new Set(),
     waiting: new Map(),
+    dueVersions: new Map(),
     inFlight: new Map(),
     labels: new Set(),
     altering: new Set(),

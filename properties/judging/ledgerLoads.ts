@@ -2,6 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { Outcome, TabletRef } from '../../model/scenario.ts';
 import * as Cluster from './cluster.ts';
 import type { Ledger, LoadInFlight } from './ledger.ts';
+import { shownVersion, waitingIn } from './loads.ts';
 import { rowsOf } from './tablets.ts';
 
 /** A load that has just been planned and written. */
@@ -23,17 +24,49 @@ export function begun(ledger: Ledger, after: Observation, table: string, partiti
 export function enterLoad(
   ledger: Ledger,
   label: string,
-  table: string,
-  partitions: readonly string[],
+  into: Destination,
   outcome: Outcome,
+  after: Observation,
 ): void {
   if (outcome.kind !== 'loaded') return;
+  const { table, partitions } = into;
   for (const partition of partitions) append(ledger.committed, Cluster.partitionKey(table, partition), label);
   if (outcome.status === 'COMMITTED') {
+    enterDueVersions(ledger, label, into, after);
     ledger.waiting.set(label, table);
     return;
   }
   for (const partition of partitions) append(ledger.acknowledged, Cluster.partitionKey(table, partition), label);
+  if (ledger.waiting.size > 0) postponeOvertaken(ledger, into, after);
+}
+
+type Destination = Pick<LoadInFlight, 'table' | 'partitions'>;
+
+/** A committed load takes the version after those that are shown or due. Behind a load without a definite answer nobody can count. */
+function enterDueVersions(ledger: Ledger, label: string, { table, partitions }: Destination, after: Observation): void {
+  const earlier = waitingIn(ledger, table).map((other) => ledger.dueVersions?.get(other));
+  if (earlier.includes(undefined)) return;
+  const due = partitions.map((partition) => {
+    const taken = earlier.flat().map((other) => (other?.partition === partition ? other.version : 0));
+    return { partition, version: Math.max(shownVersion(after, table, partition), ...taken) + 1 };
+  });
+  ledger.dueVersions?.set(label, due);
+}
+
+/** A load that becomes visible before one that was committed earlier takes a version that was due to that one. */
+function postponeOvertaken(ledger: Ledger, { table, partitions }: Destination, after: Observation): void {
+  for (const label of waitingIn(ledger, table)) {
+    const postponed = ledger.dueVersions?.get(label)?.map(({ partition, version }) => {
+      const isOvertaken = partitions.includes(partition) && version >= shownVersion(after, table, partition);
+      return { partition, version: version + Number(isOvertaken) };
+    });
+    if (postponed !== undefined) ledger.dueVersions?.set(label, postponed);
+  }
+}
+
+/** Nothing more is to come of the load. */
+export function stopWaiting(ledger: Ledger, label: string): void {
+  if (ledger.waiting.delete(label)) ledger.dueVersions?.delete(label);
 }
 
 function append(lists: Map<string, string[]>, key: string, label: string): void {
@@ -48,5 +81,5 @@ export function settleWaiting(
   contents: readonly (TabletRef & { readonly loads: readonly string[] })[],
 ): void {
   if (ledger.waiting.size === 0) return;
-  for (const { loads } of contents) for (const label of loads) ledger.waiting.delete(label);
+  for (const { loads } of contents) for (const label of loads) stopWaiting(ledger, label);
 }

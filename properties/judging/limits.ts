@@ -4,7 +4,6 @@ import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { mostTablets } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
-import { isRelease } from './profiles.ts';
 import type { Step } from './property.ts';
 
 const queueLimitNames = ['tablet_sched_max_scheduling_tablets', 'max_scheduling_tablets'];
@@ -105,9 +104,24 @@ function highestVersionIn({ partitions }: TableView): number {
 
 /**
  * After how long the scheduler has had a round for certain. The documentation gives a period only to the checker, so any scheduler that
- * keeps up with that one will do. Of a release the period is known, and in real time nobody waits so long.
+ * keeps up with that one will do, unless the profile promises more. In real time nobody waits so long.
  */
 export function longestRoundMs({ profile, isRunning }: Step): number {
   const twoRoundsMs = 2 * profile.schedulerIntervalMs;
-  return isRunning === true || isRelease(profile) ? twoRoundsMs : Math.max(twoRoundsMs, profile.checkerIntervalMs);
+  return isRunning === true || promisesSchedulerInterval(profile)
+    ? twoRoundsMs
+    : Math.max(twoRoundsMs, profile.checkerIntervalMs);
+}
+
+/** Profiles that are older than this member say it by having the views of StarRocks. */
+function promisesSchedulerInterval({ keepsSchedulerInterval, columns }: Profile): boolean {
+  return keepsSchedulerInterval ?? columns === 'main';
+}
+
+/**
+ * How long a backend may take to show as alive after it was started, or freed from a fault. On a running cluster processes start
+ * slowly, and a busy machine misses heartbeats.
+ */
+export function startMs({ isRunning }: { readonly isRunning?: true | undefined }): number {
+  return isRunning === true ? 300_000 : 60_000;
 }

@@ -4,6 +4,7 @@ import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
+import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
 import * as Limits from './limits.ts';
@@ -65,9 +66,7 @@ export function repairWatcher(kind: string, concerns: (step: Step, tablet: Table
   let firstVersion: number | undefined;
   return (step, say) => {
     firstVersion ??= step.after.tables[0]?.partitions[0]?.visibleVersion;
-    if (!Faults.areAbsent(step) || hindersRepairs(step)) {
-      if (step.command.do === 'advance')
-        say.skipped?.(Faults.areAbsent(step) ? 'the configuration hinders repairs' : 'a fault is in force');
+    if (!isQuietStep(step, say)) {
       quiet = undefined;
       return;
     }
@@ -83,14 +82,32 @@ export function repairWatcher(kind: string, concerns: (step: Step, tablet: Table
       if (task.Type === 'BALANCE' && task.State === 'FINISHED') quiet.moves.set(task.TabletId, task);
     }
     if (hasSettled(step)) tellRepaired(quiet, step, say, concerns);
-    if (quiet.judged || step.after.nowMs - quiet.first.before.nowMs < settleBoundMs(step) + quiet.overtimeMs) return;
-    quiet.judged = true;
-    for (const tablet of concernedIn(quiet, concerns)) {
-      const obstacle = obstacleOf(quiet, tablet);
-      if (obstacle === undefined) judgeTablet(step, say, kind, quiet, at(step.after.tablets, tablet.index));
-      else say.skipped?.(obstacle);
-    }
+    if (isDue(quiet, step)) judgePeriod(step, say, kind, quiet, concernedIn(quiet, concerns));
   };
+}
+
+/** Whether the step belongs to a quiet period. Of a wait that does not, the reason is said. */
+function isQuietStep(step: Step, say: Say): boolean {
+  const isWait = step.command.do === 'advance';
+  return isWait ? !isWaitInVain(say, step) : Faults.areAbsent(step) && !hindersRepairs(step);
+}
+
+const isWaitInVain = excuses<[Step]>({
+  'a fault is in force': ({ ledger }) => !Faults.areNone(ledger),
+  'the configuration hinders repairs': hindersRepairs,
+});
+
+/** Whether the period has outlasted the bound with this step. */
+function isDue({ judged, first, overtimeMs }: Quiet, step: Step): boolean {
+  return !judged && step.after.nowMs - first.before.nowMs >= settleBoundMs(step) + overtimeMs;
+}
+
+function judgePeriod(step: Step, say: Say, kind: string, quiet: Quiet, tablets: readonly TabletView[]): void {
+  quiet.judged = true;
+  for (const was of tablets) {
+    const is = at(step.after.tablets, was.index);
+    if (is !== undefined && !declines(say, obstacleOf(quiet, was))) judgeTablet(step, say, kind, quiet, is);
+  }
 }
 
 /** Whether the last task has just ended. On a running cluster the kit does not wait much longer than that. */
@@ -112,18 +129,11 @@ function tellRepaired(
   }
 }
 
-function judgeTablet(
-  step: Step,
-  say: Say,
-  kind: string,
-  { moves, first }: Quiet,
-  tablet: TabletView | undefined,
-): void {
-  if (tablet === undefined) return;
-  if (hasGivenUpTheLast(first, tablet)) return void say.skipped?.('the last copy was removed');
-  say.exercised();
+function judgeTablet(step: Step, say: Say, kind: string, { moves, first }: Quiet, tablet: TabletView): void {
   const atRest = withoutMovedReplica(withoutMovingCopy(tablet, step.after), step, moves.get(tablet.tabletId));
-  if (Tablets.isHealthy(atRest, step.after) || keepsSurplus(step, atRest)) return;
+  if (isKeptUnhealthy(say, step, atRest, first)) return;
+  say.exercised();
+  if (Tablets.isHealthy(atRest, step.after)) return;
   const replicas = tablet.replicas.map((row) => replicaText(step.after, row)).join(', ');
   say.violated(
     kind,
@@ -136,6 +146,11 @@ function judgeTablet(
     },
   );
 }
+
+const isKeptUnhealthy = excuses<[step: Step, tablet: TabletView, first: Step]>({
+  'the last copy was removed': (_, tablet, first) => hasGivenUpTheLast(first, tablet),
+  'no load score tells which replica is to go': keepsSurplus,
+});
 
 /** A release removes replicas that are dead or marked even if no other is complete, and then has no source (scheduler.md#forced-removal). */
 function hasGivenUpTheLast({ profile, before }: Step, tablet: TabletView): boolean {
@@ -191,7 +206,7 @@ export function canBeWhole(step: Step, tablet: TabletView): boolean {
 
 /** The backends that stay and would take any tablet; whether they answer is another question. */
 export const roomsIn = memoizedLatest((step: Step): readonly BackendView[] =>
-  step.before.backends.filter((backend) => !backend.decommissioned && hasRoom(step, backend)),
+  step.before.backends.filter((backend) => !backend.decommissioned && hasRoomOnSomeDisk(step, backend)),
 );
 
 /** The tablets that the property is about, as they were when the period began. */
@@ -234,11 +249,19 @@ function mayLoseTheLast({ before, ledger }: Step, tablet: TabletView): boolean {
 
 /** Whether no clone may have the time to finish, or the queue may be full of tasks that wait for what never comes. */
 function hindersRepairs({ ledger, profile, after }: Step): boolean {
-  return Limits.cutsClonesShort(ledger, profile) || Limits.queue(ledger, profile) < Cluster.mostTablets(after);
+  return Limits.cutsClonesShort(ledger, profile) || Limits.mayBeFull({ ledger, profile, after });
+}
+
+/** Whether no disk of the backend is so full that it may refuse data, on whichever of them a replica lies. */
+export function hasRoomOnEveryDisk({ ledger, before, profile }: Step, backend: BackendView): boolean {
+  const needed = Limits.mostBytes(ledger, before);
+  return Faults.disksOf(ledger, backend).every(
+    ({ freeBytes, totalBytes }) => freeBytes - needed > keptFree(profile, totalBytes),
+  );
 }
 
 /** Whether some disk of the backend would take any tablet under every reading of the limits. */
-function hasRoom({ ledger, before, profile }: Step, backend: BackendView): boolean {
+function hasRoomOnSomeDisk({ ledger, before, profile }: Step, backend: BackendView): boolean {
   const needed = Limits.mostBytes(ledger, before);
   return Faults.disksOf(ledger, backend).some(
     ({ online, freeBytes, totalBytes }) => online && freeBytes - needed > keptFree(profile, totalBytes),

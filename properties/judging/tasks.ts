@@ -6,7 +6,7 @@ import type { HintRow, TaskRow } from '../../model/views/replication.ts';
 import type { Step } from './property.ts';
 import { TaskMap } from './taskMap.ts';
 
-/** One task over its whole life: a tablet has at most one at a time. */
+/** One task over its whole life. Two that are made for a tablet in one moment have the same; see `Twins`. */
 export function identity({ TabletId, Create }: TaskRow): string {
   return `${TabletId}@${Create}`;
 }
@@ -129,6 +129,21 @@ export function addsReplica(task: TaskRow): boolean {
 
 export function removesReplica({ Status }: TaskRow): boolean {
   return Status === 'REDUNDANT' || Status === 'FORCE_REDUNDANT';
+}
+
+/** Whether the task has a source and a destination, as a clone has and a removal has not. */
+export function hasEnds({ SrcBe, DestBe }: TaskRow): boolean {
+  return SrcBe !== '-1' && DestBe !== '-1';
+}
+
+/** Whether the task has copied a replica, for a repair or for a move. */
+export function isFinishedClone(task: TaskRow): boolean {
+  return task.State === 'FINISHED' && hasEnds(task);
+}
+
+/** Whether the task has copied a replica for a repair. */
+export function isFinishedRepair(task: TaskRow): boolean {
+  return task.Type === 'REPAIR' && isFinishedClone(task);
 }
 
 /** Whether the task only puts a replica on another disk of its backend. */

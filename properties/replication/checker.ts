@@ -8,6 +8,8 @@ import {
   Cluster,
   convention,
   declarable,
+  declines,
+  excuses,
   implied,
   Limits,
   type Property,
@@ -84,33 +86,32 @@ function watchQueueing(): Watcher {
   return (step, say) => {
     for (const index of step.after.touched) arm(step, sinceMs, index);
     if (sinceMs.size === 0) return;
-    if (startsAnew(step)) {
-      say.skipped?.('the queue may be full, or a restart has begun the wait anew');
-      for (const index of sinceMs.keys()) sinceMs.set(index, step.after.nowMs);
-    }
+    if (waitsAnew(say, step)) for (const index of sinceMs.keys()) sinceMs.set(index, step.after.nowMs);
     if (step.before.backends !== step.after.backends) for (const index of sinceMs.keys()) arm(step, sinceMs, index);
-    const tasks = tabletsOf(Tasks.allIn(step.after));
-    sinceMs.forEach((since, index) => {
-      judgeWaiting(step, say, sinceMs, index, since, tasks);
-    });
+    for (const [index, since] of sinceMs) {
+      const tablet = at(step.after.tablets, index);
+      const goesOnWaiting = tablet === undefined || judgeWaiting(step, say, tablet, since);
+      if (!goesOnWaiting) sinceMs.set(index, step.after.nowMs);
+    }
   };
 }
 
-/**
- * A new leader begins to wait anew, and a checker that finds the queue full holds back (checker.md#rounds,
- * checker.md#lifetime-of-a-hint).
- */
-function startsAnew({ command, before, after, ledger, profile }: Step): boolean {
-  const limit = Limits.queue(ledger, profile);
-  const isFull = ({ pending, running }: Observation): boolean => pending.length > limit || running.length > limit;
+/** Why the time that every tablet has waited does not count (checker.md#rounds, checker.md#lifetime-of-a-hint). */
+const waitsAnew = excuses<[Step]>({
+  'a new leader begins to wait anew': ({ command }) => command.do === 'changeLeader',
   // A backend that came back for a moment may have been heard, and then its silence is tolerated from the beginning.
-  const isAnew = command.do === 'changeLeader' || command.do === 'restartBackend' || command.do === 'heal';
-  return isAnew || limit < Cluster.mostTablets(after) || isFull(before) || isFull(after);
+  'a restart has begun the wait anew': ({ command }) => command.do === 'restartBackend' || command.do === 'heal',
+  'the queue may be full': (step) =>
+    Limits.mayBeFull(step) || isOverfull(step, step.before) || isOverfull(step, step.after),
+});
+
+function isOverfull({ ledger, profile }: Step, { pending, running }: Observation): boolean {
+  return Math.max(pending.length, running.length) > Limits.queue(ledger, profile);
 }
 
 function arm(step: Step, sinceMs: Map<number, number>, index: number): void {
   const tablet = at(step.after.tablets, index);
-  if (tablet === undefined || !isRepairable(tablet) || isAltering(step, tablet)) sinceMs.delete(index);
+  if (tablet === undefined || !isRepairable(tablet) || isPassedOver(step, tablet)) sinceMs.delete(index);
   else if (!sinceMs.has(index) || hasOtherTrouble(at(step.before.tablets, index), tablet)) {
     sinceMs.set(index, step.after.nowMs);
   }
@@ -121,36 +122,24 @@ function hasOtherTrouble(before: TabletView | undefined, after: TabletView): boo
   return before === undefined || !Tablets.haveSameStatuses(before, after);
 }
 
-function judgeWaiting(
-  step: Step,
-  say: Say,
-  sinceMs: Map<number, number>,
-  index: number,
-  since: number,
-  tasks: ReadonlySet<string>,
-): void {
-  const tablet = at(step.after.tablets, index);
-  if (tablet === undefined) return;
-  const waitedMs = step.after.nowMs - since;
-  if (isAltering(step, tablet)) {
-    say.skipped?.('the schema is being changed');
-    sinceMs.set(index, step.after.nowMs);
-    return;
-  }
-  if (tasks.has(tablet.tabletId) || Tasks.isInHand(step.after, tablet.tabletId)) {
-    say.exercised();
-    sinceMs.set(index, step.after.nowMs);
-  } else if (waitedMs > queueBoundMs(step.profile)) {
-    say.exercised();
+/** Tells whether the tablet goes on waiting for a task that is due to it. */
+function judgeWaiting(step: Step, say: Say, tablet: TabletView, sinceMs: number): boolean {
+  const { after, profile } = step;
+  if (declines(say, isPassedOver(step, tablet) ? 'the schema is being changed' : undefined)) return false;
+  const hasTask = tabletsOf(Tasks.allIn(after)).has(tablet.tabletId) || Tasks.isInHand(after, tablet.tabletId);
+  const waitedMs = after.nowMs - sinceMs;
+  const isOverdue = waitedMs > queueBoundMs(profile);
+  if (hasTask || isOverdue) say.exercised();
+  if (!hasTask && isOverdue)
     say.violated(
       'never queued',
       `${Tablets.describe(tablet)} has been unhealthy for ${waitedMs / 1000} s and has no task`,
     );
-  }
+  return !hasTask;
 }
 
 /** While a schema changes a release looks at no tablet of the table (checker.md#what-is-checked). */
-function isAltering(step: Step, { table }: TabletView): boolean {
+function isPassedOver(step: Step, { table }: TabletView): boolean {
   const { command } = step;
   const isEnding = command.do === 'endSchemaChange' && command.table === table;
   return isEnding || Cluster.isAltering(step, table);
@@ -176,37 +165,37 @@ function watchHealthyTablets(): Watcher {
   const known = new TaskMap<true>();
   const hasNews = Tasks.newsDetector();
   return (step, say) => {
-    const { pending, running, ended } = step.after;
-    const quiet = pending.length + running.length + ended.length === 0;
-    if (quiet) {
-      if (step.command.do === 'advance' && step.command.seconds * 1000 >= step.profile.checkerIntervalMs)
-        say.exercised();
-      return;
-    }
-    if (!hasNews(step.after)) return;
-    for (const task of Tasks.allIn(step.after)) {
-      if (known.put(task, true) === true || task.Type !== 'REPAIR') continue;
-      say.exercised();
-      judgeNewTask(step, say, task);
+    const tasks = Tasks.allIn(step.after);
+    if (tasks.length === 0 && hasCheckerRound(step)) say.exercised();
+    if (tasks.length === 0 || !hasNews(step.after)) return;
+    for (const task of tasks) {
+      const isNewRepair = known.put(task, true) !== true && task.Type === 'REPAIR';
+      if (isNewRepair) judgeNewRepair(step, say, task);
     }
   };
 }
 
-function judgeNewTask(step: Step, say: Say, task: TaskRow): void {
-  const { before, after } = step;
-  const index = after.indices.get(task.TabletId);
-  const tablet = index === undefined || after.touched.includes(index) ? undefined : at(after.tablets, index);
-  if (tablet === undefined || before.backends !== after.backends) return;
+function hasCheckerRound({ command, profile }: Step): boolean {
+  return command.do === 'advance' && command.seconds * 1000 >= profile.checkerIntervalMs;
+}
+
+/** Why a tablet that was healthy before the step may not have been so all through it. */
+const mayHaveAiled = excuses<[Step, TabletView]>({
+  'the tablet has changed meanwhile': ({ after }, { index }) => after.touched.includes(index),
+  'the backends have changed meanwhile': ({ before, after }) => before.backends !== after.backends,
   // A move that failed has left nothing but its task: its copy came and went within the step.
-  const isMoved = Tasks.allIn(after).some((other) => other.TabletId === task.TabletId && Tasks.isMove(other));
-  if (isMoved) return void say.skipped?.('the tablet was moved meanwhile');
-  if (
-    !Tablets.isHealthy(tablet, before) ||
-    tablet.replicas.some((row) => Cluster.backendWithId(after, row.BackendId) === undefined)
-  )
-    return;
-  say.violated(
-    'healthy tablet queued',
-    `${Tablets.describe(tablet)} is healthy, but has a task with status ${task.Status}`,
-  );
+  'the tablet was moved meanwhile': ({ after }, { tabletId }) =>
+    Tasks.allIn(after).some((task) => task.TabletId === tabletId && Tasks.isMove(task)),
+});
+
+function judgeNewRepair(step: Step, say: Say, task: TaskRow): void {
+  const tablet = Cluster.tabletWithId(step.before, task.TabletId);
+  const wasHealthy = tablet !== undefined && Tablets.isHealthy(tablet, step.before);
+  if (wasHealthy && mayHaveAiled(say, step, tablet)) return;
+  say.exercised();
+  if (wasHealthy)
+    say.violated(
+      'healthy tablet queued',
+      `${Tablets.describe(tablet)} is healthy, but has a task with status ${task.Status}`,
+    );
 }

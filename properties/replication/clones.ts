@@ -1,8 +1,9 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import type { TaskRow } from '../../model/views/replication.ts';
+import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
+  excuses,
   implied,
   type Property,
   repairWatcher,
@@ -13,7 +14,7 @@ import {
   Tasks,
   whileRepairing,
 } from '../judging/index.ts';
-import { lostFrom } from './loading.ts';
+import { type Contents, lostFrom } from './loading.ts';
 import { quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
@@ -103,23 +104,22 @@ function endedFor(step: Step, tablet: TabletView): readonly TaskRow[] {
   return Tasks.endedFor(step.after, tablet.tabletId);
 }
 
-function isFinishedClone(task: TaskRow): boolean {
-  return task.State === 'FINISHED' && task.SrcBe !== '-1' && task.DestBe !== '-1';
-}
+/** Why a replica that was repaired in place may be gone all the same. */
+const mayHaveGone = excuses<[Step, TabletView, TaskRow]>({
+  'replicas came or went meanwhile': (step, after) =>
+    endedFor(step, after).some((task) => Tasks.removesReplica(task) || Tasks.addsReplica(task)),
+  // A repair may remove a redundant replica before it is finished, and that may be the one that has just caught up.
+  'the replica was redundant': (_, after, { DestBe }) =>
+    Tablets.rowOn(after, DestBe) === undefined && after.replicas.length >= after.replicationNum,
+});
 
 function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (step.after.ended.length === 0) return;
-  const ended = endedFor(step, after);
-  if (ended.some((task) => Tasks.removesReplica(task) || Tasks.addsReplica(task)))
-    return void say.skipped?.('replicas came or went meanwhile');
-  for (const task of ended.filter(isFinishedClone)) {
-    const was = Tablets.rowOn(before, task.DestBe);
-    if (task.Status !== 'VERSION_INCOMPLETE' || was === undefined) continue;
-    const is = Tablets.rowOn(after, task.DestBe);
-    // A repair may remove a redundant replica before it is finished, and that may be the one that has just caught up.
-    if (is === undefined && after.replicas.length >= after.replicationNum)
-      return void say.skipped?.('the replica was redundant');
+  for (const task of endedFor(step, after)) {
+    const isInPlace = task.Status === 'VERSION_INCOMPLETE' && Tasks.isFinishedClone(task);
+    const was = isInPlace ? Tablets.rowOn(before, task.DestBe) : undefined;
+    if (was === undefined || mayHaveGone(say, step, after, task)) continue;
     say.exercised();
+    const is = Tablets.rowOn(after, task.DestBe);
     if (is?.ReplicaId !== was.ReplicaId) {
       say.violated(
         'replica replaced',
@@ -129,35 +129,41 @@ function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletVie
   }
 }
 
-function judgeReplacement(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (Tablets.haveSameReplicas(before, after)) return;
-  const ended = endedFor(step, after);
-  if (ended.some(Tasks.removesReplica)) return void say.skipped?.('a replica was removed meanwhile');
+/** After a removal the replica on a backend may be another one than the task has met. */
+const followsRemoval = excuses<[Step, TabletView]>({
+  'a replica was removed meanwhile': (step, tablet) => endedFor(step, tablet).some(Tasks.removesReplica),
+});
+
+/** The full clones, running or finished, whose replicas have appeared in this step. */
+function fullClonesOf(step: Step, before: TabletView, after: TabletView): readonly TaskRow[] {
+  if (Tablets.haveSameReplicas(before, after)) return [];
   const running = step.after.running.filter((task) => task.TabletId === after.tabletId);
-  for (const task of [...ended.filter(isFinishedClone), ...running]) {
-    if (!Tasks.addsReplica(task) || task.DestBe === '-1') continue;
-    const was = Tablets.rowOn(before, task.DestBe);
-    const isNew = after.replicas.some((row) => row.BackendId === task.DestBe && !Tablets.has(before, row.ReplicaId));
-    if (!isNew) continue;
+  return [...endedFor(step, after).filter(Tasks.isFinishedClone), ...running].filter(
+    (task) =>
+      Tasks.addsReplica(task) &&
+      after.replicas.some((row) => row.BackendId === task.DestBe && !Tablets.has(before, row.ReplicaId)),
+  );
+}
+
+function judgeReplacement(step: Step, say: Say, before: TabletView, after: TabletView): void {
+  for (const { DestBe } of fullClonesOf(step, before, after)) {
+    if (followsRemoval(say, step, after)) return;
     say.exercised();
+    const was = Tablets.rowOn(before, DestBe);
     if (was !== undefined && was.State !== 'CLONE') {
       say.violated(
         'backend reused',
-        `the new replica of ${Tablets.describe(after)} is on ${Cluster.backendName(step.after, task.DestBe)}, which had one already`,
+        `the new replica of ${Tablets.describe(after)} is on ${Cluster.backendName(step.after, DestBe)}, which had one already`,
       );
     }
   }
 }
 
 function judgeAcceptedVersion(step: Step, say: Say, _before: TabletView, after: TabletView): void {
-  if (step.after.ended.length === 0) return;
-  const ended = endedFor(step, after);
-  const finished = ended.filter(isFinishedClone);
-  if (finished.length === 0) return;
-  if (ended.some(Tasks.removesReplica)) return void say.skipped?.('a replica was removed meanwhile');
-  for (const task of finished) {
-    const row = Tablets.rowOn(after, task.DestBe);
-    if (row === undefined || row.State === 'CLONE') continue;
+  for (const task of endedFor(step, after)) {
+    const row = Tasks.isFinishedClone(task) ? Tablets.rowOn(after, task.DestBe) : undefined;
+    const isAccepted = row !== undefined && row.State !== 'CLONE';
+    if (!isAccepted || followsRemoval(say, step, after)) continue;
     say.exercised();
     if (row.Version < task.VisibleVer) {
       say.violated(
@@ -170,15 +176,18 @@ function judgeAcceptedVersion(step: Step, say: Say, _before: TabletView, after: 
 
 function judgeUnfinishedReplica(step: Step, say: Say): void {
   const { command, outcome } = step;
-  if (command.do === 'query' && outcome.kind === 'answered') judgeRead(step, say, command.table);
+  if (command.do === 'query' && outcome.kind === 'answered') judgeRead(step, say, command.table, outcome.contents);
   if (command.do === 'load' && outcome.kind === 'loaded') judgeCount(step, say, command.table, command.partitions);
 }
 
-function judgeRead(step: Step, say: Say, table: string): void {
-  if (step.outcome.kind !== 'answered') return;
-  for (const content of step.outcome.contents) {
+function isBeingCopied(tablet: TabletView): boolean {
+  return tablet.replicas.some((row) => row.State === 'CLONE');
+}
+
+function judgeRead(step: Step, say: Say, table: string, contents: Contents): void {
+  for (const content of contents) {
     const tablet = Cluster.tabletsIn(step.before, table, [content.partition])?.[content.bucket];
-    if (tablet?.replicas.some((row) => row.State === 'CLONE') !== true) continue;
+    if (tablet === undefined || !isBeingCopied(tablet)) continue;
     say.exercised();
     const lost = lostFrom(step, table, content.partition, content.loads);
     if (lost !== undefined)
@@ -192,9 +201,8 @@ function judgeRead(step: Step, say: Say, table: string): void {
 function judgeCount(step: Step, say: Say, table: string, partitions: readonly string[]): void {
   const view = Cluster.table(step.before, table);
   if (view === undefined) return;
-  for (const tablet of Cluster.tabletsIn(step.before, table, partitions) ?? []) {
+  for (const tablet of Cluster.tabletsIn(step.before, table, partitions)?.filter(isBeingCopied) ?? []) {
     const quorum = quorumOf(tablet.replicationNum, view.writeQuorum);
-    if (!tablet.replicas.some((row) => row.State === 'CLONE')) continue;
     say.exercised();
     // Whether a finished replica that is behind may count is for WQ-10 to say.
     const finished = tablet.replicas.filter((row) => row.State !== 'CLONE' && !Tablets.isBad(row)).length;
@@ -207,16 +215,21 @@ function judgeCount(step: Step, say: Say, table: string, partitions: readonly st
   }
 }
 
+/** Why an unfinished replica may be there without a clone. */
+const mayLinger = excuses<[Step, ReplicaStatusRow]>({
+  'its clone ended with the former leader': ({ command, ledger }, { ReplicaId }) =>
+    command.do === 'changeLeader' || ledger.orphans.has(ReplicaId),
+  'the scheduler has its task in hand': ({ after }, { TabletId }) => Tasks.isInHand(after, TabletId),
+});
+
 function judgeLeftover(step: Step, say: Say, tablet: TabletView): void {
-  const unfinished = tablet.replicas.filter((row) => row.State === 'CLONE');
-  if (unfinished.length === 0 && !endedFor(step, tablet).some(Tasks.addsReplica)) return;
+  const hasFullClone = isBeingCopied(tablet) || endedFor(step, tablet).some(Tasks.addsReplica);
+  if (!hasFullClone) return;
   say.exercised();
-  for (const row of unfinished) {
-    if (step.command.do === 'changeLeader' || step.ledger.orphans.has(row.ReplicaId)) continue;
-    const running = step.after.running.some(
-      (task) => task.TabletId === tablet.tabletId && task.DestBe === row.BackendId,
-    );
-    if (!running && !Tasks.isInHand(step.after, tablet.tabletId))
+  const isCopiedTo = ({ BackendId }: ReplicaStatusRow): boolean =>
+    step.after.running.some((task) => task.TabletId === tablet.tabletId && task.DestBe === BackendId);
+  for (const row of tablet.replicas) {
+    if (row.State === 'CLONE' && !isCopiedTo(row) && !mayLinger(say, step, row))
       say.violated(
         'unfinished replica left',
         `${Tablets.describe(tablet)} has an unfinished replica on backend ${row.BackendId}, but no clone to it runs`,

@@ -3,6 +3,7 @@ import { memoizedLatest } from '../../model/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  excuses,
   Faults,
   implied,
   type Say,
@@ -57,9 +58,7 @@ export const copyProperties: readonly TabletProperty[] = [
     on: ['readReplica'],
     judge: (step, say) => {
       const reading = readingOf(step);
-      if (reading === undefined) return void say.skipped?.('the replica is not known to be sound');
-      say.exercised();
-      judgeReading(step, say, reading, 'recorded but not there');
+      if (reading !== undefined) judgeReading(step, say, reading, 'recorded but not there');
     },
   },
   {
@@ -76,7 +75,7 @@ export const copyProperties: readonly TabletProperty[] = [
   },
 ];
 
-/** A replica that was read and that is sound as far as both the target and the kit know. */
+/** A replica that was read and that is recorded as complete. */
 interface Reading {
   readonly tablet: TabletView;
   readonly row: ReplicaStatusRow;
@@ -84,30 +83,39 @@ interface Reading {
   readonly loads: readonly string[] | undefined;
 }
 
-const readingOf = memoizedLatest((step: Step): Reading | undefined => {
-  const { command, outcome, before, ledger } = step;
-  if (command.do !== 'readReplica' || outcome.kind === 'indefinite') return undefined;
+const readingOf = memoizedLatest(({ command, outcome, before }: Step): Reading | undefined => {
+  if (command.do !== 'readReplica') return undefined;
   const tablet = Cluster.tabletsIn(before, command.table, [command.partition])?.[command.bucket];
-  const backend = Cluster.backendNamed(before, command.backend);
-  const row = Tablets.rowOn(tablet, backend?.id ?? '');
-  if (tablet === undefined || row === undefined || backend?.alive !== true || row.State !== 'NORMAL') return undefined;
-  if (row.Status !== 'OK' || !Tablets.isComplete(row, tablet.visibleVersion)) return undefined;
-  if (ledger.crashed.has(backend.name) || Faults.mayBeLost(ledger, tablet, backend.name)) return undefined;
-  // A replica that has just been moved away reads as empty, and so does one that has just been marked for removal.
-  const now = Tablets.rowWithId(Cluster.tabletWithId(step.after, tablet.tabletId), row.ReplicaId);
-  if (now?.State !== 'NORMAL' || now.Status !== 'OK') return undefined;
+  const row = Tablets.rowOn(tablet, Cluster.backendNamed(before, command.backend)?.id ?? '');
+  if (tablet === undefined || row === undefined || !Tablets.isComplete(row, tablet.visibleVersion)) return undefined;
   const [content] = outcome.kind === 'answered' ? outcome.contents : [];
   return { tablet, row, loads: content?.loads };
 });
 
-/** What is wrong with a reading, or undefined. */
-function judgeReading(step: Step, say: Say, { tablet, row, loads }: Reading, kind: string): void {
+/** Why a reading says nothing of what the replica holds. */
+const isInconclusive = excuses<[Step, Reading]>({
+  'the outcome of the read is unknown': ({ outcome }) => outcome.kind === 'indefinite',
+  'its backend is down': ({ before, ledger }, { row }) => {
+    const backend = Cluster.backendWithId(before, row.BackendId);
+    return backend?.alive !== true || ledger.crashed.has(backend.name);
+  },
+  'a loss may be unnoticed': ({ before, ledger }, { tablet, row }) =>
+    Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, row.BackendId)),
+  // A replica that has just been moved away reads as empty, and so does one that has just been marked for removal.
+  'the replica is out of service': ({ after }, { tablet, row }) =>
+    [row, Tablets.rowWithId(Cluster.tabletWithId(after, tablet.tabletId), row.ReplicaId)].some(
+      (each) => each?.State !== 'NORMAL' || each.Status !== 'OK',
+    ),
+  // A planner may leave out such a partition, and then know none of its tablets.
+  'the partition was never loaded': (_, { tablet, loads }) => loads === undefined && tablet.visibleVersion <= 1,
+});
+
+/** Judges that the replica can be read, and has every acknowledged load once. */
+function judgeReading(step: Step, say: Say, reading: Reading, kind: string): void {
+  if (isInconclusive(say, step, reading)) return;
+  say.exercised();
+  const { tablet, row, loads } = reading;
   const name = Cluster.backendName(step.before, row.BackendId);
-  // A planner may leave out a partition that was never loaded, and then know none of its tablets.
-  if (loads === undefined && tablet.visibleVersion <= 1) {
-    say.skipped?.('the partition was never loaded');
-    return;
-  }
   if (loads === undefined) {
     const reason = step.outcome.kind === 'refused' ? step.outcome.message : 'no content';
     say.violated(
@@ -130,16 +138,12 @@ function judgeReading(step: Step, say: Say, { tablet, row, loads }: Reading, kin
     );
 }
 
-function isFinishedClone(task: TaskRow): boolean {
-  return task.State === 'FINISHED' && task.SrcBe !== '-1' && task.DestBe !== '-1' && task.SrcBe !== task.DestBe;
-}
-
 /** Clones that have finished in this step, with the replica that each has made or repaired. */
 const finishedIn = memoizedLatest(({ after }: Step) => {
   const finished: { readonly task: TaskRow; readonly replicaId: string }[] = [];
   for (const task of after.ended) {
-    if (!isFinishedClone(task)) continue;
-    const row = Tablets.rowOn(Cluster.tabletWithId(after, task.TabletId), task.DestBe);
+    const hasCopied = Tasks.isFinishedClone(task) && task.SrcBe !== task.DestBe;
+    const row = hasCopied ? Tablets.rowOn(Cluster.tabletWithId(after, task.TabletId), task.DestBe) : undefined;
     if (row !== undefined) finished.push({ task, replicaId: row.ReplicaId });
   }
   return finished;
@@ -150,9 +154,8 @@ function watchCloned(): Watcher {
   return (step, say) => {
     for (const { replicaId } of finishedIn(step)) cloned.add(replicaId);
     const reading = readingOf(step);
-    if (reading === undefined || !cloned.has(reading.row.ReplicaId)) return;
-    say.exercised();
-    judgeReading(step, say, reading, 'clone incomplete');
+    if (reading !== undefined && cloned.has(reading.row.ReplicaId))
+      judgeReading(step, say, reading, 'clone incomplete');
   };
 }
 
@@ -170,7 +173,7 @@ function watchEquality(): Watcher {
   return (step, say) => {
     for (const { replicaId } of finishedIn(step)) cloned.add(replicaId);
     const reading = readingOf(step);
-    if (reading?.loads === undefined) return;
+    if (reading?.loads === undefined || isInconclusive(say, step, reading)) return;
     const { tablet, row } = reading;
     const read = {
       version: tablet.visibleVersion,
@@ -185,7 +188,9 @@ function watchEquality(): Watcher {
 }
 
 function judgeEquality(say: Say, tablet: TabletView, one: Read, other: Read, cloned: ReadonlySet<string>): void {
-  if (one.replicaId === other.replicaId || (!cloned.has(one.replicaId) && !cloned.has(other.replicaId))) return;
+  const isCloneAndOther =
+    one.replicaId !== other.replicaId && (cloned.has(one.replicaId) || cloned.has(other.replicaId));
+  if (!isCloneAndOther) return;
   say.exercised();
   if (one.loads.join() === other.loads.join()) return;
   const difference = [...one.loads, ...other.loads].find(
@@ -205,7 +210,7 @@ function watchLoadedMeanwhile(): Watcher {
     const reading = readingOf(step);
     const loaded =
       reading === undefined ? undefined : meanwhile.get(`${reading.tablet.tabletId} ${reading.row.BackendId}`);
-    if (reading?.loads === undefined || loaded === undefined) return;
+    if (reading?.loads === undefined || loaded === undefined || isInconclusive(say, step, reading)) return;
     const { loads, tablet } = reading;
     say.exercised();
     const missing = [...loaded].find((label) => !loads.includes(label));
@@ -236,10 +241,8 @@ function watchMoves(): Watcher {
       if (Tasks.addsReplica(task)) moves.set(task.TabletId, (moves.get(task.TabletId) ?? 0) + 1);
     }
     const reading = readingOf(step);
-    if (reading !== undefined && (moves.get(reading.tablet.tabletId) ?? 0) > 1) {
-      say.exercised();
+    if (reading !== undefined && (moves.get(reading.tablet.tabletId) ?? 0) > 1)
       judgeReading(step, say, reading, 'lost in a move');
-    }
     if (step.command.do === 'query' && step.outcome.kind === 'answered') judgeQuery(step, say, moves);
   };
 }

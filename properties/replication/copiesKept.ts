@@ -1,40 +1,55 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, excuses, Faults, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+
+/** Why the scheduler may have left a tablet without a complete replica although it had sound ones. */
+const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletView]>({
+  // While nobody could know that a copy is gone, removing another one was not wrong.
+  'a loss may be unnoticed': (step, before) => hasUnnoticedLoss(step, before, Tablets.completeRows(before)),
+  'a release removes by force': mayForceOut,
+  // The load may have left the sound ones behind. A release then removes a dead replica, even the last complete one.
+  'a load became visible meanwhile': (step, before, after) =>
+    !step.profile.keepsLastCopy &&
+    before.visibleVersion !== after.visibleVersion &&
+    countReadable(step, before) < Tablets.completeRows(before).length,
+});
 
 /** Judges that a tablet which had a sound replica still has a complete one (SC-15). */
 export function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  const complete = Tablets.completeRows(before);
-  const mayBeGone = (row: ReplicaStatusRow): boolean =>
-    Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.before, row.BackendId));
-  // While nobody could know that a copy is gone, removing another one was not wrong.
-  if (step.ledger.lost.size > 0 && complete.some(mayBeGone)) return void say.skipped?.('a loss may be unnoticed');
-  const sound = countOf(
-    complete,
-    (row) => row.Status === 'OK' && !step.ledger.crashed.has(Cluster.backendName(step.before, row.BackendId)),
-  );
-  if (sound === 0) return;
-  if (mayForceOut(step, before, after)) return void say.skipped?.('a release removes by force');
-  // A load that became visible may have left the sound ones behind. A release then removes a dead replica, even the last complete one.
-  if (!step.profile.keepsLastCopy && before.visibleVersion !== after.visibleVersion && sound < complete.length)
-    return void say.skipped?.('a load became visible meanwhile');
+  const sound = countReadable(step, before);
+  if (sound === 0 || mayTakeTheLast(say, step, before, after)) return;
   say.exercised();
   if (Tablets.completeRows(after).length === 0)
     say.violated('last copy removed', `${Tablets.describe(after)} had ${sound} complete replicas and has none now`);
 }
 
-/** A load that becomes visible meanwhile, or a loss that is noticed, may leave fewer complete replicas than the scheduler counted. */
+/** How many replicas are complete, and on backends that run. */
+function countReadable({ before, ledger }: Step, tablet: TabletView): number {
+  return countOf(
+    Tablets.completeRows(tablet),
+    (row) => row.Status === 'OK' && !ledger.crashed.has(Cluster.backendName(before, row.BackendId)),
+  );
+}
+
+function hasUnnoticedLoss({ before, ledger }: Step, tablet: TabletView, rows: readonly ReplicaStatusRow[]): boolean {
+  return rows.some(
+    (row) => !Tablets.isBad(row) && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, row.BackendId)),
+  );
+}
+
+/** Why fewer complete replicas may be left than the scheduler counted. */
+const mayHaveMiscounted = excuses<[step: Step, before: TabletView, after: TabletView]>({
+  'a load became visible meanwhile': (_, before, after) => before.visibleVersion !== after.visibleVersion,
+  'a release removes by force': mayForceOut,
+  'a loss may be unnoticed': (step, before) => hasUnnoticedLoss(step, before, before.replicas),
+});
+
+/** Judges that a complete replica goes only when its tablet has enough of them (SC-27). */
 export function judgeNeededCopies(step: Step, say: Say, before: TabletView, after: TabletView): void {
-  if (before.visibleVersion !== after.visibleVersion) return;
   const complete = Tablets.completeRows(before);
   const gone = complete.find((row) => !Tablets.has(after, row.ReplicaId) && isSettledOn(step, row));
-  if (gone === undefined) return;
-  if (mayForceOut(step, before, after)) return void say.skipped?.('a release removes by force');
-  const mayBeGone = (row: ReplicaStatusRow): boolean =>
-    Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.before, row.BackendId));
-  if (before.replicas.some((row) => !Tablets.isBad(row) && mayBeGone(row)))
-    return void say.skipped?.('a loss may be unnoticed');
+  if (gone === undefined || mayHaveMiscounted(say, step, before, after)) return;
   say.exercised();
   const left = Tablets.completeRows(after).length;
   if (left < after.replicationNum && left < complete.filter((row) => isSettledOn(step, row)).length)
@@ -66,7 +81,8 @@ function mayForceOut(step: Step, before: TabletView, after: TabletView): boolean
  */
 function clonesThatReplace(step: Step, before: TabletView, removed: readonly ReplicaStatusRow[]): number {
   const wasMissing =
-    removed.some((row) => isLost(step, before, row)) || step.ledger.compacted.has(Cluster.placeOf(before));
+    removed.some((row) => isLost(step, before, row)) ||
+    before.replicas.some((row) => Faults.mayLackMerged(step, before, row));
   return countOf(
     Tasks.endedFor(step.after, before.tabletId),
     (task) =>

@@ -1,14 +1,9 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, Faults, implied, Tablets } from '../judging/index.ts';
-
-/** So long a backend may take to show as alive after it was started, or freed from a fault. */
-const START_MS = 60_000;
-
-/** On a running cluster processes start slowly, and a busy machine misses heartbeats. */
-const RUNNING_START_MS = 300_000;
+import { Cluster, excuses, Faults, implied, Limits, settleBoundMs, Tablets } from '../judging/index.ts';
 
 /** What is done to a backend without touching its data. */
 const harmless: readonly CommandKind[] = ['addBackend', 'stallClones', 'repeatReports'];
@@ -33,26 +28,30 @@ export const damageProperties: readonly Property[] = [
 
 /** What the kit has done to backends, by their names. */
 interface Harm {
-  /** Those that were ever given a fault, or of whose replicas one was. */
-  readonly ever: Set<string>;
+  /** When each last had a fault, or one of its replicas had. */
+  readonly latestMs: Map<string, number>;
+  /** Those whose process may have ended with a disk, and that nobody has started with all disks in order since. */
+  readonly stoppedByDisk: Set<string>;
   /** Until when each had a reason to be dead, or not to be known as alive yet. */
   readonly excusedUntilMs: Map<string, number>;
 }
 
 function watchDamage(): Watcher {
-  const harm: Harm = { ever: new Set(), excusedUntilMs: new Map() };
+  const harm: Harm = { latestMs: new Map(), stoppedByDisk: new Set(), excusedUntilMs: new Map() };
   return (step, say) => {
     const { before, after } = step;
     noteHarm(step, harm);
-    if (before.nowMs === after.nowMs && before.backends === after.backends && after.touched.length === 0) return;
+    const hasNews = before.nowMs !== after.nowMs || before.backends !== after.backends || after.touched.length > 0;
+    if (!hasNews) return;
     for (const backend of after.backends) judgeBackend(step, say, harm, backend);
     for (const index of after.touched)
       judgeReplicas(step, say, harm, at(before.tablets, index), at(after.tablets, index));
   };
 }
 
-function noteHarm({ command, ledger, before, after, index, isRunning }: Step, { ever, excusedUntilMs }: Harm): void {
-  const untilMs = after.nowMs + (isRunning === true ? RUNNING_START_MS : START_MS);
+function noteHarm({ command, ledger, before, after, index, isRunning }: Step, harm: Harm): void {
+  const { latestMs, stoppedByDisk, excusedUntilMs } = harm;
+  const untilMs = after.nowMs + Limits.startMs({ isRunning });
   // What was dead before the scenario began is not its business.
   for (const { name, alive } of index <= 0 ? before.backends : [])
     if (!alive) excusedUntilMs.set(name, Number.POSITIVE_INFINITY);
@@ -61,46 +60,85 @@ function noteHarm({ command, ledger, before, after, index, isRunning }: Step, { 
   };
   if ('backend' in command && command.do !== 'readReplica') {
     excuse(command.backend);
-    if (!harmless.includes(command.do)) ever.add(command.backend);
+    if (!harmless.includes(command.do)) latestMs.set(command.backend, after.nowMs);
   }
+  for (const faulty of Faults.areNone(ledger)
+    ? []
+    : [ledger.crashed, ledger.writesFail, ledger.clonesFail, ledger.publishStalls])
+    for (const name of faulty) latestMs.set(name, after.nowMs);
   // A new leader has had no heartbeat yet.
   if (command.do === 'changeLeader') for (const { name } of after.backends) excuse(name);
   // On a running cluster any fault may be made by holding up the process.
   for (const faulty of isRunning === true ? Faults.inForce(ledger) : [ledger.crashed]) faulty.forEach(excuse);
-  // A process may end with its disk.
-  if (command.do === 'failDisk') excusedUntilMs.set(command.backend, Number.POSITIVE_INFINITY);
+  if (command.do === 'failDisk') stoppedByDisk.add(command.backend);
+  if (command.do === 'restartBackend' && !hasSpoiledDisk(ledger, command.backend))
+    stoppedByDisk.delete(command.backend);
 }
 
-function judgeBackend(step: Step, say: Say, { ever, excusedUntilMs }: Harm, backend: BackendView): void {
+function hasSpoiledDisk({ spoiledBytes }: Step['ledger'], name: string): boolean {
+  return [...(spoiledBytes ?? [])].some(([disk, bytes]) => bytes > 0 && disk.startsWith(`${name}/`));
+}
+
+/** Why a backend may be dead. */
+const mayBeDead = excuses<[step: Step, harm: Harm, name: string]>({
+  'the backend was stopped, or may still be starting': ({ after }, { excusedUntilMs }, name) =>
+    after.nowMs <= (excusedUntilMs.get(name) ?? -1),
+  'the process may have ended with its disk': (_, { stoppedByDisk }, name) => stoppedByDisk.has(name),
+});
+
+/** Why a disk or a replica of a backend may show damage. What was done to it shows within the time that a repair may take. */
+const mayShowDamage = excuses<[step: Step, harm: Harm, name: string]>({
+  'a disk of the backend has failed or was filled': ({ ledger }, _, name) => hasSpoiledDisk(ledger, name),
+  'the backend was harmed a while ago': (step, { latestMs }, name) =>
+    step.before.nowMs - (latestMs.get(name) ?? Number.NEGATIVE_INFINITY) <= settleBoundMs(step),
+});
+
+function judgeBackend(step: Step, say: Say, harm: Harm, backend: BackendView): void {
+  const { excusedUntilMs } = harm;
   const { before, after, isRunning } = step;
   const { name, id, alive } = backend;
   const was = before.backends === after.backends ? backend : Cluster.backendWithId(before, id);
-  if (was !== backend && alive && !ever.has(name)) judgeDisks(say, was, backend);
+  if (was !== backend && alive) judgeDisks(step, say, harm, was, backend);
   if (isRunning === true && !alive && was?.alive === true)
-    excusedUntilMs.set(name, Math.max(after.nowMs + RUNNING_START_MS, excusedUntilMs.get(name) ?? 0));
-  if (after.nowMs <= (excusedUntilMs.get(name) ?? -1)) return;
+    excusedUntilMs.set(name, Math.max(after.nowMs + Limits.startMs(step), excusedUntilMs.get(name) ?? 0));
+  if (mayBeDead(say, step, harm, name)) return;
   say.exercised();
   if (!alive)
     say.violated('backend died by itself', `${name} is dead, although nobody has stopped it, or it was started again`);
 }
 
-function judgeDisks(say: Say, was: BackendView | undefined, { name, disks }: BackendView): void {
+function judgeDisks(
+  step: Step,
+  say: Say,
+  harm: Harm,
+  was: BackendView | undefined,
+  { name, disks }: BackendView,
+): void {
   for (const { pathHash, online } of disks) {
-    if (!online && was?.disks.some((disk) => disk.pathHash === pathHash && disk.online) === true)
+    const wentOffline = !online && was?.disks.some((disk) => disk.pathHash === pathHash && disk.online) === true;
+    if (wentOffline && !mayShowDamage(say, step, harm, name))
       say.violated('disk lost by itself', `path ${pathHash} of ${name} is offline, although nobody has harmed it`);
   }
 }
 
-function judgeReplicas(step: Step, say: Say, { ever }: Harm, was?: TabletView, is?: TabletView): void {
+const mayBeBad = excuses<[Step, TabletView, BackendView]>({
+  'its backend is down': (_step, _tablet, { alive }) => !alive,
+  'the data of the replica was destroyed': ({ ledger }, tablet, { name }) => Faults.mayBeLost(ledger, tablet, name),
+});
+
+function judgeReplicas(step: Step, say: Say, harm: Harm, was?: TabletView, is?: TabletView): void {
   if (was === undefined || is === undefined) return;
   for (const row of is.replicas) {
-    const earlier = Tablets.isBad(row) ? Tablets.rowWithId(was, row.ReplicaId) : undefined;
-    if (earlier?.Status !== 'OK' || !Tablets.isComplete(earlier, was.visibleVersion)) continue;
-    const backend = Cluster.backendWithId(step.after, row.BackendId);
-    if (backend?.alive !== true || ever.has(backend.name)) continue;
-    say.violated(
-      'replica bad by itself',
-      `the replica of ${Tablets.describe(is)} on ${backend.name} is bad, although nobody has harmed it`,
-    );
+    const backend = hasTurnedBad(was, row) ? Cluster.backendWithId(step.after, row.BackendId) : undefined;
+    if (backend !== undefined && !mayBeBad(say, step, is, backend) && !mayShowDamage(say, step, harm, backend.name))
+      say.violated(
+        'replica bad by itself',
+        `the replica of ${Tablets.describe(is)} on ${backend.name} is bad, although nobody has harmed it`,
+      );
   }
+}
+
+function hasTurnedBad(was: TabletView, row: ReplicaStatusRow): boolean {
+  const earlier = Tablets.isBad(row) ? Tablets.rowWithId(was, row.ReplicaId) : undefined;
+  return earlier?.Status === 'OK' && Tablets.isComplete(earlier, was.visibleVersion);
 }

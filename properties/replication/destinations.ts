@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 
 /**
  * Watches where new replicas are put (SC-11). What a disk holds is only told when load statistics are made, so a backend
@@ -66,20 +66,29 @@ function judgeTablet(
       `${Tablets.describe(after)} has two replicas on backend ${twice.BackendId}`,
     );
   for (const row of after.replicas) {
-    if (Tablets.has(before, row.ReplicaId)) continue;
+    const isNew = !Tablets.has(before, row.ReplicaId);
+    if (!isNew) continue;
     say.exercised();
     const backend = Cluster.backendWithId(step.after, row.BackendId);
     const isAvailable = backend?.alive === true && !backend.decommissioned;
-    if (!isAvailable && !maySeemAvailable(step, row, availableUntilMs.get(row.BackendId)))
+    if (!isAvailable && !mayBeChosenUnavailable(say, step, row, availableUntilMs.get(row.BackendId)))
       judgeBackend(step, say, after, row);
-    const fullMs = step.before.nowMs - (fullSinceMs.get(row.BackendId) ?? step.before.nowMs);
-    const isFull = backend?.freeBytes === 0 && fullMs > step.profile.statisticsIntervalMs;
-    if (isFull && before.visibleVersion > 1) {
+    if (backend?.freeBytes === 0 && !mayBeChosenFull(say, step, before, fullSinceMs.get(row.BackendId))) {
       const name = Cluster.backendName(step.after, row.BackendId);
       say.violated('full destination', `a new replica of ${Tablets.describe(after)} is on ${name}, which has no room`);
     }
   }
 }
+
+const mayBeChosenFull = excuses<[step: Step, tablet: TabletView, fullSinceMs: number | undefined]>({
+  'the tablet is empty': (_, { visibleVersion }) => visibleVersion <= 1,
+  'the statistics may still show room': ({ before, profile }, _, fullSinceMs = before.nowMs) =>
+    before.nowMs - fullSinceMs <= profile.statisticsIntervalMs,
+});
+
+const mayBeChosenUnavailable = excuses<[step: Step, row: ReplicaStatusRow, availableUntilMs: number | undefined]>({
+  'the statistics may still offer the backend': maySeemAvailable,
+});
 
 /** A destination may be chosen by load statistics, which take a while to learn that a backend has died or is leaving. */
 function maySeemAvailable(

@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { Cluster, Faults, implied, type Say, type Step, type TabletProperty, Tablets } from '../judging/index.ts';
-import { lostFrom } from './loading.ts';
+import { type Contents, lostFrom } from './loading.ts';
 
 /** What holds beyond single mechanisms: acknowledged data stays readable (R02, R12). */
 export const durabilityProperties: readonly TabletProperty[] = [
@@ -18,16 +18,15 @@ export const durabilityProperties: readonly TabletProperty[] = [
     form: 'outcome',
     on: ['query'],
     judge: (step, say) => {
-      if (step.outcome.kind === 'answered') judgeAnswer(step, say);
-      else if (step.outcome.kind === 'refused') judgeRefusal(step, say);
+      if (step.outcome.kind === 'answered') judgeAnswer(step, say, step.outcome.contents);
+      else if (step.outcome.kind === 'refused') judgeRefusal(step, say, step.outcome.message);
     },
   },
 ];
 
-function judgeAnswer(step: Step, say: Say): void {
-  if (step.outcome.kind !== 'answered') return;
+function judgeAnswer(step: Step, say: Say, contents: Contents): void {
   say.exercised();
-  for (const content of step.outcome.contents) {
+  for (const content of contents) {
     const lost = lostFrom(step, content.table, content.partition, content.loads);
     if (lost !== undefined) {
       say.violated(
@@ -39,23 +38,20 @@ function judgeAnswer(step: Step, say: Say): void {
 }
 
 /** A table may be unreadable only while some tablet has no replica that is complete, alive and intact. */
-function judgeRefusal(step: Step, say: Say): void {
-  if (step.command.do !== 'query' || step.outcome.kind !== 'refused') return;
-  const table = Cluster.table(step.before, step.command.table);
-  if (table === undefined) return;
-  const tablets = Cluster.tabletsIn(
-    step.before,
-    table.name,
-    table.partitions.map((partition) => partition.name),
-  );
-  if (tablets === undefined || tablets.length === 0) return;
+function judgeRefusal(step: Step, say: Say, message: string): void {
+  const tablets = queriedIn(step);
+  const [first] = tablets;
+  if (first === undefined) return;
   say.exercised();
-  if (tablets.every((tablet) => isReadable(step, tablet))) {
-    say.violated(
-      'readable table refused',
-      `every tablet of ${table.name} has an intact replica, but: ${step.outcome.message}`,
-    );
-  }
+  if (tablets.every((tablet) => isReadable(step, tablet)))
+    say.violated('readable table refused', `every tablet of ${first.table} has an intact replica, but: ${message}`);
+}
+
+/** The tablets of the table that is queried; none when it is not there. */
+function queriedIn({ command, before }: Step): readonly TabletView[] {
+  const table = command.do === 'query' ? Cluster.table(before, command.table) : undefined;
+  const partitions = table?.partitions.map(({ name }) => name) ?? [];
+  return Cluster.tabletsIn(before, table?.name ?? '', partitions) ?? [];
 }
 
 function isReadable(step: Step, tablet: TabletView): boolean {

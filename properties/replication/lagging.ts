@@ -1,7 +1,17 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, Faults, implied, roomsIn, stated, Tablets, Tasks } from '../judging/index.ts';
+import {
+  Cluster,
+  excuses,
+  Faults,
+  hasRoomOnEveryDisk,
+  implied,
+  roomsIn,
+  stated,
+  Tablets,
+  Tasks,
+} from '../judging/index.ts';
 
 /** Each system decides how far behind is too far for an incremental clone. So few versions are not, unless they were merged. */
 const FEW_VERSIONS = 2;
@@ -64,7 +74,8 @@ function watchFirstRepairs(judge: JudgeRepair): Watcher {
   const memory: Memory = { due: new Set(), tried: new Set(), fresh: new Set() };
   return (step, say) => {
     const { before, after } = step;
-    if (Tasks.areUnchanged(step) && (before.nowMs === after.nowMs || memory.due.size === 0)) return;
+    const hasNews = !Tasks.areUnchanged(step) || (before.nowMs !== after.nowMs && memory.due.size > 0);
+    if (!hasNews) return;
     const seen = new Set<string>();
     for (const task of [...after.ended, ...after.running, ...after.pending]) {
       // Of several tasks in one step only the first has met the tablet as it was before.
@@ -82,8 +93,8 @@ function follow(step: Step, memory: Memory, task: TaskRow, isFirst: boolean): Re
   if (was === undefined || is === undefined) return undefined;
   const id = Tasks.identity(task);
   const wasDue = memory.due.delete(id) || !Tasks.isOpenIn(step.before, task);
-  if (hasFailed(task)) for (const row of was.replicas) memory.tried.add(stateOf(row));
-  const usable = wasDue && isFirst && !hasFailed(task) ? usableRows(step, was) : [];
+  if (hasFailedToClone(task)) for (const row of was.replicas) memory.tried.add(stateOf(row));
+  const usable = wasDue && isFirst && !hasFailedToClone(task) ? usableRows(step, was) : [];
   if (usable.length < was.replicationNum) return undefined;
   if (task.State === 'PENDING') memory.due.add(id);
   const lagging = usable.filter((row) => !Tablets.isComplete(row, was.visibleVersion));
@@ -97,7 +108,7 @@ function noteCopy({ after }: Step, { fresh }: Memory, { TabletId, DestBe }: Task
     fresh.add(stateOf(row));
 }
 
-function hasFailed({ State, FailedRunning }: TaskRow): boolean {
+function hasFailedToClone({ State, FailedRunning }: TaskRow): boolean {
   return FailedRunning > 0 || !(State === 'PENDING' || State === 'RUNNING' || State === 'FINISHED');
 }
 
@@ -108,7 +119,7 @@ function stateOf({ ReplicaId, Version }: ReplicaStatusRow): string {
 /** The replicas that were neither lost nor leaving at any moment of the step, and to which no clone could fail unseen. */
 function usableRows({ command, before, after, ledger }: Step, tablet: TabletView): readonly ReplicaStatusRow[] {
   if (!Faults.isQuiet(command) && command.do !== 'load' && command.do !== 'repairTable') return [];
-  const isSound = (row: ReplicaStatusRow, backend: BackendView | undefined): boolean =>
+  const isUsable = (row: ReplicaStatusRow, backend: BackendView | undefined): boolean =>
     backend?.alive === true &&
     !backend.decommissioned &&
     !ledger.crashed.has(backend.name) &&
@@ -117,13 +128,14 @@ function usableRows({ command, before, after, ledger }: Step, tablet: TabletView
     row.State === 'NORMAL' &&
     !Tablets.isBad(row);
   return tablet.replicas.filter((row) =>
-    [before, after].every((seen) => isSound(row, Cluster.backendWithId(seen, row.BackendId))),
+    [before, after].every((seen) => isUsable(row, Cluster.backendWithId(seen, row.BackendId))),
   );
 }
 
 function judgeKindOfClone(step: Step, say: Say, memory: Memory, repair: Repair): void {
   const { task, was, is, lagging } = repair;
-  if (was.replicas.length > was.replicationNum || isExcused(step, say, memory, repair)) return;
+  const hasNoSurplus = was.replicas.length <= was.replicationNum;
+  if (!hasNoSurplus || mayNeedFullClone(step, say, memory, repair)) return;
   say.exercised();
   const removed = lagging.find(({ ReplicaId }) => !Tablets.has(is, ReplicaId));
   const behind = (rows: readonly ReplicaStatusRow[]): string =>
@@ -138,11 +150,9 @@ function judgeKindOfClone(step: Step, say: Say, memory: Memory, repair: Repair):
 function judgePile(step: Step, say: Say, memory: Memory, repair: Repair): void {
   const { task, was, lagging } = repair;
   const fresh = lagging.filter((row) => memory.fresh.has(stateOf(row)));
-  if (was.replicas.length === was.replicationNum || fresh.length === 0 || isExcused(step, say, memory, repair)) return;
-  if (lagging.some((row) => mayHaveBeenBusy(step, row))) {
-    say.skipped?.('no free slot on its backend');
-    return;
-  }
+  const hasNewCopyBehind = was.replicas.length > was.replicationNum && fresh.length > 0;
+  if (!hasNewCopyBehind || mayNeedFullClone(step, say, memory, repair)) return;
+  if (lagging.some((row) => mayHaveBeenBusy(step, row))) return void say.skipped?.('no free slot on its backend');
   say.exercised();
   if (!makesCopy(repair)) return;
   say.violated(
@@ -172,19 +182,18 @@ function mayHaveBeenBusy({ before, after }: Step, { BackendId, TabletId }: Repli
   );
 }
 
-function isExcused(step: Step, say: Say, memory: Memory, { is, lagging }: Repair): boolean {
-  const excuse = lagging.map((row) => excuseFor(step, memory, is, row)).find((each) => each !== undefined);
-  if (excuse !== undefined) say.skipped?.(excuse);
-  return excuse !== undefined;
+function mayNeedFullClone(step: Step, say: Say, memory: Memory, { is, lagging }: Repair): boolean {
+  return lagging.some((row) => mayNotCatchUp(say, step, is, row, memory));
 }
 
 /** Why an incremental clone may not do for this replica. */
-function excuseFor(step: Step, memory: Memory, now: TabletView, row: ReplicaStatusRow): string | undefined {
-  if (step.ledger.compacted.has(Cluster.placeOf(now))) return 'versions were merged';
-  if (now.visibleVersion - row.Version > FEW_VERSIONS && !memory.fresh.has(stateOf(row))) return 'far behind';
-  if (memory.tried.has(stateOf(row))) return 'a repair has failed before';
-  const home = roomsIn(step).find(({ id }) => id === row.BackendId);
-  // No view tells on which of its disks the replica lies.
-  const isSpoiled = home?.disks.some((_, nth) => step.ledger.spoiledBytes?.has(`${home.name}/${nth}`)) !== false;
-  return isSpoiled ? 'no room on its backend' : undefined;
-}
+const mayNotCatchUp = excuses<[Step, TabletView, ReplicaStatusRow, Memory]>({
+  'versions were merged': Faults.mayLackMerged,
+  'far behind': (_, now, row, { fresh }) => now.visibleVersion - row.Version > FEW_VERSIONS && !fresh.has(stateOf(row)),
+  'a repair has failed before': (_step, _now, row, { tried }) => tried.has(stateOf(row)),
+  'no room on its backend': (step, _, { BackendId }) => {
+    const home = roomsIn(step).find(({ id }) => id === BackendId);
+    // No view tells on which of its disks the replica lies.
+    return home === undefined || !hasRoomOnEveryDisk(step, home);
+  },
+});

@@ -2,7 +2,7 @@ import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/lists.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, keptFree, Limits, type Say, type Step, Tablets } from '../judging/index.ts';
+import { Cluster, excuses, Faults, hasRoomOnEveryDisk, type Step, Tablets } from '../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
 /** What a step loaded, when its command was a load that the kit knows. */
@@ -17,6 +17,9 @@ export interface Loading {
   /** Of each tablet the replicas that must succeed, see `sureReplicas`. */
   readonly sure: () => readonly number[];
 }
+
+/** What a reader has found in each tablet. */
+export type Contents = Extract<Outcome, { kind: 'answered' }>['contents'];
 
 let latest: { readonly step: Step; readonly loading: Loading | undefined } | undefined;
 
@@ -83,7 +86,7 @@ export function couldStore(step: Step, backend: string): boolean {
  * A release writes through one replica of each tablet, its primary. When that one cannot write the whole load fails, whatever the
  * write quorum is, and nobody can tell from outside which replica it is.
  */
-export function mayFailWithPrimary(step: Step, { before }: Loading): boolean {
+function mayFailWithPrimary(step: Step, { before }: Loading): boolean {
   if (step.profile.loadsThrough !== 'primaryReplica') return false;
   const failing = step.before.backends.filter(({ name, alive }) => alive && !couldStore(step, name));
   return before.some(({ replicas }) => replicas.some((row) => failing.some(({ id }) => id === row.BackendId)));
@@ -110,44 +113,37 @@ function sureReplicas(step: Step, tablets: readonly TabletView[]): number[] {
   );
 }
 
+/** A disk that is nearly full may refuse a load (loads.md#what-the-kit-demands), so no disk of the backend may be. */
 function isSure(step: Step, backend: BackendView): boolean {
   const { name } = backend;
   return (
-    hasRoomForLoad(step, backend) &&
+    hasRoomOnEveryDisk(step, backend) &&
     couldStore(step, name) &&
     Faults.takesWrites(step.ledger, name) &&
     !step.ledger.publishStalls.has(name)
   );
 }
 
-/** A disk that is nearly full may refuse a load (loads.md#what-the-kit-demands), so no disk of the backend may be. */
-function hasRoomForLoad(step: Step, backend: BackendView): boolean {
-  const needed = Limits.mostBytes(step.ledger, step.before);
-  return Faults.disksOf(step.ledger, backend).every(
-    ({ freeBytes, totalBytes }) => freeBytes - needed > keptFree(step.profile, totalBytes),
-  );
+/** Why a load may fail. `needed` gives the replicas of each of its tablets that must store it. */
+export const mayFail = excuses<[step: Step, loading: Loading, needed: (tablet: TabletView) => number]>({
+  'the label was used before': ({ command, ledger }, { label }) => command.do === 'load' && ledger.labels.has(label),
+  'the load names no partition': (_, { partitions }) => partitions.length === 0,
+  'the cluster has changed since the load was written': ({ command, ledger }, { label }) =>
+    command.do === 'commitLoad' && ledger.inFlight.get(label)?.disturbed !== false,
+  'a disk is so full that it may refuse loads; free some space': (step, loading, needed) =>
+    lacksSure(loading, needed) && !step.before.backends.every((backend) => hasRoomOnEveryDisk(step, backend)),
+  'too few replicas are certain to store the load': (_, loading, needed) => lacksSure(loading, needed),
+  'the primary replica may have failed': mayFailWithPrimary,
+});
+
+function lacksSure({ before, sure }: Loading, needed: (tablet: TabletView) => number): boolean {
+  return before.some((tablet, nth) => (sure()[nth] ?? 0) < needed(tablet));
 }
 
-/** Why a load that has too few sure replicas is not judged. */
-export function whyUnsure(step: Step): string {
-  return step.before.backends.every((backend) => hasRoomForLoad(step, backend))
-    ? 'too few replicas are certain to store the load'
-    : 'a disk is so full that it may refuse loads; free some space';
-}
-
-/** Whether the load is one that has every reason to succeed but the number of its replicas. */
-export function isWellFormed(step: Step, loading: Loading): boolean {
-  if (step.command.do === 'load') return !step.ledger.labels.has(loading.label) && loading.partitions.length > 0;
-  return step.ledger.inFlight.get(loading.label)?.disturbed === false;
-}
-
-/** Judges a load that was answered as visible and wrote something. */
-export function judgeSuccess(step: Step, say: Say, judge: (loading: Loading) => void): void {
-  if (!isVisible(step.outcome)) return;
-  const loading = loadingOf(step);
-  if (loading === undefined || loading.before.length === 0) return;
-  say.exercised();
-  judge(loading);
+/** The load of the step, if it wrote something and was answered as visible. */
+export function visibleLoadOf(step: Step): Loading | undefined {
+  const loading = isVisible(step.outcome) ? loadingOf(step) : undefined;
+  return loading?.before.length === 0 ? undefined : loading;
 }
 
 /** The first load that was acknowledged as visible in the partition, but is not among those that were read there. */

@@ -41,16 +41,18 @@ function watchLosses(): Watcher {
   let quietSinceMs = 0;
   return (step, say) => {
     const { command, after } = step;
-    if (!Faults.isQuiet(command) || !Faults.areNone(step.ledger)) quietSinceMs = after.nowMs;
+    if (!Faults.areAbsent(step)) quietSinceMs = after.nowMs;
     for (const loss of lossesBy(step)) losses.set(loss.replicaId, loss);
     if (losses.size === 0) return;
-    const isOver = after.nowMs - quietSinceMs >= settleBoundMs(step);
+    const isOverdue = after.nowMs - quietSinceMs >= settleBoundMs(step);
     for (const [id, loss] of losses) {
-      if (!isUnnoticed(after, loss)) say.exercised();
-      else if (isOver) tell(say, after, loss);
-      else continue;
-      losses.delete(id);
+      const isNoticed = !isUnnoticed(after, loss);
+      if (isNoticed) say.exercised();
+      else if (isOverdue) tell(say, after, loss);
+      if (isNoticed || isOverdue) losses.delete(id);
     }
+    if (losses.size > 0 && command.do === 'advance' && !Faults.areNone(step.ledger))
+      say.skipped?.('a fault is in force');
   };
 }
 

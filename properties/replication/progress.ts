@@ -2,8 +2,10 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  excuses,
   Faults,
   implied,
+  Loads,
   type Property,
   type Say,
   type Step,
@@ -50,21 +52,25 @@ function watchRepairs(): Watcher {
   return (step, say) => {
     if (finished.size > 0 && !Faults.isQuiet(step.command)) finished.clear();
     for (const task of step.after.ended) {
-      const tablet = isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
+      const tablet = Tasks.isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
       if (tablet === undefined) continue;
       const key = `${task.TabletId} ${task.DestBe} ${task.VisibleVer}`;
       const repairs = (finished.get(key) ?? new Set()).add(task.Create);
       finished.set(key, repairs);
       say.exercised();
-      if (repairs.size > VAIN_REPAIRS && !isByProfile(step, tablet, task)) tellVain(step, say, tablet, task);
+      if (repairs.size > VAIN_REPAIRS && !mayRepairInVain(say, step, tablet, task)) tellVain(step, say, tablet, task);
     }
   };
 }
 
+const mayRepairInVain = excuses<[Step, TabletView, TaskRow]>({
+  'repairs cannot bring a committed load': stopsShortOfLoad,
+});
+
 /** Releases repair up to the visible version, and so in vain while a load waits (clones.md#incremental-and-full-clones). */
-function isByProfile(step: Step, tablet: TabletView, task: TaskRow): boolean {
-  const { profile, ledger, before } = step;
-  if (profile.repairsUpTo !== 'visible' || ![...ledger.waiting.values()].includes(tablet.table)) return false;
+function stopsShortOfLoad(step: Step, tablet: TabletView, task: TaskRow): boolean {
+  const { profile, before } = step;
+  if (profile.repairsUpTo !== 'visible' || !Loads.mayBecomeVisible(step, tablet.table)) return false;
   const was = Cluster.tabletWithId(before, tablet.tabletId);
   return was === undefined || !waitingBeside(step, was, task).some((row) => isOutOfRank(step, was, row, task));
 }
@@ -83,10 +89,6 @@ function isOutOfRank({ before, after }: Step, tablet: TabletView, waiting: Repli
     // After its repair a replica may lack nothing any more.
     return row.LastSuccessVersion <= row.LastFailedVersion || (nth > 0 && row.LastFailedVersion < 0);
   });
-}
-
-function isFinishedRepair(task: TaskRow): boolean {
-  return task.Type === 'REPAIR' && task.State === 'FINISHED' && task.SrcBe !== '-1' && task.DestBe !== '-1';
 }
 
 /** It is worse when another replica waits meanwhile. */
@@ -113,7 +115,7 @@ function watchTurns(): Watcher {
         task.Status === 'VERSION_INCOMPLETE' ? Cluster.tabletWithId(step.before, task.TabletId) : undefined;
       if (tablet === undefined) continue;
       passedOver.delete(keyOf(Tablets.rowOn(tablet, task.DestBe)));
-      for (const row of isFinishedRepair(task) ? waitingBeside(step, tablet, task) : []) {
+      for (const row of Tasks.isFinishedRepair(task) ? waitingBeside(step, tablet, task) : []) {
         // Releases take the replica that ranks first, however long another has waited.
         const isUnfair = step.profile.replicaBy !== 'rank' || isOutOfRank(step, tablet, row, task);
         const times = (passedOver.get(keyOf(row)) ?? 0) + Number(isUnfair);

@@ -4,9 +4,11 @@ import {
   Cluster,
   canBeWhole,
   convention,
+  excuses,
   Faults,
   implied,
   isPublished,
+  Loads,
   overtimeMs,
   type Property,
   type Say,
@@ -17,7 +19,7 @@ import {
   type Watcher,
   whileRepairing,
 } from '../judging/index.ts';
-import { couldStore, isVisible, loadingOf } from './loading.ts';
+import { type Contents, couldStore, loadingOf, visibleLoadOf } from './loading.ts';
 import { quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -40,8 +42,9 @@ export const publishingProperties: readonly Property[] = [
     occasions: ['query', 'readReplica'],
     on: ['query', 'readReplica'],
     judge: (step: Step, say: Say) => {
-      judgeOrder(step, say);
-      judgeWhole(step, say);
+      if (step.outcome.kind !== 'answered') return;
+      judgeOrder(step, say, step.outcome.contents);
+      judgeWhole(step, say, step.outcome.contents);
     },
   },
   {
@@ -90,13 +93,12 @@ export const publishingProperties: readonly Property[] = [
 ];
 
 /** A reader who finds a load finds every load that was committed before it. */
-function judgeOrder(step: Step, say: Say): void {
-  if (step.outcome.kind !== 'answered') return;
-  for (const { table, partition, bucket, loads } of step.outcome.contents) {
+function judgeOrder(step: Step, say: Say, contents: Contents): void {
+  for (const { table, partition, bucket, loads } of contents) {
     const committed = step.ledger.committed.get(Cluster.partitionKey(table, partition)) ?? [];
-    if (committed.length < 2) continue;
     const last = committed.findLastIndex((label) => loads.includes(label));
-    if (last < 1) continue;
+    const showsLaterLoad = last > 0;
+    if (!showsLaterLoad) continue;
     say.exercised();
     const skipped = committed.slice(0, last).find((label) => !loads.includes(label));
     if (skipped !== undefined) {
@@ -109,10 +111,9 @@ function judgeOrder(step: Step, say: Say): void {
 }
 
 /** A query that finds a waiting load in one tablet finds it in all that it wrote, whichever partition they belong to. */
-function judgeWhole({ outcome, ledger }: Step, say: Say): void {
-  if (outcome.kind !== 'answered') return;
+function judgeWhole({ ledger }: Step, say: Say, contents: Contents): void {
   for (const label of ledger.waiting.keys()) {
-    const written = outcome.contents.filter(({ table, partition }) =>
+    const written = contents.filter(({ table, partition }) =>
       ledger.committed.get(Cluster.partitionKey(table, partition))?.includes(label),
     );
     const without = written.find(({ loads }) => !loads.includes(label));
@@ -126,22 +127,29 @@ function judgeWhole({ outcome, ledger }: Step, say: Say): void {
 
 /** Only the replicas that were finished when the load was written can have its data. */
 function judgeLatecomers(step: Step, say: Say): void {
-  const { command, ledger, before, after } = step;
-  if (command.do !== 'commitLoad' || !isVisible(step.outcome) || after.nowMs !== before.nowMs) return;
-  const load = ledger.inFlight.get(command.load);
-  for (const tablet of loadingOf(step)?.after ?? []) {
-    for (const row of tablet.replicas) {
-      if (load === undefined || load.present.has(row.ReplicaId)) continue;
-      say.exercised();
-      if (Tablets.isComplete(row, tablet.visibleVersion)) {
-        const name = Cluster.backendName(after, row.BackendId);
-        say.violated(
-          'data that never came',
-          `the replica of ${Tablets.describe(tablet)} on ${name} came after ${command.load} was written, but counts as having it`,
-        );
-      }
-    }
+  const loading = visibleLoadOf(step);
+  const load = loading && step.ledger.inFlight.get(loading.label);
+  if (loading === undefined || load === undefined) return;
+  for (const tablet of loading.after) {
+    for (const row of tablet.replicas)
+      if (!load.present.has(row.ReplicaId)) judgeLatecomer(step, say, loading.label, tablet, row);
   }
+}
+
+function judgeLatecomer(
+  { before, after }: Step,
+  say: Say,
+  label: string,
+  tablet: TabletView,
+  row: ReplicaStatusRow,
+): void {
+  if (after.nowMs !== before.nowMs) return void say.skipped?.('it may have been repaired meanwhile');
+  say.exercised();
+  if (Tablets.isComplete(row, tablet.visibleVersion))
+    say.violated(
+      'data that never came',
+      `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, row.BackendId)} came after ${label} was written, but counts as having it`,
+    );
 }
 
 /** A load that waits to become visible, with the replicas that were not known to have missed it. */
@@ -178,24 +186,28 @@ function watchCommitted(canPublish: CanPublish): Watcher {
   return (step, say) => {
     firstVersion ??= step.after.tables[0]?.partitions[0]?.visibleVersion;
     note(step, waiting);
-    if (!Faults.isQuiet(step.command) || !Faults.areNone(step.ledger)) quietSinceMs = step.after.nowMs;
+    if (!Faults.areAbsent(step)) quietSinceMs = step.after.nowMs;
     extraMs = quietSinceMs === step.after.nowMs ? 0 : extraMs + overtimeMs(step, quietSinceMs);
     if (waiting.size === 0) return;
-    for (const [label, load] of waiting) {
-      if (!isOver(step, label, load, firstVersion ?? 1)) continue;
-      say.exercised();
-      waiting.delete(label);
-    }
-    if (step.after.nowMs - quietSinceMs < settleBoundMs(step) + extraMs) return;
-    quietSinceMs = step.after.nowMs;
-    judgeWaiting(step, say, waiting, canPublish);
+    dropEnded(step, say, waiting, firstVersion ?? 1);
+    const isOverdue = step.after.nowMs - quietSinceMs >= settleBoundMs(step) + extraMs;
+    if (isOverdue) {
+      quietSinceMs = step.after.nowMs;
+      judgeWaiting(step, say, waiting, canPublish);
+    } else if (waiting.size > 0 && step.command.do === 'advance' && !Faults.areNone(step.ledger))
+      say.skipped?.('a fault is in force');
   };
+}
+
+/** What has ended before its time was over has kept the promise. */
+function dropEnded(step: Step, say: Say, waiting: Map<string, Committed>, firstVersion: number): void {
+  for (const [label, load] of waiting)
+    if (hasEnded(step, label, load, firstVersion) && waiting.delete(label)) say.exercised();
 }
 
 function note(step: Step, waiting: Map<string, Committed>): void {
   const { outcome } = step;
-  if (outcome.kind !== 'loaded' || outcome.status !== 'COMMITTED') return;
-  const loading = loadingOf(step);
+  const loading = outcome.kind === 'loaded' && outcome.status === 'COMMITTED' ? loadingOf(step) : undefined;
   if (loading === undefined) return;
   const rows = Tablets.rowsOf(loading.after);
   const holders = rows.filter(
@@ -209,21 +221,25 @@ function note(step: Step, waiting: Map<string, Committed>): void {
 }
 
 /** Whether it has become visible in every partition, or its table is gone. */
-function isOver({ after, ledger }: Step, label: string, { table }: Committed, firstVersion: number): boolean {
+function hasEnded({ after, ledger }: Step, label: string, { table }: Committed, firstVersion: number): boolean {
   // The ledger gets the load of this step only afterwards, and that load cannot be over yet.
   return Cluster.table(after, table) === undefined || isPublished(after, ledger, label, table, firstVersion);
 }
 
 /** Loads of a table wait for each other, so each of them must be able to become visible. */
+const mayBeHeldUp = excuses<
+  [step: Step, table: string, waiting: ReadonlyMap<string, Committed>, canPublish: CanPublish]
+>({
+  'the outcome of a load is unknown': ({ ledger, after }, table, waiting) =>
+    Loads.waitingIn(ledger, table).some(
+      (label) => !waiting.has(label) && Loads.isUnpublished({ ledger, before: after }, label),
+    ),
+  'too few replicas can publish': (step, table, waiting, canPublish) =>
+    [...waiting.values()].some((load) => load.table === table && !isPublishable(step, load, canPublish)),
+});
 function judgeWaiting(step: Step, say: Say, waiting: ReadonlyMap<string, Committed>, canPublish: CanPublish): void {
   for (const [label, load] of waiting) {
-    const ofTable = [...step.ledger.waiting].filter(([, table]) => table === load.table).map(([other]) => other);
-    const isFollowed = ofTable.every((other) => waiting.has(other));
-    const others = [...waiting.values()].filter((other) => other.table === load.table);
-    if (!isFollowed || !others.every((other) => isPublishable(step, other, canPublish))) {
-      say.skipped?.(isFollowed ? 'too few replicas can publish' : 'the outcome of a load is unknown');
-      continue;
-    }
+    if (mayBeHeldUp(say, step, load.table, waiting, canPublish)) continue;
     say.exercised();
     say.violated(
       'never visible',

@@ -1,5 +1,5 @@
-import type { TaskRow } from '../../model/views/replication.ts';
-import { implied, type Property, type Say, Slots, type Step, Tasks } from '../judging/index.ts';
+import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
+import { excuses, implied, type Property, type Say, Slots, type Step, Tasks } from '../judging/index.ts';
 
 /** What purging the queue does to slots (R29; scheduler.md#purging-the-queue). */
 export const purgeProperties: readonly Property[] = [
@@ -17,17 +17,22 @@ export const purgeProperties: readonly Property[] = [
   },
 ];
 
+/** Why wrong books of a path are not the purge's fault. */
+const isOlderFault = excuses<[was: SlotsRow | undefined, used: number]>({
+  'the slots were not shown before': (was) => was === undefined,
+  'the slots did not add up before': (was, used) => was !== undefined && was.AvailSlots > was.TotalSlots - used,
+});
+
 function judgePurge(step: Step, say: Say): void {
   const { before, after } = step;
-  if (before.pending === after.pending || after.running.length === 0) return;
-  const purged = before.pending.find((task) => isPurged(step, task));
+  const mayMatter = before.pending !== after.pending && after.running.length > 0;
+  const purged = mayMatter ? before.pending.find((task) => isPurged(step, task)) : undefined;
   if (purged === undefined) return;
   const lasting = after.running.filter((task) => Tasks.sameIn(before.running, task) !== undefined);
   for (const path of after.slots) {
     const used = Slots.takersOf(path, lasting, step).length;
     const was = before.slots.find(({ BeId, PathHash }) => BeId === path.BeId && PathHash === path.PathHash);
-    // Books that were wrong before are not the purge's fault.
-    if (used === 0 || was === undefined || was.AvailSlots > was.TotalSlots - used) continue;
+    if (used === 0 || isOlderFault(say, was, used)) continue;
     say.exercised();
     if (path.AvailSlots <= path.TotalSlots - used) continue;
     say.violated(

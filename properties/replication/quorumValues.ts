@@ -1,8 +1,9 @@
-import type { PartitionView } from '../../adapters/adapter.ts';
+import type { PartitionView, TabletView } from '../../adapters/adapter.ts';
 import type { Command, CreateTable } from '../../model/scenario.ts';
 import {
   Cluster,
   convention,
+  excuses,
   Faults,
   roomsIn,
   type Say,
@@ -11,7 +12,7 @@ import {
   Tablets,
   type Watcher,
 } from '../judging/index.ts';
-import { isVisible, isWellFormed, loadingOf, mayFailWithPrimary } from './loading.ts';
+import { isVisible, type Loading, loadingOf, mayFail } from './loading.ts';
 import { quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -62,7 +63,7 @@ function watchCaseVariants(): Watcher {
       say.exercised();
       taken.add(step.command.do);
       judgeMeaning(step, say, variant.table, variant.text);
-    } else if (outcome.kind === 'refused' && isOtherwiseFine(step)) {
+    } else if (outcome.kind === 'refused' && !hasOtherReason(say, step)) {
       say.exercised();
       refused.add(step.command.do);
     }
@@ -79,6 +80,10 @@ function judgeMeaning(step: Step, say: Say, table: string, text: string): void {
   if (is !== undefined && is !== text.toUpperCase())
     say.violated('another quorum', `write_quorum "${text}" of ${table} was accepted as ${is}`);
 }
+
+const hasOtherReason = excuses<[Step]>({
+  'the statement may be refused for another reason': (step) => !isOtherwiseFine(step),
+});
 
 /** Whether nothing but the value can have been the reason of a refusal. */
 function isOtherwiseFine(step: Step): boolean {
@@ -120,26 +125,25 @@ function judgeOwnNumber(step: Step, say: Say): void {
   const loading = loadingOf(step);
   const table = loading === undefined ? undefined : Cluster.table(step.before, loading.table);
   if (loading === undefined || table === undefined) return;
-  const own = loading.before.map(
-    (tablet) =>
-      step.ledger.replicationNums.get(Cluster.partitionKey(tablet.table, tablet.partition)) ?? tablet.replicationNum,
-  );
-  if (own.every((number) => number === table.replicationNum)) return;
-  const quorums = own.map((number) => quorumOf(number, table.writeQuorum));
+  const own = (tablet: TabletView): number =>
+    step.ledger.replicationNums.get(Cluster.partitionKey(tablet.table, tablet.partition)) ?? tablet.replicationNum;
+  const hasOwnNumber = loading.before.some((tablet) => own(tablet) !== table.replicationNum);
+  if (hasOwnNumber) judgeLoad(step, say, loading, (tablet) => quorumOf(own(tablet), table.writeQuorum));
+}
+
+function judgeLoad(step: Step, say: Say, loading: Loading, needed: (tablet: TabletView) => number): void {
+  const { outcome } = step;
   say.exercised();
-  if (isVisible(step.outcome)) {
-    const short = loading.after.find((tablet, nth) => Tablets.completeRows(tablet).length < (quorums[nth] ?? 0));
-    if (short !== undefined)
-      say.violated(
-        'quorum of another number',
-        `the load succeeded with ${Tablets.completeRows(short).length} replicas of ${Tablets.describe(short)}`,
-      );
-    // A load that has failed with a backend says nothing about the number.
-  } else if (step.outcome.kind === 'refused' && isWellFormed(step, loading) && !mayFailWithPrimary(step, loading)) {
-    if (loading.sure().every((count, nth) => count >= (quorums[nth] ?? 0)))
-      say.violated(
-        'refused by another number',
-        `every tablet has a quorum of the replicas of its own partition, but: ${step.outcome.message}`,
-      );
-  }
+  if (outcome.kind === 'refused' && !mayFail(say, step, loading, needed))
+    say.violated(
+      'refused by another number',
+      `every tablet has a quorum of the replicas of its own partition, but: ${outcome.message}`,
+    );
+  const lacksQuorum = (tablet: TabletView): boolean => Tablets.completeRows(tablet).length < needed(tablet);
+  const short = isVisible(outcome) ? loading.after.find(lacksQuorum) : undefined;
+  if (short !== undefined)
+    say.violated(
+      'quorum of another number',
+      `the load succeeded with ${Tablets.completeRows(short).length} replicas of ${Tablets.describe(short)}`,
+    );
 }

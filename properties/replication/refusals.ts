@@ -1,7 +1,7 @@
 import { type Observation, showKinds, type TableView } from '../../adapters/adapter.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
-import { implied, type Property, type Say, type Step, Tasks } from '../judging/index.ts';
+import { excuses, implied, Loads, type Property, type Say, type Step, Tasks } from '../judging/index.ts';
 
 /** A commit that fails ends its load, so it is judged by WQ-6 alone. */
 const kinds: readonly CommandKind[] = [
@@ -61,11 +61,17 @@ export const refusalProperties: readonly Property[] = [
   },
 ];
 
-function judgeDefinitions({ command, outcome, before, after, ledger }: Step, say: Say): void {
+const mayChange = excuses<[step: Step, table: string]>({
+  'a committed load may become visible': Loads.mayBecomeVisible,
+});
+
+function judgeDefinitions(step: Step, say: Say): void {
+  const { command, outcome, before, after } = step;
   if (outcome.kind !== 'refused') return;
-  if (ledger.waiting.size > 0) return void say.skipped?.('a committed load may become visible');
   say.exercised();
-  const changed = after.tables.find((table, nth) => !isSame(table, before.tables[nth]));
+  const changed = after.tables.find(
+    (table, nth) => !isSame(table, before.tables[nth]) && !mayChange(say, step, table.name),
+  );
   if (before.tables.length !== after.tables.length || changed !== undefined)
     say.violated(
       'refused with effect',

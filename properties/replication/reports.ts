@@ -6,6 +6,8 @@ import {
   type Say,
   type Step,
   Tablets,
+  Tasks,
+  Twins,
   taskMapsByType,
   type Watcher,
 } from '../judging/index.ts';
@@ -31,14 +33,17 @@ export const reportProperties: readonly Property[] = [
 /** Tasks that have ended, and the replicas that there were of each tablet whose clone may be reported once more. */
 function watchReports(): Watcher {
   let ended = taskMapsByType<true>();
+  const twins = new Twins();
   return (step, say) => {
     const { after, command, ledger } = step;
     if (command.do === 'changeLeader') ended = taskMapsByType();
+    if (!Tasks.areUnchanged(step)) twins.note(after);
     for (const task of after.ended) {
-      if (ended(task.Type).put(task, true) === true)
+      if (ended(task.Type).put(task, true) === true && !twins.excuse(say, task))
         say.violated('ended twice', `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`);
     }
-    if (ledger.repeatReports.size === 0 || command.do !== 'advance') return;
+    const mayRepeatReports = ledger.repeatReports.size > 0 && command.do === 'advance';
+    if (!mayRepeatReports) return;
     if (after.ended.some((task) => task.State === 'FINISHED')) say.exercised();
     for (const index of after.touched) judgeTablet(step, say, index);
   };
@@ -50,7 +55,8 @@ function judgeTablet(step: Step, say: Say, index: number): void {
   const double = after.replicas.find((row) => Tablets.rowOn(after, row.BackendId) !== row);
   if (double !== undefined)
     say.violated('replica added twice', `${Tablets.describe(after)} has two replicas on backend ${double.BackendId}`);
-  if (before === undefined || before.visibleVersion !== after.visibleVersion) return;
+  if (before === undefined) return;
+  if (before.visibleVersion !== after.visibleVersion) return void say.skipped?.('a load became visible meanwhile');
   const fallen = after.replicas.find((row) => {
     const was = Tablets.rowWithId(before, row.ReplicaId);
     return was !== undefined && Tablets.isComplete(was, before.visibleVersion) && row.Version < was.Version;

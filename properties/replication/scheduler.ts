@@ -1,3 +1,4 @@
+import type { TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
@@ -5,6 +6,7 @@ import {
   convention,
   declarable,
   everySecond,
+  excuses,
   implied,
   Limits,
   type Property,
@@ -14,6 +16,7 @@ import {
   stated,
   Tablets,
   Tasks,
+  Twins,
   taskMapsByType,
   type Watcher,
   whileRepairing,
@@ -190,7 +193,7 @@ export const schedulerProperties: readonly Property[] = [
 
 const clonesIn = memoizedLatest((step: Step): readonly TaskRow[] => {
   const { running, ended } = step.after;
-  return [...running, ...ended].filter((task) => task.SrcBe !== '-1' && task.DestBe !== '-1' && hasRun(task));
+  return [...running, ...ended].filter((task) => Tasks.hasEnds(task) && hasRun(task));
 });
 
 /** A move has its ends before it starts, so one that was cancelled may never have run. */
@@ -229,13 +232,16 @@ function judgeTaskLists(step: Step, say: Say): void {
 function watchTaskStates(): Watcher {
   let states = taskMapsByType<string>();
   const hasNews = Tasks.newsDetector();
+  const twins = new Twins();
   return ({ command, after }, say) => {
     // Tasks are in the memory of the leader alone, so a new one begins without them.
     const isAnew = command.do === 'changeLeader';
     if (isAnew) states = taskMapsByType();
     if (!hasNews(after) && !isAnew) return;
+    twins.note(after);
     for (const tasks of [after.ended, after.pending, after.running]) {
       for (const task of tasks) {
+        if (twins.excuse(say, task)) continue;
         const was = states(task.Type).put(task, task.State);
         if (was !== task.State) judgeNewState(say, task, was);
         else if (isEnded(was) && after.ended.includes(task)) revived(say, task, was);
@@ -259,11 +265,13 @@ function revived(say: Say, task: TaskRow, was: string): void {
   say.violated('ended task revived', `the task of tablet ${task.TabletId} had ended ${was} and is ${task.State} now`);
 }
 
+const lacksTimeout = excuses<[TaskRow]>({ 'the task shows no timeout': ({ Timeout }) => Timeout < 0 });
+
 /** A clone is given up in the first round after its timeout. */
 function judgeTimeout(step: Step, say: Say): void {
   for (const task of step.after.ended) judgeTimedOut(step, say, task);
   for (const task of step.after.running) {
-    if (task.Timeout < 0) continue;
+    if (lacksTimeout(say, task)) continue;
     say.exercised();
     const timeoutMs = Limits.timeoutMsOf(step, task);
     const ranMs = step.after.nowMs - (task.LstSched ?? step.after.nowMs);
@@ -278,7 +286,8 @@ function judgeTimeout(step: Step, say: Say): void {
 
 /** A clone that is said to have timed out has had its time. */
 function judgeTimedOut(step: Step, say: Say, task: TaskRow): void {
-  if (task.State !== 'TIMEOUT' || task.Finished === null || task.LstSched === null || task.Timeout < 0) return;
+  if (task.State !== 'TIMEOUT' || lacksTimeout(say, task)) return;
+  if (task.Finished === null || task.LstSched === null) return void say.skipped?.('the task does not show when it ran');
   say.exercised();
   const ranMs = task.Finished - task.LstSched;
   const timeoutMs = timeoutOf(step, task);
@@ -293,17 +302,23 @@ function timeoutOf({ profile }: Step, task: TaskRow): number {
   return profile.timeoutUnit === 'second' ? task.Timeout * 1000 : task.Timeout;
 }
 
+/** Why the source may have been another, or otherwise, than either look shows. */
+const mayHaveBeenFit = excuses<[step: Step, task: TaskRow, before: TabletView, after: TabletView]>({
+  'a load became visible meanwhile': (_step, _task, before, after) => before.visibleVersion !== after.visibleVersion,
+  'no look shows the source': (_, { SrcBe }, before, after) =>
+    (Tablets.rowOn(before, SrcBe) ?? Tablets.rowOn(after, SrcBe)) === undefined,
+  'the source has changed meanwhile': (step, task, before, after) =>
+    Tablets.rowOn(before, task.SrcBe)?.ReplicaId !== Tablets.rowOn(after, task.SrcBe)?.ReplicaId ||
+    wasRepaired(step, task),
+});
+
 /** A source that is lagging now may have been complete then, so both moments must speak against it. */
 function judgeSource(step: Step, say: Say, task: TaskRow): void {
   const before = Cluster.tabletWithId(step.before, task.TabletId);
   const after = Cluster.tabletWithId(step.after, task.TabletId);
-  if (before === undefined || after === undefined) return;
-  if (before.visibleVersion !== after.visibleVersion) return void say.skipped?.('a load became visible meanwhile');
+  if (before === undefined || after === undefined || mayHaveBeenFit(say, step, task, before, after)) return;
   const was = Tablets.rowOn(before, task.SrcBe);
   const is = Tablets.rowOn(after, task.SrcBe);
-  if (was === undefined && is === undefined) return;
-  if (was?.ReplicaId !== is?.ReplicaId || wasRepaired(step, task))
-    return void say.skipped?.('the source has changed meanwhile');
   say.exercised();
   const rows = [was, is].filter((row) => row !== undefined);
   if (!rows.some((row) => Tablets.isComplete(row, task.VisibleVer)))

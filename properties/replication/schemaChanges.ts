@@ -21,7 +21,9 @@ export const schemaChangeProperties: readonly Property[] = [
 
 function judgeDuringChange(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);
-  if (tablet === undefined || step.command.do !== 'advance' || !step.ledger.altering.has(tablet.table)) return;
+  const isDuringChange =
+    tablet !== undefined && step.command.do === 'advance' && step.ledger.altering.has(tablet.table);
+  if (!isDuringChange) return;
   say.exercised();
   if (task.Type === 'BALANCE' || task.Status !== 'VERSION_INCOMPLETE')
     say.violated(

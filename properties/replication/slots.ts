@@ -1,5 +1,5 @@
 import type { SlotsRow } from '../../model/views/replication.ts';
-import { implied, type Property, type Say, Slots, type Step, stated } from '../judging/index.ts';
+import { excuses, implied, Limits, type Property, type Say, Slots, type Step, stated } from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'], form: 'always', of: 'tasks' } as const;
 
@@ -53,10 +53,12 @@ function onEachPath(judge: (step: Step, say: Say, path: SlotsRow, used: number) 
 }
 
 /** Lowering the number of slots ends nothing that runs, so more may run for a while. */
+const mayRunMore = excuses<[Step]>({
+  'the number of slots was just lowered': ({ ledger, command }) =>
+    ledger.slotsLowered || Limits.slotsSetBy(command) !== undefined,
+});
 function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
-  if (step.ledger.slotsLowered || step.command.do === 'setConfig')
-    return void say.skipped?.('the number of slots was just lowered');
-  if (used > path.TotalSlots)
+  if (used > path.TotalSlots && !mayRunMore(say, step))
     say.violated(
       Slots.kindOn(step, path, 'too many clones'),
       `${used} clones use ${Slots.pathName(path)}, which has ${path.TotalSlots} slots`,
@@ -64,12 +66,10 @@ function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
 }
 
 function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
+  const free = path.TotalSlots - used;
   // Where more clones run than a lowered number allows, the free slots may be shown as none.
-  if (
-    path.AvailSlots === path.TotalSlots - used ||
-    (path.AvailSlots === 0 && step.ledger.slotsLowered && used > path.TotalSlots)
-  )
-    return;
+  const addsUp = path.AvailSlots === free || (path.AvailSlots === 0 && free < 0 && step.ledger.slotsLowered);
+  if (addsUp) return;
   say.violated(
     Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),
     `${Slots.pathName(path)}: ${path.TotalSlots} slots, ${used} clones, but ${path.AvailSlots} free`,
@@ -83,11 +83,13 @@ const ends = [
 ];
 
 function judgeEnds(step: Step, say: Say): void {
-  for (const task of step.after.running) {
-    if (!Slots.areListedFor(step.profile, task)) continue;
+  for (const task of step.after.running.filter((each) => Slots.areListedFor(step.profile, each))) {
     for (const { end, isEnd } of ends) {
       const path = step.after.slots.find((candidate) => isEnd(task, candidate));
-      if (path === undefined) continue;
+      if (path === undefined) {
+        say.skipped?.('the slots of the path are not shown');
+        continue;
+      }
       say.exercised();
       if (path.AvailSlots >= path.TotalSlots)
         say.violated(
@@ -99,8 +101,9 @@ function judgeEnds(step: Step, say: Say): void {
 }
 
 function judgeIdle(step: Step, say: Say): void {
-  if (step.after.running.some((task) => Slots.areListedFor(step.profile, task))) return;
-  if (step.before.running.length === 0 && step.after.ended.length === 0) return;
+  const hadTasks = step.before.running.length + step.after.ended.length > 0;
+  const hasBecomeIdle = hadTasks && !step.after.running.some((task) => Slots.areListedFor(step.profile, task));
+  if (!hasBecomeIdle) return;
   say.exercised();
   for (const held of step.after.slots) {
     if (held.AvailSlots === held.TotalSlots) continue;

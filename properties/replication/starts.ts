@@ -1,5 +1,15 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { convention, implied, type Property, type Say, Slots, type Step, Tablets, Tasks } from '../judging/index.ts';
+import {
+  convention,
+  excuses,
+  implied,
+  type Property,
+  type Say,
+  Slots,
+  type Step,
+  Tablets,
+  Tasks,
+} from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 
@@ -36,17 +46,27 @@ export const startProperties: readonly Property[] = [
     judge: (step, say) =>
       judgeRivals(step, say, (waiting, started) => {
         const priorities = [waiting.task, waiting.was, ...started].map(({ DynmPrio }) => DynmPrio);
-        const [rival, before] = started;
-        // After the first round of the step it is unknown which task was visited when.
-        const isFirstRound = step.isRunning
-          ? rival?.FailedSched === before?.FailedSched
-          : (rival?.LstSched ?? 0) - step.before.nowMs <= step.profile.schedulerIntervalMs &&
-            !hadExtraRound(step, waiting);
-        const isLonger = before !== undefined && visitedMs(waiting.was) < visitedMs(before);
-        return isFirstRound && isLonger && new Set(priorities).size === 1 ? 'later one first' : undefined;
+        const isOvertaken = new Set(priorities).size === 1 && visitedMs(waiting.was) < visitedMs(started[1]);
+        return isOvertaken && !mayHaveSwapped(say, step, waiting, started) ? 'later one first' : undefined;
       }),
   },
 ];
+
+/** A task that was started while another one waited: as it runs, and as it waited. */
+type Rival = readonly [is: TaskRow, was: TaskRow];
+
+/** After the first round of the step it is unknown which task was visited when. */
+const mayHaveSwapped = excuses<[Step, Slots.WaitingRepair, Rival]>({
+  'the tasks may have been visited meanwhile': (step, waiting, [is, was]) =>
+    step.isRunning === true
+      ? is.FailedSched !== was.FailedSched
+      : (is.LstSched ?? 0) - step.before.nowMs > step.profile.schedulerIntervalMs || hadExtraRound(step, waiting),
+});
+
+const mayHaveLackedSource = excuses<[Step, Slots.WaitingRepair, TaskRow]>({
+  'the waiting task may have had no source with a free slot': (step, { sources }, { LstSched }) =>
+    !sources.some((source) => hadSlot(step, source, LstSched)),
+});
 
 /** Whether a task was tried more often than the profile has rounds. One of these tries may have put it behind its rival. */
 function hadExtraRound({ before, profile }: Step, { task, was }: Slots.WaitingRepair): boolean {
@@ -61,24 +81,22 @@ function visitedMs({ LstVisit }: TaskRow): number {
 /**
  * Tasks that were started while another one waited for the same path, and waits for it still: that had a free slot then.
  *
- * @param isUnfair the kind of injustice towards the waiting task; the other is given as it runs and as it waited.
+ * @param isUnfair the kind of injustice towards the waiting task.
  */
 function judgeRivals(
   step: Step,
   say: Say,
-  isUnfair: (waiting: Slots.WaitingRepair, started: readonly TaskRow[]) => string | undefined,
+  isUnfair: (waiting: Slots.WaitingRepair, started: Rival) => string | undefined,
 ): void {
   const { before, after } = step;
-  if (after.pending.length === 0 || after.running.length + after.ended.length === 0) return;
-  const started = [...after.running, ...after.ended].filter(
+  const started = (after.pending.length === 0 ? [] : [...after.running, ...after.ended]).filter(
     (task) => mayHaveStarted(step, task) && Slots.areListedFor(step.profile, task),
   );
-  if (started.length === 0) return;
-  for (const waiting of Slots.waitedFor(step)) {
+  for (const waiting of started.length === 0 ? [] : Slots.waitedFor(step)) {
     for (const rival of started) {
       const was = Tasks.sameIn(before.pending, rival);
-      if (was === undefined || !Slots.areUsedBy(rival, waiting.destination.is)) continue;
-      if (!waiting.sources.some((source) => hadSlot(step, source, rival.LstSched))) continue;
+      const tookItsSlot = was !== undefined && Slots.areUsedBy(rival, waiting.destination.is);
+      if (!tookItsSlot || mayHaveLackedSource(say, step, waiting, rival)) continue;
       say.exercised();
       const kind = isUnfair(waiting, [rival, was]);
       if (kind !== undefined)

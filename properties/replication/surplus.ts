@@ -2,7 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, declarable, Faults, implied, Limits, Tablets } from '../judging/index.ts';
+import { Cluster, declarable, excuses, Faults, implied, Limits, Loads, Tablets } from '../judging/index.ts';
 
 /** Rounds of the checker: two to queue the removal, two for the loads that are open then, two to try again, and two to spare. */
 const ROUNDS = 8;
@@ -42,7 +42,8 @@ function watchSurplus(): Watcher {
     const { command, before, after } = step;
     if (command.do === 'beginLoad' && step.outcome.kind === 'done') begunMs.set(command.load, after.nowMs);
     if (before.nowMs === after.nowMs && isLoadOrQuiet(command)) return;
-    if (isSteady(step, begunMs)) surpluses = follow(step, say, surpluses);
+    const isUnderLoad = step.ledger.inFlight.size > 0 && isLoadOrQuiet(command);
+    if (isUnderLoad && !mayPutOffRemovals(say, step, begunMs)) surpluses = follow(step, say, surpluses);
     else if (surpluses.size > 0) surpluses.clear();
   };
 }
@@ -51,15 +52,13 @@ function isLoadOrQuiet(command: Command): boolean {
   return Faults.isQuiet(command) || ['load', 'beginLoad', 'commitLoad', 'abortLoad'].includes(command.do);
 }
 
-/** Whether nothing happens but loads, of which some is open and none for longer than a round of the checker. */
-function isSteady({ command, ledger, after, profile }: Step, begunMs: ReadonlyMap<string, number>): boolean {
-  if (ledger.inFlight.size === 0 || ledger.waiting.size > 0) return false;
-  if (!isLoadOrQuiet(command) || !Faults.areNone(ledger)) return false;
-  if (Limits.queue(ledger, profile) < Cluster.mostTablets(after)) return false;
-  return [...ledger.inFlight.keys()].every(
-    (label) => after.nowMs - (begunMs.get(label) ?? 0) <= profile.checkerIntervalMs,
-  );
-}
+const mayPutOffRemovals = excuses<[step: Step, begunMs: ReadonlyMap<string, number>]>({
+  'a fault is in force': ({ ledger }) => !Faults.areNone(ledger),
+  'a committed load may become visible': (step) => Loads.mayBecomeVisible(step),
+  'the queue may be full': Limits.mayBeFull,
+  'a load is open for longer than a round of the checker': ({ ledger, after, profile }, begunMs) =>
+    [...ledger.inFlight.keys()].some((label) => after.nowMs - (begunMs.get(label) ?? 0) > profile.checkerIntervalMs),
+});
 
 function follow(step: Step, say: Say, known: ReadonlyMap<number, Surplus>): Map<number, Surplus> {
   const { before, after, profile } = step;

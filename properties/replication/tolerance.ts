@@ -4,7 +4,10 @@ import {
   Cluster,
   convention,
   declarable,
+  excuses,
   Faults,
+  Limits,
+  Loads,
   type Property,
   type Say,
   type Step,
@@ -44,16 +47,16 @@ interface Silence {
   readonly tabletIds: Set<string>;
 }
 
-/** Only the first crash of a run is followed: after a restart nobody knows when a backend was last heard. */
+/** A silence is followed until anything else happens to a backend or to the cluster. */
 function watchSilence(): Watcher {
   let silence: Silence | undefined;
-  let hasCrashed = false;
+  let lastDownMs = Number.NEGATIVE_INFINITY;
   return (step, say) => {
-    const { command } = step;
-    if (command.do === 'crashBackend' && !hasCrashed) {
-      hasCrashed = true;
-      silence = silenceOf(step, command.backend, say);
-    } else if (!concernsOneTable(command) && !Faults.isQuiet(command)) silence = undefined;
+    const { command, outcome, ledger, after } = step;
+    if (command.do === 'crashBackend' && outcome.kind === 'done')
+      silence = mayReplaceSooner(say, step, lastDownMs) ? undefined : silenceOf(step, command.backend);
+    else if (!concernsOneTable(command) && !Faults.isQuiet(command)) silence = undefined;
+    if (ledger.crashed.size > 0 || command.do === 'crashBackend') lastDownMs = after.nowMs;
     if (silence !== undefined && silence.tabletIds.size > 0) judgeSilence(step, say, silence);
   };
 }
@@ -62,13 +65,7 @@ function concernsOneTable(command: Command): boolean {
   return 'table' in command && !('backend' in command);
 }
 
-function silenceOf({ before, ledger, profile, outcome }: Step, backend: string, say: Say): Silence | undefined {
-  if (outcome.kind !== 'done') return undefined;
-  const doubt = doubtOf({ ledger, profile });
-  if (doubt !== undefined) {
-    say.skipped?.(doubt);
-    return undefined;
-  }
+function silenceOf({ before, ledger }: Step, backend: string): Silence {
   const id = Cluster.backendNamed(before, backend)?.id ?? '';
   const sound = Cluster.allTablets(before).filter(
     (tablet) =>
@@ -81,12 +78,14 @@ function silenceOf({ before, ledger, profile, outcome }: Step, backend: string, 
 }
 
 /** Why a repair after this crash could be right. */
-function doubtOf({ ledger, profile }: Pick<Step, 'ledger' | 'profile'>): string | undefined {
-  if (surelyToleratedMs(profile) <= 0) return 'the tolerance is no longer than it takes to notice a crash';
-  if (ledger.config.has('tablet_sched_be_down_tolerate_time_s')) return 'the tolerance was changed';
-  const isCalm = Faults.areNone(ledger) && ledger.inFlight.size + ledger.waiting.size === 0;
-  return isCalm ? undefined : 'other faults or open loads at the crash';
-}
+const mayReplaceSooner = excuses<[step: Step, lastDownMs: number]>({
+  'the tolerance is no longer than it takes to notice a crash': ({ profile }) => surelyToleratedMs(profile) <= 0,
+  'the tolerance was changed': ({ ledger }) => ledger.config.has('tablet_sched_be_down_tolerate_time_s'),
+  'a fault is in force': ({ ledger }) => !Faults.areNone(ledger),
+  'a load is unfinished': Loads.areUnfinished,
+  'a backend may not have been heard since its restart': (step, lastDownMs) =>
+    step.before.nowMs - lastDownMs <= Limits.startMs(step),
+});
 
 /** The tolerance counts from the last heartbeat, which came before the crash. */
 function surelyToleratedMs({ backendDownToleranceMs, heartbeatIntervalMs }: Step['profile']): number {
@@ -102,7 +101,8 @@ function judgeSilence(step: Step, say: Say, { backend, sinceMs, tabletIds }: Sil
   const tasks = Tasks.allIn(after).filter(({ TabletId }) => tabletIds.has(TabletId));
   // So does a move.
   for (const { Type, TabletId } of tasks) if (Type === 'BALANCE') tabletIds.delete(TabletId);
-  if (tabletIds.size === 0 || Cluster.backendNamed(after, backend)?.alive !== false) return;
+  const isSilent = Cluster.backendNamed(after, backend)?.alive === false;
+  if (tabletIds.size === 0 || !isSilent) return;
   if (after.nowMs - sinceMs > HEARTBEATS * profile.heartbeatIntervalMs + profile.checkerIntervalMs) say.exercised();
   const silentMs = ({ Create }: TaskRow): number => (Create ?? Number.POSITIVE_INFINITY) + PRECISION_MS - sinceMs;
   const early = tasks.find(

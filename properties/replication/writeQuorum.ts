@@ -1,9 +1,11 @@
-import type { TabletView, TableView } from '../../adapters/adapter.ts';
+import type { PartitionView, TabletView, TableView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import {
   Cluster,
   convention,
+  excuses,
   implied,
+  Loads,
   type Say,
   type Step,
   stated,
@@ -11,17 +13,16 @@ import {
   Tablets,
 } from '../judging/index.ts';
 import {
+  type Contents,
   couldStore,
   isVisible,
-  isWellFormed,
-  judgeSuccess,
   type Loading,
   loadingOf,
   markedSinceWritten,
-  mayFailWithPrimary,
+  mayFail,
   mayHaveStored,
   targetOf,
-  whyUnsure,
+  visibleLoadOf,
   withoutGap,
   writableReplicas,
 } from './loading.ts';
@@ -46,7 +47,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     },
     form: 'outcome',
     on: loadKinds,
-    judge: (step, say) => judgeSuccess(step, say, (loading) => judgeQuorum(step, say, loading)),
+    judge: judgeQuorum,
   },
   {
     ...described,
@@ -65,7 +66,10 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     },
     form: 'outcome',
     on: ['load', 'commitLoad', 'query', 'readReplica'],
-    judge: judgeFailedLoad,
+    judge: (step, say) => {
+      if (step.outcome.kind === 'answered') judgeGhosts(step, say, step.outcome.contents);
+      else if (step.outcome.kind === 'refused') judgeFailedLoad(step, say);
+    },
   },
   {
     ...described,
@@ -105,15 +109,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     basis: convention('OlapTableTxnStateListener', 'a replica that has missed a version does not count at a commit'),
     form: 'outcome',
     on: loadKinds,
-    judge: (step, say) =>
-      judgeSuccess(step, say, ({ quorumOf, before }) => {
-        const short = before.find((tablet) => withoutGap(step, tablet) < quorumOf(tablet));
-        if (short === undefined) return;
-        say.violated(
-          'gap counted',
-          `the load succeeded, but only ${withoutGap(step, short)} of ${quorumOf(short)} replicas of ${Tablets.describe(short)} held every earlier version`,
-        );
-      }),
+    judge: judgeGaps,
   },
   {
     ...described,
@@ -125,11 +121,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     on: loadKinds,
     judge: (step, say) => {
       const loading = loadingOf(step);
-      if (loading === undefined || !isWellFormed(step, loading)) return;
-      const sure = loading.sure();
-      if (!loading.before.every((tablet, nth) => (sure[nth] ?? 0) >= loading.quorumOf(tablet)))
-        return void say.skipped?.(whyUnsure(step));
-      if (mayFailWithPrimary(step, loading)) return void say.skipped?.('the primary replica may have failed');
+      if (loading === undefined || mayFail(say, step, loading, loading.quorumOf)) return;
       say.exercised();
       if (step.outcome.kind === 'refused')
         say.violated(
@@ -173,7 +165,23 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   },
 ];
 
-function judgeQuorum(step: Step, say: Say, { quorumOf, before, after }: Loading): void {
+function judgeGaps(step: Step, say: Say): void {
+  const loading = visibleLoadOf(step);
+  if (loading === undefined) return;
+  say.exercised();
+  const short = loading.before.find((tablet) => withoutGap(step, tablet) < loading.quorumOf(tablet));
+  if (short !== undefined)
+    say.violated(
+      'gap counted',
+      `the load succeeded, but only ${withoutGap(step, short)} of ${loading.quorumOf(short)} replicas of ${Tablets.describe(short)} held every earlier version`,
+    );
+}
+
+function judgeQuorum(step: Step, say: Say): void {
+  const loading = visibleLoadOf(step);
+  if (loading === undefined) return;
+  say.exercised();
+  const { quorumOf, before, after } = loading;
   for (const [nth, tablet] of after.entries()) {
     const holding = Tablets.completeRows(tablet).length;
     const needed = quorumOf(tablet) - markedSinceWritten(step, before[nth]).length;
@@ -186,18 +194,16 @@ function judgeQuorum(step: Step, say: Say, { quorumOf, before, after }: Loading)
   }
 }
 
-function judgeFailedLoad(step: Step, say: Say): void {
-  if (step.outcome.kind === 'answered') {
-    if (step.ledger.failed.size === 0) return;
-    say.exercised();
-    for (const content of step.outcome.contents) {
-      const ghost = content.loads.find((load) => step.ledger.failed.has(load));
-      if (ghost !== undefined)
-        say.violated('failed load is read', `a query returned rows of ${ghost}, which had failed`);
-    }
-    return;
+function judgeGhosts({ ledger: { failed } }: Step, say: Say, contents: Contents): void {
+  if (failed.size === 0) return;
+  say.exercised();
+  for (const { loads } of contents) {
+    const ghost = loads.find((load) => failed.has(load));
+    if (ghost !== undefined) say.violated('failed load is read', `a query returned rows of ${ghost}, which had failed`);
   }
-  if (step.outcome.kind !== 'refused') return;
+}
+
+function judgeFailedLoad(step: Step, say: Say): void {
   const loading = loadingOf(step);
   if (loading === undefined) return;
   say.exercised();
@@ -210,8 +216,7 @@ function judgeFailedLoad(step: Step, say: Say): void {
 }
 
 function judgeMissedReplicas(step: Step, say: Say): void {
-  if (!isVisible(step.outcome)) return;
-  const loading = loadingOf(step);
+  const loading = visibleLoadOf(step);
   if (loading === undefined) return;
   for (const [nth, tablet] of loading.before.entries()) {
     const after = loading.after[nth];
@@ -252,43 +257,40 @@ function judgeTableVersions(
 ): void {
   for (const { name, first, visibleVersion } of table.partitions) {
     const was = earlier?.partitions.find((other) => other.name === name && other.first === first);
-    if (was === undefined) continue;
-    say.exercised();
-    judgePartition(step, say, loading, `${table.name}.${name}`, was.visibleVersion, visibleVersion);
+    const wrote = loading?.table === table.name && loading.partitions.includes(name);
+    if (was !== undefined) judgePartition(step, say, table.name, was, visibleVersion, wrote);
   }
 }
 
-function judgePartition(
-  step: Step,
-  say: Say,
-  loading: { table: string; partitions: readonly string[] } | undefined,
-  name: string,
-  was: number,
-  is: number,
-): void {
-  if (is < was) {
-    say.violated('version fell', `the visible version of ${name} fell from ${was} to ${is}`);
-    return;
-  }
-  const wrote = loading?.partitions.some((partition) => `${loading.table}.${partition}` === name) === true;
-  if (step.ledger.waiting.size > 0 || step.outcome.kind === 'indefinite')
-    return void say.skipped?.('a committed load may become visible');
-  if (is !== was + (wrote ? 1 : 0)) {
+/** Why a version may rise without a load that was answered as visible. */
+const mayRise = excuses<[step: Step, table: string]>({
+  'the outcome of a load is unknown': ({ outcome }) => outcome.kind === 'indefinite',
+  'a committed load may become visible': Loads.mayBecomeVisible,
+});
+
+function judgePartition(step: Step, say: Say, table: string, earlier: PartitionView, is: number, wrote: boolean): void {
+  const { name, visibleVersion: was } = earlier;
+  say.exercised();
+  if (is < was) say.violated('version fell', `the visible version of ${table}.${name} fell from ${was} to ${is}`);
+  else if (is !== was + Number(wrote) && !mayRise(say, step, table)) {
     const expected = wrote ? 'one load became visible' : 'no load wrote to it';
-    say.violated('version skipped', `the visible version of ${name} went from ${was} to ${is}, but ${expected}`);
+    say.violated(
+      'version skipped',
+      `the visible version of ${table}.${name} went from ${was} to ${is}, but ${expected}`,
+    );
   }
 }
 
 function judgeTooFewReplicas(step: Step, say: Say): void {
   const loading = loadingOf(step);
-  if (loading === undefined || step.ledger.labels.has(loading.label)) return;
-  const short = loading.before.filter((tablet) => writableReplicas(step, tablet) < loading.quorumOf(tablet));
-  if (short.length === 0) return;
+  const short = loading?.before.find((tablet) => writableReplicas(step, tablet) < loading.quorumOf(tablet));
+  if (loading === undefined || short === undefined) return;
+  if (step.ledger.labels.has(loading.label)) return void say.skipped?.('the label was used before');
   say.exercised();
   if (step.outcome.kind === 'loaded') {
     say.violated(
       'loaded below quorum',
-      `the load succeeded, but fewer replicas of ${named(short)} than the quorum can be written`,
+      `the load succeeded, but fewer replicas of ${Tablets.describe(short)} than the quorum can be written`,
     );
   } else if (step.outcome.kind === 'refused') {
     const { message } = step.outcome;
@@ -320,16 +322,7 @@ function judgeUnknownQuorum(step: Step, say: Say): void {
 
 function judgeSingleFailure(step: Step, say: Say): void {
   const loading = loadingOf(step);
-  if (loading === undefined) return;
-  const needsTwoOfThree =
-    Cluster.table(step.before, loading.table)?.writeQuorum === 'MAJORITY' &&
-    loading.before.every((tablet) => tablet.replicationNum === 3);
-  if (!needsTwoOfThree || !isWellFormed(step, loading)) return;
-  const sure = loading.sure();
-  const hasFailure = sure.some((count) => count !== 3);
-  if (!hasFailure) return;
-  if (sure.some((count) => count < 2)) return void say.skipped?.(whyUnsure(step));
-  if (mayFailWithPrimary(step, loading)) return void say.skipped?.('the primary replica may have failed');
+  if (loading === undefined || !meetsFailureAmongThree(step, loading) || mayFail(say, step, loading, () => 2)) return;
   say.exercised();
   if (step.outcome.kind === 'refused')
     say.violated(
@@ -338,8 +331,11 @@ function judgeSingleFailure(step: Step, say: Say): void {
     );
 }
 
-/** The first of these tablets, for a message. */
-function named(tablets: readonly TabletView[]): string {
-  const [first] = tablets;
-  return first === undefined ? 'a tablet' : Tablets.describe(first);
+/** Whether the load needs two of three replicas, and not all three of some tablet are certain to store it. */
+function meetsFailureAmongThree({ before }: Step, loading: Loading): boolean {
+  return (
+    Cluster.table(before, loading.table)?.writeQuorum === 'MAJORITY' &&
+    loading.before.every((tablet) => tablet.replicationNum === 3) &&
+    loading.sure().some((count) => count !== 3)
+  );
 }

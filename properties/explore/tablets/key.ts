@@ -229,7 +229,13 @@ export const stateExceptions: { readonly [Field in keyof Model.State]?: Of<Model
 };
 
 const loadsInFlight = list(
-  allBut<LoadInFlight>({ replicas: replicaIds, present: replicaIds, leaving: replicaIds, unreachable: backendNames }),
+  allBut<LoadInFlight>({
+    replicas: replicaIds,
+    present: replicaIds,
+    leaving: replicaIds,
+    unreachable: backendNames,
+    sawLeaderChange: exact,
+  }),
 );
 const hintsGiven = list(allBut<HintGiven>({ firstMs: age, latestMs: age }));
 
@@ -266,6 +272,8 @@ const bookkeeping = allBut<Ledger>({
     ),
   ),
   lostIds: { omit: 'it repeats which replicas of the state have no copy' },
+  mergedUpTo: { omit: 'it repeats which versions the copies of the state have merged' },
+  dueVersions: { omit: 'it repeats the versions of the committed loads of the state' },
   orphans: replicaIds,
   labels: labelSet,
   failed: labelSet,
