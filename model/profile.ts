@@ -83,6 +83,8 @@ export interface Profile extends HealthRules, SnapshotProfile {
   readonly cloneDurationMs: number;
   /** A waiting task rises one priority after this long. */
   readonly priorityAgingMs: number;
+  /** A system may look for such tasks only so often, however short its other intervals are. The reference looks in every round. */
+  readonly priorityLookMs?: number;
   /** How many ended tasks the history keeps. */
   readonly historyLimit: number;
   /** Whether a decommissioned backend leaves the cluster once it is empty: `drop_backend_after_decommission`. */
@@ -162,6 +164,7 @@ const documented: Profile = {
   cloneTimeoutMaxMs: 7_200_000,
   cloneDurationMs: 3_000,
   priorityAgingMs: 900_000,
+  priorityLookMs: 0,
   historyLimit: 1_000,
   // The default of releases; the documents leave it open (interpretation 5).
   dropsDecommissioned: true,
@@ -248,6 +251,8 @@ const starrocksMain: Profile = {
   replicaBy: 'rank',
   // scheduler.md#redundant-replicas.
   redundancyReasons: releasedReasons,
+  // scheduler.md#priorities
+  priorityLookMs: 20_000,
   // scheduler.md#forced-removal.
   keepsLastCopy: false,
   // clones.md#incremental-and-full-clones: an incremental copy that fails falls back to a full copy into the existing tablet.

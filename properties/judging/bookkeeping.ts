@@ -11,6 +11,7 @@ import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
 import { begun, enterLoad, settleWaiting, stopWaiting } from './ledgerLoads.ts';
 import * as Limits from './limits.ts';
+import * as ListedHints from './listedHints.ts';
 import { shownVersion } from './loads.ts';
 import * as Slots from './slots.ts';
 import * as Tablets from './tablets.ts';
@@ -27,6 +28,7 @@ export function enter(ledger: Ledger, command: Command, outcome: Outcome, after:
   if (outcome.kind === 'refused') enterFailure(ledger, command);
   else if (outcome.kind === 'indefinite') enterUncertainty(ledger, command);
   else if (!isSnapshotCommand(command)) enterSuccess(ledger, command, outcome, after, profile);
+  ListedHints.enter(ledger, command, outcome, after);
   if (!Faults.areNone(ledger)) forgetDeparted(ledger, after);
 }
 
@@ -269,13 +271,13 @@ function enterLeaderChange(ledger: Ledger, after: Observation): void {
 }
 
 function forgetTable(ledger: Ledger, table: string): void {
-  const { acknowledged, committed, replicationNums, hints, lost, compacted } = ledger;
+  const { acknowledged, committed, replicationNums, hints, lost, compacted, statusSet } = ledger;
   for (const map of [acknowledged, committed, replicationNums, hints]) {
     for (const key of map.keys()) if (key.startsWith(`${table}/`)) map.delete(key);
   }
   for (const [label, load] of ledger.inFlight) if (load.table === table) ledger.inFlight.delete(label);
   for (const [label, of] of ledger.waiting) if (of === table) stopWaiting(ledger, label);
-  for (const places of [lost, compacted]) {
+  for (const places of [lost, compacted, statusSet]) {
     for (const place of places) if (place.startsWith(`${table}/`)) places.delete(place);
   }
   ledger.altering.delete(table);

@@ -20,6 +20,7 @@ export * as Faults from './faults.ts';
 export { type Failure, type Judge, newJudge } from './judge.ts';
 export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
 export * as Limits from './limits.ts';
+export * as ListedHints from './listedHints.ts';
 export * as Loads from './loads.ts';
 export { missingFor } from './needs.ts';
 export { sharedDataPlan, tabletPlan } from './plan.ts';

@@ -73,6 +73,8 @@ export interface Ledger {
   readonly rowBytes: Map<string, number>;
   /** Repair hints that were given and neither withdrawn nor lost with the leader, by `table/partition`. */
   readonly hints: Map<string, HintGiven>;
+  /** Each row of the list of hints, with the partitions of which it is for one. `ListedHints` answers questions about it. */
+  readonly listedHints?: Map<string, readonly string[]>;
   /** Partitions as `table/partition` of which a replica was set bad or ok: a release takes that for a hint as well. */
   readonly statusSet: Set<string>;
   /** Configuration that was set, by name. */
@@ -112,6 +114,7 @@ export function newLedger(): Ledger {
     replicationNums: new Map(),
     rowBytes: new Map(),
     hints: new Map(),
+    listedHints: new Map(),
     statusSet: new Set(),
     config: new Map(),
     orphans: new Set(),

@@ -5,13 +5,13 @@ import {
   Cluster,
   convention,
   declarable,
-  isRelease,
   type Property,
   type Say,
   type Step,
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
+import { earlierRowOf } from './twins.ts';
 
 /**
  * What waiting does to priorities (R21; scheduler.md#priorities): the decision by itself, and what is seen of waiting
@@ -59,9 +59,6 @@ export const agingProperties: readonly Property[] = [
   },
 ];
 
-/** How often a release looks at waiting tasks, whatever its other intervals are; its first look at one only starts the clock. */
-const LOOK_MS = 20_000;
-
 function raised(dynamic: string, original: string): string {
   const next = priorities[Tasks.urgency(dynamic) + 1] ?? 'VERY_HIGH';
   return original === 'LOW' && next === 'VERY_HIGH' ? 'HIGH' : next;
@@ -78,8 +75,9 @@ function watchWaiting(): Watcher {
   let rows: readonly TaskRow[] = [];
   let known: readonly Waiting[] = [];
   const knownOf = (task: TaskRow): Waiting | undefined => {
+    const row = earlierRowOf(task, rows);
     const place = Tasks.placeIn(rows, task);
-    return place < 0 ? undefined : known[place];
+    return row === undefined ? undefined : known[rows[place] === row ? place : rows.indexOf(row)];
   };
   return (step, say) => {
     const { pending } = step.after;
@@ -119,11 +117,9 @@ function judgeTask(step: Step, say: Say, task: TaskRow, was: Waiting | undefined
   return now;
 }
 
-/** A release gets the time that its looks take. One that has not started the clock of a task after a look is not going to. */
+/** The first look at a task only starts its clock. A system that has not started it after a look is not going to. */
 function isOverdue({ profile }: Step, { LstAdjPrio }: TaskRow, waitedMs: number): boolean {
-  const { priorityAgingMs, checkerIntervalMs } = profile;
-  const slackMs = 3 * checkerIntervalMs;
-  if (waitedMs <= priorityAgingMs + slackMs) return false;
-  if (LstAdjPrio !== null) return waitedMs > priorityAgingMs + Math.max(3 * LOOK_MS, slackMs);
-  return !isRelease(profile) || waitedMs > LOOK_MS + slackMs;
+  const { priorityAgingMs, priorityLookMs = 0, checkerIntervalMs } = profile;
+  if (LstAdjPrio === null) return waitedMs > Math.max(priorityAgingMs, priorityLookMs) + 3 * checkerIntervalMs;
+  return waitedMs > priorityAgingMs + 3 * Math.max(priorityLookMs, checkerIntervalMs);
 }

@@ -1,6 +1,15 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { ShowBalance } from '../../model/scenario.ts';
-import { Cluster, type Property, type Say, type Step, stated, type Watcher } from '../judging/index.ts';
+import {
+  Cluster,
+  excuses,
+  type Property,
+  type Say,
+  type Step,
+  stated,
+  Tablets,
+  type Watcher,
+} from '../judging/index.ts';
 import { type BalanceClaim, claimIn, membersIn } from './balanceCells.ts';
 import { isSame, resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
@@ -69,22 +78,21 @@ function viewsIn(step: Step) {
   return { summary, media, indexes, listed, backends };
 }
 
-/** Where time passes by itself, two answers may be of different moments. */
-function isOneMoment({ before, after, isRunning }: Step): boolean {
-  return isRunning !== true && before.nowMs === after.nowMs;
-}
+const mayBeOfTwoMoments = excuses<[Step]>({
+  'the answers may be of different moments': ({ before, after, isRunning }) =>
+    isRunning === true || before.nowMs !== after.nowMs,
+});
 
 function judgeSummary(step: Step, say: Say): void {
   const { command, outcome, before, after } = step;
-  if (
-    command.do !== 'showBalance' ||
-    Cluster.partition(Cluster.table(before, command.table), command.partition) === undefined
-  )
-    return;
+  const isOfKnownPartition =
+    command.do === 'showBalance' &&
+    Cluster.partition(Cluster.table(before, command.table), command.partition) !== undefined;
+  if (!isOfKnownPartition) return;
   say.exercised();
   if (outcome.kind === 'refused')
     return void say.violated('refused', `a documented view of balance was refused: ${outcome.message}`);
-  if (!isOneMoment(step)) return;
+  if (mayBeOfTwoMoments(say, step)) return;
   const { summary, media, indexes } = viewsIn(step);
   const claimOf = (medium: string | undefined, type: string): string | undefined =>
     summary.find((row) => row.cell('StorageMedium') === medium && row.cell('BalanceType') === type)?.cell('Balanced');
@@ -126,7 +134,7 @@ function judgeDisks(step: Step, say: Say): void {
   for (const row of media) {
     const claim = claimIn('ClusterDiskBalanceStat', row.cell('ClusterDiskBalanceStat'), say);
     const isOfBackends = row.cell('StorageMedium') === summary[0]?.cell('StorageMedium');
-    if (claim !== undefined && isOfBackends && isOneMoment(step))
+    if (claim !== undefined && isOfBackends && !mayBeOfTwoMoments(say, step))
       judgeTruth(say, `the use of ${row.cell('StorageMedium')}`, claim, shares, {
         gap: WIDEST_GAP,
         error: SHARE_ERROR,
@@ -155,41 +163,54 @@ function judgeTruth(
     say.violated('wrong extremes', `${what} ranges from ${least} to ${most}, but ${JSON.stringify(extremes)} is shown`);
 }
 
-/** A state may be as old as the load statistics, so that it is compared only with replicas that have lain still for longer. */
+const isSpreadOpen = excuses<[Step, ShowBalance, stillSinceMs: number]>({
+  'the state may be as old as the load statistics': ({ after, profile }, _, stillSinceMs) =>
+    after.nowMs - stillSinceMs <= profile.statisticsIntervalMs,
+  'it is open which backends count': ({ after }, { table }) => !areAllUsable(after, table),
+});
+
+/** Notes since when replicas, backends and tables have lain still. */
 function watchTablets(): Watcher {
   let stillSinceMs = 0;
   return (step, say) => {
-    const { command, before, after, profile } = step;
+    const { command, before, after } = step;
     if (after.touched.length > 0 || !Cluster.hasSameBackends(before, after) || !isSame(before.tables, after.tables))
       stillSinceMs = after.nowMs;
     if (command.do !== 'showBalance') return;
     const { indexes, listed } = viewsIn(step);
     const [claim] = indexes.map((row) => claimIn('TabletBalanceStat', row.cell('TabletBalanceStat'), say));
-    if (claim === undefined || !isOneMoment(step)) return;
+    if (claim === undefined || mayBeOfTwoMoments(say, step)) return;
     const flag = listed[0]?.cell('TABLET_BALANCED') ?? '';
     if (!(claim.isBalanced ? /^(?:1|true)$/i : /^(?:0|false)$/i).test(flag))
       say.violated(
         'views disagree',
         `TabletBalanceStat says balanced: ${claim.isBalanced}, but TABLET_BALANCED is "${flag}"`,
       );
-    const counts = countsOf(after, command);
     const isBetweenBackends = claim.isBalanced || claim.type === 'INTER_NODE_TABLET_DISTRIBUTION';
-    if (counts !== undefined && isBetweenBackends && after.nowMs - stillSinceMs > profile.statisticsIntervalMs)
-      judgeTruth(say, `the number of replicas of ${command.table}.${command.partition}`, claim, counts, {
-        gap: UNEVEN_TABLETS,
-        error: 0,
-      });
+    if (isBetweenBackends && !isSpreadOpen(say, step, command, stillSinceMs))
+      judgeTruth(
+        say,
+        `the number of replicas of ${command.table}.${command.partition}`,
+        claim,
+        countsOf(after, command),
+        {
+          gap: UNEVEN_TABLETS,
+          error: 0,
+        },
+      );
   };
 }
 
-/** The replicas of a partition by backend; undefined where it is open which backends count. */
-function countsOf(seen: Observation, { table, partition }: ShowBalance): ReadonlyMap<string, number> | undefined {
+function areAllUsable(seen: Observation, table: string): boolean {
   const medium = Cluster.table(seen, table)?.medium;
-  const isUsable = seen.backends.every(
+  return seen.backends.every(
     ({ alive, decommissioned, disks }) =>
       alive && !decommissioned && disks.some((disk) => disk.online && disk.medium === medium),
   );
-  const replicas = Cluster.tabletsIn(seen, table, [partition])?.flatMap((tablet) => tablet.replicas);
-  if (!isUsable || replicas === undefined) return undefined;
-  return new Map(seen.backends.map(({ id }) => [id, replicas.filter(({ BackendId }) => BackendId === id).length]));
+}
+
+/** The replicas of a partition by backend. */
+function countsOf(seen: Observation, { table, partition }: ShowBalance): ReadonlyMap<string, number> {
+  const tablets = Cluster.tabletsIn(seen, table, [partition]) ?? [];
+  return new Map(seen.backends.map(({ id }) => [id, Tablets.countOn(tablets, id)]));
 }

@@ -2,7 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, convention, Faults, stated, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, convention, excuses, Faults, stated, Tablets, Tasks } from '../judging/index.ts';
 import { resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 const described = { level: 'should', suite: 'operations' } as const;
@@ -69,29 +69,34 @@ function watchEnds(): Watcher {
   return (step, say) => {
     const { before, after, command } = step;
     for (const task of after.ended) ended.push(task);
-    if (command.do !== 'showProc') return;
-    judgeEnds(say, HISTORY, rowsOf(step, HISTORY), ended);
+    const path = command.do === 'showProc' ? command.path : undefined;
+    if (path === HISTORY) judgeEnds(say, HISTORY, rowsOf(step, HISTORY), ended);
+    if (path !== RUNNING) return;
     if (Tasks.areUnchanged(step)) judgeEnds(say, RUNNING, rowsOf(step, RUNNING), before.running);
+    else say.skipped?.('the list has changed meanwhile');
   };
 }
 
-/** A tablet may have many rows. It is judged only if no more are shown than tasks of it were seen. */
+/** A tablet may have many rows, and the history also those of tasks that nobody has seen. */
 function judgeEnds(say: Say, path: string, rows: readonly Shown[], tasks: readonly TaskRow[]): void {
-  if (rows.length === 0) return;
   const known = grouped(tasks, ({ TabletId }) => TabletId);
   for (const [tabletId, shown] of grouped(rows, (row) => row.cell('TabletId'))) {
     const own = known.get(tabletId) ?? [];
-    if (own.length < shown.length) continue;
-    say.exercised();
-    const wrong = shown.find((row) => !own.some((task) => ends.every((end) => isShownAs(row.cell(end), task[end]))));
-    if (wrong === undefined) continue;
-    const [source, sourcePath, destination, destinationPath] = ends.map((end) => wrong.cell(end));
-    const real = own.map((task) => `from ${task.SrcBe} (${task.SrcPath}) to ${task.DestBe} (${task.DestPath})`);
-    say.violated(
-      'wrong ends of a task',
-      `${path} shows a task of tablet ${tabletId} from ${source} (${sourcePath}) to ${destination} (${destinationPath}), but it went ${real.slice(-3).join(', or ')}`,
-    );
+    if (own.length < shown.length) say.skipped?.('not every task of the tablet was seen');
+    else judgeEndsOfTablet(say, path, shown, own);
   }
+}
+
+function judgeEndsOfTablet(say: Say, path: string, shown: readonly Shown[], own: readonly TaskRow[]): void {
+  say.exercised();
+  const wrong = shown.find((row) => !own.some((task) => ends.every((end) => isShownAs(row.cell(end), task[end]))));
+  if (wrong === undefined) return;
+  const [source, sourcePath, destination, destinationPath] = ends.map((end) => wrong.cell(end));
+  const real = own.map((task) => `from ${task.SrcBe} (${task.SrcPath}) to ${task.DestBe} (${task.DestPath})`);
+  say.violated(
+    'wrong ends of a task',
+    `${path} shows a task of tablet ${wrong.cell('TabletId')} from ${source} (${sourcePath}) to ${destination} (${destinationPath}), but it went ${real.slice(-3).join(', or ')}`,
+  );
 }
 
 /** How a system prints an end that a task does not have is its own business. */
@@ -116,8 +121,8 @@ function watchSizes(): Watcher {
     if (command.do === 'changeLeader' || step.ledger.crashed.size > 0) disturbedMs = after.nowMs;
     if (command.do !== 'showTablets' && command.do !== 'showTablet') return;
     for (const [tablet, row] of replicasIn(step)) {
-      const sinceMs = Math.max(disturbedMs, changedMs.get(tablet.index) ?? after.nowMs);
-      if (after.nowMs - sinceMs >= GATHERING_MS) judgeSize(step, say, tablet, row);
+      const hasLainStill = after.nowMs - (changedMs.get(tablet.index) ?? after.nowMs) >= GATHERING_MS;
+      if (hasLainStill) judgeSize(step, say, tablet, row, disturbedMs);
     }
   };
 }
@@ -136,13 +141,20 @@ function replicasIn(step: Step): readonly (readonly [TabletView, Shown])[] {
   });
 }
 
+const isSizeExcused = excuses<[Step, TabletView, backend: string, disturbedMs: number]>({
+  'a crash or a new leader may have held up the sizes': ({ after }, _, __, disturbedMs) =>
+    after.nowMs - disturbedMs < GATHERING_MS,
+  'a loss may be unnoticed': ({ ledger }, tablet, backend) => Faults.mayBeLost(ledger, tablet, backend),
+});
+
 /** Every load has put at least one row into each tablet. */
-function judgeSize({ ledger, after }: Step, say: Say, tablet: TabletView, row: Shown): void {
+function judgeSize(step: Step, say: Say, tablet: TabletView, row: Shown, disturbedMs: number): void {
   const replica = Tablets.rowWithId(tablet, row.cell('ReplicaId'));
-  const loads = ledger.acknowledged.get(Cluster.partitionKey(tablet.table, tablet.partition))?.length ?? 0;
-  if (replica?.Status !== 'OK' || loads === 0 || !Tablets.isComplete(replica, tablet.visibleVersion)) return;
-  const name = Cluster.backendName(after, replica.BackendId);
-  if (Faults.mayBeLost(ledger, tablet, name)) return;
+  const loads = step.ledger.acknowledged.get(Cluster.partitionKey(tablet.table, tablet.partition))?.length ?? 0;
+  const holdsRows = loads > 0 && replica?.Status === 'OK' && Tablets.isComplete(replica, tablet.visibleVersion);
+  if (!holdsRows) return;
+  const name = Cluster.backendName(step.after, replica.BackendId);
+  if (isSizeExcused(say, step, tablet, name, disturbedMs)) return;
   say.exercised();
   const holds = `the replica of ${Tablets.describe(tablet)} on ${name} holds the rows of ${loads === 1 ? 'a load' : `${loads} loads`}`;
   if ((wholeNumber(row.cell('RowCount')) ?? 0) < loads)
@@ -155,14 +167,15 @@ function isPositive(cell: string): boolean {
   return Number.parseFloat(cell) > 0;
 }
 
-/** What a row weighs is known of simulated disks only. */
+const isRateExcused = excuses<[Step, Shown]>({
+  'what a row weighs is known of simulated disks only': ({ isRunning }) => isRunning === true,
+  'the clone has taken no time': (_, row) => row.cell('LstSched') === row.cell('Finished'),
+});
+
 function judgeRates(step: Step, say: Say): void {
-  for (const row of step.isRunning === true ? [] : rowsOf(step, HISTORY)) {
-    const isFull = row.cell('Status') === 'REPLICA_MISSING' || row.cell('Status') === 'REPLICA_RELOCATING';
-    const tablet =
-      isFull && row.cell('State') === 'FINISHED' ? Cluster.tabletWithId(step.after, row.cell('TabletId')) : undefined;
-    if (tablet === undefined || (step.ledger.rowBytes.get(tablet.table) ?? 0) < MEASURABLE_BYTES) continue;
-    if ((wholeNumber(row.cell('VisibleVer')) ?? 0) <= 1 || !hasCopied(row)) continue;
+  for (const row of rowsOf(step, HISTORY)) {
+    const tablet = largeTabletCopiedIn(step, row);
+    if (tablet === undefined || isRateExcused(say, step, row)) continue;
     say.exercised();
     if (!isPositive(row.cell('Rate')))
       say.violated(
@@ -172,7 +185,11 @@ function judgeRates(step: Step, say: Say): void {
   }
 }
 
-/** Whether something was copied, and took time. */
-function hasCopied(row: Shown): boolean {
-  return row.cell('DestBe') !== '-1' && row.cell('LstSched') !== row.cell('Finished');
+/** The tablet, if the row is of a finished full clone that had large rows to copy. */
+function largeTabletCopiedIn({ after, ledger }: Step, row: Shown): TabletView | undefined {
+  const isFull = row.cell('Status') === 'REPLICA_MISSING' || row.cell('Status') === 'REPLICA_RELOCATING';
+  const hasCopied =
+    row.cell('State') === 'FINISHED' && row.cell('DestBe') !== '-1' && (wholeNumber(row.cell('VisibleVer')) ?? 0) > 1;
+  const tablet = isFull && hasCopied ? Cluster.tabletWithId(after, row.cell('TabletId')) : undefined;
+  return tablet !== undefined && (ledger.rowBytes.get(tablet.table) ?? 0) >= MEASURABLE_BYTES ? tablet : undefined;
 }

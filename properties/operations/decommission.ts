@@ -1,8 +1,9 @@
-import type { Observation } from '../../adapters/adapter.ts';
+import type { BackendView, Observation } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/lists.ts';
 import {
   Cluster,
   convention,
+  excuses,
   Faults,
   Limits,
   type Property,
@@ -93,34 +94,44 @@ export const decommissionProperties: readonly Property[] = [
   },
 ];
 
+/** The backend that a statement about a decommission names, as it was. */
+function namedBackend({ command, before }: Step): BackendView | undefined {
+  return 'backend' in command ? Cluster.backendNamed(before, command.backend) : undefined;
+}
+
+const isStartExcused = excuses<[Step, left: number, needed: number]>({
+  'the outcome is unknown': ({ outcome }) => outcome.kind === 'indefinite',
+  'too few backends have room': (_, left, needed) => left < needed,
+});
+
 function judgeStart(step: Step, say: Say): void {
-  const { command, outcome, before } = step;
-  if (command.do !== 'decommissionBackend') return;
-  const backend = Cluster.backendNamed(before, command.backend);
-  if (backend === undefined || backend.decommissioned || outcome.kind === 'indefinite') return;
+  const { outcome, before } = step;
+  const backend = namedBackend(step);
+  if (backend?.decommissioned !== false) return;
   const left = roomsIn(step).filter(({ id, alive }) => alive && id !== backend.id).length;
   const needed = Math.max(1, mostReplicas(before));
-  if (left < needed) return void say.skipped?.('too few backends have room');
+  if (isStartExcused(say, step, left, needed)) return;
   say.exercised();
-  if (outcome.kind !== 'refused') return;
-  say.violated(
-    backend.alive ? 'refused' : 'refused for a dead backend',
-    `${backend.name} cannot be decommissioned although ${left} others are left and no tablet needs more than ${needed}: ${outcome.message}`,
-  );
+  if (outcome.kind === 'refused')
+    say.violated(
+      backend.alive ? 'refused' : 'refused for a dead backend',
+      `${backend.name} cannot be decommissioned although ${left} others are left and no tablet needs more than ${needed}: ${outcome.message}`,
+    );
 }
 
 /** Dead backends count here: a system may expect them back. */
-function judgeHopeless({ command, outcome, before }: Step, say: Say): void {
-  if (command.do !== 'decommissionBackend' || Cluster.backendNamed(before, command.backend)?.decommissioned !== false)
-    return;
+function judgeHopeless(step: Step, say: Say): void {
+  const { outcome, before } = step;
+  const backend = namedBackend(step);
   const left = before.backends.filter(({ decommissioned }) => !decommissioned).length - 1;
   const needed = mostReplicas(before);
-  if (left >= needed) return;
+  const isHopeless = backend?.decommissioned === false && left < needed;
+  if (!isHopeless) return;
   say.exercised();
   if (outcome.kind === 'done')
     say.violated(
       'can never end',
-      `${command.backend} is being decommissioned, but ${left} backends are left for ${needed} replicas`,
+      `${backend.name} is being decommissioned, but ${left} backends are left for ${needed} replicas`,
     );
 }
 
@@ -129,31 +140,33 @@ function mostReplicas({ tables }: Observation): number {
 }
 
 function judgeNewTable({ command, outcome, before, after }: Step, say: Say): void {
-  if (command.do !== 'createTable' || outcome.kind !== 'done') return;
   const leaving = before.backends.filter(({ decommissioned }) => decommissioned);
-  if (leaving.length === 0) return;
+  const isNewBesideLeaving = command.do === 'createTable' && outcome.kind === 'done' && leaving.length > 0;
+  if (!isNewBesideLeaving) return;
   say.exercised();
   for (const tablet of Cluster.tabletsIn(after, command.table, command.partitions) ?? []) {
     const backend = leaving.find(({ id }) => Tablets.rowOn(tablet, id) !== undefined);
-    if (backend === undefined) continue;
-    say.violated(
-      'new table on a leaving backend',
-      `${Tablets.describe(tablet)} is new and has a replica on ${backend.name}, which is being decommissioned`,
-    );
+    if (backend !== undefined)
+      say.violated(
+        'new table on a leaving backend',
+        `${Tablets.describe(tablet)} is new and has a replica on ${backend.name}, which is being decommissioned`,
+      );
   }
 }
 
-function judgeCancel({ command, outcome, before, after }: Step, say: Say): void {
-  if (command.do !== 'cancelDecommission' || outcome.kind === 'indefinite') return;
-  const backend = Cluster.backendNamed(before, command.backend);
-  if (backend?.decommissioned !== true) return;
-  const now = Cluster.backendWithId(after, backend.id);
-  // Where time passes by itself it may have left just before.
-  if (now === undefined) return;
+const isCancelExcused = excuses<[Step, BackendView]>({
+  'the outcome is unknown': ({ outcome }) => outcome.kind === 'indefinite',
+  'the backend has left meanwhile': ({ after }, { id }) => Cluster.backendWithId(after, id) === undefined,
+});
+
+function judgeCancel(step: Step, say: Say): void {
+  const { outcome, after } = step;
+  const backend = namedBackend(step);
+  if (backend?.decommissioned !== true || isCancelExcused(say, step, backend)) return;
   say.exercised();
   if (outcome.kind === 'refused') {
     say.violated('cancel refused', `the decommission of ${backend.name} cannot be cancelled: ${outcome.message}`);
-  } else if (now.decommissioned) {
+  } else if (Cluster.backendWithId(after, backend.id)?.decommissioned) {
     say.violated(
       'still decommissioned',
       `the decommission of ${backend.name} was cancelled, but it is still being emptied`,
@@ -163,9 +176,9 @@ function judgeCancel({ command, outcome, before, after }: Step, say: Say): void 
 
 function judgeLeaving(step: Step, say: Say): void {
   const { before, after, command } = step;
-  if (before.backends === after.backends || command.do === 'dropBackend') return;
-  for (const backend of before.backends) {
-    if (Cluster.backendWithId(after, backend.id) !== undefined) continue;
+  const mayHaveLeftByItself = before.backends !== after.backends && command.do !== 'dropBackend';
+  if (!mayHaveLeftByItself) return;
+  for (const backend of before.backends.filter(({ id }) => Cluster.backendWithId(after, id) === undefined)) {
     say.exercised();
     if (!backend.decommissioned) {
       say.violated('left unasked', `${backend.name} has left the cluster although nobody has decommissioned it`);
@@ -191,7 +204,9 @@ function watchEmptied(): Watcher {
     const isOver = after.nowMs - quietSinceMs >= settleBoundMs(step);
     for (const backend of before.backends.filter(({ decommissioned }) => decommissioned)) {
       const isGone = Cluster.backendWithId(after, backend.id) === undefined;
-      if (isGone || (isOver && isEmpty(after, backend.id))) judgeEnd(say, backend.name, isGone, configured === 'true');
+      if (!isGone && !isEmpty(after, backend.id)) continue;
+      if (isGone || isOver) judgeEnd(say, backend.name, isGone, configured === 'true');
+      else if (!Faults.areNone(ledger)) say.skipped?.('a fault is in force');
     }
   };
 }

@@ -19,8 +19,10 @@ export const distributionProperties: readonly TabletProperty[] = [
     clauses: ['R19'],
     basis: stated('Check replica status', 'the answer has the number of replicas on each backend, and its percentage'),
     judge: (step, say) => {
-      const answer = answerTo(step, 'showReplicaDistribution');
-      if (answer !== undefined && hasSteadyBackends(step)) judgeShares(step, say, answer.tablets, answer.rows);
+      const answer = answerTo(step, say, 'showReplicaDistribution');
+      if (answer === undefined) return;
+      if (hasSteadyBackends(step)) judgeShares(step, say, answer.tablets, answer.rows);
+      else say.skipped?.('a backend has come or gone meanwhile');
     },
   },
   {

@@ -1,8 +1,9 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import type { Property, Step, Watcher } from '../judging/index.ts';
-import { Cluster, stated, Tablets, Tasks } from '../judging/index.ts';
-import { newTasks } from './newTasks.ts';
+import type { Property, Say, Step, Watcher } from '../judging/index.ts';
+import { Cluster, excuses, stated, Tablets, Tasks } from '../judging/index.ts';
+import { partitionOf } from './hinted.ts';
+import { mayBeUrgentAnyway, newTasks } from './newTasks.ts';
 
 /** That a hint has ended shows in the queue too, not only in the list of hints (R22). */
 export const endedHintProperties: readonly Property[] = [
@@ -22,47 +23,62 @@ export const endedHintProperties: readonly Property[] = [
   },
 ];
 
+/** A new repair for which the kit has given no hint, and its tablet as it was before the step. */
+interface Repair {
+  readonly task: TaskRow;
+  readonly tablet: TabletView;
+}
+
+const isDamageUnknown = excuses<[Step, Repair]>({
+  'a backend has changed meanwhile': ({ before, after }) => !Cluster.hasSameBackends(before, after),
+  'another task of the tablet has ended meanwhile': ({ after }, { task }) =>
+    Tasks.endedFor(after, task.TabletId).some((other) => (other.Create ?? 0) < (task.Create ?? 0)),
+});
+
+/** Of a repair that is only there to be compared with, nothing is said. */
+const unheard: Say = { exercised: () => undefined, violated: () => undefined };
+
 /** A system may have reasons of its own for VERY_HIGH. So a repair is compared with those of tablets that were damaged alike. */
 function watchEndedHints(): Watcher {
   const everHinted = new Set<string>();
   const lessUrgent = new Set<string>();
+  let listsHints = false;
+  const wasHinted = ({ tablet }: Repair): boolean => everHinted.has(partitionOf(tablet));
   return (step, say) => {
-    const { command, ledger } = step;
+    const { command, ledger, after } = step;
+    listsHints ||= after.hints.length > 0;
     if (command.do === 'cancelRepair' || command.do === 'changeLeader')
       for (const partition of ledger.hints.keys()) everHinted.add(partition);
-    const repairs = unhintedRepairs(step);
-    for (const { task, damage } of repairs) if (task.OrigPrio !== 'VERY_HIGH') lessUrgent.add(damage);
-    for (const { task, tablet, partition, damage } of repairs) {
-      if (!everHinted.has(partition) || !lessUrgent.has(damage)) continue;
-      say.exercised();
-      if (task.OrigPrio === 'VERY_HIGH')
-        say.violated(
-          'urgent after its hint has ended',
-          `the hint for ${Tablets.describe(tablet)} has ended, but its repair was queued as VERY_HIGH, unlike others with the same damage`,
-        );
+    if (command.do !== 'advance') return;
+    const repairs = unhintedRepairs(step).filter((repair) => {
+      const to = wasHinted(repair) ? say : unheard;
+      return !isDamageUnknown(to, step, repair) && !mayBeUrgentAnyway(to, step, repair.task, repair.tablet, listsHints);
+    });
+    for (const repair of repairs) if (repair.task.OrigPrio !== 'VERY_HIGH') lessUrgent.add(damageOf(repair));
+    for (const repair of repairs.filter(wasHinted)) {
+      if (lessUrgent.has(damageOf(repair))) judgeRepair(say, repair);
+      else say.skipped?.('no such repair was less urgent');
     }
   };
 }
 
-interface Repair {
-  readonly task: TaskRow;
-  readonly tablet: TabletView;
-  readonly partition: string;
-  readonly damage: string;
+function unhintedRepairs(step: Step): readonly Repair[] {
+  return newTasks(step).flatMap((task) => {
+    const tablet = Cluster.tabletWithId(step.before, task.TabletId);
+    const isUnhinted = tablet !== undefined && !step.ledger.hints.has(partitionOf(tablet));
+    return isUnhinted && !Tasks.removesReplica(task) ? [{ task, tablet }] : [];
+  });
 }
 
-/** New repairs without a hint, of tablets whose state at that moment is known. One that had to wait may have been born as a removal. */
-function unhintedRepairs(step: Step): readonly Repair[] {
-  const { command, before, after, ledger } = step;
-  const born = command.do === 'advance' ? newTasks(step) : [];
-  if (born.length === 0 || !Cluster.hasSameBackends(before, after)) return [];
-  return born.flatMap((task) => {
-    const tablet = Cluster.tabletWithId(before, task.TabletId);
-    if (tablet === undefined || task.FailedSched > 0 || Tasks.removesReplica(task)) return [];
-    const partition = Cluster.partitionKey(tablet.table, tablet.partition);
-    const hasChanged = Tasks.endedFor(after, task.TabletId).some((other) => (other.Create ?? 0) < (task.Create ?? 0));
-    if (hasChanged || ledger.hints.has(partition) || ledger.statusSet.has(partition)) return [];
-    const statuses = tablet.replicas.map(({ Status }) => Status).sort();
-    return [{ task, tablet, partition, damage: [task.Status, tablet.replicationNum, ...statuses].join() }];
-  });
+function damageOf({ task, tablet }: Repair): string {
+  return [task.Status, tablet.replicationNum, ...tablet.replicas.map(({ Status }) => Status).sort()].join();
+}
+
+function judgeRepair(say: Say, { task, tablet }: Repair): void {
+  say.exercised();
+  if (task.OrigPrio === 'VERY_HIGH')
+    say.violated(
+      'urgent after its hint has ended',
+      `the hint for ${Tablets.describe(tablet)} has ended, but its repair was queued as VERY_HIGH, unlike others with the same damage`,
+    );
 }

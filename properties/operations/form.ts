@@ -7,6 +7,7 @@ import {
   replicasView,
   statisticDetailView,
   statisticView,
+  type TaskRow,
   tabletsView,
   tabletView,
   tasksView,
@@ -14,6 +15,7 @@ import {
 import { columnsIn } from '../../model/views/view.ts';
 import { Cluster, convention, implied, type Property, type Say, type Step, stated, Tasks } from '../judging/index.ts';
 import { askedTablets, isSame, resultsOf } from './results.ts';
+import { twinsIn } from './twins.ts';
 import { documentedStatuses } from './unknown.ts';
 
 const common = { level: 'must', suite: 'operations' } as const;
@@ -121,16 +123,12 @@ const columnsByPath: ReadonlyMap<string, readonly string[]> = new Map([
 
 function judgeColumns(step: Step, say: Say): void {
   const { command, outcome, before } = step;
-  const expected = expectedColumns(command);
-  if (expected.length === 0) return;
-  if (outcome.kind === 'refused') {
-    if (!isDocumented(command, before)) return;
+  if (outcome.kind === 'refused' && isDocumented(command, before)) {
     say.exercised();
     say.violated('refused', `${command.do} is documented and was refused: ${outcome.message}`);
-    return;
   }
   const results = resultsOf(step);
-  expected.forEach((columns, nth) => {
+  expectedColumns(command).forEach((columns, nth) => {
     const result = results[nth];
     if (result === undefined) return;
     say.exercised();
@@ -197,15 +195,18 @@ function judgePartition({ before, after }: Step, say: Say): void {
   const waiting = running.length === 0 ? undefined : new Set(pending.map(({ TabletId }) => TabletId));
   const both = running.find(({ TabletId }) => waiting?.has(TabletId));
   if (both !== undefined) say.violated('waits and runs', `a task of tablet ${both.TabletId} waits and one runs`);
-  if (ended.length === 0) return;
-  const undead = Tasks.openIn(after).find(
-    (task) => Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) && Tasks.isOpenIn(before, task),
-  );
+  const undead = ended.find((task) => isOpenStill(task, { before, after }));
   if (undead !== undefined)
     say.violated('ended and open', `the task of tablet ${undead.TabletId} is in the history and waits or runs`);
   const early = ended.find(({ State }) => State === 'PENDING' || State === 'RUNNING');
   if (early !== undefined)
     say.violated('open task in the history', `the history shows tablet ${early.TabletId} as ${early.State}`);
+}
+
+/** Whether a task that has ended is among the open ones: more rows show it than did before. */
+function isOpenStill(task: TaskRow, { before, after }: Pick<Step, 'before' | 'after'>): boolean {
+  if (!Tasks.isOpenIn(after, task) || !Tasks.isOpenIn(before, task)) return false;
+  return twinsIn(Tasks.allIn(after), task).length > twinsIn(Tasks.openIn(before), task).length;
 }
 
 /** A target whose clock runs on by itself may change while it answers. */

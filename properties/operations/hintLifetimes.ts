@@ -1,5 +1,5 @@
 import type { HintRow } from '../../model/views/replication.ts';
-import { isRelease, Limits, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { excuses, Limits, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 import { isListed, namedIn, needsRepair, newHints } from './hinted.ts';
 import { watchLateUrgency } from './newTasks.ts';
 
@@ -26,8 +26,8 @@ export function watchLifetimes(): Watcher {
     const { before, after, command } = step;
     if (before.hints.length + after.hints.length === 0) return;
     if (command.do === 'repairTable' && step.outcome.kind === 'done') judgeGiven(step, say);
-    const mayEnd = command.do === 'cancelRepair' || command.do === 'changeLeader' || command.do === 'dropTable';
-    for (const row of mayEnd || isRelease(step.profile) ? [] : before.hints) {
+    const endsHints = command.do === 'cancelRepair' || command.do === 'changeLeader' || command.do === 'dropTable';
+    for (const row of endsHints ? [] : before.hints) {
       const hint = known.get(Tasks.hintedPartition(row));
       if (hint !== undefined && !isListed(after, row)) judgeForgotten(step, say, hint);
     }
@@ -67,16 +67,22 @@ function judgeGiven(step: Step, say: Say): void {
   }
 }
 
-/** A hint that is gone before its time. Releases drop those for partitions that need no repair, which does no harm. */
-function judgeForgotten(step: Step, say: Say, { untilMs, table, partitions }: Hint): void {
+const mayBeDropped = excuses<[Step, Hint]>({
+  'the profile lets the checker drop a hint that is idle': ({ profile, isRunning, before, after }) =>
+    profile.hintsEndIdle && (isRunning === true || after.nowMs > before.nowMs),
+  'the partition may need no repair': (step, { table, partitions }) =>
+    step.isRunning === true &&
+    (partitions.length === 0 || !partitions.every((partition) => needsRepair(step, table, partition))),
+});
+
+/** A hint that is gone before its time. On a running cluster that counts only where it does harm. */
+function judgeForgotten(step: Step, say: Say, hint: Hint): void {
   const { after, isRunning } = step;
-  if (after.nowMs >= untilMs) return;
+  const { untilMs, table, partitions } = hint;
+  const isEarly = after.nowMs < untilMs;
+  if (!isEarly || mayBeDropped(say, step, hint)) return;
   const early = `vanished ${(untilMs - after.nowMs) / 1000} s before its time`;
-  if (isRunning !== true) {
-    say.violated('ends early', `a hint ${early}`);
-    return;
-  }
-  if (partitions.length === 0 || !partitions.every((partition) => needsRepair(step, table, partition))) return;
+  if (isRunning !== true) return void say.violated('ends early', `a hint ${early}`);
   say.exercised();
   const withTask = new Set(after.scheduled);
   const unhealthy = partitions.flatMap((partition) => Tablets.unhealthyIn(after, table, partition));
@@ -89,13 +95,13 @@ function judgeForgotten(step: Step, say: Say, { untilMs, table, partitions }: Hi
 function judgeOld(step: Step, say: Say, known: ReadonlyMap<string, Hint>): void {
   const { after, profile } = step;
   const slackMs = 2 * profile.checkerIntervalMs + profile.schedulerIntervalMs;
-  for (const row of after.hints) {
-    if (after.nowMs <= (known.get(Tasks.hintedPartition(row))?.untilMs ?? after.nowMs)) continue;
-    const siblings = after.hints.filter((other) => other.Table === row.Table);
-    const latest = Math.max(
-      ...siblings.map((other) => known.get(Tasks.hintedPartition(other))?.untilMs ?? after.nowMs),
-    );
-    if (after.nowMs <= latest + slackMs) continue;
+  const untilMsOf = (row: HintRow): number => known.get(Tasks.hintedPartition(row))?.untilMs ?? after.nowMs;
+  for (const row of after.hints.filter((each) => after.nowMs > untilMsOf(each) + slackMs)) {
+    const latest = Math.max(...after.hints.filter((other) => other.Table === row.Table).map(untilMsOf));
+    if (after.nowMs <= latest + slackMs) {
+      say.skipped?.('another hint of the table still holds');
+      continue;
+    }
     say.exercised();
     say.violated('outlives its time', `a hint is still listed ${(after.nowMs - latest) / 1000} s after its time`, {
       checkerMayWait: Limits.mayBeFull(step),

@@ -1,6 +1,6 @@
-import type { Observation } from '../../adapters/adapter.ts';
+import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import type { HintRow } from '../../model/views/replication.ts';
-import { Cluster, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, ListedHints, type Step, Tablets, Tasks } from '../judging/index.ts';
 
 /** What properties ask about repair hints (R21, R22). */
 
@@ -18,6 +18,37 @@ export function newHints({ before, after }: Step): HintRow[] {
 export function namedIn({ command, before }: Step): readonly string[] {
   if (command.do !== 'repairTable' && command.do !== 'cancelRepair') return [];
   return command.partitions ?? Cluster.table(before, command.table)?.partitions.map(({ name }) => name) ?? [];
+}
+
+/** How the partition of a tablet is called in the ledger. */
+export function partitionOf({ table, partition }: TabletView): string {
+  return Cluster.partitionKey(table, partition);
+}
+
+/** Whether the kit has given a hint for the tablet before this moment, and its time is not over then. */
+export function wasHintedBefore({ ledger, profile }: Step, tablet: TabletView, atMs: number): boolean {
+  const hint = ledger.hints.get(partitionOf(tablet));
+  return hint !== undefined && atMs > hint.latestMs && atMs < hint.latestMs + profile.hintLifetimeMs;
+}
+
+/**
+ * Whether such a hint may have ended by this moment all the same. That one is gone early is CK-6's to judge. A hint that is given
+ * again need not be renewed, and neither need one that came with a replica that was set bad.
+ */
+export function mayHaveEnded({ ledger, before, profile }: Step, tablet: TabletView, atMs: number): boolean {
+  const partition = partitionOf(tablet);
+  const firstMs = ledger.hints.get(partition)?.firstMs ?? Number.NEGATIVE_INFINITY;
+  if (atMs >= firstMs + profile.hintLifetimeMs || !ListedHints.has(ledger, before, partition)) return true;
+  const endsBefore = (row: HintRow): boolean => before.nowMs + row.RemainingTimeMs <= atMs;
+  return ledger.statusSet.has(partition) && ListedHints.rowsFor(ledger, before, partition).some(endsBefore);
+}
+
+/** Whether a replica that was set bad may make repairs of the tablet urgent: it is still there, or a hint that came with it may be. */
+export function mayBeUrgentByStatus({ ledger, before }: Step, tablet: TabletView, listsHints: boolean): boolean {
+  const partition = partitionOf(tablet);
+  if (!ledger.statusSet.has(partition)) return false;
+  const isStillBad = Cluster.tabletWithId(before, tablet.tabletId)?.replicas.some(Tablets.isBad) === true;
+  return isStillBad || !listsHints || ListedHints.mayHave(ledger, before, partition);
 }
 
 /**

@@ -1,10 +1,11 @@
-import type { TaskRow } from '../../model/views/replication.ts';
+import type { HintRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
   declarable,
+  excuses,
   implied,
-  isRelease,
+  ListedHints,
   type Property,
   repairWatcher,
   type Say,
@@ -14,8 +15,9 @@ import {
   type Watcher,
   whileRepairing,
 } from '../judging/index.ts';
-import { isListed, namedIn, newHints } from './hinted.ts';
+import { isListed, newHints, partitionOf } from './hinted.ts';
 import { watchLifetimes } from './hintLifetimes.ts';
+import { earlierRowOf, twinsIn } from './twins.ts';
 
 const described = { level: 'must', suite: 'operations', needs: ['repairTable'] } as const;
 
@@ -61,8 +63,9 @@ export const hintProperties: readonly Property[] = [
       'task ended': convention('TabletChecker', 'tasks stay when their hint is withdrawn'),
     },
     needs: ['repairTable', 'cancelRepair'],
-    form: 'eventually',
-    start: watchCancels,
+    form: 'outcome',
+    on: ['cancelRepair'],
+    judge: judgeCancel,
   },
   {
     ...described,
@@ -94,15 +97,14 @@ export const hintProperties: readonly Property[] = [
   },
 ];
 
-function judgeRaised(step: Step, say: Say): void {
-  const { command, outcome, before, after } = step;
-  if (command.do !== 'repairTable' || outcome.kind !== 'done') return;
-  const named = namedIn(step);
+function judgeRaised({ command, outcome, before, after }: Step, say: Say): void {
+  if (outcome.kind !== 'done') return;
+  const named = ListedHints.namedBy(command, before);
   for (const task of after.pending) {
-    const was = Tasks.sameIn(before.pending, task);
+    const was = earlierRowOf(task, before.pending);
     const tablet = Cluster.tabletWithId(after, task.TabletId);
     if (was === undefined || tablet === undefined) continue;
-    const isMeant = tablet.table === command.table && named.includes(tablet.partition);
+    const isMeant = named.includes(partitionOf(tablet));
     say.exercised();
     if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH')
       say.violated(
@@ -117,12 +119,11 @@ function judgeRaised(step: Step, say: Say): void {
   }
 }
 
-/** The hints that the kit cannot have given before must be new; the ones that were listed must stay. */
+/** A partition that had no hint must be listed anew; the hints that were listed must stay. */
 function judgeSecondHint(step: Step, say: Say): void {
   const { command, outcome, before, after, ledger } = step;
   if (command.do !== 'repairTable' || outcome.kind !== 'done') return;
-  const keys = namedIn(step).map((partition) => Cluster.partitionKey(command.table, partition));
-  const fresh = keys.filter((key) => !ledger.hints.has(key) && !ledger.statusSet.has(key));
+  const fresh = ListedHints.namedBy(command, before).filter((each) => !ListedHints.mayHave(ledger, before, each));
   const kept = before.hints.filter((row) => row.RemainingTimeMs > after.nowMs - before.nowMs);
   if (kept.length + fresh.length === 0) return;
   say.exercised();
@@ -137,38 +138,37 @@ function judgeSecondHint(step: Step, say: Say): void {
     );
 }
 
-/** Which listed table id belongs to which table, learned from the hints that appear when one is given. */
-function watchCancels(): Watcher {
-  const ids = new Map<string, string>();
-  return (step, say) => {
-    const { command, outcome } = step;
-    // A release gives a hint as well when a replica is set bad.
-    const givesHint = command.do === 'repairTable' || command.do === 'setReplicaStatus';
-    if (givesHint) for (const row of newHints(step)) ids.set(command.table, row.Table);
-    if (command.do === 'dropTable') ids.delete(command.table);
-    if (command.do !== 'cancelRepair' || outcome.kind !== 'done' || step.after.nowMs !== step.before.nowMs) return;
-    judgeCancel(step, say, command.table, ids.get(command.table));
-    judgeTasksKept(step, say);
-  };
-}
-
-function judgeCancel(step: Step, say: Say, table: string, tableId: string | undefined): void {
-  const { before, after, ledger } = step;
-  const others = before.hints.filter((row) => row.Table !== tableId);
-  const lost = others.find((row) => !isListed(after, row));
+function judgeCancel(step: Step, say: Say): void {
+  const { command, outcome, before, after, ledger } = step;
+  if (command.do !== 'cancelRepair' || outcome.kind !== 'done') return;
+  const isOwn = (row: HintRow): boolean =>
+    ListedHints.partitionsOf(ledger, row).some((partition) => partition.startsWith(`${command.table}/`));
+  const isOther = (row: HintRow): boolean => ListedHints.partitionsOf(ledger, row).length > 0 && !isOwn(row);
+  const lost = before.hints.find((row) => isOther(row) && !isListed(after, row));
   if (lost !== undefined)
     say.violated(
       'other hints withdrawn',
-      `a hint of another table (${lost.Table}) went when those of ${table} were withdrawn`,
+      `a hint of another table (${lost.Table}) went when those of ${command.table} were withdrawn`,
     );
-  const own = before.hints.filter((row) => row.Table === tableId);
-  const given = [...ledger.hints.keys()].filter((key) => key.startsWith(`${table}/`));
-  // A hint that ended by itself cannot be told from the others, so then nothing is known of the rest.
-  if (own.length === 0 || own.length !== given.length || mayHaveOtherHints(step, table))
-    return void say.skipped?.('a hint may have ended by itself');
+  judgeOwnHints(step, say, command.table, before.hints.filter(isOwn));
+  judgeTasksKept(step, say);
+}
+
+/** The partitions are those that the rows may be for. Some of them are named by the statement. */
+const isCountOpen = excuses<[Step, rows: readonly HintRow[], partitions: readonly string[], named: readonly string[]]>({
+  'a hint has ended by itself, and the list does not tell which': (_, rows, partitions, named) =>
+    rows.length !== partitions.length && !partitions.every((partition) => named.includes(partition)),
+  'a hint came with a replica that was set bad': ({ ledger }, _, partitions, named) =>
+    partitions.some((partition) => named.includes(partition) && !ledger.hints.has(partition)),
+});
+
+function judgeOwnHints(step: Step, say: Say, table: string, own: readonly HintRow[]): void {
+  const { command, before, after, ledger } = step;
+  const named = ListedHints.namedBy(command, before);
+  const partitions = ListedHints.coveredBy(ledger, own);
+  if (own.length === 0 || isCountOpen(say, step, own, partitions, named)) return;
   say.exercised();
-  const named = namedIn(step).map((partition) => Cluster.partitionKey(table, partition));
-  const expected = given.filter((key) => !named.includes(key)).length;
+  const expected = partitions.filter((partition) => !named.includes(partition)).length;
   const left = own.filter((row) => isListed(after, row)).length;
   if (left !== expected)
     say.violated(
@@ -177,19 +177,11 @@ function judgeCancel(step: Step, say: Say, table: string, tableId: string | unde
     );
 }
 
-/** Whether a release may have hinted a partition of the table that the kit has not, because a replica was set bad there. */
-function mayHaveOtherHints({ ledger, profile }: Step, table: string): boolean {
-  return (
-    isRelease(profile) && [...ledger.statusSet].some((key) => key.startsWith(`${table}/`) && !ledger.hints.has(key))
-  );
-}
-
 function judgeTasksKept({ before, after }: Step, say: Say): void {
   const tasks: readonly TaskRow[] = Tasks.openIn(before);
   if (tasks.length === 0) return;
   say.exercised();
-  const kept = new Set(Tasks.openIn(after).map(Tasks.identity));
-  const ended = tasks.find((task) => !kept.has(Tasks.identity(task)));
+  const ended = tasks.find((task) => twinsIn(Tasks.openIn(after), task).length < twinsIn(tasks, task).length);
   if (ended !== undefined)
     say.violated('task ended', `the task of tablet ${ended.TabletId} went when a hint was withdrawn`);
 }

@@ -5,6 +5,7 @@ import { cellProperties } from './cells.ts';
 import { decommissionProperties } from './decommission.ts';
 import { distributionProperties } from './distribution.ts';
 import { endedHintProperties } from './endedHints.ts';
+import { flagProperties } from './flags.ts';
 import { formProperties } from './form.ts';
 import { hintProperties } from './hints.ts';
 import { leaderProperties } from './leader.ts';
@@ -35,6 +36,7 @@ export const operationsProperties: readonly Property[] = [
   ...listProperties,
   ...summaryProperties,
   ...statusProperties,
+  ...flagProperties,
   ...distributionProperties,
   ...statisticProperties,
   ...tabletProperties,

@@ -1,7 +1,20 @@
-import type { Observation } from '../../adapters/adapter.ts';
+import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, implied, Limits, type Property, type Say, Slots, type Step, Tablets } from '../judging/index.ts';
+import {
+  Cluster,
+  declines,
+  excuses,
+  Faults,
+  implied,
+  Limits,
+  type Property,
+  type Say,
+  Slots,
+  type Step,
+  Tablets,
+  Tasks,
+} from '../judging/index.ts';
 import { surplus } from './results.ts';
 
 /** What an ordinary restart or another leader leaves as it was (R22). */
@@ -33,7 +46,7 @@ function judgeKept(step: Step, say: Say): void {
   const changes = {
     table: changedTable(step),
     backend: changedBackend(step),
-    replica: changedReplica(step),
+    replica: changedReplica(step, say),
     slots: changedSlots(step),
   };
   for (const [kind, change] of Object.entries(changes))
@@ -55,13 +68,15 @@ function changedBackend({ before, after }: Step): string | undefined {
   return backend && became(backend.name, standing(before, backend.id), standing(after, backend.id));
 }
 
-function changedReplica(step: Step): string | undefined {
+function changedReplica(step: Step, say: Say): string | undefined {
   for (const index of step.after.touched) {
     const tablet = at(step.before.tablets, index);
     if (tablet === undefined) continue;
     const now = Cluster.tabletWithId(step.after, tablet.tabletId);
     if (now === undefined || now === tablet) continue;
-    const changed = tablet.replicas.find((row) => !isKept(step, row, Tablets.rowWithId(now, row.ReplicaId)));
+    const changed = tablet.replicas.find((row) =>
+      isChanged(step, say, tablet, row, Tablets.rowWithId(now, row.ReplicaId)),
+    );
     if (changed === undefined) continue;
     const name = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(step.before, changed.BackendId)}`;
     return became(name, condition(changed), condition(Tablets.rowWithId(now, changed.ReplicaId)));
@@ -69,19 +84,35 @@ function changedReplica(step: Step): string | undefined {
   return undefined;
 }
 
-/** An unfinished copy may go or stay. Where time passes by itself, the old leader may have ended a task that nobody has seen. */
-function isKept({ after, isRunning, ledger }: Step, was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolean {
-  if (is !== undefined && is.Version < was.Version) return false;
-  if (after.ended.some((task) => task.TabletId === was.TabletId)) return true;
+const mayChangeAnyway = excuses<[Step, TabletView, ReplicaStatusRow]>({
+  'a task of the tablet has ended meanwhile': ({ after }, { tabletId }) => Tasks.endedFor(after, tabletId).length > 0,
   // A backend that was made to drop a tablet finds its files again when it starts.
-  if (isRunning === true && ledger.lost.size > 0) return true;
-  if (is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is)) return false;
-  if (isRunning === true) return true;
+  'the backend may have found a lost replica again': ({ isRunning, ledger, before }, tablet, { BackendId }) =>
+    isRunning === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),
+});
+
+/** Nothing excuses a version that goes back. */
+function isChanged(
+  step: Step,
+  say: Say,
+  tablet: TabletView,
+  was: ReplicaStatusRow,
+  is: ReplicaStatusRow | undefined,
+): boolean {
+  if (is !== undefined && is.Version < was.Version) return true;
+  const isNoLongerBad = is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is);
+  if ((!isNoLongerBad && isKept(was, is)) || mayChangeAnyway(say, step, tablet, was)) return false;
+  const isOpen = step.isRunning === true && !isNoLongerBad;
+  return !declines(say, isOpen ? 'a task may have ended unseen' : undefined);
+}
+
+/** An unfinished copy may go or stay. */
+function isKept(was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolean {
   if (is === undefined) return was.State !== 'NORMAL' || was.Status !== 'OK';
   return (was.State === 'CLONE') === (is.State === 'CLONE');
 }
 
-/** A number that was configured may take a round to show, which SL-7 judges. */
+/** Of the number that a path has by default. One that was configured is the subject of SL-7. */
 function changedSlots({ before, after, ledger }: Step): string | undefined {
   if (Limits.slots(ledger) !== undefined) return undefined;
   const path = before.slots.find(({ BeId, PathHash, TotalSlots }) =>

@@ -1,5 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import { type Property, type Say, type Step, stated } from '../judging/index.ts';
+import { excuses, type Property, type Say, type Step, stated } from '../judging/index.ts';
 import { isSame, resultsOf, shownRows, some, surplus } from './results.ts';
 
 /** A list that is shown holds no more tasks than this (statements.md#lists-of-tasks). */
@@ -28,14 +28,18 @@ export const listProperties: readonly Property[] = [
   },
 ];
 
+const isListOpen = excuses<[before: readonly string[], after: readonly string[]]>({
+  'the list is cut off': (before) => before.length > MOST_SHOWN,
+  'the list has changed meanwhile': (before, after) => !isSame(before, after),
+});
+
 function judgeList(step: Step, say: Say): void {
   const { command, before, after } = step;
   const [result] = resultsOf(step);
   const listed = command.do === 'showProc' ? lists.get(command.path) : undefined;
   if (command.do !== 'showProc' || result === undefined || listed === undefined) return;
   const expected = listed(before);
-  if (expected.length > MOST_SHOWN || !isSame(expected, listed(after)))
-    return void say.skipped?.('the list has changed meanwhile, or is cut off');
+  if (isListOpen(say, expected, listed(after))) return;
   say.exercised();
   const shown = shownRows(result).map((row) => row.cell('TabletId'));
   const [absent, extra] = [surplus(expected, shown), surplus(shown, expected)];

@@ -1,6 +1,8 @@
+import type { TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { mayBeUrgentByStatus, partitionOf } from './hinted.ts';
 
 /** Repair tasks that this step has brought, whether they wait still or not. */
 export const newTasks = memoizedLatest((step: Step): readonly TaskRow[] => {
@@ -11,31 +13,42 @@ export const newTasks = memoizedLatest((step: Step): readonly TaskRow[] => {
   );
 });
 
+/** Why a new repair may be VERY_HIGH without a hint. A removal is, and a task that had to wait may have been born as one. */
+export const mayBeUrgentAnyway = excuses<[Step, TaskRow, TabletView, listsHints: boolean]>({
+  'the task may have been born as a removal': (_, task) => task.FailedSched > 0,
+  'a replica was set bad': (step, _, tablet, listsHints) => mayBeUrgentByStatus(step, tablet, listsHints),
+});
+
 /**
  * Watches for repairs that are queued as VERY_HIGH although the hint for them is over (CK-6). A target may have reasons of
  * its own for such a priority, so only statuses count with which it has queued others less urgently.
  */
 export function watchLateUrgency(): Watcher {
   const ordinary = new Set<string>();
+  let listsHints = false;
   return (step, say) => {
-    const born = newTasks(step);
-    for (const task of born) {
+    listsHints ||= step.after.hints.length > 0;
+    for (const task of newTasks(step)) {
       const tablet = Cluster.tabletWithId(step.after, task.TabletId);
-      if (tablet === undefined || task.Create === null || Tasks.removesReplica(task)) continue;
+      if (tablet === undefined || Tasks.removesReplica(task)) continue;
       if (task.OrigPrio !== 'VERY_HIGH') ordinary.add(task.Status);
-      const key = Cluster.partitionKey(tablet.table, tablet.partition);
-      const hint = step.ledger.hints.get(key);
-      const { hintLifetimeMs, checkerIntervalMs } = step.profile;
-      const isHintOver = hint !== undefined && task.Create > hint.latestMs + hintLifetimeMs + 2 * checkerIntervalMs;
-      // A task that had to wait may have been born as a removal, which is urgent without any hint.
-      const mayBeUrgentAnyway = task.FailedSched > 0 || step.ledger.statusSet.has(key) || !ordinary.has(task.Status);
-      if (!isHintOver || mayBeUrgentAnyway) continue;
-      say.exercised();
-      if (task.OrigPrio === 'VERY_HIGH')
-        say.violated(
-          'urgent after its time',
-          `the hint for ${Tablets.describe(tablet)} is over, but its repair was queued as VERY_HIGH`,
-        );
+      if (!isAfterItsHint(step, task, tablet) || mayBeUrgentAnyway(say, step, task, tablet, listsHints)) continue;
+      if (ordinary.has(task.Status)) judgeLate(say, task, tablet);
+      else say.skipped?.('no such repair was less urgent');
     }
   };
+}
+
+function isAfterItsHint({ ledger, profile }: Step, { Create }: TaskRow, tablet: TabletView): boolean {
+  const hint = ledger.hints.get(partitionOf(tablet));
+  return hint !== undefined && (Create ?? 0) > hint.latestMs + profile.hintLifetimeMs + 2 * profile.checkerIntervalMs;
+}
+
+function judgeLate(say: Say, task: TaskRow, tablet: TabletView): void {
+  say.exercised();
+  if (task.OrigPrio === 'VERY_HIGH')
+    say.violated(
+      'urgent after its time',
+      `the hint for ${Tablets.describe(tablet)} is over, but its repair was queued as VERY_HIGH`,
+    );
 }

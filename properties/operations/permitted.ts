@@ -4,6 +4,7 @@ import {
   type Basis,
   Cluster,
   convention,
+  excuses,
   Faults,
   implied,
   Limits,
@@ -123,12 +124,16 @@ const needNoBackend: readonly CommandKind[] = [
   'addBackend',
 ];
 
+const isExcused = excuses<[Step]>({
+  'the outcome is unknown': ({ outcome }) => outcome.kind === 'indefinite',
+  'a fault is in force': ({ command, ledger }) => !Faults.areNone(ledger) && !needNoBackend.includes(command.do),
+});
+
 /** Judges that a statement which nothing forbids is accepted. */
 export function judgePermitted(step: Step, say: Say): void {
-  const { command, outcome, ledger } = step;
-  const isHindered = !Faults.areNone(ledger) && !needNoBackend.includes(command.do);
-  if (outcome.kind === 'indefinite' || permitted[command.do]?.(step) !== true) return;
-  if (isHindered) return void say.skipped?.('a fault is in force');
+  const { command, outcome } = step;
+  const isPermitted = permitted[command.do]?.(step) === true;
+  if (!isPermitted || isExcused(say, step)) return;
   say.exercised();
   const isOlderName = command.do === 'setConfig' && !command.name.startsWith('tablet_sched_');
   if (outcome.kind === 'refused')

@@ -2,7 +2,7 @@ import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { memoizedByValue, memoizedLatest } from '../../model/memo.ts';
 import type { Command, OnPartitions, ResultSet } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, type Step } from '../judging/index.ts';
+import { Cluster, excuses, type Say, type Step } from '../judging/index.ts';
 
 /** How properties read what a statement has shown (R15 to R20). What a target shows is not trusted. */
 
@@ -55,13 +55,25 @@ export interface Answer<Kind extends AboutTablets> {
   readonly rows: readonly Shown[];
 }
 
-/** The answer to a statement of one of these kinds, when there is only one right answer. */
-export function answerTo<Kind extends AboutTablets>(step: Step, ...kinds: readonly Kind[]): Answer<Kind> | undefined {
+const hasOtherAnswers = excuses<[Step, OnPartitions<string>, readonly TabletView[]]>({
+  'a partition is named twice': (_, { partitions = [] }) => new Set(partitions).size !== partitions.length,
+  'the tablets have changed meanwhile': ({ before, after }, command, tablets) =>
+    (before.tablets !== after.tablets || before.tables !== after.tables) &&
+    !isSame(tablets, askedTablets(after, command)),
+});
+
+/** The answer to a statement of one of these kinds about tablets that exist. None, with an excuse, where more than one is right. */
+export function answerTo<Kind extends AboutTablets>(
+  step: Step,
+  say: Say,
+  ...kinds: readonly Kind[]
+): Answer<Kind> | undefined {
   const { command } = step;
   const [result] = resultsOf(step);
   if (result === undefined || !isOneOf(kinds, command)) return undefined;
-  const tablets = steadyTablets(step, command);
-  return tablets === undefined ? undefined : { command, tablets, rows: shownRows(result) };
+  const tablets = askedTablets(step.before, command);
+  if (tablets === undefined || hasOtherAnswers(say, step, command, tablets)) return undefined;
+  return { command, tablets, rows: shownRows(result) };
 }
 
 function isOneOf<Kind extends AboutTablets>(
@@ -69,16 +81,6 @@ function isOneOf<Kind extends AboutTablets>(
   command: Command,
 ): command is Extract<Command, { readonly do: Kind }> {
   return kinds.some((kind) => kind === command.do);
-}
-
-/** The tablets that it is about, when it names each partition once and they were the same before and after it. */
-function steadyTablets(step: Step, command: OnPartitions<string>): TabletView[] | undefined {
-  const { partitions = [] } = command;
-  if (new Set(partitions).size !== partitions.length) return undefined;
-  const before = askedTablets(step.before, command);
-  if (step.before.tablets === step.after.tablets && step.before.tables === step.after.tables) return before;
-  const after = askedTablets(step.after, command);
-  return before !== undefined && after !== undefined && isSame(before, after) ? before : undefined;
 }
 
 /** Whether two views tell the same. */

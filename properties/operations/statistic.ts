@@ -2,7 +2,7 @@ import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import { SCENARIO_DATABASE } from '../../model/replication/names.ts';
 import { statisticView } from '../../model/views/replication.ts';
-import { Cluster, type Say, type Step, stated, type TabletProperty, Tablets } from '../judging/index.ts';
+import { Cluster, excuses, type Say, type Step, stated, type TabletProperty, Tablets } from '../judging/index.ts';
 import { isSame, resultsOf, type Shown, shownRows, some, wholeNumber } from './results.ts';
 
 const common = {
@@ -94,7 +94,7 @@ export function judgeTotal(say: Say, rows: readonly Shown[], columns: readonly s
 
 function judgeNumbers({ before, after }: Step, say: Say, row: Shown): void {
   const tablets = tabletsOfDatabase(before);
-  if (!isSteady(before, after)) return void say.skipped?.('the cluster has changed meanwhile');
+  if (hasChanged(say, before, after)) return;
   const tables = before.tables.filter(({ name }) => !name.includes('.'));
   const exact = {
     TableNum: tables.length,
@@ -113,13 +113,12 @@ function judgeNumbers({ before, after }: Step, say: Say, row: Shown): void {
     say.violated('wrong count of unhealthy', `${unhealthy} tablets count as unhealthy, of ${least} to ${most}`);
 }
 
-function isSteady(before: Observation, after: Observation): boolean {
-  const isUntouched = before.tablets === after.tablets && before.tables === after.tables;
-  return (
-    (isUntouched || isSame(tabletsOfDatabase(before), tabletsOfDatabase(after))) &&
-    Cluster.hasSameBackends(before, after)
-  );
-}
+const hasChanged = excuses<[before: Observation, after: Observation]>({
+  'the tablets have changed meanwhile': (before, after) =>
+    (before.tablets !== after.tablets || before.tables !== after.tables) &&
+    !isSame(tabletsOfDatabase(before), tabletsOfDatabase(after)),
+  'a backend has changed meanwhile': (before, after) => !Cluster.hasSameBackends(before, after),
+});
 
 /**
  * Whether too few replicas are complete by any reading. What has replicas to spare, or no backend for another one, may be
@@ -147,7 +146,7 @@ function judgeLists(step: Step, say: Say, row: Shown, lists: Shown): void {
 
 function judgeMembers({ before, after }: Step, say: Say, kind: string, ids: readonly string[]): void {
   const tablets = tabletsOfDatabase(before);
-  if (!isSteady(before, after)) return void say.skipped?.('the cluster has changed meanwhile');
+  if (hasChanged(say, before, after)) return;
   const known = new Map(tablets.map((tablet) => [tablet.tabletId, tablet]));
   const strays = ids.filter((id) => !known.has(id));
   if (strays.length > 0) say.violated('other tablets listed', `${some(strays)} is no tablet of the database`);

@@ -1,7 +1,6 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/lists.ts';
-import type { OnPartitions } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
+import type { Command } from '../../model/scenario.ts';
 import {
   Cluster,
   convention,
@@ -11,16 +10,12 @@ import {
   stated,
   type TabletProperty,
   Tablets,
-  type Watcher,
 } from '../judging/index.ts';
 import { answerTo, replicaKey, type Shown, shownKey, some, surplus, wholeNumber } from './results.ts';
 
 const common = { level: 'must', suite: 'operations' } as const;
 
-/**
- * ADMIN SHOW REPLICA STATUS and ADMIN SET REPLICA STATUS (R17; statements.md#admin-show-replica-status,
- * statements.md#admin-set-replica-status).
- */
+/** ADMIN SHOW REPLICA STATUS (R17; statements.md#admin-show-replica-status). */
 export const statusProperties: readonly TabletProperty[] = [
   {
     ...common,
@@ -78,16 +73,6 @@ export const statusProperties: readonly TabletProperty[] = [
     on: ['showReplicaStatus', 'showTablets'],
     judge: judgePartitions,
   },
-  {
-    ...common,
-    id: 'SQL-13',
-    title: 'a replica that is set bad is bad, and is what it was when it is set ok again',
-    clauses: ['R17'],
-    basis: convention('the page ADMIN SET REPLICA STATUS', 'a replica can be set bad or ok by hand'),
-    needs: ['setReplicaStatus'],
-    form: 'eventually',
-    start: watchFlags,
-  },
 ];
 
 /** Each replica with its status, and each tablet once for each replica that it lacks. */
@@ -102,10 +87,14 @@ function statusKey(row: Shown): string {
   return row.cell('Status') === 'MISSING' ? `${row.cell('TabletId')}/missing` : shownKey(row);
 }
 
+function filterOf(command: Command) {
+  return command.do === 'showReplicaStatus' ? command.status : undefined;
+}
+
 function judgeFilter(step: Step, say: Say): void {
-  const answer = answerTo(step, 'showReplicaStatus');
-  const status = answer?.command.status;
-  if (answer === undefined || status === undefined) return;
+  const status = filterOf(step.command);
+  const answer = status && answerTo(step, say, 'showReplicaStatus');
+  if (status === undefined || answer === undefined) return;
   const { tablets, rows } = answer;
   say.exercised();
   const wanted = status.value.toUpperCase();
@@ -128,8 +117,8 @@ function judgeFilter(step: Step, say: Say): void {
 }
 
 function judgeNumbers(step: Step, say: Say): void {
-  const answer = answerTo(step, 'showReplicaStatus');
-  if (answer === undefined || answer.command.status !== undefined) return;
+  const answer = filterOf(step.command) === undefined ? answerTo(step, say, 'showReplicaStatus') : undefined;
+  if (answer === undefined) return;
   for (const tablet of answer.tablets) {
     say.exercised();
     const own = answer.rows.filter((row) => row.cell('TabletId') === tablet.tabletId);
@@ -146,7 +135,7 @@ function judgeNumbers(step: Step, say: Say): void {
 }
 
 function judgeStatuses(step: Step, say: Say): void {
-  for (const row of answerTo(step, 'showReplicaStatus')?.rows ?? []) {
+  for (const row of answerTo(step, say, 'showReplicaStatus')?.rows ?? []) {
     const tablet = Cluster.tabletWithId(step.before, row.cell('TabletId'));
     if (tablet === undefined || row.cell('Status') === 'MISSING') continue;
     say.exercised();
@@ -198,8 +187,8 @@ function isSound(step: Step, tablet: TabletView, row: Shown): boolean {
 }
 
 function judgePartitions(step: Step, say: Say): void {
-  const answer = answerTo(step, 'showReplicaStatus', 'showTablets');
-  if (answer === undefined || isNarrowed(answer.command)) return;
+  const answer = isNarrowed(step.command) ? undefined : answerTo(step, say, 'showReplicaStatus', 'showTablets');
+  if (answer === undefined) return;
   const { command, tablets, rows } = answer;
   say.exercised();
   const shown = new Set(rows.map((row) => row.cell('TabletId')));
@@ -213,51 +202,6 @@ function judgePartitions(step: Step, say: Say): void {
 }
 
 /** Whether anything but partitions decides what is shown. */
-function isNarrowed(command: OnPartitions<string>): boolean {
+function isNarrowed(command: Command): boolean {
   return 'status' in command || 'where' in command || 'limit' in command;
-}
-
-/** What ADMIN SET REPLICA STATUS can change. The rest of a row changes by itself, with each report of a backend. */
-function flagsOf({ replicas }: TabletView): string {
-  return replicas.map((row) => `${replicaKey(row)} ${row.IsBad} ${row.IsSetBadForce}`).join();
-}
-
-/** The replica that was set bad last, while nothing else has happened. */
-function watchFlags(): Watcher {
-  let spoiled: { readonly key: string; readonly before: string } | undefined;
-  return (step, say) => {
-    const { command, outcome } = step;
-    if (command.do !== 'setReplicaStatus' || outcome.kind !== 'done') {
-      if (command.do !== 'query' && !command.do.startsWith('show')) spoiled = undefined;
-      return;
-    }
-    const index = Cluster.partition(Cluster.table(step.before, command.table), command.partition)?.first;
-    const backend = Cluster.backendNamed(step.before, command.backend);
-    const before = index === undefined ? undefined : at(step.before.tablets, index + command.bucket);
-    const after = index === undefined ? undefined : at(step.after.tablets, index + command.bucket);
-    if (before === undefined || after === undefined || backend === undefined) return;
-    const was = Tablets.rowOn(before, backend.id);
-    const is = Tablets.rowOn(after, backend.id);
-    if (was === undefined) {
-      if (step.before.nowMs !== step.after.nowMs) return;
-      say.exercised();
-      if (flagsOf(before) !== flagsOf(after))
-        say.violated('no replica, but an effect', `${Tablets.describe(after)} has none on ${backend.name}`);
-      return;
-    }
-    if (is?.ReplicaId !== was.ReplicaId) return;
-    say.exercised();
-    const status = command.status.toLowerCase();
-    if (Tablets.isBad(is) !== (status === 'bad'))
-      say.violated('flag not set', `replica ${replicaKey(is)} was set ${status}, and IsBad is ${is.IsBad}`);
-    if (status === 'bad' && is.Status === 'OK')
-      say.violated('bad, but OK', `replica ${replicaKey(is)} was set bad, and its status is OK`);
-    if (status === 'ok' && spoiled?.key === replicaKey(is) && is.Status !== spoiled.before)
-      say.violated(
-        'not what it was',
-        `replica ${replicaKey(is)} was ${spoiled.before} and is ${is.Status} after bad and ok`,
-      );
-    const isFresh = status === 'bad' && !Tablets.isBad(was) && Tablets.isComplete(was, before.visibleVersion);
-    spoiled = isFresh ? { key: replicaKey(is), before: was.Status } : undefined;
-  };
 }

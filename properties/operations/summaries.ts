@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, type Property, type Say, type Step, Tasks } from '../judging/index.ts';
+import { Cluster, convention, excuses, type Property, type Say, type Step, Tasks } from '../judging/index.ts';
 import { isSame, resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 /** A longer list is cut off, so its length says nothing (statements.md#lists-of-tasks). */
@@ -14,7 +14,9 @@ const statusOfType: ReadonlyMap<string, string> = new Map([
   ['intra-node tablet distribution', 'INTRA_NODE_TABLET_DISTRIBUTION'],
 ]);
 
-const rowJudges: ReadonlyMap<string, (seen: Observation, say: Say, row: Shown) => void> = new Map([
+type RowJudge = (seen: Observation, say: Say, row: Shown) => void;
+
+const rowJudges: ReadonlyMap<string, RowJudge> = new Map([
   ['/cluster_balance', judgeItem],
   ['/cluster_balance/balance_stat', judgeBalance],
 ]);
@@ -31,25 +33,32 @@ export const summaryProperties: readonly Property[] = [
     needs: ['showProc'],
     form: 'outcome',
     on: ['showProc'],
-    judge: (step: Step, say: Say) => {
-      const judgeRow = step.command.do === 'showProc' ? rowJudges.get(step.command.path) : undefined;
-      const [result] = resultsOf(step);
-      // BS-1 judges balance_stat where the task lists do not say what a move is for.
-      if (judgeRow === judgeBalance && step.profile.edition !== undefined) return;
-      if (judgeRow === undefined || result === undefined || !hasSameTasks(step)) return;
-      // A release takes all tasks out of its queue while it tries them, so a summary may miss them for a moment.
-      if (step.isRunning && !isSame(step.before.pending, step.after.pending))
-        return void say.skipped?.('the list has changed meanwhile');
-      for (const row of shownRows(result)) judgeRow(step.after, say, row);
-    },
+    judge: judgeSummary,
   },
 ];
 
-function hasSameTasks({ before, after }: Step): boolean {
-  return (['pending', 'running'] as const).every(
-    (list) =>
-      after[list].length < MOST_SHOWN && isSame(before[list].map(Tasks.identity), after[list].map(Tasks.identity)),
-  );
+const lists = ['pending', 'running'] as const;
+
+const areListsOpen = excuses<[Step]>({
+  'a list is cut off': ({ after }) => lists.some((list) => after[list].length >= MOST_SHOWN),
+  'a list has changed meanwhile': ({ before, after }) =>
+    lists.some((list) => !isSame(before[list].map(Tasks.identity), after[list].map(Tasks.identity))),
+  // A scheduler may take all tasks out of its queue while it tries them, so that a summary misses them for a moment.
+  'waiting tasks were tried meanwhile': ({ isRunning, before, after }) =>
+    isRunning === true && !isSame(before.pending, after.pending),
+});
+
+function judgeSummary(step: Step, say: Say): void {
+  const judgeRow = rowJudgeOf(step);
+  const [result] = resultsOf(step);
+  if (judgeRow === undefined || result === undefined || areListsOpen(say, step)) return;
+  for (const row of shownRows(result)) judgeRow(step.after, say, row);
+}
+
+/** In a later edition the task lists do not say what a move is for, and BS-1 judges balance_stat. */
+function rowJudgeOf({ command, profile }: Step): RowJudge | undefined {
+  const judgeRow = command.do === 'showProc' ? rowJudges.get(command.path) : undefined;
+  return judgeRow === judgeBalance && profile.edition !== undefined ? undefined : judgeRow;
 }
 
 function judgeItem(seen: Observation, say: Say, row: Shown): void {
@@ -79,7 +88,7 @@ function judgeBalance(seen: Observation, say: Say, row: Shown): void {
 /** On a shared cluster the summary also counts tasks that the scenario does not see. */
 function judgeCount(seen: Observation, say: Say, name: string, shown: string, listed: readonly TaskRow[]): void {
   const isShared = seen.backends.some(({ foreignReplicas }) => foreignReplicas !== undefined);
-  if (isShared && listed.length === 0) return;
+  if (isShared && listed.length === 0) return void say.skipped?.('only tasks of others can be counted');
   say.exercised();
   const count = wholeNumber(shown) ?? -1;
   if (count === listed.length || (isShared && count > listed.length)) return;

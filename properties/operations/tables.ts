@@ -1,11 +1,11 @@
-import type { TabletView } from '../../adapters/adapter.ts';
+import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import { replicaStates } from '../../model/replication/decisions/healthFacts.ts';
-import type { ShowTablet, ShowTablets } from '../../model/scenario.ts';
+import type { ResultSet, ShowTablet, ShowTablets } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, convention, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
-import type { Shown } from './results.ts';
+import { Cluster, convention, excuses, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
+import type { Answer, Shown } from './results.ts';
 import { answerTo, isSame, replicaKey, shownKey, shownRows, some, surplus, wholeNumber } from './results.ts';
 
 const common = { level: 'must', suite: 'operations', form: 'outcome' } as const;
@@ -71,17 +71,18 @@ interface Page {
   readonly matching: readonly ReplicaStatusRow[];
 }
 
-/** What was asked and what was shown; undefined while there is more than one right answer. */
-function pageOf(step: Step): Page | undefined {
-  const answer = answerTo(step, 'showTablets');
-  // A tablet without replicas may have a row that stands for it (statements.md#show-tablet-from).
-  if (answer?.tablets.every(({ replicas }) => replicas.length > 0) !== true) return undefined;
-  const { command, tablets, rows } = answer;
+const isPageOpen = excuses<[Step, ShowTablets, readonly TabletView[]]>({
+  // statements.md#show-tablet-from
+  'a tablet without replicas may have a row': (_, __, tablets) => tablets.some(({ replicas }) => replicas.length === 0),
+  'the backend that is asked for has left': ({ before }, { where: clause }) =>
+    clause?.backend !== undefined && Cluster.backendNamed(before, clause.backend) === undefined,
+});
+
+/** What was asked and what was shown. */
+function pageOf({ before }: Step, { command, tablets, rows }: Answer<'showTablets'>): Page {
   const backend = command.where?.backend;
-  const backendId = backend === undefined ? undefined : Cluster.backendNamed(step.before, backend)?.id;
-  if (backend !== undefined && backendId === undefined) return undefined;
-  const matching = Tablets.rowsOf(tablets).filter((row) => matches(row, command, backendId));
-  return { command, rows, matching };
+  const backendId = backend === undefined ? undefined : Cluster.backendNamed(before, backend)?.id;
+  return { command, rows, matching: Tablets.rowsOf(tablets).filter((row) => matches(row, command, backendId)) };
 }
 
 function matches(row: ReplicaStatusRow, { where: clause = {} }: ShowTablets, backendId: string | undefined): boolean {
@@ -91,9 +92,10 @@ function matches(row: ReplicaStatusRow, { where: clause = {} }: ShowTablets, bac
 }
 
 function judgePage(step: Step, say: Say): void {
-  const page = pageOf(step);
-  if (page === undefined) return void say.skipped?.('more than one answer is right');
+  const answer = answerTo(step, say, 'showTablets');
+  if (answer === undefined || isPageOpen(say, step, answer.command, answer.tablets)) return;
   say.exercised();
+  const page = pageOf(step, answer);
   const { command, rows, matching } = page;
   const shown = rows.map(shownKey);
   const stray = surplus(shown, matching.map(replicaKey));
@@ -129,7 +131,9 @@ function judgeOrder(say: Say, { command, rows, matching }: Page, from: number, t
     column: shared.get(column.toLowerCase()),
     descending,
   }));
-  if (keys.length === 0 || keys.some(({ column }) => column === undefined)) return;
+  if (keys.length === 0) return;
+  if (keys.some(({ column }) => column === undefined))
+    return void say.skipped?.('no other view has the column that orders the rows');
   const sorted = [...matching].sort((left, right) => {
     for (const { column, descending } of keys) {
       const by = column === undefined ? 0 : compare(String(left[column]), String(right[column]));
@@ -160,7 +164,7 @@ function isNumber(text: string): boolean {
 }
 
 function judgeCells(step: Step, say: Say): void {
-  const { tablets = [], rows = [] } = answerTo(step, 'showTablets') ?? {};
+  const { tablets = [], rows = [] } = answerTo(step, say, 'showTablets') ?? {};
   const byKey = new Map(Tablets.rowsOf(tablets).map((row) => [replicaKey(row), row]));
   for (const row of rows) {
     const replica = byKey.get(shownKey(row));
@@ -181,17 +185,17 @@ function judgeReplica(say: Say, row: Shown, replica: ReplicaStatusRow): void {
     say.violated('wrong state', `${name} is shown with state ${row.cell('State')}, not ${replica.State}`);
 }
 
-function judgeDetail(step: Step, say: Say): void {
-  const { command, outcome } = step;
-  const tablet = command.do === 'showTablet' ? steadyTablet(step, command) : undefined;
+function judgeDetail({ command, outcome, before, after }: Step, say: Say): void {
+  const tablet = command.do === 'showTablet' ? askedTablet(before, command) : undefined;
   if (command.do !== 'showTablet' || tablet === undefined) return;
+  if (!isSame(tablet, at(after.tablets, tablet.index))) return void say.skipped?.('the tablet has changed meanwhile');
   say.exercised();
-  if (outcome.kind !== 'listed') {
-    const text = outcome.kind === 'refused' ? `: ${outcome.message}` : '';
-    say.violated('no detail', `${Tablets.describe(tablet)} and its DetailCmd are not shown${text}`);
-    return;
-  }
-  const [place, detail] = outcome.results;
+  if (outcome.kind === 'listed') return void judgePlace(say, command, tablet, outcome.results);
+  const text = outcome.kind === 'refused' ? `: ${outcome.message}` : '';
+  say.violated('no detail', `${Tablets.describe(tablet)} and its DetailCmd are not shown${text}`);
+}
+
+function judgePlace(say: Say, command: ShowTablet, tablet: TabletView, [place, detail]: readonly ResultSet[]): void {
   const [row, ...more] = place === undefined ? [] : shownRows(place);
   if (row === undefined || more.length > 0) {
     say.violated('not one row', `SHOW TABLET ${tablet.tabletId} shows ${more.length + Number(row !== undefined)} rows`);
@@ -205,14 +209,12 @@ function judgeDetail(step: Step, say: Say): void {
       'wrong place',
       `${Tablets.describe(tablet)} is shown in ${row.cell('TableName')}.${row.cell('PartitionName')}`,
     );
-  if (detail === undefined) {
+  if (detail !== undefined) judgeReplicas(say, tablet, shownRows(detail));
+  else
     say.violated(
       'no detail',
       `DetailCmd of ${Tablets.describe(tablet)} cannot be run: ${row.cell('DetailCmd').slice(0, 200)}`,
     );
-    return;
-  }
-  judgeReplicas(say, tablet, shownRows(detail));
 }
 
 function judgeReplicas(say: Say, tablet: TabletView, rows: readonly Shown[]): void {
@@ -233,9 +235,6 @@ function judgeReplicas(say: Say, tablet: TabletView, rows: readonly Shown[]): vo
   }
 }
 
-function steadyTablet({ before, after }: Step, command: ShowTablet): TabletView | undefined {
-  const partition = Cluster.partition(Cluster.table(before, command.table), command.partition);
-  if (partition === undefined || command.bucket < 0 || command.bucket >= partition.buckets) return undefined;
-  const tablet = at(before.tablets, partition.first + command.bucket);
-  return isSame(tablet, at(after.tablets, partition.first + command.bucket)) ? tablet : undefined;
+function askedTablet(seen: Observation, { table, partition, bucket }: ShowTablet): TabletView | undefined {
+  return Cluster.tabletsIn(seen, table, [partition])?.[bucket];
 }

@@ -39,9 +39,9 @@ const balancePaths = [
   'all_tablets',
 ];
 
-function judgeUnknown({ command, outcome, before, after }: Step, say: Say): void {
+function judgeUnknown({ command, outcome, before }: Step, say: Say): void {
   const unknown = unknownName(command, before);
-  if (unknown === undefined || unknownName(command, after) === undefined) return;
+  if (unknown === undefined) return;
   say.exercised();
   if (outcome.kind === 'listed')
     say.violated('unknown name accepted', `${command.do} was answered although there is no ${unknown}`);

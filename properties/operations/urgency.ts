@@ -4,8 +4,9 @@ import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
-  isRelease,
+  excuses,
   Limits,
+  ListedHints,
   type Property,
   type Say,
   type Step,
@@ -14,6 +15,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
+import { mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
 import { newTasks } from './newTasks.ts';
 
 const described = { level: 'must', suite: 'operations', needs: ['advance', 'repairTable'] } as const;
@@ -37,13 +39,7 @@ export const urgencyProperties: readonly Property[] = [
     },
     form: 'step',
     of: 'all',
-    judge: (step, say) => {
-      if (step.ledger.hints.size === 0) return;
-      const born = newTasks(step);
-      if (born.length === 0) return;
-      for (const task of born) judgeBirth(step, say, task);
-      judgeRound(step, say, Math.min(...born.map((task) => task.Create ?? Number.POSITIVE_INFINITY)));
-    },
+    judge: judgeHinted,
   },
   {
     ...described,
@@ -70,22 +66,24 @@ export const urgencyProperties: readonly Property[] = [
   },
 ];
 
-/** Whether a hint for the tablet held at the moment for certain. */
-function isHintedAt(step: Step, tablet: TabletView, atMs: number): boolean {
-  const { ledger, before, profile } = step;
-  // A release forgets hints of partitions that look healthy (checker.md#lifetime-of-a-hint): all must be listed still.
-  if (before.hints.length < ledger.hints.size || (isRelease(profile) && ledger.statusSet.size > 0)) return false;
-  const hint = ledger.hints.get(Cluster.partitionKey(tablet.table, tablet.partition));
-  const isInForce = hint !== undefined && atMs > hint.latestMs && atMs < hint.firstMs + profile.hintLifetimeMs;
-  // Two rounds of the checker may have passed since.
-  return isInForce && atMs - before.nowMs <= profile.checkerIntervalMs;
+function judgeHinted(step: Step, say: Say): void {
+  const born = step.ledger.hints.size === 0 ? [] : newTasks(step);
+  if (born.length === 0) return;
+  for (const task of born) judgeBirth(step, say, task);
+  judgeRound(step, say, Math.min(...born.map((task) => task.Create ?? Number.POSITIVE_INFINITY)));
 }
+
+const isHintInDoubt = excuses<[Step, TabletView, number]>({
+  'the hint may have ended': mayHaveEnded,
+  'an earlier round may have dropped the hint': ({ ledger, before, after, profile }, tablet, atMs) =>
+    atMs - before.nowMs > profile.checkerIntervalMs && !ListedHints.has(ledger, after, partitionOf(tablet)),
+});
 
 function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);
-  if (tablet === undefined || task.Create === null || Tasks.removesReplica(task)) return;
-  if (!isHintedAt(step, tablet, birthMs(step, task.TabletId, task.Create)))
-    return void say.skipped?.('no hint is certain to hold');
+  const atMs = birthMs(step, task.TabletId, task.Create ?? 0);
+  const isHintedRepair = tablet !== undefined && !Tasks.removesReplica(task) && wasHintedBefore(step, tablet, atMs);
+  if (!isHintedRepair || isHintInDoubt(say, step, tablet, atMs)) return;
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
     say.violated(
@@ -100,19 +98,22 @@ function birthMs({ before, isRunning }: Step, tabletId: string, shownMs: number)
   return isSince ? Math.max(shownMs, before.nowMs + 1) : shownMs;
 }
 
+const isRoundExcused = excuses<[Step, number]>({
+  'the round may be under way': ({ isRunning, after }, roundMs) => isRunning === true && after.nowMs <= roundMs,
+  'the queue is full': (step) => isFull(step, step.before) || isFull(step, step.after),
+  'tasks of others may fill the queue': ({ ledger, profile, after }) =>
+    Limits.queue(ledger, profile) < Cluster.mostTablets(after) - after.tablets.size,
+});
+
 /** A round of the checker that has queued anything must have queued what is hinted, without its start delay. */
 function judgeRound(step: Step, say: Say, roundMs: number): void {
-  const isUnderWay = step.isRunning === true && step.after.nowMs <= roundMs;
-  if (isUnderWay || isFull(step, step.before) || isFull(step, step.after)) return;
-  // The tasks of other users in the queue are not shown.
-  if (Limits.queue(step.ledger, step.profile) < Cluster.mostTablets(step.after) - step.after.tablets.size) return;
-  const busy = new Set(
-    [...step.before.pending, ...step.before.running, ...step.after.pending, ...step.after.running]
-      .concat(step.after.ended)
-      .map((task) => task.TabletId),
+  const due = Cluster.allTablets(step.after).filter(
+    (tablet) => wasHintedBefore(step, tablet, roundMs) && hasLost(step, tablet),
   );
-  for (const tablet of Cluster.allTablets(step.after)) {
-    if (!isHintedAt(step, tablet, roundMs) || !hasLost(step, tablet)) continue;
+  if (due.length === 0 || isRoundExcused(say, step, roundMs)) return;
+  const busy = new Set([...Tasks.openIn(step.before), ...Tasks.allIn(step.after)].map((task) => task.TabletId));
+  for (const tablet of due) {
+    if (isHintInDoubt(say, step, tablet, roundMs)) continue;
     say.exercised();
     if (!busy.has(tablet.tabletId) && !Tasks.isInHand(step.after, tablet.tabletId))
       say.violated(
@@ -141,23 +142,13 @@ function lacks(tablet: TabletView, observation: Observation): boolean {
 
 /** Since when each hinted tablet has waited for a task while the queue was full, in milliseconds of the target's clock. */
 function watchFullQueue(): Watcher {
-  const sinceMs = new Map<string, number>();
+  let sinceMs = new Map<string, number>();
   return (step, say) => {
-    const { after, before, command, profile } = step;
-    if (
-      step.ledger.hints.size === 0 ||
-      command.do === 'changeLeader' ||
-      !isFull(step, before) ||
-      !isFull(step, after)
-    ) {
-      if (sinceMs.size > 0) sinceMs.clear();
-      return;
-    }
+    const { after, before, profile } = step;
+    const waiting = isHintedBesideFullQueue(step) ? hintedLosses(step, say) : [];
+    if (waiting.length + sinceMs.size === 0) return;
+    sinceMs = new Map(waiting.map(({ tabletId }) => [tabletId, sinceMs.get(tabletId) ?? before.nowMs]));
     const busy = new Set(Tasks.allIn(after).map((task) => task.TabletId));
-    const waiting = Cluster.allTablets(after).filter((tablet) => isHinted(step, tablet) && hasLost(step, tablet));
-    for (const { tabletId } of waiting) if (!sinceMs.has(tabletId)) sinceMs.set(tabletId, before.nowMs);
-    const ids = new Set(waiting.map((tablet) => tablet.tabletId));
-    for (const id of sinceMs.keys()) if (!ids.has(id)) sinceMs.delete(id);
     for (const tablet of waiting) {
       if (busy.has(tablet.tabletId) || Tasks.isInHand(after, tablet.tabletId)) {
         say.exercised();
@@ -174,6 +165,22 @@ function watchFullQueue(): Watcher {
   };
 }
 
+function isHintedBesideFullQueue(step: Step): boolean {
+  const { ledger, command, before, after } = step;
+  return ledger.hints.size > 0 && command.do !== 'changeLeader' && isFull(step, before) && isFull(step, after);
+}
+
+const isHintGone = excuses<[Step, TabletView]>({
+  'the hint may have ended': (step, tablet) => !isHinted(step, tablet),
+});
+
+/** The tablets that have lost a replica, and whose hint holds. */
+function hintedLosses(step: Step, say: Say): readonly TabletView[] {
+  return Cluster.allTablets(step.after).filter(
+    (tablet) => step.ledger.hints.has(partitionOf(tablet)) && hasLost(step, tablet) && !isHintGone(say, step, tablet),
+  );
+}
+
 /** Whether a tablet without a hint needs a task as well, if only one of somebody else: a checker may be waiting with that one. */
 function anotherWaits(step: Step, busy: ReadonlySet<string>): boolean {
   const { after } = step;
@@ -184,11 +191,8 @@ function anotherWaits(step: Step, busy: ReadonlySet<string>): boolean {
 
 /** Whether the hint holds before and after the step, as far as can be told. */
 function isHinted(step: Step, tablet: TabletView): boolean {
-  const { ledger, before, after, profile } = step;
-  const hint = ledger.hints.get(Cluster.partitionKey(tablet.table, tablet.partition));
-  const isListed = before.hints.length >= ledger.hints.size && after.hints.length >= ledger.hints.size;
-  const isKnown = isListed && !(isRelease(profile) && ledger.statusSet.size > 0);
-  return hint !== undefined && isKnown && after.nowMs < hint.firstMs + profile.hintLifetimeMs;
+  const { ledger, after } = step;
+  return !mayHaveEnded(step, tablet, after.nowMs) && ListedHints.has(ledger, after, partitionOf(tablet));
 }
 
 function isFull({ ledger, profile }: Step, { pending, running }: Observation): boolean {
@@ -197,10 +201,10 @@ function isFull({ ledger, profile }: Step, { pending, running }: Observation): b
 
 /** Of the repairs that wait, all but the newest were waiting when that was queued. Moves that became repairs do not count. */
 function judgeLimit(step: Step, say: Say): void {
-  if (Tasks.areUnchanged(step)) return;
-  const limit = Limits.queue(step.ledger, step.profile);
   const { before, after } = step;
-  if (limit >= after.tablets.size) return;
+  const limit = Limits.queue(step.ledger, step.profile);
+  const mayOverflow = limit < after.tablets.size && !Tasks.areUnchanged(step);
+  if (!mayOverflow) return;
   const born = new Set(newTasks(step).map(Tasks.identity));
   const moves = new Set(before.pending.filter((task) => task.Type === 'BALANCE').map(Tasks.identity));
   const waiting = after.pending.filter(

@@ -274,6 +274,7 @@ const bookkeeping = allBut<Ledger>({
   lostIds: { omit: 'it repeats which replicas of the state have no copy' },
   mergedUpTo: { omit: 'it repeats which versions the copies of the state have merged' },
   dueVersions: { omit: 'it repeats the versions of the committed loads of the state' },
+  listedHints: { omit: 'it repeats the hints of the state' },
   orphans: replicaIds,
   labels: labelSet,
   failed: labelSet,

@@ -8,11 +8,12 @@ export const packetChecks: readonly SessionCheck[] = [
       for (const answer of session.filter(({ isMalformed }) => isMalformed)) {
         const say = sayOf(answer);
         say.exercised();
-        if (answer.subject === 'replicaStatus' && missingRowLacks.length > 0) continue;
-        say.violated(
-          'cells and columns differ',
-          'the client says "Malformed packet", as it does of a row with too few cells',
-        );
+        const isAsInProfile = answer.subject === 'replicaStatus' && missingRowLacks.length > 0;
+        if (!isAsInProfile)
+          say.violated(
+            'cells and columns differ',
+            'the client says "Malformed packet", as it does of a row with too few cells',
+          );
       }
     },
   },
