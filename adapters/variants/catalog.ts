@@ -2,6 +2,7 @@ import { editionVariants } from './edition.ts';
 import { operationVariants } from './operations.ts';
 import { outsideVariants } from './outside.ts';
 import { replicationVariants } from './replication.ts';
+import { shownSnapshotVariants } from './shownSnapshots.ts';
 import { snapshotVariants } from './snapshots.ts';
 import type { SoundVariant } from './variant.ts';
 
@@ -13,5 +14,6 @@ export const soundVariants: readonly SoundVariant[] = [
   ...operationVariants,
   ...outsideVariants,
   ...snapshotVariants,
+  ...shownSnapshotVariants,
   ...editionVariants,
 ];

@@ -56,10 +56,12 @@ export {
   settleMs,
 } from './settling.ts';
 export { enterStory } from './sharedData/bookkeeping.ts';
+export * as Clock from './sharedData/clock.ts';
 export * as Folders from './sharedData/folders.ts';
 export * as Jobs from './sharedData/jobs.ts';
 export * as Restores from './sharedData/restores.ts';
 export { type Capture, type Moment, newStory, type Restoration, type Story } from './sharedData/story.ts';
+export { mayTakeNeededData } from './sharedData/storyRestore.ts';
 export * as Slots from './slots.ts';
 export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';

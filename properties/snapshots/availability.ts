@@ -1,16 +1,18 @@
 import {
+  convention,
   declarable,
+  excuses,
   Folders,
   implied,
   Jobs,
-  Restores,
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { isSeen, jobBoundMs, staysOn } from './conditions.ts';
+import { isGivenUp, jobBoundMs, leaderAnswers, staysOn } from './conditions.ts';
+import { isUnsettled, unknownSwitch, unsettled } from './excuses.ts';
 import { watchLeftovers } from './leftovers.ts';
 import { watchNextSnapshot } from './nextSnapshot.ts';
 
@@ -56,8 +58,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     level: 'should',
     form: 'always',
     judge: (step, say) => {
-      if (!step.story.hasLive || !staysOn(step) || !isSeen(step)) return;
-      if (step.profile.handOver !== 'recordFirst') return;
+      if (!mustHaveSnapshot(step) || !leaderAnswers(step) || mayListNone(say, step)) return;
       say.exercised();
       if (step.after.snapshots.length === 0)
         say.violated('nothing listed', 'a snapshot was finished since ON, but cluster_snapshots is empty');
@@ -94,14 +95,32 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     title: 'the view lists the newest finished snapshot while ON, and none that is deleted, failed or unfinished',
     clauses: ['S06', 'S08'],
     basis: stated('View cluster snapshot', 'the view shows the latest snapshot, and those that are yet to be dropped'),
+    basisOfKinds: {
+      'listed without a job': convention('ClusterSnapshotMgr', 'the row of a job stays as long as its snapshot does'),
+    },
     form: 'always',
     judge: judgeListing,
   },
 ];
 
+function mustHaveSnapshot(step: SharedDataStep): boolean {
+  return step.story.hasLive && staysOn(step);
+}
+
+const mayListNone = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'this release ends the old snapshot before it records the new one': ({ profile }) =>
+    profile.handOver !== 'recordFirst',
+});
+
+const mayHaveNone = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'the kit damages a snapshot': ({ command }) => command.do === 'damageSnapshot',
+});
+
 function judgeRestorable(step: SharedDataStep, say: Say): void {
-  const { story, after, command } = step;
-  if (!story.hasLive || !staysOn(step) || !Restores.areAbsent(step) || command.do === 'damageSnapshot') return;
+  const { story, after } = step;
+  if (!mustHaveSnapshot(step) || mayHaveNone(say, step)) return;
   say.exercised();
   // A release writes a snapshot into the folder of an older one with the same name.
   const shared = after.bucket.folders.filter(
@@ -113,11 +132,13 @@ function judgeRestorable(step: SharedDataStep, say: Say): void {
   say.violated('no restorable snapshot', `a snapshot was finished since ON, but of folders in the bucket ${found}`);
 }
 
+const mayKeepTwo = excuses<[SharedDataStep]>({ ...unsettled, ...unknownSwitch });
+
 /** Two may be finished during the hand-over, but not for longer than that takes. */
 function watchSuperseded(): Watcher<SharedDataStep> {
   const since = new Map<string, number>();
   return (step, say) => {
-    if (!isSeen(step) || !step.before.isUp || step.story.automation.state === 'unknown') {
+    if (!step.before.isUp || !leaderAnswers(step) || mayKeepTwo(say, step)) {
       since.clear();
       return;
     }
@@ -136,8 +157,8 @@ function watchSuperseded(): Watcher<SharedDataStep> {
 }
 
 function judgeListing(step: SharedDataStep, say: Say): void {
-  const { after, story } = step;
-  if (!isSeen(step)) return;
+  const { after } = step;
+  if (!leaderAnswers(step) || isUnsettled(say, step)) return;
   for (const { SNAPSHOT_NAME: name } of after.snapshots) {
     say.exercised();
     const row = Jobs.named(after, name);
@@ -146,7 +167,7 @@ function judgeListing(step: SharedDataStep, say: Say): void {
       say.violated('listed though not there', `${name} is listed, but ${Jobs.describe(row)} is ${row.STATE}`);
   }
   const newest = Jobs.newestFinished(after);
-  if (newest === undefined || !staysOn(step) || story.olderJobs.has(newest.SNAPSHOT_NAME)) return;
+  if (newest === undefined || isGivenUp(step, newest)) return;
   say.exercised();
   if (Jobs.listed(after, newest.SNAPSHOT_NAME) === undefined)
     say.violated('newest not listed', `${Jobs.describe(newest)} is FINISHED, but not in cluster_snapshots`);

@@ -1,6 +1,6 @@
 import { countOf } from '../../model/lists.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { Restores, type SharedDataStep } from '../judging/index.ts';
+import { Jobs, Restores, type SharedDataStep } from '../judging/index.ts';
 
 const SLACK_MS = 5_000;
 
@@ -23,15 +23,25 @@ export function deletionBoundMs(step: SharedDataStep): number {
 /** How long it may take until the next snapshot is finished, with a new job for every request that may fail. */
 export function nextSnapshotBoundMs(step: SharedDataStep): number {
   const { story, after } = step;
-  return (1 + story.armed) * (after.intervalMs + 2 * jobBoundMs(step)) + firstRoundMs(step) + story.clockBackMs;
+  return (1 + story.armed) * (after.intervalMs + 2 * jobBoundMs(step)) + firstRoundMs(step);
 }
 
 /** How long another FE may lag behind the leader. */
 export const followerBoundMs = 60_000;
 
+/** Whether the leader answers after the step, and no restore has replaced it within the step. */
+export function leaderAnswers({ command, after }: SharedDataStep): boolean {
+  return after.isUp && command.do !== 'restore';
+}
+
 /** Whether what the views show is current, and the cluster the same as before. */
 export function isSeen(step: SharedDataStep): boolean {
   return step.after.isUp && Restores.areAbsent(step);
+}
+
+/** Whether that holds both before and after the step. */
+export function isSeenThroughout(step: SharedDataStep): boolean {
+  return step.before.isUp && isSeen(step);
 }
 
 /** Whether automation was on before and after the step, as far as was acknowledged. */
@@ -61,14 +71,29 @@ export function isStoreSound(step: SharedDataStep): boolean {
   return isStoreUsable(step) && step.story.armed === 0 && step.command.do !== 'failStore';
 }
 
-/** Whether the clock by which a release tells garbage was set (storage.md#kept-data). */
-export function mayMistakeGarbage({ profile, story }: SharedDataStep): boolean {
-  return profile.measuredBy === 'wallClock' && story.clockSteps > 0;
+/** Whether OFF has given the snapshot up, even if ON has come before the system got round to it. */
+export function isGivenUp(step: SharedDataStep, { SNAPSHOT_NAME: name }: ClusterSnapshotJobRow): boolean {
+  return !staysOn(step) || step.story.olderJobs.has(name);
 }
 
-/** Whether a clean-up may break off in the middle because a volume is gone (snapshots.md#dropped-volumes). */
-export function isPoisoned({ profile, story }: SharedDataStep): boolean {
-  return profile.missingVolume === 'poison' && story.volumesLost;
+/** Whether a job may replace older snapshots. A release ends them first, while the new one is under way or is about to fail. */
+export function supersedes({ profile }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  return Jobs.hasFinished(row) || (profile.handOver !== 'recordFirst' && row.STATE !== 'INITIALIZING');
+}
+
+/** Whether a clean-up may break off in the middle because the volume of a job is gone (snapshots.md#dropped-volumes). */
+export function isPoisoned(step: SharedDataStep): boolean {
+  const { profile, story, before, after } = step;
+  if (profile.missingVolume !== 'poison' || !story.volumesLost) return false;
+  const mayLackVolume = (row: ClusterSnapshotJobRow): boolean =>
+    row.STATE !== 'DELETED' && !hasKept(step, story.places.get(row.SNAPSHOT_NAME)?.volume);
+  const lacksOwn = story.automation.state !== 'off' && !hasKept(step, story.automation.volume);
+  return lacksOwn || before.jobs.some(mayLackVolume) || after.jobs.some(mayLackVolume);
+}
+
+/** Whether the cluster is known to have this volume, and not another one of its name. */
+function hasKept({ story, after }: SharedDataStep, volume: string | undefined): boolean {
+  return after.catalog.volumes.some(({ name }) => name === volume && !story.droppedVolumes.has(name));
 }
 
 /** How much longer a release may wait for its first job: a round in which the leader only looks (snapshots.md#first-job). */

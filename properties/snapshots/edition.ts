@@ -1,7 +1,8 @@
 import type { Command } from '../../model/scenario.ts';
 import { lengthMsOf, type SnapshotInterval } from '../../model/snapshot/interval.ts';
-import type { SharedDataView } from '../../model/views/sharedData.ts';
+import type { SharedDataView, VolumeView } from '../../model/views/sharedData.ts';
 import {
+  excuses,
   Jobs,
   type Say,
   type SharedDataProperty,
@@ -9,7 +10,8 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { isSeen, isStoreSound, isStoreUsable, staysOn } from './conditions.ts';
+import { isSeenThroughout, leaderAnswers, staysOn } from './conditions.ts';
+import { faultyStore, isUnsettled } from './excuses.ts';
 import { watchStatus } from './status.ts';
 
 const described = { of: 'sharedData', edition: '4.0', level: 'must', suite: 'snapshot', form: 'eventually' } as const;
@@ -64,26 +66,35 @@ function namedIn(command: Command): SnapshotInterval | undefined {
 function watchInterval(): Watcher<SharedDataStep> {
   let configuredMs: number | undefined;
   return (step, say) => {
-    const { command, outcome, before, after, story, profile } = step;
+    const { command, outcome, before, story, profile } = step;
     if (step.index === 0 && before.intervalMs !== profile.snapshotIntervalMs)
       say.violated('wrong default', `nobody has set the interval, but it is ${before.intervalMs / 1000} s`);
     if (story.automation.state === 'off') configuredMs = before.intervalMs;
     if (command.do === 'setConfig' && command.name === INTERVAL && outcome.kind === 'done')
       configuredMs = Number(command.value) * 1000;
     // An FE that starts has the configuration of its own file.
-    if (!isSeen(step) || !before.isUp || command.do === 'changeLeader') configuredMs = undefined;
-    if (!after.isUp || story.unsettled || command.do === 'restore') return;
+    if (!isSeenThroughout(step) || command.do === 'changeLeader') configuredMs = undefined;
+    if (!leaderAnswers(step) || isUnsettled(say, step)) return;
     judgeAcceptance(step, say);
-    const expectedMs = expectedIntervalMs(step, configuredMs);
-    if (expectedMs === undefined) return;
-    if (namedIn(command) !== undefined) say.exercised();
-    if (after.intervalMs !== expectedMs)
-      say.violated(
-        'another interval in force',
-        `the interval must be ${expectedMs / 1000} s, but is ${after.intervalMs / 1000} s`,
-      );
+    if (staysOn(step) || isSwitchedOn(step)) judgeInForce(step, say, expectedIntervalMs(step, configuredMs));
   };
 }
+
+function isSwitchedOn({ command, outcome }: SharedDataStep): boolean {
+  return command.do === 'enableSnapshots' && outcome.kind === 'done';
+}
+
+function judgeInForce({ command, after }: SharedDataStep, say: Say, expectedMs: number | undefined): void {
+  if (expectedMs === undefined) return void say.skipped?.('which interval holds is left open');
+  if (namedIn(command) !== undefined) say.exercised();
+  if (after.intervalMs !== expectedMs)
+    say.violated(
+      'another interval in force',
+      `the interval must be ${expectedMs / 1000} s, but is ${after.intervalMs / 1000} s`,
+    );
+}
+
+const mayRefuseInterval = excuses<[SharedDataStep]>(faultyStore);
 
 /** SN-11 judges whether an ON with a right interval is accepted. */
 function judgeAcceptance(step: SharedDataStep, say: Say): void {
@@ -97,22 +108,19 @@ function judgeAcceptance(step: SharedDataStep, say: Say): void {
     command.do === 'alterSnapshotInterval' &&
     story.automation.state === 'on' &&
     outcome.kind === 'refused' &&
-    isStoreSound(step)
+    !mayRefuseInterval(say, step)
   )
     say.violated('new interval refused', `automated snapshots are ON, but ${told} was refused: ${outcome.message}`);
 }
 
-/** The interval after the step; undefined while OFF, and where the documents or the story leave it open. */
-function expectedIntervalMs(
-  { command, outcome, story }: SharedDataStep,
-  configuredMs: number | undefined,
-): number | undefined {
+/** The interval after a step that ends with ON; undefined where the documents or the story leave it open. */
+function expectedIntervalMs(step: SharedDataStep, configuredMs: number | undefined): number | undefined {
+  const { command, outcome, story } = step;
   const { state, intervalMs } = story.automation;
   const named = namedIn(command);
   const namedMs = named === undefined ? configuredMs : lengthMsOf(named);
-  if (outcome.kind === 'indefinite' || command.do === 'disableSnapshots') return undefined;
-  if (command.do === 'enableSnapshots' && outcome.kind === 'done') return state === 'off' ? namedMs : undefined;
-  if (state !== 'on') return undefined;
+  if (outcome.kind === 'indefinite') return undefined;
+  if (isSwitchedOn(step)) return state === 'off' ? namedMs : undefined;
   if (command.do === 'alterSnapshotInterval' && outcome.kind === 'done') return namedMs;
   return intervalMs === 'unknown' ? undefined : (intervalMs ?? configuredMs);
 }
@@ -129,7 +137,7 @@ function watchBuiltIn(): Watcher<SharedDataStep> {
   return (step, say) => {
     const { command, outcome, after, story } = step;
     builtIn ??= builtInOf(step.before);
-    if (builtIn === undefined) return;
+    if (builtIn === undefined) return void say.skipped?.('no volume stands for the built-in one');
     if (command.do === 'enableSnapshots') {
       const isNameless = command.volume === undefined && story.automation.state === 'off' && !story.unsettled;
       if (isNameless && step.before.isUp) judgeNamelessOn(step, say, builtIn);
@@ -139,14 +147,24 @@ function watchBuiltIn(): Watcher<SharedDataStep> {
     if (!staysOn(step) || story.unsettled) begun = undefined;
     if (begun === undefined || !after.isUp) return;
     for (const job of Jobs.newIn(step)) begun.add(job.SNAPSHOT_NAME);
-    for (const { SNAPSHOT_NAME: name, STORAGE_VOLUME: volume } of after.snapshots) {
-      if (!begun.has(name)) continue;
-      say.exercised();
-      if (volume !== builtIn)
-        say.violated('not the built-in volume', `ON named no volume, but ${name} lies on ${volume}, not on ${builtIn}`);
-    }
+    judgeOnBuiltIn(step, say, begun, builtIn);
   };
 }
+
+function judgeOnBuiltIn({ after }: SharedDataStep, say: Say, begun: ReadonlySet<string>, builtIn: string): void {
+  for (const { SNAPSHOT_NAME: name, STORAGE_VOLUME: volume } of after.snapshots) {
+    if (!begun.has(name)) continue;
+    say.exercised();
+    if (volume !== builtIn)
+      say.violated('not the built-in volume', `ON named no volume, but ${name} lies on ${volume}, not on ${builtIn}`);
+  }
+}
+
+const mayRefuseBuiltIn = excuses<[SharedDataStep, VolumeView]>({
+  ...faultyStore,
+  // On a running cluster that has no built-in volume, another one has been the default from the start.
+  'the default volume may not be the built-in one': (_, { name, isDefault }) => name !== BUILT_IN && isDefault,
+});
 
 function judgeNamelessOn(step: SharedDataStep, say: Say, builtIn: string): void {
   const { command, outcome, before } = step;
@@ -154,10 +172,8 @@ function judgeNamelessOn(step: SharedDataStep, say: Say, builtIn: string): void 
   if (volume === undefined && outcome.kind === 'done')
     say.violated('accepted without the built-in volume', `${builtIn} was dropped, but ON without a name was accepted`);
   const named = namedIn(command);
-  const isRight = isStoreUsable(step) && (named === undefined || lengthMsOf(named) !== undefined);
-  // On a running cluster that has no built-in volume, another one has been the default from the start.
-  const isSurelyThere = volume !== undefined && (volume.name === BUILT_IN || !volume.isDefault);
-  if (isSurelyThere && isRight && outcome.kind === 'refused')
+  const isRight = volume !== undefined && (named === undefined || lengthMsOf(named) !== undefined);
+  if (isRight && outcome.kind === 'refused' && !mayRefuseBuiltIn(say, step, volume))
     say.violated(
       'refused with the built-in volume',
       `${builtIn} is there, but ON without a name was refused: ${outcome.message}`,

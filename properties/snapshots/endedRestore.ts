@@ -1,8 +1,22 @@
 import type { RestoredVolume } from '../../model/snapshot/commands.ts';
 import type { SharedTableView } from '../../model/views/sharedData.ts';
-import { type Moment, type Restoration, Restores, type SharedDataStep } from '../judging/index.ts';
-import { isStoreSound, mayMistakeGarbage } from './conditions.ts';
+import {
+  convention,
+  type Moment,
+  mayTakeNeededData,
+  type Restoration,
+  Restores,
+  type Say,
+  type SharedDataStep,
+} from '../judging/index.ts';
+import { isStoreSound } from './conditions.ts';
 import { type Comparing, type Difference, differencesOf, movedBy } from './differences.ts';
+
+/** The documentation lets a job capture the cluster at any moment until its folder is whole. */
+export const earlyCapture = convention(
+  'ClusterSnapshotJob',
+  'a job captures the cluster before it leaves INITIALIZING',
+);
 
 /** A restore that has come to its end, with what it restored, as far as that is known. */
 export interface Ended {
@@ -21,6 +35,23 @@ export function knownRestore(step: SharedDataStep): Ended | undefined {
   return { restoration, source, volumes, moments };
 }
 
+/** The same for a property whose subject is the end of a restore: of one that is not known, it says why it declines. */
+export function restoreToJudge(step: SharedDataStep, say: Say): Ended | undefined {
+  const ended = knownRestore(step);
+  const unknown = ended === undefined ? Restores.endedIn(step) : undefined;
+  if (unknown !== undefined) say.skipped?.(unknown.source === undefined ? UNKNOWN_SOURCE : UNKNOWN_CONTENT);
+  return ended;
+}
+
+/** Why a restore is not judged when jobs were missed, names repeat, or volumes may have moved. */
+export const UNKNOWN_SOURCE = 'which snapshot is meant is not certain';
+
+/** Why a restore is not judged when its snapshot is damaged, or nobody saw it being made. */
+export const UNKNOWN_CONTENT = 'what the snapshot holds is unknown';
+
+/** Why rows are not compared when the snapshot had been given up, or the store may fail. */
+export const UNKEPT_DATA = 'the data of the snapshot may be gone';
+
 // Kept, because several properties compare the same step.
 const compared = new WeakMap<SharedDataStep, readonly Difference[]>();
 
@@ -35,12 +66,11 @@ export function restoredDifferences(step: SharedDataStep, ended: Ended): readonl
 
 /** Whether all data that the restored snapshot needs had to be kept until now. */
 export function hasKeptData(step: SharedDataStep, { source }: Ended): boolean {
-  const { story, profile } = step;
-  const isKept = (profile.fullVacuumKeepsSnapshots || !story.fullyVacuumed) && !mayMistakeGarbage(step);
-  return isKept && isStoreSound(step) && !story.unkept.has(source);
+  return isStoreSound(step) && !step.story.unkept.has(source) && !mayTakeNeededData(step);
 }
 
-function comparing(step: SharedDataStep, ended: Ended): Comparing {
+/** How the tables of a restored cluster are compared with those of its snapshot. */
+export function comparing(step: SharedDataStep, ended: Ended): Comparing {
   const { story } = step;
   const canRead = hasKeptData(step, ended) && step.after.computeNodes.length > 0;
   return {

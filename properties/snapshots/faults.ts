@@ -2,15 +2,16 @@ import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   declarable,
+  excuses,
   Folders,
   implied,
   Jobs,
-  Restores,
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
 } from '../judging/index.ts';
-import { isPoisoned, isSeen, isStoreSound, staysOn } from './conditions.ts';
+import { isGivenUp, isStoreSound, leaderAnswers, staysOn } from './conditions.ts';
+import { faultyStore, poisoned, unsettled } from './excuses.ts';
 import { watchLeftovers } from './leftovers.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -68,7 +69,7 @@ export const faultProperties: readonly SharedDataProperty[] = [
     basis: implied('Cluster Snapshot', 'a snapshot is the state of one moment, so nothing later belongs into it'),
     form: 'step',
     judge: (step, say) => {
-      if (isSeen(step) && !isByKit(step)) for (const row of stillFinished(step)) judgeSame(step, say, row, 'rewritten');
+      if (leaderAnswers(step)) judgeUntouched(step, say, 'rewritten');
     },
   },
   {
@@ -80,16 +81,22 @@ export const faultProperties: readonly SharedDataProperty[] = [
     occasions: ['failStore', 'breakStore', 'crashFrontend', 'changeLeader'],
     form: 'step',
     judge: (step, say) => {
-      if (!isSeen(step) || isByKit(step) || !hasFailedAttempt(step)) return;
-      for (const row of stillFinished(step)) judgeSame(step, say, row, 'changed by a failed attempt');
+      if (leaderAnswers(step) && hasFailedAttempt(step)) judgeUntouched(step, say, 'changed by a failed attempt');
     },
   },
 ];
 
-/** Whether the kit itself changes folders, or the names under which they are listed. */
-function isByKit({ command }: SharedDataStep): boolean {
-  const kinds = ['damageSnapshot', 'copyVolume', 'createVolume', 'alterVolume', 'dropVolume'];
-  return kinds.includes(command.do);
+const changingFolders = new Set(['damageSnapshot', 'copyVolume', 'createVolume', 'alterVolume', 'dropVolume']);
+
+const mayChangeFolders = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'the kit changes folders or volumes': ({ command }) => changingFolders.has(command.do),
+});
+
+function judgeUntouched(step: SharedDataStep, say: Say, kind: string): void {
+  const live = stillFinished(step);
+  if (live.length === 0 || mayChangeFolders(say, step)) return;
+  for (const row of live) judgeSame(step, say, row, kind);
 }
 
 function stillFinished({ before, after }: SharedDataStep): readonly ClusterSnapshotJobRow[] {
@@ -121,6 +128,7 @@ function hasFailedAttempt(step: SharedDataStep): boolean {
 
 /** Folders of which files have gone in the step. */
 function shrunk({ before, after }: SharedDataStep): readonly SnapshotFolderView[] {
+  if (before.bucket.folders === after.bucket.folders && before.catalog.volumes === after.catalog.volumes) return [];
   return before.bucket.folders.filter((was) => {
     const paths = new Set(Folders.withIdentity(after, Folders.identity(before, was))?.files.map(({ path }) => path));
     return was.files.some(({ path }) => !paths.has(path));
@@ -128,31 +136,41 @@ function shrunk({ before, after }: SharedDataStep): readonly SnapshotFolderView[
 }
 
 function judgeDeletion(step: SharedDataStep, say: Say): void {
-  const { before, after, story } = step;
-  if (!Restores.areAbsent(step) || isByKit(step)) return;
-  const going = new Set(shrunk(step).map((folder) => Folders.identity(before, folder)));
-  if (going.size === 0) return;
+  const going = step.command.do === 'restore' ? [] : shrunk(step);
+  if (going.length === 0 || mayChangeFolders(say, step)) return;
   say.exercised();
-  for (const was of before.bucket.folders) {
-    const isOthers = story.foreign.has(Folders.identity(before, was)) && Jobs.named(before, was.name) === undefined;
-    const isLive = after.isUp && Jobs.named(after, was.name)?.STATE === 'FINISHED';
-    if (going.has(Folders.identity(before, was)) && (isOthers || isLive))
-      say.violated(
-        'another folder touched',
-        `files of ${was.name} were deleted together with those of another snapshot`,
-      );
-  }
-  // After a restore new versions overwrite the objects of loads that came after the snapshot.
-  for (const [key, etag] of story.generation > 0 ? [] : before.bucket.data) {
-    const now = after.bucket.data.get(key);
-    if (now !== undefined && now !== etag) say.violated('data rewritten', `the data object ${key} has other bytes now`);
-  }
-  judgeTables(step, say);
+  for (const { name } of going.filter((folder) => isLive(step, folder) || isOthers(step, folder)))
+    say.violated('another folder touched', `files of ${name} were deleted together with those of another snapshot`);
+  judgeObjects(step, say);
+  if (step.after.isUp) judgeTables(step, say);
 }
+
+function isLive({ after }: SharedDataStep, { name }: SnapshotFolderView): boolean {
+  return after.isUp && Jobs.named(after, name)?.STATE === 'FINISHED';
+}
+
+/** Of another cluster, or on no volume. What a restore has left in the cluster's own place is an old snapshot, and may go. */
+function isOthers({ before, story }: SharedDataStep, folder: SnapshotFolderView): boolean {
+  const isOwnPlace =
+    !story.neighbours.has(folder.serviceId) && before.catalog.volumes.some(({ name }) => name === folder.volume);
+  const isForeign = story.foreign.has(Folders.identity(before, folder));
+  return isForeign && !isOwnPlace && Jobs.named(before, folder.name) === undefined;
+}
+
+/** After a restore, new versions overwrite the objects of loads that came after the snapshot. */
+function judgeObjects({ before, after, story }: SharedDataStep, say: Say): void {
+  for (const [key, etag] of before.bucket.data) {
+    const now = after.bucket.data.get(key);
+    if (now !== undefined && now !== etag && story.inherited?.has(etag) !== true)
+      say.violated('data rewritten', `the data object ${key} has other bytes now`);
+  }
+}
+
+const mayNotRead = excuses<[SharedDataStep]>(faultyStore);
 
 function judgeTables(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
-  if (!isSeen(step) || !isStoreSound(step)) return;
+  if (mayNotRead(say, step)) return;
   for (const table of after.catalog.tables) {
     const was = before.catalog.tables.find(({ name, path }) => name === table.name && path === table.path);
     if (was?.loads !== undefined && table.loads === undefined)
@@ -162,13 +180,15 @@ function judgeTables(step: SharedDataStep, say: Say): void {
 
 /** Snapshots stay on while the store does not work as it should. */
 function isOnWithFaultyStore(step: SharedDataStep): boolean {
-  return isSeen(step) && staysOn(step) && !isStoreSound(step);
+  return leaderAnswers(step) && staysOn(step) && !isStoreSound(step);
 }
 
-/** The same leader goes on, and no clean-up is under way or jammed that could take a snapshot away. */
-function isLeaderUndisturbed(step: SharedDataStep): boolean {
-  return step.before.isUp && step.command.do !== 'changeLeader' && !isPoisoned(step) && !isHandingOver(step);
-}
+const mayLoseOld = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'another leader has taken over': ({ before, command }) => !before.isUp || command.do === 'changeLeader',
+  ...poisoned,
+  'this release may be handing over': isHandingOver,
+});
 
 /** A job has failed, and none has finished that could replace the live snapshot. */
 function hasOnlyFailed(step: SharedDataStep, live: ClusterSnapshotJobRow): boolean {
@@ -181,9 +201,9 @@ function hasOnlyFailed(step: SharedDataStep, live: ClusterSnapshotJobRow): boole
 
 function judgeFailedUpload(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
-  if (!isOnWithFaultyStore(step) || !isLeaderUndisturbed(step)) return;
-  const live = Jobs.newestFinished(before);
-  if (live === undefined || !hasOnlyFailed(step, live)) return;
+  const live = isOnWithFaultyStore(step) ? Jobs.newestFinished(before) : undefined;
+  if (live === undefined || isGivenUp(step, live) || !hasOnlyFailed(step, live)) return;
+  if (mayLoseOld(say, step)) return;
   say.exercised();
   const now = Jobs.named(after, live.SNAPSHOT_NAME);
   if (now?.STATE !== 'FINISHED')
@@ -197,19 +217,22 @@ function isHandingOver({ after, profile }: SharedDataStep): boolean {
   return profile.handOver !== 'recordFirst' && after.jobs.some((row) => row.STATE === 'UPLOADING');
 }
 
+const mayFailInCleanUp = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'this release cleans up before it records the new snapshot': ({ profile }) => profile.handOver !== 'recordFirst',
+  ...poisoned,
+});
+
+function awaitsDeletion(step: SharedDataStep): boolean {
+  return step.after.jobs.some((row) => row.STATE === 'EXPIRED' && Folders.ownNamed(step, row.SNAPSHOT_NAME).length > 0);
+}
+
 /** While the folder of an expired snapshot cannot be deleted the newest one must stay what it is. */
 function judgeFailedDeletion(step: SharedDataStep, say: Say): void {
-  const { before, after, profile } = step;
-  if (!isOnWithFaultyStore(step)) return;
-  const awaitsDeletion = after.jobs.some(
-    (row) => row.STATE === 'EXPIRED' && Folders.ownNamed(step, row.SNAPSHOT_NAME).length > 0,
-  );
-  const live = Jobs.newestFinished(before);
-  const mayFailInCleanUp = profile.handOver !== 'recordFirst' || isPoisoned(step);
-  if (!awaitsDeletion || live === undefined || mayFailInCleanUp) return;
+  const live = isOnWithFaultyStore(step) && awaitsDeletion(step) ? Jobs.newestFinished(step.before) : undefined;
+  if (live === undefined || mayFailInCleanUp(say, step)) return;
   say.exercised();
-  const now = Jobs.named(after, live.SNAPSHOT_NAME);
-  if (now?.STATE === 'ERROR')
+  if (Jobs.named(step.after, live.SNAPSHOT_NAME)?.STATE === 'ERROR')
     say.violated(
       'new snapshot failed',
       `${Jobs.describe(live)} was FINISHED and is ERROR since an old one cannot be deleted`,

@@ -1,13 +1,16 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  Clock,
   convention,
+  excuses,
   Jobs,
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
   type Watcher,
 } from '../judging/index.ts';
-import { isSeen, isStoreSound, mayMistakeGarbage, staysOn } from './conditions.ts';
+import { isSeen, staysOn } from './conditions.ts';
+import { faultyStore } from './excuses.ts';
 
 /** What may go of data, and what must go in the end (S11; storage.md#kept-data). */
 export const garbageProperties: readonly SharedDataProperty[] = [
@@ -35,7 +38,8 @@ function watchGarbage(): Watcher<SharedDataStep> {
   const times: Times = { dropped: new Map(), started: new Map() };
   return (step, say) => {
     const { before, after, beforeMs, afterMs } = step;
-    if (!isSeen(step)) {
+    if (!isSeen(step) || mayMistakeGarbage(step)) {
+      if (step.command.do === 'eraseRecycleBin' && step.after.isUp) say.skipped?.('the times of drops are not known');
       times.dropped.clear();
       times.started.clear();
       return;
@@ -49,16 +53,23 @@ function watchGarbage(): Watcher<SharedDataStep> {
   };
 }
 
+/** Whether the clock by which a release tells garbage is unsteady (storage.md#kept-data). */
+function mayMistakeGarbage(step: SharedDataStep): boolean {
+  return step.profile.measuredBy === 'wallClock' && Clock.isUnsteady(step);
+}
+
+const mayKeepGarbage = excuses<[SharedDataStep]>(faultyStore);
+
 function count({ catalog }: SharedDataStep['after'], name: string): number {
   return catalog.recycled.filter((other) => other === name).length;
 }
 
 function judgeErasure(step: SharedDataStep, say: Say, { dropped, started }: Times): void {
   const { before, after, outcome } = step;
-  if (outcome.kind !== 'done' || !isStoreSound(step)) return;
-  if (mayMistakeGarbage(step)) return;
+  const hasGarbage = outcome.kind === 'done' && before.catalog.recycled.length > 0;
+  if (!hasGarbage || mayKeepGarbage(say, step)) return;
   const boundaryMs = boundaryOf(step, started);
-  if (boundaryMs === undefined) return;
+  if (boundaryMs === undefined) return void say.skipped?.('a snapshot may need what was dropped');
   for (const name of new Set(before.catalog.recycled)) {
     const droppedMs = dropped.get(name);
     if (droppedMs === undefined || droppedMs >= boundaryMs) continue;

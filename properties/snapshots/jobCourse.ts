@@ -1,6 +1,7 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   convention,
+  excuses,
   Folders,
   implied,
   Jobs,
@@ -9,7 +10,8 @@ import {
   type SharedDataStep,
   type Watcher,
 } from '../judging/index.ts';
-import { firstRoundMs, isPoisoned, isSeen, jobBoundMs } from './conditions.ts';
+import { firstRoundMs, isGivenUp, jobBoundMs, leaderAnswers, staysOn, supersedes } from './conditions.ts';
+import { mayLackObjects, poisoned, unsettled } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
 
@@ -70,6 +72,7 @@ function watchInterrupted(): Watcher<SharedDataStep> {
   return (step, say) => {
     const { command, before, after, beforeMs, afterMs, story } = step;
     if (command.do === 'restore' || story.unsettled) {
+      if (interrupted.size > 0) say.skipped?.('a restore has replaced the jobs');
       interrupted.clear();
       return;
     }
@@ -97,45 +100,31 @@ function waitsForRound({ profile, before, after, story }: SharedDataStep): boole
 
 /** Whether there is nothing more to see of it. */
 function judgeInterrupted(
-  step: SharedDataStep,
+  { after }: SharedDataStep,
   say: Say,
   id: string,
   mayHaveFinished: boolean,
   isLate: boolean,
 ): boolean {
-  const row = Jobs.withId(step.after, id);
-  if (row === undefined) {
-    say.exercised();
-    const newer = step.after.jobs.some((other) => BigInt(other.JOB_ID) > BigInt(id));
-    if (!newer)
-      say.violated('interrupted job vanished', `job ${id} was under way when the leader was lost, and is gone`);
-    return true;
+  const row = Jobs.withId(after, id);
+  const lost = 'was under way when the leader was lost';
+  if (row !== undefined && Jobs.isUnfinished(row)) {
+    if (isLate) say.violated('interrupted job goes on', `${Jobs.describe(row)} ${lost}, and still is`);
+    return isLate;
   }
-  if (row.STATE === 'ERROR' || (mayHaveFinished && Jobs.hasFinished(row))) {
-    say.exercised();
-    return true;
-  }
-  if (Jobs.hasFinished(row)) {
-    say.exercised();
-    say.violated(
-      'interrupted job finished',
-      `${Jobs.describe(row)} was under way when the leader was lost, but is ${row.STATE}`,
-    );
-    return true;
-  }
-  if (isLate)
-    say.violated(
-      'interrupted job goes on',
-      `${Jobs.describe(row)} was under way when the leader was lost, and still is`,
-    );
-  return isLate;
+  say.exercised();
+  if (row === undefined && !after.jobs.some((other) => Jobs.compareIds(other.JOB_ID, id) > 0))
+    say.violated('interrupted job vanished', `job ${id} ${lost}, and is gone`);
+  if (row !== undefined && Jobs.hasFinished(row) && !mayHaveFinished)
+    say.violated('interrupted job finished', `${Jobs.describe(row)} ${lost}, but is ${row.STATE}`);
+  return true;
 }
 
 function judgeFinished(step: SharedDataStep, say: Say): void {
-  const { after, story, command } = step;
-  if (!isSeen(step) || command.do === 'damageSnapshot') return;
+  const { after } = step;
+  if (!leaderAnswers(step)) return;
   for (const row of Jobs.turned(step, 'FINISHED')) {
-    if (story.damaged.has(row.SNAPSHOT_NAME)) continue;
+    if (mayLackObjects(say, step, row.SNAPSHOT_NAME)) continue;
     say.exercised();
     const folders = after.bucket.folders.filter((folder) => folder.name === row.SNAPSHOT_NAME);
     if (folders.length === 0) {
@@ -147,9 +136,14 @@ function judgeFinished(step: SharedDataStep, say: Say): void {
   }
 }
 
+const mayShowOldFolders = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'the kit brings folders into sight': ({ command }) => command.do === 'copyVolume' || command.do === 'createVolume',
+});
+
 function judgeDeleted(step: SharedDataStep, say: Say): void {
   const { after } = step;
-  if (!isSeen(step) || step.command.do === 'copyVolume' || step.command.do === 'createVolume') return;
+  if (!leaderAnswers(step) || mayShowOldFolders(say, step)) return;
   for (const row of after.jobs) {
     if (row.STATE !== 'DELETED') continue;
     say.exercised();
@@ -172,45 +166,45 @@ function ended(step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
   });
 }
 
+const mayEndJobs = excuses<[SharedDataStep]>({ ...unsettled, ...poisoned });
+
 function judgeExpired(step: SharedDataStep, say: Say): void {
-  const { after, command, story } = step;
-  if (!isSeen(step) || isPoisoned(step)) return;
-  const isOff = command.do === 'disableSnapshots' || story.automation.state !== 'on';
-  for (const row of ended(step)) {
+  const expired = leaderAnswers(step) ? ended(step) : [];
+  if (expired.length === 0 || mayEndJobs(say, step)) return;
+  for (const row of expired) {
     say.exercised();
-    if (isOff || after.jobs.some((other) => Jobs.isNewer(other, row) && supersedes(step, other))) continue;
-    say.violated(
-      'expired without a successor',
-      `${Jobs.describe(row)} is not FINISHED any more, but nothing replaced it`,
-    );
+    const isReplaced = step.after.jobs.some((other) => Jobs.isNewer(other, row) && supersedes(step, other));
+    if (!isReplaced && !isGivenUp(step, row))
+      say.violated(
+        'expired without a successor',
+        `${Jobs.describe(row)} is not FINISHED any more, but nothing replaced it`,
+      );
   }
 }
 
-/** A release ends the old snapshot first, while the new one is still under way or is about to fail. */
-function supersedes({ profile }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  return Jobs.hasFinished(row) || (profile.handOver !== 'recordFirst' && row.STATE !== 'INITIALIZING');
-}
+const mayChangeOthers = excuses<[SharedDataStep]>({
+  'another job has finished as well': (step) => Jobs.turned(step, 'FINISHED').length > 0 || hasSuccessor(step),
+  'this release may have cleaned up before the job failed': ({ profile, beforeMs, afterMs }) =>
+    profile.handOver !== 'recordFirst' && beforeMs !== afterMs,
+});
 
 function judgeFailed(step: SharedDataStep, say: Say): void {
-  const { before, after, command } = step;
-  const isOn = command.do !== 'disableSnapshots' && step.story.automation.state === 'on';
-  if (!isOn || !isSeen(step) || isPoisoned(step)) return;
-  const failed = Jobs.turned(step, 'ERROR');
-  if (failed.length === 0) return;
+  const { before, after } = step;
+  const failed = staysOn(step) && leaderAnswers(step) ? Jobs.turned(step, 'ERROR') : [];
+  if (failed.length === 0 || mayEndJobs(say, step)) return;
   say.exercised();
-  const isReplaced = Jobs.turned(step, 'FINISHED').length > 0 || hasSuccessor(step);
-  const mayHaveCleanedUpFirst = step.profile.handOver !== 'recordFirst' && step.beforeMs !== step.afterMs;
-  if (isReplaced || mayHaveCleanedUpFirst) return;
+  if (mayChangeOthers(say, step)) return;
   for (const was of before.jobs) {
     const is = Jobs.named(after, was.SNAPSHOT_NAME);
-    const hasChanged = is !== undefined && is.STATE !== was.STATE && !failed.includes(is) && !isCleanUp(was, is);
-    if (hasChanged)
+    if (is !== undefined && is.STATE !== was.STATE && !failed.includes(is) && !goesItsWay(step, was, is))
       say.violated('failure changed another job', `${Jobs.describe(was)} went to ${is.STATE} when another job failed`);
   }
 }
 
-function isCleanUp(was: ClusterSnapshotJobRow, is: ClusterSnapshotJobRow): boolean {
-  return was.STATE === 'EXPIRED' && is.STATE === 'DELETED';
+/** Whether the change would have come without the failure: progress of a job beside it, or the clean-up of what had ended. */
+function goesItsWay(step: SharedDataStep, was: ClusterSnapshotJobRow, is: ClusterSnapshotJobRow): boolean {
+  if (was.STATE === 'FINISHED') return isGivenUp(step, was);
+  return Jobs.isUnfinished(was) ? Jobs.isUnfinished(is) : is.STATE === 'DELETED';
 }
 
 /** Whether a hand-over was under way, or came and went, in the step. */

@@ -1,6 +1,7 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { convention, implied, Jobs, type Say, type SharedDataProperty, type SharedDataStep } from '../judging/index.ts';
-import { isPoisoned, isSeen } from './conditions.ts';
+import { isGivenUp, isPoisoned, leaderAnswers, supersedes } from './conditions.ts';
+import { isUnsettled } from './excuses.ts';
 
 const described = { of: 'sharedData', suite: 'snapshot', needs: [], form: 'step' } as const;
 
@@ -34,10 +35,10 @@ export const historyProperties: readonly SharedDataProperty[] = [
 ];
 
 function judgeHistory(step: SharedDataStep, say: Say): void {
-  if (!isSeen(step)) return;
   const { before, after } = step;
+  if (!leaderAnswers(step) || before.jobs === after.jobs) return;
   for (const row of before.jobs) {
-    if (Jobs.withId(after, row.JOB_ID) !== undefined) continue;
+    if (Jobs.withId(after, row.JOB_ID) !== undefined || isUnsettled(say, step)) continue;
     say.exercised();
     if (!Jobs.isTerminal(row) && !mayHaveEnded(step, row))
       say.violated('row lost', `${Jobs.describe(row)} was ${row.STATE}, and its row is gone`);
@@ -55,20 +56,20 @@ function judgeHistory(step: SharedDataStep, say: Say): void {
 
 /** Whether the job can have come to its end, and its row have been given up for others, within the step. */
 function mayHaveEnded(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  const { after, command, story, profile } = step;
-  const newer = after.jobs.filter((other) => Jobs.isNewer(other, row));
-  if (Jobs.isUnfinished(row) || row.STATE === 'EXPIRED' || isPoisoned(step)) return newer.length > 0;
-  if (command.do === 'disableSnapshots' || story.automation.state !== 'on') return newer.length > 0;
-  // A release ends the old snapshot before the new one has finished, which may still fail.
-  return newer.some(
-    (row) => Jobs.hasFinished(row) || (profile.handOver !== 'recordFirst' && row.STATE !== 'INITIALIZING'),
-  );
+  const newer = step.after.jobs.filter((other) => Jobs.isNewer(other, row));
+  const isLive = row.STATE === 'FINISHED' && !isGivenUp(step, row) && !isPoisoned(step);
+  return isLive ? newer.some((other) => supersedes(step, other)) : newer.length > 0;
+}
+
+/** Whether a leader has come up that must know the jobs of the one before it. */
+function isReplay({ command, outcome, before, after }: SharedDataStep): boolean {
+  const isNewLeader = command.do === 'restartFrontend' || command.do === 'changeLeader';
+  return isNewLeader && outcome.kind !== 'refused' && after.isUp && before.jobs.length > 0;
 }
 
 function judgeReplay(step: SharedDataStep, say: Say): void {
-  const { command, before, after, outcome } = step;
-  const isReplay = command.do === 'restartFrontend' || command.do === 'changeLeader';
-  if (!isReplay || outcome.kind === 'refused' || !isSeen(step) || before.jobs.length === 0) return;
+  const { before, after } = step;
+  if (!isReplay(step) || isUnsettled(say, step)) return;
   say.exercised();
   for (const was of before.jobs) {
     const is = Jobs.withId(after, was.JOB_ID);
@@ -95,7 +96,6 @@ function shown({ profile }: SharedDataStep, row: ClusterSnapshotJobRow): string 
   return JSON.stringify(profile.stampsFinishTwice ? { ...row, FINISHED_TIME: null } : row);
 }
 
-function isSuperseded({ before, story }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  if (story.automation.state !== 'on') return true;
-  return before.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
+function isSuperseded(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  return isGivenUp(step, row) || step.before.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
 }

@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  Clock,
   convention,
+  excuses,
   implied,
   Jobs,
   Restores,
@@ -11,7 +13,8 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { followerBoundMs, isPoisoned, isSeen, mayBeStuck } from './conditions.ts';
+import { followerBoundMs, isPoisoned, isSeenThroughout, leaderAnswers, mayBeStuck } from './conditions.ts';
+import { isUnsettled, poisoned, unsteadyClock } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
 
@@ -26,6 +29,9 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
       'View cluster snapshot job',
       'the states of a job are the stages from its start to its deletion or failure',
     ),
+    basisOfKinds: {
+      'failed job deleted': convention('ClusterSnapshotMgr', 'a failed job stays ERROR when its files are deleted'),
+    },
     form: 'step',
     judge: judgeStates,
   },
@@ -38,8 +44,9 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     form: 'always',
     judge: (step, say) => {
       const { after } = step;
-      const unfinished = after.jobs.filter((row) => Jobs.isUnfinished(row) && !mayBeStuck(step, row));
-      if (!after.isUp || unfinished.length === 0) return;
+      if (!after.isUp) return;
+      const unfinished = after.jobs.filter((row) => Jobs.isUnfinished(row) && !isStuck(say, step, row));
+      if (unfinished.length === 0) return;
       say.exercised();
       if (unfinished.length > 1)
         say.violated('two jobs at once', `${unfinished.map(Jobs.describe).join(' and ')} are under way at once`);
@@ -82,6 +89,9 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     title: 'a failed job says why, and no other one has an error message',
     clauses: ['S09'],
     basis: stated('View cluster snapshot job', 'error_message has the error of the job, if there is one'),
+    basisOfKinds: {
+      'reason without a failure': convention('ClusterSnapshotJob', 'only a job that ends as ERROR gets a message'),
+    },
     occasions: ['failStore', 'breakStore', 'crashFrontend', 'changeLeader'],
     form: 'always',
     judge: ({ after }, say) => {
@@ -100,18 +110,36 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
   },
 ];
 
+const isStuck = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
+  'this release may never end a job that has lost its volume': mayBeStuck,
+});
+
+type Change = [step: SharedDataStep, was: ClusterSnapshotJobRow, is: ClusterSnapshotJobRow];
+
+const forgotten = { 'this release shows a snapshot before it records it': Jobs.isForgotten };
+
+const mayGoBack = excuses<Change>({
+  'a lost volume may fail the jobs of this release': (step, _, is) => isPoisoned(step) && is.STATE === 'ERROR',
+  ...forgotten,
+});
+
 function judgeStates(step: SharedDataStep, say: Say): void {
-  if (!isSeen(step)) return;
-  for (const was of step.before.jobs) {
-    const is = Jobs.withId(step.after, was.JOB_ID);
+  const { before, after } = step;
+  if (!leaderAnswers(step) || before.jobs === after.jobs || isUnsettled(say, step)) return;
+  for (const was of before.jobs) {
+    const is = Jobs.withId(after, was.JOB_ID);
     if (is === undefined) continue;
-    if (is.STATE !== was.STATE) say.exercised();
-    const isKnown = (isPoisoned(step) && is.STATE === 'ERROR') || Jobs.isForgotten(step, was, is);
-    if (!Jobs.reachable[was.STATE].includes(is.STATE) && !isKnown)
-      say.violated('illegal transition', `${Jobs.describe(is)} went from ${was.STATE} to ${is.STATE}`);
+    if (is.STATE !== was.STATE) judgeTransition(step, say, was, is);
     if (is.SNAPSHOT_NAME !== was.SNAPSHOT_NAME || is.CREATED_TIME !== was.CREATED_TIME)
       say.violated('another job', `job ${is.JOB_ID} was ${was.SNAPSHOT_NAME} and is ${is.SNAPSHOT_NAME}`);
   }
+}
+
+function judgeTransition(step: SharedDataStep, say: Say, was: ClusterSnapshotJobRow, is: ClusterSnapshotJobRow): void {
+  say.exercised();
+  if (Jobs.reachable[was.STATE].includes(is.STATE) || mayGoBack(say, step, was, is)) return;
+  const kind = was.STATE === 'ERROR' && is.STATE === 'DELETED' ? 'failed job deleted' : 'illegal transition';
+  say.violated(kind, `${Jobs.describe(is)} went from ${was.STATE} to ${is.STATE}`);
 }
 
 function watchIds(): Watcher<SharedDataStep> {
@@ -121,7 +149,7 @@ function watchIds(): Watcher<SharedDataStep> {
     if (!after.isUp) return;
     const rows = Jobs.inOrder(after.jobs);
     const greatest = rows.at(-1)?.JOB_ID;
-    if (!Restores.areAbsent(step)) {
+    if (!leaderAnswers(step) || isUnsettled(say, step)) {
       highest = greatest;
       return;
     }
@@ -130,7 +158,7 @@ function watchIds(): Watcher<SharedDataStep> {
       if (highest !== undefined && Jobs.compareIds(row.JOB_ID, highest) <= 0)
         say.violated('job id did not grow', `${Jobs.describe(row)} is new, but there has been a job ${highest}`);
     }
-    const behind = rows.slice(0, -1).find((row) => Jobs.isUnfinished(row) && !mayBeStuck(step, row));
+    const behind = rows.slice(0, -1).find((row) => Jobs.isUnfinished(row) && !isStuck(say, step, row));
     if (behind !== undefined && greatest !== undefined)
       say.violated(
         'older job unfinished',
@@ -140,22 +168,30 @@ function watchIds(): Watcher<SharedDataStep> {
   };
 }
 
+const stampedTwice = {
+  'this release stamps the finish time twice': ({ profile }: SharedDataStep) => profile.stampsFinishTwice,
+};
+const mayDifferOnFollowers = excuses<[SharedDataStep]>(stampedTwice);
+const mayStampAgain = excuses<Change>({ ...stampedTwice, ...forgotten, ...poisoned });
+
 function watchFinishTimes(): Watcher<SharedDataStep> {
-  let followersSinceMs = 0;
+  let stillSinceMs = 0;
   return (step, say) => {
-    const { before, after, profile, afterMs } = step;
+    const { before, after, afterMs } = step;
     if (!after.isUp) return;
     for (const row of after.jobs) judgeFinishTime(step, say, row);
-    const isStill = isSeen(step) && before.isUp && isDeepStrictEqual(before.jobs, after.jobs);
-    if (!isStill) followersSinceMs = afterMs;
-    if (profile.stampsFinishTwice || after.frontends.length < 2 || afterMs - followersSinceMs <= followerBoundMs)
-      return;
-    for (const row of after.followerJobs) {
-      const leader = Jobs.withId(after, row.JOB_ID);
-      if (leader !== undefined && leader.FINISHED_TIME !== row.FINISHED_TIME)
-        say.violated('finish time differs', `${Jobs.describe(row)} has another FINISHED_TIME on another FE`);
-    }
+    if (!isSeenThroughout(step) || !isDeepStrictEqual(before.jobs, after.jobs)) stillSinceMs = afterMs;
+    const haveFollowersCaughtUp = after.frontends.length > 1 && afterMs - stillSinceMs > followerBoundMs;
+    if (haveFollowersCaughtUp && !mayDifferOnFollowers(say, step)) judgeFollowerTimes(step, say);
   };
+}
+
+function judgeFollowerTimes({ after }: SharedDataStep, say: Say): void {
+  for (const row of after.followerJobs) {
+    const leader = Jobs.withId(after, row.JOB_ID);
+    if (leader !== undefined && leader.FINISHED_TIME !== row.FINISHED_TIME)
+      say.violated('finish time differs', `${Jobs.describe(row)} has another FINISHED_TIME on another FE`);
+  }
 }
 
 function judgeFinishTime(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow): void {
@@ -166,20 +202,21 @@ function judgeFinishTime(step: SharedDataStep, say: Say, row: ClusterSnapshotJob
   if (Jobs.isUnfinished(row) && time !== null)
     say.violated('finish time too early', `${Jobs.describe(row)} is ${row.STATE}, but has a FINISHED_TIME`);
   const was = Restores.areAbsent(step) ? Jobs.withId(step.before, row.JOB_ID) : undefined;
-  // A release stamps the time once more when the leader has cleaned up, and again after a restart.
-  if (was === undefined || was.FINISHED_TIME === null || was.FINISHED_TIME === time || step.profile.stampsFinishTwice)
-    return;
-  if (Jobs.isForgotten(step, was, row) || isPoisoned(step)) return;
-  say.violated('finish time changed', `the FINISHED_TIME of ${Jobs.describe(row)} has changed`);
+  const hasChanged = was !== undefined && was.FINISHED_TIME !== null && was.FINISHED_TIME !== time;
+  if (hasChanged && !mayStampAgain(say, step, was, row))
+    say.violated('finish time changed', `the FINISHED_TIME of ${Jobs.describe(row)} has changed`);
 }
 
-function judgeTimes({ after, story, command }: SharedDataStep, say: Say): void {
-  if (!after.isUp || story.clockBackMs > 0 || command.do === 'stepClock') return;
+const hasNoOrder = excuses<[SharedDataStep]>(unsteadyClock);
+
+function judgeTimes(step: SharedDataStep, say: Say): void {
+  const { after, story } = step;
+  if (!after.isUp || hasNoOrder(say, step)) return;
   for (const row of after.jobs) {
     const { CREATED_TIME: created, FINISHED_TIME: finished } = row;
     if (created === null || finished === null) continue;
     say.exercised();
-    if (finished < created)
+    if (finished < created && !Clock.isMisdated(story, row))
       say.violated('finished before created', `${Jobs.describe(row)} finished before it was created`);
     else if (finished > after.clockMs)
       say.violated('finished in the future', `${Jobs.describe(row)} finished in the future`);

@@ -1,6 +1,8 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  Clock,
   convention,
+  excuses,
   Jobs,
   type Say,
   type SharedDataProperty,
@@ -8,15 +10,8 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import {
-  firstRoundMs,
-  followsConfiguration,
-  isPoisoned,
-  isSeen,
-  isStoreUsable,
-  jobBoundMs,
-  staysOn,
-} from './conditions.ts';
+import { firstRoundMs, followsConfiguration, jobBoundMs, staysOn } from './conditions.ts';
+import { brokenStore, poisoned, unsettled, unsteadyClock } from './excuses.ts';
 
 const described = {
   of: 'sharedData',
@@ -37,6 +32,10 @@ export const scheduleProperties: readonly SharedDataProperty[] = [
       'Automated cluster snapshot',
       'automated_cluster_snapshot_interval_seconds gives the cycle of snapshots',
     ),
+    basisOfKinds: {
+      // A cycle may also keep to a grid, so that one late job shortens the next gap, or may repeat a failed job sooner.
+      'job too early': convention('ClusterSnapshotJobScheduler', 'the interval counts from the start of each job'),
+    },
     start: watchDistance,
   },
   {
@@ -54,41 +53,44 @@ const intervalName = 'automated_cluster_snapshot_interval_seconds';
 /** A job after which nothing has happened that the interval may count from instead. */
 interface Last {
   readonly row: ClusterSnapshotJobRow;
-  readonly intervalMs: number;
+  /** It came too soon after one that had not failed. */
+  readonly wasEarly: boolean;
 }
+
+/** What keeps one leader from scheduling with one interval by one clock throughout the step. */
+const disturbances = {
+  ...unsettled,
+  ...unsteadyClock,
+  'the leader has changed': ({ before, after, command }: SharedDataStep) =>
+    !before.isUp || !after.isUp || command.do === 'changeLeader',
+  'the interval may count anew': ({ before, after, command }: SharedDataStep) =>
+    before.intervalMs !== after.intervalMs || command.do === 'enableSnapshots',
+};
+const isDisturbed = excuses<[SharedDataStep]>(disturbances);
+const mayBeHeldUp = excuses<[SharedDataStep]>({ ...disturbances, ...brokenStore, ...poisoned });
 
 function watchDistance(): Watcher<SharedDataStep> {
   let last: Last | undefined;
   return (step, say) => {
-    if (!isUndisturbed(step)) {
-      last = undefined;
-      return;
-    }
-    for (const row of Jobs.newIn(step)) {
-      if (last !== undefined) judgeDistance(say, last, row);
-      last = { row, intervalMs: step.after.intervalMs };
-    }
+    if (!staysOn(step) || isDisturbed(say, step)) last = undefined;
+    else
+      for (const row of Jobs.newIn(step))
+        last = { row, wasEarly: last !== undefined && judgeDistance(step, say, last, row) };
   };
 }
 
-/** Whether one leader schedules with one interval by one clock throughout the step. */
-function isUndisturbed(step: SharedDataStep): boolean {
-  const { before, after, command, story } = step;
-  // Once the clock was set back, a job may be given a later time than that of its start, because names must not repeat.
-  if (!isSeen(step) || !before.isUp || !staysOn(step) || story.clockBackMs > 0) return false;
-  if (before.intervalMs !== after.intervalMs) return false;
-  return command.do !== 'stepClock' && command.do !== 'changeLeader' && command.do !== 'enableSnapshots';
-}
-
-function judgeDistance(say: Say, { row: last, intervalMs }: Last, row: ClusterSnapshotJobRow): void {
-  const distanceMs = distanceOf(last, row);
-  if (distanceMs === undefined) return;
+/** Tells whether the job came too soon after one that had not failed. */
+function judgeDistance({ after }: SharedDataStep, say: Say, last: Last, row: ClusterSnapshotJobRow): boolean {
+  const distanceMs = distanceOf(last.row, row);
+  if (distanceMs === undefined) return false;
   say.exercised();
-  if (distanceMs <= intervalMs - 1000)
-    say.violated(
-      'job too early',
-      `${Jobs.describe(row)} starts ${distanceMs / 1000} s after ${Jobs.describe(last)}; the interval is ${intervalMs / 1000} s`,
-    );
+  if (distanceMs > after.intervalMs - 1000) return false;
+  const told = `${Jobs.describe(row)} starts ${distanceMs / 1000} s after ${Jobs.describe(last.row)}; the interval is ${after.intervalMs / 1000} s`;
+  say.violated('job too early', told);
+  const earlier = Jobs.withId(after, last.row.JOB_ID);
+  const isEarly = earlier !== undefined && Jobs.hasFinished(earlier);
+  if (isEarly && last.wasEarly) say.violated('cycle too short', `for the second time in a row, ${told}`);
+  return isEarly;
 }
 
 /** Times are shown in whole seconds, so that this may be wrong by less than one. */
@@ -115,7 +117,7 @@ function watchNewInterval(): Watcher<SharedDataStep> {
       changed = staysOn(step) ? { sinceMs: afterMs, intervalMs: after.intervalMs, last: lastOf(step) } : undefined;
       return;
     }
-    if (!isUndisturbed(step) || !isStoreUsable(step) || isPoisoned(step)) changed = undefined;
+    if (changed !== undefined && (!staysOn(step) || mayBeHeldUp(say, step))) changed = undefined;
     if (changed === undefined) return;
     const [next] = Jobs.newIn(step);
     if (next !== undefined) {
@@ -129,8 +131,7 @@ function watchNewInterval(): Watcher<SharedDataStep> {
 }
 
 function judgeSetting({ after }: SharedDataStep, say: Say, intervalMs: number): void {
-  if (!(intervalMs > 0)) return;
-  if (after.intervalMs !== intervalMs)
+  if (intervalMs > 0 && after.intervalMs !== intervalMs)
     say.violated(
       'interval not set',
       `the interval was set to ${intervalMs / 1000} s, but is ${after.intervalMs / 1000}`,
@@ -141,10 +142,16 @@ function lastOf({ after }: SharedDataStep): ClusterSnapshotJobRow | undefined {
   return Jobs.inOrder(after.jobs).at(-1);
 }
 
+const mayCountFromElsewhere = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
+  'the last job is from before ON': ({ story }, last) => story.olderJobs.has(last.SNAPSHOT_NAME),
+  'the clock was set': ({ story }, last) => Clock.isMisdated(story, last),
+  'the last job is not shown any more': ({ before }, last) => Jobs.withId(before, last.JOB_ID) === undefined,
+});
+
 function judgeNext(step: SharedDataStep, say: Say, changed: Changed, next: ClusterSnapshotJobRow): void {
   say.exercised();
   const { last, intervalMs } = changed;
-  if (last === undefined || step.story.clockSteps > 0 || Jobs.withId(step.before, last.JOB_ID) === undefined) return;
+  if (last === undefined || mayCountFromElsewhere(say, step, last)) return;
   const distanceMs = distanceOf(last, next);
   if (distanceMs !== undefined && distanceMs <= intervalMs - 1000)
     say.violated(

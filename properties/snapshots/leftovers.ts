@@ -1,8 +1,9 @@
 import { memoizedLatest } from '../../model/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
-import { canDelete, deletionBoundMs, isPoisoned, isSeen, isStoreUsable, jobBoundMs } from './conditions.ts';
+import { excuses, Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
+import { canDelete, deletionBoundMs, isPoisoned, isSeenThroughout, isStoreUsable, jobBoundMs } from './conditions.ts';
+import { brokenStore, poisoned, unsettled } from './excuses.ts';
 
 /** A folder that nobody needs any more. */
 export interface Leftover {
@@ -33,7 +34,8 @@ export interface LeftoverPromise {
 export function watchLeftovers({ kind, message, concerns }: LeftoverPromise): Watcher<SharedDataStep> {
   const leftovers = new Map<string, Leftover>();
   return (step, say) => {
-    if (!isSeen(step) || !step.before.isUp || !isStoreUsable(step)) {
+    if (!isSeenThroughout(step) || !isStoreUsable(step)) {
+      if ([...leftovers.values()].some((leftover) => concerns(step, leftover))) cannotDelete(say, step);
       restart(step, leftovers);
       return;
     }
@@ -50,10 +52,27 @@ export function watchLeftovers({ kind, message, concerns }: LeftoverPromise): Wa
     }
     if (goneAtOnce(step).some((gone) => concerns(step, gone))) say.exercised();
     for (const leftover of leftovers.values()) {
-      if (!isDue(step, leftover) || !concerns(step, leftover)) continue;
-      judge(step, say, leftover, kind, message);
+      if (!concerns(step, leftover) || mayStay(say, step, leftover)) continue;
+      if (step.afterMs - leftover.sinceMs > boundMs(step)) judge(step, say, leftover, kind, message);
     }
   };
+}
+
+const cannotDelete = excuses<[SharedDataStep]>({
+  ...unsettled,
+  ...brokenStore,
+  'the leader was away': (step) => !isSeenThroughout(step),
+});
+
+/** A release without retries deletes in the next clean-up alone, and what fails then waits for the one after it. */
+const mayStay = excuses<[SharedDataStep, Leftover]>({
+  ...poisoned,
+  'this release deletes only in a clean-up': ({ profile }, { hadTrouble, wasCleanedUp }) =>
+    profile.deleteRetryMs === null && (hadTrouble || !wasCleanedUp),
+});
+
+function boundMs(step: SharedDataStep): number {
+  return step.profile.deleteRetryMs === null ? 2 * jobBoundMs(step) : deletionBoundMs(step);
 }
 
 function judge(step: SharedDataStep, say: Say, leftover: Leftover, kind: string, message: string): void {
@@ -74,14 +93,12 @@ function restart({ afterMs, command }: SharedDataStep, leftovers: Map<string, Le
 
 /** Several properties watch the same folders, so each must copy what it changes. */
 const leftoversIn = memoizedLatest((step: SharedDataStep): readonly Leftover[] => {
-  const { after, afterMs, profile } = step;
+  const { after, afterMs } = step;
   return Folders.ownIn(step).flatMap((folder) => {
     const row = Jobs.named(after, folder.name);
-    // A release may have forgotten a failed job before its folder was gone (snapshots.md#history).
-    if (row === undefined && profile.trimsFailedJobs) return [];
-    if (row !== undefined && !isLeftBehind(row)) return [];
+    if (row === undefined ? mayOutliveJob(step, folder) : !isLeftBehind(row)) return [];
     // A folder of a job that had ended before the step, but is seen only now, was out of reach meanwhile.
-    const hadTrouble = !canDelete(step) || isLeftBehind(Jobs.named(step.before, folder.name));
+    const hadTrouble = !canDelete(step) || isPoisoned(step) || isLeftBehind(Jobs.named(step.before, folder.name));
     return [{ folder, row, sinceMs: afterMs, hadTrouble, isPartial: false, wasCleanedUp: false }];
   });
 });
@@ -99,6 +116,12 @@ const goneAtOnce = memoizedLatest((step: SharedDataStep): readonly Leftover[] =>
     return [{ folder, row, sinceMs: afterMs, hadTrouble: false, isPartial: true, wasCleanedUp: true }];
   });
 });
+
+/** The only snapshot needs no row of a job, and a release may forget a failed job before its folder (snapshots.md#history). */
+function mayOutliveJob({ after, profile, story }: SharedDataStep, { name }: SnapshotFolderView): boolean {
+  const isOnlyOne = story.automation.state === 'on' && after.snapshots.length === 1;
+  return profile.trimsFailedJobs || (isOnlyOne && Jobs.listed(after, name) !== undefined);
+}
 
 function isLeftBehind(row: ClusterSnapshotJobRow | undefined): boolean {
   return row?.STATE === 'ERROR' || row?.STATE === 'EXPIRED' || row?.STATE === 'DELETED';
@@ -122,18 +145,8 @@ function follow(step: SharedDataStep, leftovers: Map<string, Leftover>, key: str
     folder: now.folder,
     row: now.row,
     sinceMs: begins || (cleansUp && !was.wasCleanedUp) ? afterMs : was.sinceMs,
-    hadTrouble: was.hadTrouble || !canDelete(step),
+    hadTrouble: was.hadTrouble || !canDelete(step) || isPoisoned(step),
     isPartial: was.isPartial || (shrank && command.do !== 'damageSnapshot'),
     wasCleanedUp: was.wasCleanedUp || cleanedNow,
   });
-}
-
-/** A release without retries deletes in the next clean-up alone, and what fails then waits for the one after it. */
-function isDue(step: SharedDataStep, { sinceMs, hadTrouble, wasCleanedUp }: Leftover): boolean {
-  const { profile, afterMs } = step;
-  if (isPoisoned(step)) return false;
-  if (profile.deleteRetryMs === null) {
-    return !hadTrouble && wasCleanedUp && afterMs - sinceMs > 2 * jobBoundMs(step);
-  }
-  return afterMs - sinceMs > deletionBoundMs(step);
 }

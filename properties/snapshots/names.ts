@@ -1,7 +1,9 @@
 import { EPOCH_MS } from '../../model/views/columns.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  Clock,
   convention,
+  excuses,
   implied,
   Jobs,
   Restores,
@@ -11,10 +13,13 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { isSeen } from './conditions.ts';
+import { leaderAnswers } from './conditions.ts';
 import { knownRestore } from './endedRestore.ts';
+import { isUnsettled, mayLackObjects, unsettled, unsteadyClock } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
+
+const oneTime = convention('ClusterSnapshotJob', 'a job, its snapshot and the name of that get one time of creation');
 
 /** Names, times and journal ids of snapshots (S03, S04, S08). */
 export const nameProperties: readonly SharedDataProperty[] = [
@@ -36,6 +41,19 @@ export const nameProperties: readonly SharedDataProperty[] = [
     title: 'a snapshot is named after the time of its creation in milliseconds, and both views show that time',
     clauses: ['S04', 'S08', 'S09'],
     basis: stated('Automated cluster snapshot', 'a snapshot is named automated_cluster_snapshot_{timestamp}'),
+    basisOfKinds: {
+      'time of the name': oneTime,
+      'views disagree': oneTime,
+      'time outside the job': implied(
+        'Automated cluster snapshot',
+        'a snapshot is made by its job, so its time lies within that',
+      ),
+      'not the time of creation': stated(
+        'View cluster snapshot job',
+        'created_time is the time at which the job was created',
+      ),
+      'wrong type': stated('View cluster snapshot', 'the only type of snapshots is automated'),
+    },
     form: 'always',
     judge: judgeTimes,
   },
@@ -61,14 +79,14 @@ function watchJournalIds(): Watcher<SharedDataStep> {
   const known = new Map<string, Ids>();
   return (step, say) => {
     const { after } = step;
-    if (!isSeen(step)) {
+    if (!leaderAnswers(step) || isUnsettled(say, step)) {
       if (step.command.do === 'restore' && knownRestore(step) === undefined) known.clear();
       else if (!Restores.areAbsent(step)) forgetLost(step, known);
       return;
     }
     for (const row of after.snapshots) {
       const job = Jobs.named(after, row.SNAPSHOT_NAME);
-      if (job === undefined || step.story.damaged.has(row.SNAPSHOT_NAME)) continue;
+      if (job === undefined || mayLackObjects(say, step, row.SNAPSHOT_NAME)) continue;
       const ids = { jobId: job.JOB_ID, fe: row.FE_JOURNAL_ID, starmgr: row.STARMGR_JOURNAL_ID };
       judgeIds(say, row.SNAPSHOT_NAME, ids, known);
       known.set(row.SNAPSHOT_NAME, ids);
@@ -105,34 +123,57 @@ function judgeTimes(step: SharedDataStep, say: Say): void {
   if (!after.isUp) return;
   for (const row of after.jobs) {
     say.exercised();
-    judgeName(say, row);
+    judgeName(step, say, row);
   }
   for (const { SNAPSHOT_NAME: name, CREATED_TIME: time, SNAPSHOT_TYPE: type } of after.snapshots) {
     const job = Jobs.named(after, name);
-    if (job !== undefined && job.CREATED_TIME !== time)
+    if (job !== undefined && job.CREATED_TIME !== time) {
       say.violated('views disagree', `${name} was created at another time in cluster_snapshots than in its job's row`);
+      judgeWithin(step, say, job, time);
+    }
     if (type.toLowerCase() !== 'automated') say.violated('wrong type', `${name} has the type ${type}`);
   }
   judgeClock(step, say);
 }
 
-function judgeName(say: Say, { SNAPSHOT_NAME: name, CREATED_TIME: created }: ClusterSnapshotJobRow): void {
+function judgeName(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow): void {
+  const { SNAPSHOT_NAME: name, CREATED_TIME: created } = row;
   const [, digits] = /^automated_cluster_snapshot_([1-9]\d{12})$/.exec(name) ?? [];
   if (digits === undefined) {
     say.violated('malformed name', `${name} is not automated_cluster_snapshot_ and a time in milliseconds`);
     return;
   }
   const seconds = Math.floor(Number(digits) / 1000);
-  if (created === null || Math.floor((EPOCH_MS + created) / 1000) !== seconds)
-    say.violated('time of the name', `${name} does not carry the CREATED_TIME of its job`);
+  if (created !== null && Math.floor((EPOCH_MS + created) / 1000) === seconds) return;
+  say.violated('time of the name', `${name} does not carry the CREATED_TIME of its job`);
+  judgeWithin(step, say, row, seconds * 1000 - EPOCH_MS);
 }
+
+/** Times are shown in whole seconds. */
+const ROUNDING_MS = 1_000;
+
+const mayBeAnyTime = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
+  'the clock was set': (step, job) => Clock.isUnsteady(step) || Clock.isMisdated(step.story, job),
+});
+
+/** What the documentation demands of the time of a snapshot that is not that of its job. */
+function judgeWithin(step: SharedDataStep, say: Say, job: ClusterSnapshotJobRow, time: number | null): void {
+  if (mayBeAnyTime(say, step, job)) return;
+  const [fromMs, toMs] = [job.CREATED_TIME ?? Number.NaN, job.FINISHED_TIME ?? step.after.clockMs];
+  const isWithin = time !== null && time >= fromMs - ROUNDING_MS && time <= toMs + ROUNDING_MS;
+  if (!isWithin)
+    say.violated('time outside the job', `the snapshot of ${Jobs.describe(job)} has a time at which that did not run`);
+}
+
+const mayBeAhead = excuses<[SharedDataStep]>({ ...unsettled, ...unsteadyClock });
 
 /** Whoever avoids names that were used before the clock was set back may be ahead of it. */
 function judgeClock(step: SharedDataStep, say: Say): void {
-  const { before, after, story, command } = step;
-  if (!isSeen(step) || !before.isUp || story.clockBackMs > 0 || command.do === 'stepClock') return;
+  const { before, after } = step;
+  const fresh = before.isUp && leaderAnswers(step) ? Jobs.newIn(step) : [];
+  if (fresh.length === 0 || mayBeAhead(say, step)) return;
   const fromMs = Math.floor(before.clockMs / 1000) * 1000;
-  for (const row of Jobs.newIn(step)) {
+  for (const row of fresh) {
     const created = row.CREATED_TIME ?? Number.NaN;
     if (!(created >= fromMs && created <= after.clockMs))
       say.violated(
@@ -146,22 +187,24 @@ function watchNames(): Watcher<SharedDataStep> {
   const named = new Map<string, string>();
   return (step, say) => {
     if (!step.after.isUp) return;
-    if (!Restores.areAbsent(step)) {
+    if (!leaderAnswers(step) || isUnsettled(say, step)) {
       named.clear();
       return;
     }
-    for (const { JOB_ID: id, SNAPSHOT_NAME: name } of Jobs.inOrder(step.after.jobs)) {
+    for (const row of Jobs.inOrder(step.after.jobs)) {
+      const { JOB_ID: id, SNAPSHOT_NAME: name } = row;
       const owner = named.get(name);
       if (owner === undefined) {
         if (named.size > 0) say.exercised();
         named.set(name, id);
-      } else if (owner !== id && !mayRepeat(step))
+      } else if (owner !== id && !mayRepeat(say, step, row))
         say.violated('name used twice', `jobs ${owner} and ${id} both make ${name}`);
     }
   };
 }
 
 /** The profile of a release says that it names a snapshot by its clock alone (snapshots.md#names-and-ids). */
-function mayRepeat({ profile, story }: SharedDataStep): boolean {
-  return profile.measuredBy === 'wallClock' && story.clockBackMs > 0;
-}
+const mayRepeat = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
+  'this release names by a clock that was set back': (step, row) =>
+    step.profile.measuredBy === 'wallClock' && (Clock.isUnsteady(step) || Clock.isMisdated(step.story, row)),
+});

@@ -1,16 +1,28 @@
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
+  type Capture,
+  excuses,
   Folders,
   implied,
   type Moment,
+  mayTakeNeededData,
+  Restores,
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
   stated,
 } from '../judging/index.ts';
-import { isSeen, mayMistakeGarbage } from './conditions.ts';
+import { leaderAnswers } from './conditions.ts';
 import { movedBy } from './differences.ts';
-import { type Ended, knownRestore, restoredDifferences } from './endedRestore.ts';
+import {
+  type Ended,
+  earlyCapture,
+  hasKeptData,
+  restoredDifferences,
+  restoreToJudge,
+  UNKEPT_DATA,
+} from './endedRestore.ts';
+import { unsettled } from './excuses.ts';
 
 const described = { of: 'sharedData', suite: 'snapshot', needs: [], form: 'step' } as const;
 
@@ -22,6 +34,7 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
     title: 'the data that a live snapshot needs stays readable',
     clauses: ['S11'],
     basis: implied('Cluster Snapshot', 'a snapshot can restore the cluster only while its data is intact'),
+    basisOfKinds: { 'captured late': earlyCapture },
     level: 'must',
     judge: (step, say) => {
       judgeLiveData(step, say);
@@ -39,12 +52,11 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
   },
 ];
 
-/** OFF gives the data up, and some releases take it for garbage. */
-function mayDeleteLiveData(step: SharedDataStep): boolean {
-  const { command, story, profile } = step;
-  const isFull = story.fullyVacuumed || (command.do === 'vacuum' && command.full);
-  return command.do === 'disableSnapshots' || mayMistakeGarbage(step) || (isFull && !profile.fullVacuumKeepsSnapshots);
-}
+const mayDeleteLiveData = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'OFF gives the data up': ({ command }) => command.do === 'disableSnapshots',
+  'this release may take needed data for garbage': mayTakeNeededData,
+});
 
 /**
  * Judges that no table of a live snapshot has lost all of the objects that it had at the capture: whatever it needs was
@@ -52,13 +64,13 @@ function mayDeleteLiveData(step: SharedDataStep): boolean {
  */
 function judgeLiveData(step: SharedDataStep, say: Say): void {
   const { before, after, story } = step;
-  const hasDataChanged = isSeen(step) && before.bucket.data !== after.bucket.data;
-  if (!hasDataChanged || mayDeleteLiveData(step)) return;
+  const hasDataChanged = leaderAnswers(step) && before.bucket.data !== after.bucket.data;
+  if (!hasDataChanged || story.protectedNames.size === 0 || mayDeleteLiveData(say, step)) return;
   for (const name of story.protectedNames) {
     const capture = story.captures.get(name);
     if (capture?.isOver !== true || !after.jobs.some((row) => isLive(row, name))) continue;
     say.exercised();
-    for (const table of capture.moments[0]?.catalog.tables ?? []) judgeTable(step, say, name, capture.moments, table);
+    for (const table of capture.moments[0]?.catalog.tables ?? []) judgeTable(step, say, name, capture, table);
   }
 }
 
@@ -66,22 +78,30 @@ function isLive({ SNAPSHOT_NAME: name, STATE }: SharedDataStep['after']['jobs'][
   return name === wanted && STATE === 'FINISHED';
 }
 
-function judgeTable(
-  { after, before, story }: SharedDataStep,
-  say: Say,
-  name: string,
-  moments: readonly Moment[],
-  table: SharedTableView,
-): void {
-  const isInAll = moments.every(({ catalog }) =>
-    catalog.tables.some((other) => other.path === table.path && other.loads !== undefined),
-  );
-  if (!isInAll || mayNeedNothing(story, moments, table)) return;
-  const needed = objectsOf(moments, table);
-  const isLost = needed.length > 0 && needed.every((key) => !after.bucket.data.has(key));
-  // If a restore has moved the volume, its data and its snapshots are elsewhere.
-  if (isLost && needed.some((key) => before.bucket.data.has(key)))
+function judgeTable(step: SharedDataStep, say: Say, name: string, capture: Capture, table: SharedTableView): void {
+  if (!isInAll(capture.moments, table)) return void say.skipped?.('the snapshot may not hold the table');
+  if (mayNeedNothing(step.story, capture.moments, table))
+    return void say.skipped?.('an empty table may need no object');
+  const moments = Restores.momentsOf(capture);
+  if (isInAll(moments, table) && hasLostAll(step, moments, table))
     say.violated('needed data deleted', `${name} is live and needs ${table.name}, but all objects of that are gone`);
+  else if (moments !== capture.moments && hasLostAll(step, capture.moments, table))
+    say.violated(
+      'captured late',
+      `all objects that ${table.name} had when the job of ${name} left INITIALIZING are gone`,
+    );
+}
+
+function isInAll(moments: readonly Moment[], { path }: SharedTableView): boolean {
+  return moments.every(({ catalog }) =>
+    catalog.tables.some((other) => other.path === path && other.loads !== undefined),
+  );
+}
+
+/** Whether the last of them go in this step. If a restore has moved the volume, its data and its snapshots are elsewhere. */
+function hasLostAll({ before, after }: SharedDataStep, moments: readonly Moment[], table: SharedTableView): boolean {
+  const needed = objectsOf(moments, table);
+  return needed.every((key) => !after.bucket.data.has(key)) && needed.some((key) => before.bucket.data.has(key));
 }
 
 /** An empty table may have no objects of its own: none at all, or only those of loads that were not visible or that a restore undid. */
@@ -110,8 +130,9 @@ function objectsOf(moments: readonly Moment[], { path }: SharedTableView): reado
  * them, otherwise the metadata do not fit together.
  */
 function judgeData(step: SharedDataStep, say: Say, objects: 'gone' | 'there'): void {
-  const ended = knownRestore(step);
+  const ended = restoreToJudge(step, say);
   if (ended === undefined) return;
+  if (!hasKeptData(step, ended)) say.skipped?.(UNKEPT_DATA);
   if (ended.moments.some(({ catalog }) => catalog.tables.length > 0)) say.exercised();
   for (const { about, message } of restoredDifferences(step, ended)) {
     if (about !== 'readability') continue;

@@ -172,7 +172,7 @@ testPairs([
 test('a folder that went between two looks has gone as a whole, and in time', () => {
   const quick = [...finished, wait(100, '1:DELETED 2:FINISHED')];
   for (const id of ['SN-5', 'SP-4']) {
-    expect(judged(id, quick)).toEqual({ kinds: [], exercised: 1 });
+    expect(judged(id, quick)).toMatchObject({ kinds: [], exercised: 1 });
     expect(judged(id, finished).exercised).toBe(0);
   }
 });

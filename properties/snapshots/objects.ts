@@ -1,21 +1,28 @@
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotRow } from '../../model/views/snapshot.ts';
 import {
+  convention,
+  excuses,
   Folders,
   implied,
   Jobs,
-  Restores,
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { isSeen } from './conditions.ts';
+import { leaderAnswers } from './conditions.ts';
 import { knownRestore } from './endedRestore.ts';
+import { isUnsettled, mayLackObjects, unsettled } from './excuses.ts';
 import { watchLeftovers } from './leftovers.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
+
+const straightIntoFolder = convention(
+  'ClusterSnapshotUtils',
+  'a job puts its files straight into its folder, and nothing else',
+);
 
 /** Where the objects of snapshots lie and what they are (S05, S06). */
 export const objectProperties: readonly SharedDataProperty[] = [
@@ -37,6 +44,12 @@ export const objectProperties: readonly SharedDataProperty[] = [
     title: 'a job writes and deletes below the folder of its own snapshot only',
     clauses: ['S05'],
     basis: implied('Automated cluster snapshot', 'each snapshot has a folder of its own, and data stays where it is'),
+    basisOfKinds: {
+      'stray object': straightIntoFolder,
+      'folder of no job': straightIntoFolder,
+      // SP-10 and RS-14 protect what is not in the cluster's own place.
+      'folder of another deleted': convention('ClusterSnapshotMgr', 'only the folders of known jobs are deleted'),
+    },
     form: 'step',
     judge: judgeFolders,
   },
@@ -99,12 +112,14 @@ function watchPaths(): Watcher<SharedDataStep> {
     // A restore of unknown content may bring up another service id.
     if (step.command.do === 'restore' && knownRestore(step) === undefined) serviceId = undefined;
     else if (step.command.do === 'restore') serviceId = step.story.services.get(knownRestore(step)?.source ?? '');
-    if (!isSeen(step)) return;
+    if (!leaderAnswers(step) || isUnsettled(say, step)) return;
     for (const row of step.after.snapshots) {
       const { STORAGE_PATH: path, STORAGE_VOLUME: volume, SNAPSHOT_NAME: name } = row;
       const location = step.after.catalog.volumes.find((other) => other.name === volume)?.location;
-      // The location of a dropped volume is unknown.
-      if (location === undefined) continue;
+      if (location === undefined) {
+        say.skipped?.('the location of a dropped volume is unknown');
+        continue;
+      }
       say.exercised();
       const id = serviceIdIn(Folders.normalised(path), Folders.normalised(location), name);
       if (id === undefined) {
@@ -143,32 +158,31 @@ function judgeFolders(step: SharedDataStep, say: Say): void {
   const stray = after.bucket.strays.find((key) => !known.has(key));
   if (stray !== undefined && command.do !== 'copyVolume')
     say.violated('stray object', `${stray} is neither data nor in the folder of a snapshot`);
-  if (!isSeen(step) || remakesFolders(command.do)) return;
+  const haveChanged = before.bucket.folders !== after.bucket.folders;
+  if (!leaderAnswers(step) || !haveChanged || mayRemakeFolders(say, step)) return;
   const earlier = new Map(before.bucket.folders.map((folder) => [Folders.identity(before, folder), folder]));
   for (const folder of after.bucket.folders) {
     const isNew = !earlier.delete(Folders.identity(after, folder));
     if (!isNew) continue;
     say.exercised();
-    if (
-      Jobs.named(after, folder.name) === undefined &&
-      Jobs.named(before, folder.name) === undefined &&
-      !wasTrimmed(step)
-    )
+    const hasJob = (Jobs.named(after, folder.name) ?? Jobs.named(before, folder.name)) !== undefined;
+    if (!hasJob && !mayHaveHadJob(say, step))
       say.violated('folder of no job', `a folder ${folder.name} has appeared, but no job makes it`);
   }
   for (const folder of earlier.values()) judgeGone(step, say, folder);
 }
 
-function remakesFolders(kind: SharedDataStep['command']['do']): boolean {
-  return kind === 'copyVolume' || kind === 'createVolume' || kind === 'dropVolume' || kind === 'damageSnapshot';
-}
+const remakingFolders = new Set(['copyVolume', 'createVolume', 'dropVolume', 'damageSnapshot']);
 
-/** Whether a job may have come and gone within the step. */
-function wasTrimmed(step: SharedDataStep): boolean {
-  const { before, after, story } = step;
-  if (story.missedJobs || Jobs.mayHaveMissed(step)) return true;
-  return before.jobs.some((row) => Jobs.named(after, row.SNAPSHOT_NAME) === undefined);
-}
+const mayRemakeFolders = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'the kit changes folders or volumes': ({ command }) => remakingFolders.has(command.do),
+});
+
+const mayHaveHadJob = excuses<[SharedDataStep]>({
+  'a job may have come and gone unseen': (step) =>
+    Jobs.mayHaveMissed(step) || step.before.jobs.some((row) => Jobs.named(step.after, row.SNAPSHOT_NAME) === undefined),
+});
 
 function judgeGone({ before, after, story }: SharedDataStep, say: Say, folder: SnapshotFolderView): void {
   if (story.foreign.has(Folders.identity(before, folder))) {
@@ -182,15 +196,15 @@ function judgeGone({ before, after, story }: SharedDataStep, say: Say, folder: S
 }
 
 function judgeContent(step: SharedDataStep, say: Say): void {
-  const { after, story, command } = step;
-  if (!isSeen(step) || command.do === 'damageSnapshot') return;
+  const { after } = step;
+  if (!leaderAnswers(step)) return;
   for (const job of after.jobs) {
     const { SNAPSHOT_NAME: name } = job;
-    if (job.STATE !== 'FINISHED' || story.damaged.has(name)) continue;
+    if (job.STATE !== 'FINISHED' || mayLackObjects(say, step, name)) continue;
     const folders = Folders.ownNamed(step, name);
     if (folders.length === 0) continue;
     say.exercised();
-    if (!folders.some((folder) => folder.isIntact && Folders.missingParts(folder).length === 0)) {
+    if (!folders.some(Folders.isRestorable)) {
       const missing = folders.flatMap(Folders.missingParts);
       const what = missing.length > 0 ? `lacks ${missing.join(', ')}` : 'does not fit its checksum';
       say.violated('finished but not whole', `${Jobs.describe(job)} is FINISHED, but its folder ${what}`);
@@ -202,6 +216,7 @@ function judgeContent(step: SharedDataStep, say: Say): void {
 function judgeIds({ after }: SharedDataStep, say: Say, name: string, folders: readonly SnapshotFolderView[]): void {
   const row = Jobs.listed(after, name);
   if (row === undefined) return;
+  if (folders.every(Folders.hasOwnLayout)) return void say.skipped?.('the files are not named after journal ids');
   const { FE_JOURNAL_ID: fe, STARMGR_JOURNAL_ID: starmgr } = row;
   if (!folders.some((folder) => folder.feJournalId === fe && folder.starmgrJournalId === starmgr))
     say.violated(
@@ -211,14 +226,14 @@ function judgeIds({ after }: SharedDataStep, say: Say, name: string, folders: re
 }
 
 function judgeSlashes(step: SharedDataStep, say: Say): void {
-  const { after, before, story } = step;
-  if (!Restores.areAbsent(step) || !after.catalog.volumes.some(({ location }) => location.endsWith('/'))) return;
-  const keys = keysIn(after);
-  if (keys.length === 0) return;
+  const { after, before, command } = step;
+  const hasSlash = command.do !== 'restore' && after.catalog.volumes.some(({ location }) => location.endsWith('/'));
+  const keys = hasSlash ? keysIn(after) : [];
+  if (keys.length === 0 || isUnsettled(say, step)) return;
   say.exercised();
   const known = new Set(keysIn(before));
   const odd = keys.find((key) => !known.has(key) && key.replace(/^[a-z][a-z0-9+.-]*:\/\//, '').includes('//'));
-  if (odd !== undefined && story.generation === 0)
+  if (odd !== undefined)
     say.violated('empty path segment', `${odd} has an empty segment where the location ends with a slash`);
 }
 

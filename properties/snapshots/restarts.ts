@@ -28,7 +28,8 @@ function watchRestarts(): Watcher<SharedDataStep> {
     if (before.isUp) lastSeen = before;
     if (command.do === 'restore' || story.unsettled) lastSeen = undefined;
     const isAnother = !before.isUp || (command.do === 'changeLeader' && outcome.kind === 'done');
-    if (lastSeen === undefined || !after.isUp || !isAnother) return;
+    if (!after.isUp || !isAnother || command.do === 'restore') return;
+    if (lastSeen === undefined) return void say.skipped?.('a restore has come in between');
     say.exercised();
     judgeLists(say, lastSeen, after);
     judgeRows(say, lastSeen, after);

@@ -67,7 +67,9 @@ function momentIn(row: Shown, column: string, answer: Answer): number | null | u
 
 function judgeUnfinished(_answer: Answer, rows: readonly Shown[], say: Say, { jobAtOff }: Profile): void {
   const unfinished = jobsIn(rows, UNFINISHED);
-  if (unfinished.length === 0 || jobAtOff === 'losesVolume') return;
+  if (unfinished.length === 0) return;
+  if (jobAtOff === 'losesVolume')
+    return void say.skipped?.('this release may never end a job that has lost its volume');
   say.exercised();
   if (unfinished.length > 1)
     say.violated('two jobs at once', `${unfinished.slice(0, 2).join(' and ')} are under way at once`);
@@ -104,7 +106,7 @@ function judgeOrderOfTimes(row: Shown, say: Say, answer: Answer): void {
 function judgeReason(row: Shown, say: Say, answer: Answer): void {
   const [state, message] = [row.cell('STATE'), row.cell('ERROR_MESSAGE').trim()];
   if (!hasColumns(answer, 'ERROR_MESSAGE') || ![...UNFINISHED, ...HAS_FINISHED, 'ERROR'].includes(state)) return;
-  if (answer.isCopied && isElided(message)) return;
+  if (answer.isCopied && isElided(message)) return void say.skipped?.('the message was left out');
   say.exercised();
   if (state !== 'ERROR' && message !== '')
     say.violated('reason without a failure', `${describe(row)} is ${state}, but has an error message`);
@@ -155,7 +157,8 @@ function judgeName(row: Shown, say: Say, answer: Answer): void {
 }
 
 function judgeRepeatedNames(_answer: Answer, rows: readonly Shown[], say: Say, { measuredBy }: Profile): void {
-  if (measuredBy === 'wallClock') return;
+  if (measuredBy === 'wallClock')
+    return void say.skipped?.('this release names by a clock that may have been set back');
   const owners = new Map<string, string>();
   for (const row of rows) {
     const [name, id] = [row.cell('SNAPSHOT_NAME'), row.cell('JOB_ID')];

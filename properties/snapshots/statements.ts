@@ -2,9 +2,17 @@ import { catalogKinds } from '../../adapters/adapter.ts';
 import type { Command, CommandKind } from '../../model/scenario.ts';
 import type { ClusterObject } from '../../model/snapshot/commands.ts';
 import type { CatalogView } from '../../model/views/sharedData.ts';
-import { convention, type Say, type SharedDataProperty, type SharedDataStep, stated } from '../judging/index.ts';
-import { followsConfiguration, isStoreSound } from './conditions.ts';
+import {
+  convention,
+  excuses,
+  type Say,
+  type SharedDataProperty,
+  type SharedDataStep,
+  stated,
+} from '../judging/index.ts';
+import { followsConfiguration } from './conditions.ts';
 import { tableNamed } from './differences.ts';
+import { faultyStore, hasNoAnswer } from './excuses.ts';
 
 const statements: readonly CommandKind[] = ['enableSnapshots', 'disableSnapshots', 'setConfig', ...catalogKinds];
 
@@ -28,12 +36,14 @@ export const statementProperties: readonly SharedDataProperty[] = [
   },
 ];
 
+const mayFail = excuses<[SharedDataStep]>(faultyStore);
+
 function judgeStatement(step: SharedDataStep, say: Say): void {
-  const { command, outcome, before, after, story } = step;
-  if (!before.isUp || !after.isUp || story.unsettled || outcome.kind === 'indefinite') return;
+  const { command, outcome } = step;
+  if (hasNoAnswer(say, step)) return;
   if (outcome.kind === 'refused' && outcome.message.trim() === '')
     say.violated('no reason', `${command.do} was refused without a word`);
-  if (!isStoreSound(step) || !isPermitted(step)) return;
+  if (!isPermitted(step) || mayFail(say, step)) return;
   say.exercised();
   if (outcome.kind === 'refused')
     say.violated(`${command.do} refused`, `nothing forbids ${JSON.stringify(command)}, but: ${outcome.message}`);

@@ -1,9 +1,10 @@
 import { shownLengthMs } from '../../model/snapshot/interval.ts';
 import { time } from '../../model/views/columns.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
+import { Clock, excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
 import { type Shown, shownRows } from '../operations/index.ts';
-import { isSeen, staysOn } from './conditions.ts';
+import { isSeenThroughout, staysOn } from './conditions.ts';
+import { hasNoAnswer, unknownSwitch } from './excuses.ts';
 
 /** Times are shown in whole seconds. */
 const ROUNDING_MS = 1_000;
@@ -13,22 +14,33 @@ export function watchStatus(): Watcher<SharedDataStep> {
   /** Whether this leader has started the newest job since ON, so that the next one is due an interval after it. */
   let hasStartedJob = false;
   return (step, say) => {
-    const { command, outcome, before, story } = step;
-    const isDisturbed = command.do === 'changeLeader' || command.do === 'enableSnapshots' || command.do === 'stepClock';
-    if (isDisturbed || !isSeen(step) || !before.isUp || !staysOn(step) || story.clockSteps > 0) hasStartedJob = false;
+    if (!keepsSchedule(step)) hasStartedJob = false;
     else if (Jobs.newIn(step).length > 0) hasStartedJob = true;
-    if (command.do !== 'showSnapshotStatus' || !before.isUp || !isSeen(step) || story.automation.state === 'unknown')
-      return;
-    say.exercised();
-    if (outcome.kind === 'refused')
-      return void say.violated('status refused', `the statement was refused: ${outcome.message}`);
-    const [result] = outcome.kind === 'listed' ? outcome.results : [];
-    const [row, ...more] = result === undefined ? [] : shownRows(result);
-    if (row === undefined || more.length > 0) return void say.violated('not one row', 'the status must be one row');
-    judgeSwitch(step, say, row);
-    const isStill = JSON.stringify(before.jobs) === JSON.stringify(step.after.jobs);
-    if (story.automation.state === 'on' && isStill) judgeTimes(step, say, row, hasStartedJob);
+    if (step.command.do !== 'showSnapshotStatus' || hasNoAnswer(say, step) || mayShowEither(say, step)) return;
+    judgeStatus(step, say, hasStartedJob);
   };
+}
+
+/** Whether one leader schedules by one clock throughout the step. */
+function keepsSchedule(step: SharedDataStep): boolean {
+  const beginsAnew = step.command.do === 'changeLeader' || step.command.do === 'enableSnapshots';
+  return !beginsAnew && isSeenThroughout(step) && staysOn(step) && !Clock.isUnsteady(step);
+}
+
+const mayShowEither = excuses<[SharedDataStep]>(unknownSwitch);
+
+function judgeStatus(step: SharedDataStep, say: Say, hasStartedJob: boolean): void {
+  const { outcome, before, after, story } = step;
+  say.exercised();
+  if (outcome.kind === 'refused')
+    return void say.violated('status refused', `the statement was refused: ${outcome.message}`);
+  const [result] = outcome.kind === 'listed' ? outcome.results : [];
+  const [row, ...more] = result === undefined ? [] : shownRows(result);
+  if (row === undefined || more.length > 0) return void say.violated('not one row', 'the status must be one row');
+  judgeSwitch(step, say, row);
+  if (story.automation.state !== 'on') return;
+  if (JSON.stringify(before.jobs) === JSON.stringify(after.jobs)) judgeTimes(step, say, row, hasStartedJob);
+  else say.skipped?.('a job has moved on meanwhile');
 }
 
 function judgeSwitch({ story, after }: SharedDataStep, say: Say, row: Shown): void {
@@ -60,7 +72,8 @@ function judgeTimes({ after, story }: SharedDataStep, say: Say, row: Shown, hasS
   if (finished === undefined || story.olderJobs.has(finished.SNAPSHOT_NAME)) return;
   if (last === undefined)
     return void say.violated('no time of the last snapshot', `${Jobs.describe(finished)} is FINISHED`);
-  if (!hasStartedJob || newest === undefined || Jobs.isUnfinished(newest)) return;
+  if (!hasStartedJob || newest === undefined || Jobs.isUnfinished(newest) || Clock.isMisdated(story, finished))
+    return void say.skipped?.('when the next job is due is left open');
   const [least, most] = distancesMs(finished, newest, after.intervalMs);
   if (next === undefined || next - last < least || next - last > most)
     say.violated(

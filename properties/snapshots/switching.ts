@@ -2,6 +2,7 @@ import { lengthMsOf } from '../../model/snapshot/interval.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import {
   declarable,
+  excuses,
   Folders,
   implied,
   Jobs,
@@ -11,7 +12,16 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { canDelete, deletionBoundMs, isPoisoned, isSeen, isStoreUsable, jobBoundMs, staysOn } from './conditions.ts';
+import {
+  canDelete,
+  deletionBoundMs,
+  isSeenThroughout,
+  isStoreUsable,
+  jobBoundMs,
+  leaderAnswers,
+  staysOn,
+} from './conditions.ts';
+import { faultyStore, isUnsettled, poisoned, unsettled } from './excuses.ts';
 import { watchLeftovers } from './leftovers.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -75,7 +85,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     form: 'outcome',
     on: ['createSnapshot'],
     judge: (step, say) => {
-      if (!step.before.isUp) return;
+      if (isUnanswered(say, step)) return;
       say.exercised();
       if (step.outcome.kind !== 'refused')
         say.violated('made by hand', 'a statement that makes a snapshot was accepted');
@@ -83,6 +93,15 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     },
   },
 ];
+
+const leaderDown = { 'the leader is down': ({ before }: SharedDataStep) => !before.isUp };
+const isUnanswered = excuses<[SharedDataStep]>(leaderDown);
+
+const survivingJob = {
+  'this release lets a job go on after OFF': ({ profile, story }: SharedDataStep) =>
+    profile.jobAtOff !== 'ends' && story.wasRunningAtOff,
+};
+const mayOutliveOff = excuses<[SharedDataStep]>(survivingJob);
 
 /** So many steps are ample for marking a finished job as expired. */
 const EXPIRY_STEPS = 10;
@@ -96,7 +115,7 @@ interface Quiet {
 function watchOff(): Watcher<SharedDataStep> {
   let quiet: Quiet | undefined;
   return (step, say) => {
-    const { story, command, outcome, beforeMs, afterMs, profile } = step;
+    const { story, command, outcome, beforeMs, afterMs } = step;
     const endsOff = (command.do === 'enableSnapshots' || command.do === 'restore') && outcome.kind !== 'refused';
     const isOff = story.automation.state === 'off' && !endsOff;
     if (!isOff || story.finished.size === 0) {
@@ -104,10 +123,9 @@ function watchOff(): Watcher<SharedDataStep> {
       return;
     }
     quiet ??= { sinceMs: beforeMs, hadTrouble: false };
-    if (!isSeen(step) || !step.before.isUp || !isStoreUsable(step)) quiet.sinceMs = afterMs;
+    if (!isSeenThroughout(step) || !isStoreUsable(step)) quiet.sinceMs = afterMs;
     if (!canDelete(step)) quiet.hadTrouble = true;
-    if (profile.jobAtOff !== 'ends' && story.wasRunningAtOff) return;
-    judgeOff(step, say, quiet);
+    if (!mayOutliveOff(say, step)) judgeOff(step, say, quiet);
   };
 }
 
@@ -118,7 +136,9 @@ function judgeOff(step: SharedDataStep, say: Say, { sinceMs, hadTrouble }: Quiet
   const finished = after.jobs.find((row) => row.STATE === 'FINISHED' && afterMs - sinceMs > expiryBoundMs(step, row));
   if (finished !== undefined)
     say.violated('finished though OFF', `${Jobs.describe(finished)} is FINISHED, though automated snapshots are OFF`);
-  if (hadTrouble || afterMs - sinceMs <= deletionBoundMs(step)) return;
+  // SN-10 judges what is left then.
+  if (hadTrouble) return void say.skipped?.('a deletion may have failed since OFF');
+  if (afterMs - sinceMs <= deletionBoundMs(step)) return;
   say.exercised();
   const [listed] = after.snapshots.filter(({ STORAGE_VOLUME }) => !story.droppedVolumes.has(STORAGE_VOLUME));
   if (listed !== undefined)
@@ -137,14 +157,21 @@ function expiryBoundMs(step: SharedDataStep, { CREATED_TIME, FINISHED_TIME }: Sh
   return Math.min(jobBoundMs(step), tookMs + EXPIRY_STEPS * step.profile.snapshotStepMs);
 }
 
+const mayStillOffer = excuses<[SharedDataStep]>({
+  ...unsettled,
+  ...survivingJob,
+  'the purge may still be under way': (step) => step.afterMs - step.story.offSinceMs <= jobBoundMs(step),
+});
+
 function judgeStale(step: SharedDataStep, say: Say): void {
-  const { after, afterMs, story, profile } = step;
-  if (!staysOn(step) || !isSeen(step) || story.olderJobs.size === 0) return;
-  if (profile.jobAtOff !== 'ends' && story.wasRunningAtOff) return;
-  if (afterMs - story.offSinceMs <= jobBoundMs(step)) return;
+  const { after, story } = step;
+  const isOnAgain = staysOn(step) && story.olderJobs.size > 0;
+  if (!isOnAgain || !leaderAnswers(step) || mayStillOffer(say, step)) return;
   say.exercised();
   for (const { SNAPSHOT_NAME: name } of after.snapshots) {
-    if (story.olderJobs.has(name) && Jobs.named(after, name)?.STATE === 'FINISHED')
+    // A job that has outlasted the whole time of OFF has made no snapshot for it to purge.
+    const isOld = story.olderJobs.has(name) && story.runningAtOn?.includes(name) !== true;
+    if (isOld && Jobs.named(after, name)?.STATE === 'FINISHED')
       say.violated('stale snapshot listed', `${name} is from before OFF, when nothing kept its data, but is listed`);
   }
 }
@@ -152,7 +179,7 @@ function judgeStale(step: SharedDataStep, say: Say): void {
 function judgeSwitch(step: SharedDataStep, say: Say): void {
   if (step.command.do === 'enableSnapshots') judgeOn(step, say, step.command.volume);
   else if (step.command.do === 'disableSnapshots' && step.outcome.kind === 'refused') {
-    if (!step.before.isUp) return;
+    if (isUnanswered(say, step)) return;
     say.exercised();
     judgeUnchanged(step, say);
   } else judgeIdle(step, say);
@@ -160,38 +187,48 @@ function judgeSwitch(step: SharedDataStep, say: Say): void {
 
 function judgeOn(step: SharedDataStep, say: Say, volume: string | undefined): void {
   const { before, outcome, story } = step;
-  if (!before.isUp || story.unsettled) return;
+  if (isUnanswered(say, step) || isUnsettled(say, step)) return;
   say.exercised();
   const isKnown = volume === undefined || before.catalog.volumes.some(({ name }) => name === volume);
   if (!isKnown && outcome.kind !== 'refused')
     say.violated('unknown volume accepted', `ON was accepted with the volume ${volume}, which there is not`);
-  if (isKnown && outcome.kind === 'refused' && story.automation.state === 'off' && isUsable(step, volume))
+  const isRight = isKnown && story.automation.state === 'off' && hasRightInterval(step);
+  if (isRight && outcome.kind === 'refused' && !mayRefuseOn(say, step, volume))
     say.violated('ON refused', `the volume is there and automated snapshots were OFF, but: ${outcome.message}`);
   if (outcome.kind === 'refused') judgeUnchanged(step, say);
 }
 
-/** An ON without a name goes by a default volume. A release takes the built-in one, which may be gone. SJ-18 judges wrong intervals. */
-function isUsable(step: SharedDataStep, volume: string | undefined): boolean {
-  const { command, profile, story } = step;
-  if (command.do === 'enableSnapshots' && command.interval !== undefined) {
-    if (step.profile.edition === undefined || lengthMsOf(command.interval) === undefined) return false;
-  }
-  const mayLack = profile.defaultVolume === 'builtin' && (story.volumesLost || story.generation > 0);
-  return isStoreUsable(step) && (volume !== undefined || !mayLack);
+/** SJ-18 judges wrong intervals. */
+function hasRightInterval({ command, profile }: SharedDataStep): boolean {
+  if (command.do !== 'enableSnapshots' || command.interval === undefined) return true;
+  return profile.edition !== undefined && lengthMsOf(command.interval) !== undefined;
 }
+
+const mayRefuseOn = excuses<[SharedDataStep, string | undefined]>({
+  // A system may try the volume out before it agrees.
+  ...faultyStore,
+  'the built-in volume may be gone': ({ profile, story }, volume) =>
+    volume === undefined && profile.defaultVolume === 'builtin' && (story.volumesLost || story.generation > 0),
+});
 
 function judgeIdle(step: SharedDataStep, say: Say): void {
   const { story, command } = step;
-  if (story.automation.state !== 'off' || command.do === 'disableSnapshots' || !isSeen(step)) return;
+  const staysOff = story.automation.state === 'off' && command.do !== 'disableSnapshots';
+  if (!staysOff || !leaderAnswers(step) || isUnsettled(say, step)) return;
   if (command.do === 'advance') say.exercised();
   const [job] = Jobs.newIn(step);
   if (job !== undefined)
     say.violated('job while OFF', `${Jobs.describe(job)} was created, though automated snapshots are OFF`);
 }
 
+const mayChangeAnyway = excuses<[SharedDataStep]>({
+  'time has passed meanwhile': ({ beforeMs, afterMs }) => afterMs !== beforeMs,
+  ...poisoned,
+});
+
 /** Statements that are answered at once: what they change must show by then. */
 function judgeUnchanged(step: SharedDataStep, say: Say): void {
-  if (step.afterMs !== step.beforeMs || isPoisoned(step)) return;
+  if (mayChangeAnyway(say, step)) return;
   if (shown(step.before) !== shown(step.after))
     say.violated('refused but changed', 'a statement was refused, but the views of snapshots or the bucket changed');
 }

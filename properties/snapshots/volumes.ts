@@ -1,6 +1,7 @@
 import { memoized } from '../../model/memo.ts';
 import {
   convention,
+  excuses,
   Folders,
   implied,
   Jobs,
@@ -10,7 +11,8 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { followerBoundMs, isPoisoned, isSeen, isStoreUsable, staysOn } from './conditions.ts';
+import { followerBoundMs, isSeenThroughout, leaderAnswers, staysOn } from './conditions.ts';
+import { brokenStore, isUnsettled, mayLackObjects, poisoned, unsettled } from './excuses.ts';
 import { watchLeftovers } from './leftovers.ts';
 import { watchNextSnapshot } from './nextSnapshot.ts';
 
@@ -73,13 +75,14 @@ function watchVolumes(): Watcher<SharedDataStep> {
   const expected = new Map<string, string>();
   return (step, say) => {
     const { after, story, command } = step;
-    if (!isSeen(step)) {
-      if (command.do === 'restore') expected.clear();
-      return;
+    if (command.do === 'restore') expected.clear();
+    if (!leaderAnswers(step) || isUnsettled(say, step)) return;
+    const isChanging = command.do === 'enableSnapshots' || command.do === 'setDefaultVolume';
+    const volume = isChanging ? undefined : story.automation.volume;
+    for (const job of staysOn(step) ? Jobs.newIn(step) : []) {
+      if (volume === undefined) say.skipped?.('which volume is in force is left open');
+      else expected.set(job.SNAPSHOT_NAME, volume);
     }
-    const { volume } = story.automation;
-    if (staysOn(step) && volume !== undefined && command.do !== 'enableSnapshots')
-      for (const job of Jobs.newIn(step)) expected.set(job.SNAPSHOT_NAME, volume);
     for (const { SNAPSHOT_NAME: name, STORAGE_VOLUME: is } of after.snapshots) {
       const wanted = expected.get(name);
       if (wanted === undefined) continue;
@@ -92,10 +95,11 @@ function watchVolumes(): Watcher<SharedDataStep> {
 }
 
 function judgePlace(step: SharedDataStep, say: Say, name: string, wanted: string): void {
-  const { after, story } = step;
+  const { after } = step;
   const found = Folders.ownNamed(step, name);
   const isGone = !after.catalog.volumes.some((other) => other.name === wanted);
-  if (found.length === 0 || isGone || story.damaged.has(name)) return;
+  if (found.length === 0 || mayLackObjects(say, step, name)) return;
+  if (isGone) return void say.skipped?.('the location of a dropped volume is unknown');
   const placeOf = (volume: string): string =>
     Folders.normalised(after.catalog.volumes.find((other) => other.name === volume)?.location ?? volume);
   if (!found.some((folder) => placeOf(folder.volume) === placeOf(wanted)))
@@ -126,7 +130,7 @@ function watchFollower(): Watcher<SharedDataStep> {
   let shownBefore: string | undefined;
   return (step, say) => {
     const { before, after, afterMs, profile } = step;
-    const isSettled = isSeen(step) && before.isUp && after.frontends.length > 1;
+    const isSettled = isSeenThroughout(step) && after.frontends.length > 1;
     const leader = isSettled ? leaderShows(after, profile.stampsFinishTwice) : undefined;
     const isStill = leader !== undefined && leader === (shownBefore ?? leaderShows(before, profile.stampsFinishTwice));
     shownBefore = leader;
@@ -135,7 +139,8 @@ function watchFollower(): Watcher<SharedDataStep> {
       return;
     }
     sinceMs ??= step.beforeMs;
-    if (afterMs - sinceMs <= followerBoundMs || after.jobs.length === 0) return;
+    const mustHaveCaughtUp = after.jobs.length > 0 && afterMs - sinceMs > followerBoundMs;
+    if (!mustHaveCaughtUp) return;
     say.exercised();
     if (followerShows(after, profile.stampsFinishTwice) !== leader)
       say.violated(
@@ -169,18 +174,21 @@ const printed = memoized((rows: readonly object[]) =>
 const printedWithoutFinish = memoized((jobs: Rows[1]) => printed(jobs.map((row) => ({ ...row, FINISHED_TIME: null }))));
 
 function judgeDrop({ command, outcome, before, story, profile }: SharedDataStep, say: Say): void {
-  if (command.do !== 'dropVolume' || !before.isUp || story.automation.state !== 'on') return;
-  if (story.automation.volume !== command.volume || !profile.guardsVolume) return;
+  const dropsVolumeInUse = command.do === 'dropVolume' && story.automation.volume === command.volume;
+  if (!dropsVolumeInUse || !before.isUp) return;
+  if (!profile.guardsVolume) return void say.skipped?.('this release does not guard the volume');
   say.exercised();
   if (outcome.kind !== 'refused')
     say.violated('volume in use dropped', `snapshots go to ${command.volume}, but it could be dropped`);
 }
 
 /** The store may have a say in OFF, a volume that is gone may not. */
+const mayRefuseOff = excuses<[SharedDataStep]>({ ...unsettled, ...brokenStore, ...poisoned });
+
 function judgeRefusedOff(step: SharedDataStep, say: Say): void {
   const { command, outcome, before, story } = step;
-  if (command.do !== 'disableSnapshots' || !before.isUp || story.unsettled || !isStoreUsable(step)) return;
-  if (story.automation.state !== 'on' || isPoisoned(step)) return;
+  const switchesOff = command.do === 'disableSnapshots' && story.automation.state === 'on' && before.isUp;
+  if (!switchesOff || mayRefuseOff(say, step)) return;
   say.exercised();
   if (outcome.kind === 'refused')
     say.violated('OFF refused', `automated snapshots are ON, but cannot be switched off: ${outcome.message}`);

@@ -39,6 +39,9 @@ const bookkeeping = record<Story, Frame>(
     troubleMs: forWatchers,
     onSinceMs: forWatchers,
     offSinceMs: (ms, out, story) => sinceOff(remembersOff(story) ? ms : -1, out),
+    clock: anything,
+    runningAtOn: anything,
+    inherited: { omit: 'it only excuses a deletion beside which a load overwrites what a restore has found' },
     captures: { omit: '`stateKey` adds those that can still be restored' },
     // Nothing asks what a finished restore was about.
     restoration: (restoration, out) => anything(restoration?.isOver === true ? 'over' : restoration, out),
@@ -60,6 +63,7 @@ const capture = record<Capture, Frame>({
     });
     exact(undefined, out);
   },
+  later: { omit: 'the model has captured before them' },
 });
 
 /** Whether the snapshot has a folder, or may get one. */

@@ -1,4 +1,5 @@
 import type { SharedDataStep } from '../property.ts';
+import * as Clock from './clock.ts';
 import * as Restores from './restores.ts';
 import type { Story } from './story.ts';
 import { enterCaptures } from './storyCaptures.ts';
@@ -15,4 +16,5 @@ export function enterStory(story: Story, step: SharedDataStep): void {
   enterSnapshots(story, step);
   enterRestore(story, step);
   enterCaptures(story, step, was);
+  if (Clock.isUnsteady(step)) Clock.enterUnsteady(story, step);
 }

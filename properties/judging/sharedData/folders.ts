@@ -17,20 +17,25 @@ const identities = memoizedLatest(
   ),
 );
 
+/** The documentation names no files. Of a folder that has none of those of StarRocks, only the target can tell whether it is whole. */
+export function hasOwnLayout({ files }: SnapshotFolderView): boolean {
+  return files.length > 0 && !files.some(({ path }) => /^(?:VERSION$|ROLE$|v2\/|starmgr\/image\.)/.test(path));
+}
+
 /** Parts without which nothing can be restored, that a folder lacks (storage.md#files). */
-export const missingParts = memoized(
-  ({ files, feJournalId, starmgrJournalId }: SnapshotFolderView): readonly SnapshotPart[] => {
-    const paths = new Set(files.filter(({ bytes }) => bytes > 0).map(({ path }) => path));
-    const needed: readonly (readonly [SnapshotPart, string])[] = [
-      ['VERSION', 'VERSION'],
-      ['ROLE', 'ROLE'],
-      ['feImage', `v2/image.${feJournalId}`],
-      ['checksum', `v2/checksum.${feJournalId}`],
-      ['starmgrImage', `starmgr/image.${starmgrJournalId}`],
-    ];
-    return needed.filter(([, path]) => !paths.has(path)).map(([part]) => part);
-  },
-);
+export const missingParts = memoized((folder: SnapshotFolderView): readonly SnapshotPart[] => {
+  const { files, feJournalId, starmgrJournalId, isIntact } = folder;
+  if (isIntact && hasOwnLayout(folder)) return [];
+  const paths = new Set(files.filter(({ bytes }) => bytes > 0).map(({ path }) => path));
+  const needed: readonly (readonly [SnapshotPart, string])[] = [
+    ['VERSION', 'VERSION'],
+    ['ROLE', 'ROLE'],
+    ['feImage', `v2/image.${feJournalId}`],
+    ['checksum', `v2/checksum.${feJournalId}`],
+    ['starmgrImage', `starmgr/image.${starmgrJournalId}`],
+  ];
+  return needed.filter(([, path]) => !paths.has(path)).map(([part]) => part);
+});
 
 /** Whether a cluster can be restored from a folder. */
 export function isRestorable(folder: SnapshotFolderView): boolean {

@@ -22,9 +22,10 @@ export function isUnfinished({ STATE }: ClusterSnapshotJobRow): boolean {
   return STATE === 'INITIALIZING' || STATE === 'SNAPSHOTING' || STATE === 'UPLOADING';
 }
 
-/** Whether a job has made a snapshot, whatever became of it. */
-export function hasFinished({ STATE }: ClusterSnapshotJobRow): boolean {
-  return STATE === 'FINISHED' || STATE === 'EXPIRED' || STATE === 'DELETED';
+/** Whether a job has made a snapshot, whatever became of it. A system may call a failed job DELETED once its files are gone. */
+export function hasFinished({ STATE, FINISHED_TIME, ERROR_MESSAGE }: ClusterSnapshotJobRow): boolean {
+  if (STATE === 'DELETED') return FINISHED_TIME !== null && ERROR_MESSAGE === '';
+  return STATE === 'FINISHED' || STATE === 'EXPIRED';
 }
 
 /** Whether nothing more becomes of a job. */

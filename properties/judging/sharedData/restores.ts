@@ -83,6 +83,11 @@ export function captureOf(story: Story, name: string): Capture | undefined {
   return Jobs.isNameRepeated(story, name) ? undefined : story.captures.get(name);
 }
 
+/** All moments at which the documentation lets a job capture the cluster. */
+export function momentsOf({ moments, later }: Capture): readonly Moment[] {
+  return later === undefined ? moments : [...moments, ...later];
+}
+
 /** The restore that the step begins. */
 export function beginning(step: SharedDataStep, command: Restore): Restoration {
   const source = sourceOf(step, command);
@@ -97,7 +102,7 @@ export function beginning(step: SharedDataStep, command: Restore): Restoration {
     command,
     source: name,
     volumes: source === undefined ? undefined : volumesOf(command, source),
-    moments: capture?.isOver === true ? capture.moments : undefined,
+    moments: capture?.isOver === true ? momentsOf(capture) : undefined,
     generation: capture?.generation ?? 0,
     was: step.before,
     isOver: isFinished(step),

@@ -9,6 +9,8 @@ export interface Automation {
   readonly volume: string | undefined;
   /** The interval that a statement has named; absent while that of the configuration holds. */
   readonly intervalMs?: number | 'unknown';
+  /** ON named no volume, so that snapshots may stay where they are or follow when another one becomes the default. */
+  readonly isByDefault?: true;
 }
 
 /** Nothing is known of automation. */
@@ -33,8 +35,18 @@ export interface Capture {
   readonly moments: readonly Moment[];
   /** Whether the job has left INITIALIZING. */
   readonly isOver: boolean;
+  /** The moments from then until its folder was whole. StarRocks has captured by then; the documentation allows these as well. */
+  readonly later?: readonly Moment[];
   /** How many restores had succeeded before. */
   readonly generation: number;
+}
+
+/** What follows from setting the wall clock. */
+export interface SetClock {
+  /** Until then it shows times that it has shown before, in milliseconds of the target's clock. */
+  readonly behindUntilMs: number;
+  /** The times of jobs that were created up to this time of the wall clock need not be in order. */
+  readonly misdatedUpToMs: number;
 }
 
 /** A volume and where it lies. */
@@ -50,7 +62,7 @@ export interface Restoration {
   readonly source: string | undefined;
   /** The volumes that the file lists, with that of the snapshot; undefined when that is not certain. */
   readonly volumes: readonly RestoredVolume[] | undefined;
-  /** The moments at which it was captured; undefined when that is not known. */
+  /** The moments at which it may have been captured; undefined when that is not known. */
   readonly moments: readonly Moment[] | undefined;
   /** How many restores had succeeded when it was captured. */
   readonly generation: number;
@@ -81,6 +93,10 @@ export interface Story {
   olderJobs: ReadonlySet<string>;
   /** Whether a job was unfinished when it was switched off last. */
   wasRunningAtOff: boolean;
+  /** Names of the jobs that were still under way when it was switched on last; absent when none was. */
+  runningAtOn?: readonly string[] | undefined;
+  /** What setting the wall clock has left behind; absent while nobody has set it. */
+  clock?: SetClock;
   /** How far the wall clock was set back, all in all. */
   clockBackMs: number;
   /** How often the wall clock was set forward or back. */
@@ -135,6 +151,8 @@ export interface Story {
   unsettled: boolean;
   /** Restores that have succeeded. */
   generation: number;
+  /** Fingerprints of the data objects that restores have found in the bucket; absent before the first. */
+  inherited?: ReadonlySet<string>;
   /** Whether the last restore was broken off. */
   wasKilled: boolean;
   /** Whether a restore that broke off since the FE answered last may have moved volumes. */

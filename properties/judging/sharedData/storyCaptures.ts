@@ -1,11 +1,12 @@
 import type { SharedDataStep } from '../property.ts';
+import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
 import type { Moment, Story } from './story.ts';
 
 /**
  * Enters the moments at which jobs may have captured the cluster: from before a job was first seen until after it was seen
- * to have left INITIALIZING.
+ * to have left INITIALIZING, and the later ones until its folder was whole.
  *
  * @param was the moment before the step.
  */
@@ -23,5 +24,11 @@ export function enterCaptures(story: Story, step: SharedDataStep, was: Moment): 
     const isUnseen = known === undefined && had === 'INITIALIZING';
     if (isNew || isUnseen) story.captures.set(name, { moments: [was, is], isOver, generation: story.generation });
     else if (known?.isOver === false) story.captures.set(name, { ...known, moments: [...known.moments, is], isOver });
+    else if (known !== undefined && had === 'SNAPSHOTING' && !isStored(before, name))
+      story.captures.set(name, { ...known, later: [...(known.later ?? []), is] });
   }
+}
+
+function isStored({ bucket }: SharedDataStep['before'], name: string): boolean {
+  return bucket.folders.some((folder) => folder.name === name && Folders.isRestorable(folder));
 }

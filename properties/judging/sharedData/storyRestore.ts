@@ -1,5 +1,6 @@
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
+import * as Clock from './clock.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
@@ -8,6 +9,8 @@ import { type Restoration, type Story, unknownAutomation } from './story.ts';
 /** Enters that a restore was begun or has come to its end. */
 export function enterRestore(story: Story, step: SharedDataStep): void {
   const { command, after } = step;
+  if (!Restores.areAbsent(step)) enterInherited(story, step);
+  if (mayTakeNeededData(step)) enterExposed(story, step);
   if (command.do === 'restore') {
     enterBeginning(story, step, Restores.beginning(step, command));
   } else if (story.unsettled && story.restoration?.isOver === false) {
@@ -27,6 +30,26 @@ export function enterRestore(story: Story, step: SharedDataStep): void {
   }
   enterProtection(story, step);
   enterCopies(story, step);
+}
+
+function enterInherited(story: Story, { before, after }: SharedDataStep): void {
+  story.inherited = new Set([
+    ...(story.inherited ?? []),
+    ...before.bucket.data.values(),
+    ...after.bucket.data.values(),
+  ]);
+}
+
+/** Some releases take for garbage what snapshots need: in a full vacuum, or by a clock that was set (storage.md#kept-data). */
+export function mayTakeNeededData(step: SharedDataStep): boolean {
+  const { command, profile } = step;
+  if (command.do === 'vacuum' && command.full && !profile.fullVacuumKeepsSnapshots) return true;
+  return profile.measuredBy === 'wallClock' && Clock.isUnsteady(step);
+}
+
+/** That harms the snapshots which there are, and none that is begun afterwards. */
+function enterExposed(story: Story, { after }: SharedDataStep): void {
+  for (const name of [...story.captures.keys(), ...after.jobs.map((row) => row.SNAPSHOT_NAME)]) story.unkept.add(name);
 }
 
 /** Nothing keeps what a snapshot needs once it was given up, whatever a later restore makes of it. */
@@ -142,7 +165,10 @@ function enterCapturedState(
   story.possible.clear();
   if (moments.length === 0) for (const load of story.written.keys()) story.possible.add(load);
   for (const { possible } of moments) for (const load of possible) story.possible.add(load);
-  for (const { committed } of moments) for (const [load, path] of committed) story.committed.set(load, path);
+  // What was committed only at one of the later moments need not be in the snapshot.
+  for (const [load, path] of moments[0]?.committed ?? []) story.committed.set(load, path);
+  for (const { committed } of moments)
+    for (const load of committed.keys()) if (!story.committed.has(load)) story.possible.add(load);
   if (!story.unkept.has(source)) return;
   // Nothing has kept the data of a snapshot that was given up, so its loads may never be published.
   for (const load of story.committed.keys()) story.possible.add(load);

@@ -18,6 +18,7 @@ export function enterSnapshots(story: Story, step: SharedDataStep): void {
   for (const { name, serviceId } of after.bucket.folders)
     if (!story.neighbours.has(serviceId) && !story.services.has(name)) story.services.set(name, serviceId);
   enterPlaces(story, step, fresh);
+  if (story.automation.volume === undefined && Restores.areAbsent(step)) enterUploads(story, step);
   if (Jobs.mayHaveMissed(step)) story.missedJobs = true;
   if (forgets(step)) {
     const isLive = ({ STATE, SNAPSHOT_NAME: name }: ClusterSnapshotJobRow): boolean =>
@@ -77,5 +78,15 @@ function enterPlaces(story: Story, { command, before, after }: SharedDataStep, n
     const place = after.catalog.volumes.find((other) => other.name === own)?.location;
     if (place !== undefined && Folders.normalised(path).startsWith(`${Folders.normalised(place)}/`))
       story.places.set(name, { volume: own, location: place });
+  }
+}
+
+/** Where the volume in force is left open, the folder of a job that is under way shows which one it is. */
+function enterUploads(story: Story, step: SharedDataStep): void {
+  for (const { SNAPSHOT_NAME: name } of step.after.jobs.filter(Jobs.isUnfinished)) {
+    const [folder, another] = story.places.has(name) ? [] : Folders.ownNamed(step, name);
+    const volume = step.after.catalog.volumes.find((other) => other.name === folder?.volume);
+    if (volume !== undefined && another === undefined)
+      story.places.set(name, { volume: volume.name, location: volume.location });
   }
 }

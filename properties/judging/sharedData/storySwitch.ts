@@ -15,6 +15,9 @@ export function enterSwitch(story: Story, step: SharedDataStep): void {
     story.automation = { state: 'off', volume: undefined };
     story.hasLive = false;
     story.offSinceMs = afterMs;
+  } else if (command.do === 'setDefaultVolume') {
+    const { isByDefault, volume } = story.automation;
+    if (isByDefault && volume !== command.volume) story.automation = { ...story.automation, volume: undefined };
   } else if (command.do === 'alterSnapshotInterval') {
     if (story.automation.state !== 'off')
       story.automation = { ...story.automation, intervalMs: lengthMsOf(command.interval) ?? 'unknown' };
@@ -29,8 +32,14 @@ export function enterSwitch(story: Story, step: SharedDataStep): void {
     enterOldVolumes(story, step);
     story.onSinceMs = afterMs;
     story.olderJobs = new Set(wasOff ? before.jobs.map((row) => row.SNAPSHOT_NAME) : []);
+    enterRunning(story, before);
     story.hasLive = false;
   }
+}
+
+function enterRunning(story: Story, { jobs }: SharedDataView): void {
+  const running = jobs.filter(Jobs.isUnfinished).map((row) => row.SNAPSHOT_NAME);
+  if (running.length > 0 || story.runningAtOn !== undefined) story.runningAtOn = running;
 }
 
 /** Some releases never come back to what lies on a volume that is not in force any more (storage.md#old-volumes). */
@@ -44,8 +53,9 @@ function enterOldVolumes(story: Story, { before, profile }: SharedDataStep): voi
 function automationAfter(was: Automation, named: string | undefined, step: SharedDataStep): Automation {
   if (was.state === 'unknown') return { state: 'on', volume: undefined };
   const volume = named ?? defaultVolume(step);
-  if (was.state === 'off' || named !== undefined || was.volume === volume) return { state: 'on', volume };
-  return { state: 'on', volume: undefined };
+  if (named !== undefined) return { state: 'on', volume };
+  const isSure = volume !== undefined && (was.state === 'off' || was.volume === volume);
+  return isSure ? { state: 'on', volume, isByDefault: true } : { state: 'on', volume: undefined };
 }
 
 /** Whether a second ON changes the interval is left open, too. */

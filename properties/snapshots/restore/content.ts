@@ -1,5 +1,6 @@
 import type { CatalogView, SharedTableView } from '../../../model/views/sharedData.ts';
 import {
+  excuses,
   implied,
   Restores,
   type Say,
@@ -8,9 +9,19 @@ import {
   stated,
   type Watcher,
 } from '../../judging/index.ts';
-import { isSeen, isStoreUsable, jobBoundMs } from '../conditions.ts';
-import { movedBy, tableNamed } from '../differences.ts';
-import { type Ended, hasKeptData, knownRestore, restoredDifferences } from '../endedRestore.ts';
+import { isStoreUsable, jobBoundMs, leaderAnswers } from '../conditions.ts';
+import { differencesOf, movedBy, tableNamed } from '../differences.ts';
+import {
+  comparing,
+  type Ended,
+  earlyCapture,
+  hasKeptData,
+  knownRestore,
+  restoredDifferences,
+  restoreToJudge,
+  UNKEPT_DATA,
+} from '../endedRestore.ts';
+import { isUnsettled } from '../excuses.ts';
 import { mustSucceed } from './premises.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'restore', needs: [], form: 'step' } as const;
@@ -37,8 +48,10 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     title: 'a restored table has the rows that were visible at the capture, and none from after it',
     clauses: ['S10'],
     basis: stated('Cluster Snapshot', 'a snapshot is the state of the cluster at one moment, data and metadata'),
+    basisOfKinds: { 'captured late': earlyCapture },
     judge: (step, say) => {
       judgeAbout(step, say, 'rows', hasTables);
+      judgeEarly(step, say);
       judgeLost(step, say);
     },
   },
@@ -64,10 +77,11 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
       const ended = knownRestore(step);
       const hadFunctions = ended?.moments.every(({ catalog }) => catalog.functions.length > 0) === true;
       if (hadFunctions) say.exercised();
-      if (step.command.do !== 'restore' || !mustSucceed(step, step.command)) return;
-      const { functions } = step.before.catalog;
-      if (functions.length > 0 && step.outcome.kind === 'refused' && namesFunction(step.outcome.message))
-        say.violated('restore needs a JAR', `a restore fails for a function: ${step.outcome.message}`);
+      const { command, outcome, before } = step;
+      const restoresFunctions = command.do === 'restore' && before.catalog.functions.length > 0;
+      if (!restoresFunctions || !mustSucceed(step, say, command)) return;
+      if (outcome.kind === 'refused' && namesFunction(outcome.message))
+        say.violated('restore needs a JAR', `a restore fails for a function: ${outcome.message}`);
     },
   },
   {
@@ -90,10 +104,10 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     basis: implied('Cluster Snapshot', 'a cluster can be restored as long as data and metadata are intact'),
     needs: ['crashFrontend'],
     judge: (step, say) => {
-      const wasKilled = (): boolean => step.story.wasKilled;
-      judgeAbout(step, say, 'objects', wasKilled);
-      judgeAbout(step, say, 'rows', wasKilled);
-      if (step.story.wasKilled) judgeRefused(step, say);
+      if (!step.story.wasKilled) return;
+      judgeAbout(step, say, 'objects', () => true);
+      judgeAbout(step, say, 'rows', () => true);
+      judgeRefused(step, say);
     },
   },
 ];
@@ -108,7 +122,7 @@ function hasTables({ moments }: Ended): boolean {
 
 function judgeRefused(step: SharedDataStep, say: Say): void {
   const { command, outcome } = step;
-  if (command.do !== 'restore' || !mustSucceed(step, command)) return;
+  if (command.do !== 'restore' || !mustSucceed(step, say, command)) return;
   say.exercised();
   if (outcome.kind === 'refused')
     say.violated('restore refused', `the snapshot is whole and the file is right, but: ${outcome.message}`);
@@ -120,9 +134,10 @@ function judgeAbout(
   about: 'objects' | 'rows',
   concerns: (ended: Ended) => boolean,
 ): void {
-  const ended = knownRestore(step);
+  const ended = restoreToJudge(step, say);
   if (ended === undefined || !concerns(ended)) return;
   say.exercised();
+  if (about === 'rows' && !hasKeptData(step, ended)) say.skipped?.(UNKEPT_DATA);
   for (const difference of restoredDifferences(step, ended)) {
     if (difference.about !== about) continue;
     const kind = about === 'rows' ? rowKind(difference.message) : `${difference.message.split(':')[0]} differ`;
@@ -130,10 +145,23 @@ function judgeAbout(
   }
 }
 
+/** A cluster that fits its snapshot must, as in StarRocks, fit one of the moments before the job left INITIALIZING. */
+function judgeEarly(step: SharedDataStep, say: Say): void {
+  const ended = knownRestore(step);
+  const capture = ended === undefined ? undefined : Restores.captureOf(step.story, ended.source);
+  if (ended === undefined || capture?.later === undefined || restoredDifferences(step, ended).length > 0) return;
+  const [late] = differencesOf(step.after.catalog, capture.moments, comparing(step, ended));
+  if (late !== undefined)
+    say.violated(
+      'captured late',
+      `${ended.source} holds a moment after its job had left INITIALIZING: ${late.message}`,
+    );
+}
+
 /** What was lost by the last restore never comes back, and what is written after it is what is read. */
 function judgeLost(step: SharedDataStep, say: Say): void {
   const { command, outcome, after, story } = step;
-  if (!isSeen(step) || story.generation === 0) return;
+  if (story.generation === 0 || !leaderAnswers(step) || isUnsettled(say, step)) return;
   for (const { name, loads = [] } of story.lost.size === 0 ? [] : after.catalog.tables) {
     const lost = loads.find((load) => story.lost.has(load) && !(command.do === 'writeTable' && command.load === load));
     if (lost !== undefined)
@@ -155,51 +183,64 @@ function rowKind(message: string): string {
 /** Loads that are certain to have been committed at the capture, with the paths of their tables. */
 function watchCommitted(): Watcher<SharedDataStep> {
   const waiting = new Map<string, string>();
+  /** The generations of the cluster in which loads may wait for ever, and so in their snapshots. */
+  const blocked = new Set<number>();
   let sinceMs = 0;
-  let mayBeBlocked = false;
   return (step, say) => {
     const { command, after, afterMs, story } = step;
-    const ended = knownRestore(step);
     if (command.do === 'restore') waiting.clear();
-    mayBeBlocked ||= mayBlockLoads(step, ended);
-    if (ended !== undefined && hasKeptData(step, ended) && !mayBeBlocked)
-      for (const [load, path] of certain(ended)) waiting.set(load, path);
-    if (waiting.size === 0) return;
-    const goesOn = ended === undefined && after.isUp && isStoreUsable(step) && !story.publishHeld;
-    if (!goesOn || command.do === 'holdPublish' || command.do === 'heal') sinceMs = afterMs;
-    for (const [load, path] of waiting) {
-      const table = tableAt(after.catalog, path);
-      if (!after.isUp) continue;
-      if (table?.loads === undefined) {
-        waiting.delete(load);
-        continue;
-      }
-      const isVisible = table.loads.includes(load);
-      const isOverdue = afterMs - sinceMs > jobBoundMs(step);
-      if (!isVisible && !isOverdue) continue;
-      waiting.delete(load);
-      say.exercised();
-      if (!isVisible) {
-        say.violated(
-          'committed load lost',
-          `${load} was committed into ${table.name} at the capture, but is not visible`,
-        );
-      }
+    const restoration = Restores.endedIn(step);
+    if (restoration !== undefined) {
+      const ended = restoreToJudge(step, say);
+      const isBlocked = ended === undefined || blocked.has(restoration.generation) || mayBlockLoads(step, ended);
+      if (isBlocked) blocked.add(story.generation + Number(command.do === 'restore'));
+      for (const [load, path] of ended === undefined ? [] : certain(ended))
+        if (ended !== undefined && !mayNeverPublish(say, step, ended, isBlocked)) waiting.set(load, path);
     }
+    if (restoration !== undefined || !canPublish(step)) sinceMs = afterMs;
+    if (after.isUp) judgeWaiting(step, say, waiting, afterMs - sinceMs);
   };
 }
 
+const mayNeverPublish = excuses<[SharedDataStep, Ended, boolean]>({
+  [UNKEPT_DATA]: (step, ended) => !hasKeptData(step, ended),
+  'an earlier load may block the table': (_step, _ended, isBlocked) => isBlocked,
+  'the data has moved': (_, { volumes, moments }) =>
+    [...movedBy(volumes, moments[0]?.catalog.volumes ?? []).values()].some(({ from, to }) => from !== to),
+});
+
+function canPublish(step: SharedDataStep): boolean {
+  const { command, after, story } = step;
+  const isSwitched = command.do === 'holdPublish' || command.do === 'heal';
+  return after.isUp && isStoreUsable(step) && !story.publishHeld && !isSwitched;
+}
+
+/** Judges the loads that have become visible or are overdue, and forgets them. */
+function judgeWaiting(step: SharedDataStep, say: Say, waiting: Map<string, string>, waitedMs: number): void {
+  for (const [load, path] of waiting) {
+    const table = tableAt(step.after.catalog, path);
+    const isMissing = table?.loads?.includes(load) === false;
+    if (isMissing && waitedMs <= jobBoundMs(step)) continue;
+    waiting.delete(load);
+    if (table?.loads === undefined) say.skipped?.('the table is gone or cannot be read');
+    else say.exercised();
+    if (isMissing)
+      say.violated(
+        'committed load lost',
+        `${load} was committed into ${table.name} at the capture, but is not visible`,
+      );
+  }
+}
+
 /** Whether a restore brings back committed loads whose data may be gone. Later loads wait behind those, also in later snapshots. */
-function mayBlockLoads(step: SharedDataStep, ended: Ended | undefined): boolean {
-  if (ended === undefined) return Restores.endedIn(step) !== undefined;
+function mayBlockLoads(step: SharedDataStep, ended: Ended): boolean {
   if (hasKeptData(step, ended)) return false;
   return step.story.hadLoadJobs || ended.moments.some(({ committed, possible }) => committed.size + possible.size > 0);
 }
 
-function certain({ moments, volumes }: Ended): readonly (readonly [load: string, path: string])[] {
+function certain({ moments }: Ended): readonly (readonly [load: string, path: string])[] {
   const [first, ...others] = moments;
-  const isMoved = [...movedBy(volumes, first?.catalog.volumes ?? []).values()].some(({ from, to }) => from !== to);
-  if (first === undefined || isMoved) return [];
+  if (first === undefined) return [];
   return [...first.committed].filter(([load, path]) =>
     [first, ...others].every(({ committed, catalog }) => {
       const table = tableAt(catalog, path);

@@ -1,5 +1,6 @@
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import { type Say, type SharedDataProperty, type SharedDataStep, stated } from '../../judging/index.ts';
+import { hasNoAnswer } from '../excuses.ts';
 
 /** Nodes that join a restored cluster (S21). */
 export const joiningProperties: readonly SharedDataProperty[] = [
@@ -27,9 +28,10 @@ function nodesIn({ frontends, computeNodes }: SharedDataView): readonly string[]
   ];
 }
 
-function judgeJoining({ command, outcome, before, after, story }: SharedDataStep, say: Say): void {
-  const isRestoredAndUp = story.generation > 0 && !story.unsettled && before.isUp && after.isUp;
-  if (command.do !== 'addNode' || !isRestoredAndUp || outcome.kind === 'indefinite') return;
+function judgeJoining(step: SharedDataStep, say: Say): void {
+  const { command, outcome, before, after, story } = step;
+  const joinsRestored = command.do === 'addNode' && story.generation > 0;
+  if (!joinsRestored || hasNoAnswer(say, step)) return;
   const { role, host } = command;
   const hosts = role === 'computeNode' ? before.computeNodes : before.frontends.map((frontend) => frontend.host);
   const isNew = !hosts.includes(host);

@@ -1,4 +1,5 @@
 import { memoized } from '../../../model/memo.ts';
+import type { Restore } from '../../../model/snapshot/commands.ts';
 import type { VolumeView } from '../../../model/views/sharedData.ts';
 import {
   convention,
@@ -10,7 +11,7 @@ import {
   type Watcher,
 } from '../../judging/index.ts';
 import { movedBy } from '../differences.ts';
-import { knownRestore } from '../endedRestore.ts';
+import { restoreToJudge } from '../endedRestore.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'restore', needs: [], form: 'step' } as const;
 
@@ -55,7 +56,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
 const PROBE_BOUND_MS = 600_000;
 
 function judgeFrontends(step: SharedDataStep, say: Say): void {
-  const restoration = knownRestore(step)?.restoration;
+  const restoration = restoreToJudge(step, say)?.restoration;
   if (restoration === undefined) return;
   say.exercised();
   const leaders = step.after.frontends.filter(({ role }) => role === 'leader');
@@ -67,7 +68,7 @@ function judgeFrontends(step: SharedDataStep, say: Say): void {
 }
 
 function judgeComputeNodes(step: SharedDataStep, say: Say): void {
-  const ended = knownRestore(step);
+  const ended = restoreToJudge(step, say);
   if (ended === undefined) return;
   const listed = ended.restoration.command.computeNodes;
   const wanted = listed === undefined ? ended.moments.map((moment) => moment.computeNodes) : [listed];
@@ -78,7 +79,7 @@ function judgeComputeNodes(step: SharedDataStep, say: Say): void {
 }
 
 function judgeVolumes(step: SharedDataStep, say: Say): void {
-  const ended = knownRestore(step);
+  const ended = restoreToJudge(step, say);
   if (ended === undefined) return;
   say.exercised();
   const { volumes: is, tables } = step.after.catalog;
@@ -151,24 +152,20 @@ function judgeKilled({ command, before, after }: SharedDataStep, say: Say): void
   const hasAnswered =
     JSON.stringify(after.frontends) !== JSON.stringify(before.frontends) ||
     JSON.stringify(before.jobs) !== JSON.stringify(after.jobs);
-  const nodes = new Set(after.computeNodes);
-  const isDone =
-    (command.frontends ?? []).every(({ host }) => after.frontends.some((other) => other.host === host)) &&
-    (command.computeNodes ?? []).every((node) => nodes.has(node));
-  if (hasAnswered && !isDone)
+  if (hasAnswered && !hasNodesOf(after, command))
     say.violated('finished too early', 'the probe had answered finished before the nodes of the file were there');
 }
 
 /** What the file asks for must be done by then. */
 function judgeUnfinished(step: SharedDataStep, say: Say): void {
-  const restoration = knownRestore(step)?.restoration;
-  if (restoration === undefined) return;
-  const { frontends, computeNodes } = restoration.command;
-  const hosts = new Set(step.after.frontends.map(({ host }) => host));
-  const nodes = new Set(step.after.computeNodes);
-  const isDone =
-    (frontends ?? []).every(({ host }) => hosts.has(host)) && (computeNodes ?? []).every((node) => nodes.has(node));
-  if (!isDone) say.violated('finished too early', 'the probe answers finished before the nodes of the file are there');
+  const restoration = restoreToJudge(step, say)?.restoration;
+  if (restoration !== undefined && !hasNodesOf(step.after, restoration.command))
+    say.violated('finished too early', 'the probe answers finished before the nodes of the file are there');
+}
+
+function hasNodesOf(view: SharedDataStep['after'], { frontends = [], computeNodes = [] }: Restore): boolean {
+  const hasFrontends = frontends.every(({ host }) => view.frontends.some((other) => other.host === host));
+  return hasFrontends && computeNodes.every((node) => view.computeNodes.includes(node));
 }
 
 function changesNodesOrVolumes(kind: SharedDataStep['command']['do']): boolean {

@@ -1,20 +1,42 @@
-import type { Restore } from '../../../model/snapshot/commands.ts';
-import { Folders, Restores, type SharedDataStep } from '../../judging/index.ts';
-import { isStoreSound } from '../conditions.ts';
+import type { Restore, RestoredVolume } from '../../../model/snapshot/commands.ts';
+import {
+  type Capture,
+  declines,
+  excuses,
+  Folders,
+  Restores,
+  type Say,
+  type SharedDataStep,
+} from '../../judging/index.ts';
+import { UNKNOWN_CONTENT, UNKNOWN_SOURCE } from '../endedRestore.ts';
+import { faultyStore } from '../excuses.ts';
 
-/** Whether the store works, the file is right in every way, and the snapshot that must be restored is whole. */
-export function mustSucceed(step: SharedDataStep, command: Restore): boolean {
-  const { story } = step;
-  if (command.killedAfter !== undefined || !isStoreSound(step) || !isFileRight(step, command)) return false;
+/**
+ * Whether the store works, the file is right in every way, and the snapshot that must be restored is whole. Where the kit has
+ * spoiled nothing and still cannot tell, it says why.
+ */
+export function mustSucceed(step: SharedDataStep, say: Say, command: Restore): boolean {
+  const isMeantWell = command.killedAfter === undefined && isFileRight(step, command);
+  if (!isMeantWell || mayFail(say, step)) return false;
   const source = Restores.sourceOf(step, command);
-  if (source === undefined || source.folders.some((folder) => story.damaged.has(folder.name))) return false;
+  if (source === undefined) return !declines(say, UNKNOWN_SOURCE);
   const chosen = Restores.chosenFrom(step, command, source);
-  const capture = chosen === undefined ? undefined : Restores.captureOf(story, chosen.name);
-  if (chosen === undefined || !Folders.isRestorable(chosen) || capture?.isOver !== true) return false;
-  const listed = [...(command.volumes ?? []), source.volume].map(({ name }) => name);
-  return capture.moments.every(({ catalog }) =>
-    listed.every((volume) => catalog.volumes.some(({ name }) => name === volume)),
+  if (chosen === undefined || !Folders.isRestorable(chosen)) return false;
+  if (source.folders.some((folder) => step.story.damaged.has(folder.name))) return !declines(say, UNKNOWN_CONTENT);
+  return !declines(
+    say,
+    doubtAbout(Restores.captureOf(step.story, chosen.name), [...(command.volumes ?? []), source.volume]),
   );
+}
+
+const mayFail = excuses<[SharedDataStep]>(faultyStore);
+
+function doubtAbout(capture: Capture | undefined, listed: readonly RestoredVolume[]): string | undefined {
+  if (capture?.isOver !== true) return UNKNOWN_CONTENT;
+  const knowsAll = Restores.momentsOf(capture).every(({ catalog }) =>
+    listed.every((volume) => catalog.volumes.some(({ name }) => name === volume.name)),
+  );
+  return knowsAll ? undefined : 'the snapshot may not know a volume of the file';
 }
 
 /** Whether no section of the file has a flaw. */
@@ -27,14 +49,11 @@ function isFileRight({ before }: SharedDataStep, command: Restore): boolean {
   return [hosts, computeNodes, volumes.map(({ name }) => name)].every((names) => new Set(names).size === names.length);
 }
 
-/** Why a snapshot cannot be restored, in words; undefined when it can, or that is not certain. */
-export function brokenSource(step: SharedDataStep, command: Restore): string | undefined {
-  const source = Restores.sourceOf(step, command);
-  if (source === undefined) return undefined;
-  const [folder] = source.folders;
+/** Why a snapshot cannot be restored, in words; undefined when it can. */
+export function brokenSource({ folders }: Restores.Source, command: Restore): string | undefined {
+  const [folder] = folders;
   if (folder === undefined) return 'there is no such folder';
-  if (command.source.from === 'meta') {
-    return source.folders.some(Folders.isRestorable) ? undefined : 'none of the folders below it is complete';
-  }
+  if (command.source.from === 'meta')
+    return folders.some(Folders.isRestorable) ? undefined : 'none of the folders below it is complete';
   return Folders.isRestorable(folder) ? undefined : 'its folder is incomplete or damaged';
 }

@@ -1,4 +1,6 @@
 import {
+  convention,
+  excuses,
   Folders,
   implied,
   Jobs,
@@ -8,12 +10,15 @@ import {
   type SharedDataStep,
   type Watcher,
 } from '../../judging/index.ts';
-import { isSeen } from '../conditions.ts';
+import { leaderAnswers } from '../conditions.ts';
 import { movedBy } from '../differences.ts';
-import { type Ended, knownRestore } from '../endedRestore.ts';
+import { type Ended, restoreToJudge } from '../endedRestore.ts';
+import { isUnsettled, unsettled } from '../excuses.ts';
 import { watchNextSnapshot } from '../nextSnapshot.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'restore', needs: [] } as const;
+
+const jobsInImage = convention('ClusterSnapshotMgr', 'the jobs are part of the image, and come back with it');
 
 /** Snapshots, data and repetitions of a restore (S12, S16). */
 export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
@@ -23,6 +28,7 @@ export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
     title: 'the snapshot that a cluster was restored from is finished and stays until a newer one is',
     clauses: ['S12'],
     basis: implied('Cluster Snapshot', 'one snapshot is available at all times, also after a restore'),
+    basisOfKinds: { 'snapshot unknown after its restore': jobsInImage, 'other job changed': jobsInImage },
     form: 'step',
     judge: judgeRestored,
   },
@@ -74,25 +80,30 @@ export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
 ];
 
 function judgeRestored(step: SharedDataStep, say: Say): void {
-  const ended = knownRestore(step);
+  const ended = restoreToJudge(step, say);
   if (ended === undefined) return;
   const { after } = step;
+  const { source } = ended;
   say.exercised();
-  const row = Jobs.named(after, ended.source);
-  if (row === undefined) {
-    say.violated('snapshot unknown after its restore', `the restored cluster knows nothing of ${ended.source}`);
-    return;
-  }
-  if (Jobs.hasFinished(row) && after.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other))) return;
+  const row = Jobs.named(after, source);
+  if (row === undefined)
+    say.violated('snapshot unknown after its restore', `the restored cluster has no job of ${source}`);
+  else if (Jobs.hasFinished(row) && after.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other)))
+    return void say.skipped?.('a newer snapshot is finished already');
   const { state } = Restores.agreedAutomation(ended.moments.map(({ automation }) => automation));
-  if (row.STATE !== 'FINISHED')
+  if (row !== undefined && row.STATE !== 'FINISHED')
     say.violated('restored snapshot not kept', `${Jobs.describe(row)} was restored from, and is ${row.STATE} now`);
-  else if (state === 'on' && Jobs.listed(after, ended.source) === undefined)
-    say.violated('restored snapshot not listed', `${Jobs.describe(row)} was restored from, but is not listed`);
-  judgeOtherJobs(step, say, ended);
-  const folders = after.bucket.folders.filter((folder) => folder.name === ended.source);
-  if (!step.story.damaged.has(ended.source) && !folders.some(Folders.isRestorable))
-    say.violated('restored snapshot deleted', `the folder of ${ended.source} is gone since the restore from it`);
+  else if (
+    state === 'on' &&
+    (row === undefined ? after.snapshots.length === 0 : Jobs.listed(after, source) === undefined)
+  )
+    say.violated('restored snapshot not listed', `${source} was restored from, but is not listed`);
+  if (row !== undefined) judgeOtherJobs(step, say, ended);
+  if (
+    !step.story.damaged.has(source) &&
+    !after.bucket.folders.some((folder) => folder.name === source && Folders.isRestorable(folder))
+  )
+    say.violated('restored snapshot deleted', `the folder of ${source} is gone since the restore from it`);
 }
 
 /** The other jobs are what they were at the capture, or what may have become of that since. */
@@ -111,7 +122,8 @@ function judgeOtherJobs({ after, story }: SharedDataStep, say: Say, { source, mo
 /** With OFF at the capture no job may start. */
 function judgeOff(step: SharedDataStep, say: Say): void {
   const { story, before, after, command } = step;
-  if (!isSeen(step) || story.generation === 0 || story.automation.state !== 'off' || command.do !== 'advance') return;
+  const waitsWhileOff = story.generation > 0 && story.automation.state === 'off' && command.do === 'advance';
+  if (!waitsWhileOff || !after.isUp || isUnsettled(say, step)) return;
   const known = new Set(before.jobs.map((row) => row.JOB_ID));
   const job = after.jobs.find((row) => !known.has(row.JOB_ID));
   if (job !== undefined) say.violated('ON after a restore', `${Jobs.describe(job)} was created, but OFF was restored`);
@@ -127,8 +139,8 @@ interface Result {
 function watchRepeated(): Watcher<SharedDataStep> {
   const results: Result[] = [];
   return (step, say) => {
-    const ended = knownRestore(step);
-    if (ended === undefined || step.command.do !== 'restore') return;
+    const ended = step.command.do === 'restore' ? restoreToJudge(step, say) : undefined;
+    if (ended === undefined) return;
     const result = resultOf(step, ended);
     const earlier = results.find(({ source, file }) => source === result.source && file === result.file);
     if (earlier === undefined) {
@@ -141,7 +153,7 @@ function watchRepeated(): Watcher<SharedDataStep> {
   };
 }
 
-function resultOf({ after }: SharedDataStep, { source, restoration, volumes }: Ended): Result {
+function resultOf({ after, story }: SharedDataStep, { source, restoration, volumes }: Ended): Result {
   const { frontends, computeNodes } = restoration.command;
   const { tables, functions: _, ...rest } = after.catalog;
   const cluster = {
@@ -155,15 +167,16 @@ function resultOf({ after }: SharedDataStep, { source, restoration, volumes }: E
     others: after.frontends.filter(({ role }) => role !== 'leader'),
     leaders: after.frontends.filter(({ role }) => role === 'leader').length,
     computeNodes: after.computeNodes,
-    jobs: after.jobs.map((row) => row.SNAPSHOT_NAME),
+    // A job that is overdue may start at once.
+    jobs: after.jobs.map((row) => row.SNAPSHOT_NAME).filter((name) => story.numbered.includes(name)),
   };
   return { source, file: JSON.stringify([frontends, computeNodes, volumes]), cluster: JSON.stringify(cluster) };
 }
 
 function judgeOriginal(step: SharedDataStep, say: Say): void {
-  const { command, before, after, outcome, profile } = step;
-  const ended = knownRestore(step);
-  if (ended === undefined || command.do !== 'restore' || outcome.kind === 'refused') return;
+  const { command, before, after, profile } = step;
+  const ended = command.do === 'restore' ? restoreToJudge(step, say) : undefined;
+  if (ended === undefined) return;
   const captured = ended.moments[0]?.catalog.volumes ?? [];
   for (const { from, to } of movedBy(ended.volumes, captured).values()) {
     if (from === to || after.catalog.volumes.some(({ location }) => Folders.normalised(location) === from)) continue;
@@ -171,17 +184,24 @@ function judgeOriginal(step: SharedDataStep, say: Say): void {
     for (const [key, etag] of before.bucket.data)
       if (Folders.normalised(key).startsWith(`${from}/`) && after.bucket.data.get(key) !== etag)
         say.violated('original data changed', `the restore went to ${to}, but changed ${key}`);
-    // A restore that validates late deletes before it knows that the volume has moved (restore.md#restored-job).
-    if (profile.restoreValidates === 'first' && foldersAt(step.before, from) !== foldersAt(after, from))
+    // restore.md#restored-job
+    if (profile.restoreValidates === 'late')
+      say.skipped?.('this release deletes before it knows that the volume has moved');
+    else if (foldersAt(step.before, from) !== foldersAt(after, from))
       say.violated('original snapshot changed', `the restore went to ${to}, but changed snapshots at ${from}`);
   }
 }
 
+const mayChangeUnused = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'the kit changes folders or volumes': ({ command }) => command.do === 'copyVolume' || command.do === 'damageSnapshot',
+});
+
 /** What lies where no volume is any more is nobody's to change. */
 function judgeUnused(step: SharedDataStep, say: Say): void {
-  const { before, after, command, story } = step;
-  if (!isSeen(step) || story.generation === 0 || before.bucket.folders === after.bucket.folders) return;
-  if (command.do === 'copyVolume' || command.do === 'damageSnapshot') return;
+  const { before, after, story } = step;
+  const haveChangedSinceRestore = story.generation > 0 && before.bucket.folders !== after.bucket.folders;
+  if (!haveChangedSinceRestore || !leaderAnswers(step) || mayChangeUnused(say, step)) return;
   const used = new Set(
     [...before.catalog.volumes, ...after.catalog.volumes].map(({ location }) => Folders.normalised(location)),
   );

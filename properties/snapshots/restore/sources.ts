@@ -1,5 +1,6 @@
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import {
+  excuses,
   Folders,
   implied,
   Jobs,
@@ -12,7 +13,8 @@ import {
   type Watcher,
 } from '../../judging/index.ts';
 import { differencesOf } from '../differences.ts';
-import { type Ended, knownRestore, restoredDifferences } from '../endedRestore.ts';
+import { knownRestore, restoredDifferences, UNKNOWN_SOURCE } from '../endedRestore.ts';
+import { unsettled } from '../excuses.ts';
 import { brokenSource, mustSucceed } from './premises.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'restore', needs: [], form: 'step' } as const;
@@ -40,7 +42,9 @@ export const restoreSourceProperties: readonly SharedDataProperty[] = [
     basis: implied('Appendix', 'the folder meta stands for the snapshot that is available, which is the latest'),
     level: 'should',
     judge: (step, say) => {
-      if (step.profile.restoredFromMeta !== 'newestComplete' || foldersOf(step).length < 2) return;
+      if (foldersOf(step).length < 2) return;
+      if (step.profile.restoredFromMeta !== 'newestComplete')
+        return void say.skipped?.('this release takes the first that is listed');
       judgeMeta(step, say, (command) => command.source.from === 'meta');
       judgeChoice(step, say);
     },
@@ -76,7 +80,7 @@ function foldersOf(step: SharedDataStep): readonly { readonly name: string }[] {
 function judgeMeta(step: SharedDataStep, say: Say, concerns: (command: Restore) => boolean): void {
   const { command, outcome } = step;
   if (command.do !== 'restore' || !concerns(command)) return;
-  if (mustSucceed(step, command)) {
+  if (mustSucceed(step, say, command)) {
     say.exercised();
     if (outcome.kind === 'refused')
       say.violated('restore refused', `this path can be restored, but: ${outcome.message}`);
@@ -89,17 +93,21 @@ function judgeMeta(step: SharedDataStep, say: Say, concerns: (command: Restore) 
 
 /** The job of the snapshot that was restored is the only one that a restore ends as FINISHED. */
 function judgeChoice(step: SharedDataStep, say: Say): void {
-  const ended: Ended | undefined = step.command.do === 'restore' ? knownRestore(step) : undefined;
-  if (ended === undefined || step.command.do !== 'restore' || step.command.source.from !== 'meta') return;
-  if (Jobs.named(step.after, ended.source) === undefined)
+  const { command, after } = step;
+  const ended = command.do === 'restore' && command.source.from === 'meta' ? knownRestore(step) : undefined;
+  if (ended !== undefined && (Jobs.named(after, ended.source) ?? Jobs.listed(after, ended.source)) === undefined)
     say.violated('older snapshot restored', `${ended.source} is the newest complete one, but another was restored`);
 }
 
 function judgeBroken(step: SharedDataStep, say: Say): void {
   const { command, outcome, after } = step;
-  if (command.do !== 'restore' || command.killedAfter !== undefined || command.flaw !== undefined) return;
-  const reason = brokenSource(step, command);
-  if (reason === undefined || !isNoticed(step, command)) return;
+  const isPlainRestore = command.do === 'restore' && command.killedAfter === undefined && command.flaw === undefined;
+  if (!isPlainRestore) return;
+  const source = Restores.sourceOf(step, command);
+  if (source === undefined) return void say.skipped?.(UNKNOWN_SOURCE);
+  const reason = brokenSource(source, command);
+  if (reason === undefined) return;
+  if (!isNoticed(step, command, source)) return void say.skipped?.(CHECKS_LATE);
   say.exercised();
   if (outcome.kind === 'refused') return;
   const { databases, tables, users, catalogs } = after.catalog;
@@ -108,11 +116,11 @@ function judgeBroken(step: SharedDataStep, say: Say): void {
   say.violated(kind, `the restore was accepted, although ${reason}`);
 }
 
+const CHECKS_LATE = 'this release checks late';
+
 /** A restore that validates late starts with whatever it finds (restore.md#steps-of-the-leader). */
-function isNoticed(step: SharedDataStep, command: Restore): boolean {
-  if (step.profile.restoreValidates === 'first') return true;
-  const folders = Restores.sourceOf(step, command)?.folders ?? [];
-  if (folders.length === 0) return true;
+function isNoticed(step: SharedDataStep, command: Restore, { folders }: Restores.Source): boolean {
+  if (step.profile.restoreValidates === 'first' || folders.length === 0) return true;
   if (command.source.from === 'meta') return false;
   const missing = folders.flatMap(Folders.missingParts);
   return missing.includes('VERSION') !== missing.includes('ROLE');
@@ -122,43 +130,52 @@ function isNoticed(step: SharedDataStep, command: Restore): boolean {
 function watchRefused(): Watcher<SharedDataStep> {
   let kept: Moment | undefined;
   return (step, say) => {
-    const { command, outcome, before, after, story, profile } = step;
-    if (command.do === 'restore') {
-      judgeFlaw(step, say, command);
-      if (outcome.kind !== 'refused') kept = undefined;
-      else if (!story.unsettled && command.killedAfter === undefined && isKnowable(step, command)) {
-        kept ??= Restores.momentOf(before, story);
-      } else if (profile.restoreValidates === 'late') kept = undefined;
+    if (step.command.do === 'restore') {
+      judgeFlaw(step, say, step.command);
+      kept = keptAfter(step, say, step.command, kept);
     }
-    if (kept === undefined) return;
-    if (command.do === 'restore' && before.isUp && !after.isUp) {
-      // A refused restore must have changed nothing, so the FE has to come up again as it was.
-      say.exercised();
-      say.violated('FE down after a refused restore', 'a restore was refused, and now the FE does not come up again');
-    }
-    if (!after.isUp) {
-      if (command.do === 'restartFrontend' && outcome.kind === 'refused') {
-        say.exercised();
-        say.violated('metadata destroyed', `a refused restore has left nothing to start from: ${outcome.message}`);
-        kept = undefined;
-      }
-      return;
-    }
-    if (command.do === 'restore' || !before.isUp) judgeKept(step, say, kept);
-    kept = undefined;
+    if (kept !== undefined && judgeSurvival(step, say, kept)) kept = undefined;
   };
 }
 
-function judgeFlaw({ outcome, profile }: SharedDataStep, say: Say, { flaw, killedAfter }: Restore): void {
-  if (flaw === undefined || killedAfter !== undefined || profile.restoreValidates === 'late') return;
-  say.exercised();
-  if (outcome.kind !== 'refused') say.violated('flawed file accepted', `a file with this flaw was accepted: ${flaw}`);
+const mayHaveTouched = excuses<[SharedDataStep, Restore]>({
+  ...unsettled,
+  'the restore was broken off': (_, { killedAfter }) => killedAfter !== undefined,
+  [CHECKS_LATE]: ({ profile }, { flaw }) => profile.restoreValidates === 'late' && flaw !== 'unknownVolume',
+});
+
+/** What the cluster must still be after this restore; undefined when it may be another one. */
+function keptAfter(step: SharedDataStep, say: Say, command: Restore, kept: Moment | undefined): Moment | undefined {
+  const { outcome, before, story, profile } = step;
+  if (outcome.kind !== 'refused') return undefined;
+  if (!mayHaveTouched(say, step, command)) return kept ?? Restores.momentOf(before, story);
+  return profile.restoreValidates === 'late' ? undefined : kept;
 }
 
-/** Whether everything that was wrong could be known before anything was touched. */
-function isKnowable(step: SharedDataStep, command: Restore): boolean {
-  if (step.profile.restoreValidates === 'late') return command.flaw === 'unknownVolume';
-  return true;
+/** A refused restore has changed nothing, so the FE comes up again as it was. Tells whether there is no more to see. */
+function judgeSurvival(step: SharedDataStep, say: Say, kept: Moment): boolean {
+  const { command, outcome, before, after } = step;
+  if (after.isUp) {
+    if (command.do === 'restore' || !before.isUp) judgeKept(step, say, kept);
+    return true;
+  }
+  if (command.do === 'restore' && before.isUp) {
+    say.exercised();
+    say.violated('FE down after a refused restore', 'a restore was refused, and now the FE does not come up again');
+  }
+  const cannotStart = command.do === 'restartFrontend' && outcome.kind === 'refused';
+  if (cannotStart) {
+    say.exercised();
+    say.violated('metadata destroyed', `a refused restore has left nothing to start from: ${outcome.message}`);
+  }
+  return cannotStart;
+}
+
+function judgeFlaw({ outcome, profile }: SharedDataStep, say: Say, { flaw, killedAfter }: Restore): void {
+  if (flaw === undefined || killedAfter !== undefined) return;
+  if (profile.restoreValidates === 'late') return void say.skipped?.(CHECKS_LATE);
+  say.exercised();
+  if (outcome.kind !== 'refused') say.violated('flawed file accepted', `a file with this flaw was accepted: ${flaw}`);
 }
 
 function judgeKept({ after, story }: SharedDataStep, say: Say, kept: Moment): void {

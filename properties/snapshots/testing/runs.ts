@@ -18,6 +18,7 @@ export interface Move {
 export interface Said {
   readonly kinds: readonly string[];
   readonly exercised: number;
+  readonly reasons: readonly string[];
 }
 
 /** A command that ends well, at once. */
@@ -61,6 +62,7 @@ export function judged(id: string, moves: readonly Move[], first: SharedDataView
   const property = [...snapshotProperties, ...restoreProperties].find((candidate) => candidate.id === id);
   if (property === undefined) throw new RangeError(`there is no property ${id}`);
   const kinds: string[] = [];
+  const reasons = new Set<string>();
   let exercised = 0;
   const profile = profiles['documented-3.4'];
   const plan = sharedDataPlan(
@@ -69,7 +71,7 @@ export function judged(id: string, moves: readonly Move[], first: SharedDataView
       exercised: () => {
         exercised += 1;
       },
-      skipped: () => undefined,
+      skipped: (reason) => reasons.add(reason),
       violated: (kind) => kinds.push(kind),
     }),
     profile,
@@ -82,5 +84,5 @@ export function judged(id: string, moves: readonly Move[], first: SharedDataView
     enterStory(story, step);
     [before, beforeMs] = [after, beforeMs + ms];
   }
-  return { kinds: [...new Set(kinds)], exercised };
+  return { kinds: [...new Set(kinds)], exercised, reasons: [...reasons] };
 }

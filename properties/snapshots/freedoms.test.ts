@@ -1,0 +1,167 @@
+import { describe, expect, test } from 'vitest';
+import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
+import { basisOf } from '../judging/index.ts';
+import { restoreProperties, snapshotProperties } from './index.ts';
+import { folder, jobRow, look, snapshotRow, table } from './testing/looks.ts';
+import { pair, testPairs } from './testing/pairs.ts';
+import { act, captured, judged, type Move, off, on, restored, wait } from './testing/runs.ts';
+
+const finished = [on, wait(110, '1:FINISHED')];
+const later = { catalog: { tables: [{ ...table, loads: ['l1', 'l2'] }] } };
+const write = { do: 'writeTable', table: 't1', load: 'l2' } as const;
+const shorten = { do: 'setConfig', name: 'automated_cluster_snapshot_interval_seconds', value: '1' } as const;
+const oneFile = {
+  bucket: { folders: [folder(1, { files: [{ path: 'image', bytes: 9, etag: 'e' }], feJournalId: 0 })] },
+};
+const failedAndDeleted = { jobs: [{ ...jobRow(1, 'ERROR'), STATE: 'DELETED' }] } as const;
+const short = { intervalMs: 1_000 };
+
+function startedAt(nth: number, seconds: number, state: ClusterSnapshotJobRow['STATE']): ClusterSnapshotJobRow {
+  return { ...jobRow(nth, state), CREATED_TIME: seconds * 1000 };
+}
+
+function withData(etag: string): { readonly data: ReadonlyMap<string, string> } {
+  return { data: new Map([[`${table.path}/0000000003.meta`, etag]]) };
+}
+
+/** What the page on snapshots allows and the reference does not do, with the properties that once took it for a fault. */
+const freedoms: readonly (readonly [about: string, ids: readonly string[], moves: readonly Move[]])[] = [
+  [
+    'the cluster is captured while the job is SNAPSHOTING',
+    ['RS-2'],
+    [
+      on,
+      wait(100, '1:SNAPSHOTING'),
+      act(write, '1:SNAPSHOTING', later),
+      wait(10, '1:FINISHED', later),
+      restored({}, '1:FINISHED', later),
+    ],
+  ],
+  [
+    'a snapshot is one file',
+    ['SN-2', 'SJ-8', 'SP-3'],
+    [on, wait(110, '1:FINISHED', oneFile), wait(1, '1:FINISHED', oneFile)],
+  ],
+  [
+    'a shorter interval counts from the next job on',
+    ['SN-1'],
+    [...finished, act(shorten, '1:FINISHED', short), wait(89, '1:FINISHED', short), wait(10, '2:FINISHED', short)],
+  ],
+  [
+    'a failed job is DELETED once its files are gone',
+    ['SJ-1', 'SJ-4', 'SJ-6', 'SN-2', 'SN-3'],
+    [on, wait(110, '1:ERROR'), wait(1, '', failedAndDeleted), wait(1, '', failedAndDeleted)],
+  ],
+  [
+    'what OFF has given up expires a moment later, when ON has come again',
+    ['SJ-10'],
+    [...finished, off('1:FINISHED'), act(on.command, '1:FINISHED'), wait(1, '1:EXPIRED')],
+  ],
+  [
+    'a job goes on through a short OFF',
+    ['SN-9'],
+    [on, wait(101, '1:SNAPSHOTING'), off('1:SNAPSHOTING'), act(on.command, '1:SNAPSHOTING'), wait(60, '1:FINISHED')],
+  ],
+  [
+    'snapshots follow the default volume',
+    ['SN-12'],
+    [
+      act({ do: 'enableSnapshots' }, ''),
+      act({ do: 'setDefaultVolume', volume: 'v2' }, ''),
+      wait(110, '1:FINISHED', { snapshots: [snapshotRow(1, { STORAGE_VOLUME: 'v2' })] }),
+    ],
+  ],
+  [
+    'the volume of the snapshots can be dropped, and they stop',
+    ['SN-14'],
+    [
+      on,
+      act({ do: 'dropVolume', volume: 'v1' }, '', { catalog: { volumes: [] } }),
+      wait(400, '', { catalog: { volumes: [] } }),
+    ],
+  ],
+  [
+    'a restored cluster deletes a snapshot that it has never heard of',
+    ['SP-2', 'SP-5'],
+    [
+      ...captured(),
+      wait(100, '1:EXPIRED 2:FINISHED'),
+      restored({}, '1:FINISHED', { bucket: { folders: [folder(1), folder(2)] } }),
+      wait(1, '1:FINISHED'),
+    ],
+  ],
+  [
+    'a restored cluster has its snapshot, but no jobs',
+    ['RS-8', 'SN-5', 'SN-6'],
+    [
+      ...captured(),
+      restored({}, '1:FINISHED', { jobs: [] }),
+      ...[1, 400].map((seconds) => wait(seconds, '1:FINISHED', { jobs: [] })),
+    ],
+  ],
+  [
+    'a late job shortens the next gap of a fixed grid',
+    ['SJ-12'],
+    [on, wait(310, '', { jobs: [startedAt(1, 150, 'DELETED'), jobRow(2, 'DELETED'), jobRow(3, 'FINISHED')] })],
+  ],
+];
+
+test.each(freedoms)('no certificate is lost when %s', (_about, ids, moves) => {
+  const properties = [...snapshotProperties, ...restoreProperties].filter(({ id }) => ids.includes(id));
+  const accusations = properties.flatMap((property) =>
+    judged(property.id, moves)
+      .kinds.filter((kind) => basisOf(property, kind)?.is !== 'convention')
+      .map((kind) => `${property.id}: ${kind}`),
+  );
+  expect(properties).toHaveLength(ids.length);
+  expect(accusations).toEqual([]);
+});
+
+describe('what is still demanded beside these freedoms', () => {
+  testPairs([
+    pair(
+      'RS-2: captured late',
+      [on, wait(100, '1:SNAPSHOTING'), act(write, '1:SNAPSHOTING', later), wait(10, '1:FINISHED', later)],
+      restored({}, '1:FINISHED', later),
+      restored({}, '1:FINISHED'),
+    ),
+    pair(
+      'SJ-12: cycle too short',
+      on,
+      wait(210, '', { jobs: [jobRow(1, 'DELETED'), startedAt(2, 150, 'DELETED'), startedAt(3, 200, 'FINISHED')] }),
+      wait(310, '1:DELETED 2:DELETED 3:FINISHED'),
+    ),
+    pair(
+      'SN-16: time outside the job',
+      [],
+      wait(110, '1:FINISHED', { clockMs: 110_000, snapshots: [snapshotRow(1, { CREATED_TIME: 50_000 })] }),
+      wait(110, '1:FINISHED', { clockMs: 110_000 }),
+      look('', { clockMs: 0 }),
+    ),
+  ]);
+});
+
+describe('an excuse lasts as long as its cause', () => {
+  const setBack = act({ do: 'stepClock', seconds: -60 }, '');
+  const backwards = { jobs: [{ ...jobRow(2, 'FINISHED'), FINISHED_TIME: 199_000 }] };
+
+  test('times are judged again once a clock that was set back has caught up', () => {
+    expect(judged('SJ-5', [setBack, wait(30, '', backwards)])).toMatchObject({
+      kinds: [],
+      reasons: ['the clock was set'],
+    });
+    expect(judged('SJ-5', [setBack, wait(61, ''), wait(200, '', backwards)]).kinds).toEqual([
+      'finished before created',
+    ]);
+  });
+
+  test('only the objects that a restore has found may be overwritten', () => {
+    const found = [...captured(), restored({}, '1:FINISHED', { bucket: withData('found') })];
+    const deleting = (etag: string): readonly Move[] => [
+      wait(100, '1:EXPIRED 2:FINISHED', { bucket: withData(etag) }),
+      wait(5, '1:DELETED 2:FINISHED', { bucket: withData('other') }),
+    ];
+    expect(judged('SP-5', [...found, ...deleting('found')]).kinds).toEqual([]);
+    expect(judged('SP-5', [...found, ...deleting('written since')]).kinds).toEqual(['data rewritten']);
+  });
+});
