@@ -13,18 +13,28 @@ const MOST_STRAY_BRACKETS = 32;
 /** What YAML 1.2 does not allow in a file (section 5.1): control characters but tab and line breaks, half surrogate pairs. */
 const unprintable = /[^\P{Cc}\t\n\r\x85]|[\p{Cs}\ufffe\uffff]/u;
 
+interface Lexed {
+  readonly tokens: readonly string[];
+}
+
 /**
  * Why a text must not even be parsed as YAML: the parser would end the process on deep nesting and take very long on a large file.
  *
  * @param text the file; untrusted.
  */
 export function outOfBounds(text: string): TextFlaw | undefined {
+  const lexed = lexedWithinBounds(text);
+  return 'tokens' in lexed ? undefined : lexed;
+}
+
+/** The tokens of a text for the parser, or why it is out of bounds. */
+export function lexedWithinBounds(text: string): Lexed | TextFlaw {
   if (text.length > LARGEST_LENGTH) {
     const found = `the file has ${text.length} characters`;
     return { offset: LARGEST_LENGTH, found, expected: `at most ${LARGEST_LENGTH}; is this the right file?` };
   }
   const offset = text.search(unprintable);
-  if (offset < 0) return tooDeep(text);
+  if (offset < 0) return lexedUnlessTooDeep(text);
   const code = text.charCodeAt(offset).toString(16).toUpperCase().padStart(4, '0');
   return {
     offset,
@@ -34,7 +44,8 @@ export function outOfBounds(text: string): TextFlaw | undefined {
 }
 
 /** Counts on the tokens, which come one by one and without recursion. */
-function tooDeep(text: string): TextFlaw | undefined {
+function lexedUnlessTooDeep(text: string): Lexed | TextFlaw {
+  const tokens: string[] = [];
   let offset = 0;
   let brackets = 0;
   let stray = 0;
@@ -53,8 +64,9 @@ function tooDeep(text: string): TextFlaw | undefined {
       return { offset, found, expected: 'each bracket opened and closed' };
     }
     offset += isMark(token) ? 0 : token.length;
+    tokens.push(token);
   }
-  return undefined;
+  return { tokens };
 }
 
 /** The lexer sets marks between the pieces of the text (for documents, flow ends and scalars) that are not part of it. */

@@ -1,5 +1,17 @@
-import { type Document, isMap, isScalar, isSeq, type ParsedNode, parseDocument, visit } from 'yaml';
-import { outOfBounds } from './bounds.ts';
+import {
+  Composer,
+  type CST,
+  type Document,
+  isMap,
+  isScalar,
+  isSeq,
+  type ParsedNode,
+  Parser,
+  parseDocument,
+  visit,
+  YAMLParseError,
+} from 'yaml';
+import { lexedWithinBounds, outOfBounds } from './bounds.ts';
 import { type Parse, parsedText, textFlaws } from './document.ts';
 import { plainOf } from './strictYaml.ts';
 import { syntaxFlaws } from './yamlErrors.ts';
@@ -40,17 +52,22 @@ export function topOfYaml(text: string): ReadonlyMap<string, unknown> {
 type Tree = Document.Parsed<ParsedNode>;
 
 function treeOf(text: string, schema: 'failsafe' | 'core'): { readonly tree: Tree } | ReturnType<typeof textFlaws> {
-  const bound = outOfBounds(text);
-  if (bound !== undefined) return textFlaws(text, [bound]);
-  const tree = parseDocument(text, {
-    schema,
-    // The strict reading looks for repeated keys itself, in less than quadratic time.
-    uniqueKeys: schema === 'core',
-    prettyErrors: false,
-    // With `silent` a second document would be ignored.
-    logLevel: 'error',
-  });
-  return tree.errors.length === 0 ? { tree } : textFlaws(text, syntaxFlaws(text, tree.errors));
+  const lexed = lexedWithinBounds(text);
+  if (!('tokens' in lexed)) return textFlaws(text, [lexed]);
+  // The strict reading looks for repeated keys itself, in less than quadratic time.
+  const composer = new Composer({ schema, uniqueKeys: schema === 'core' });
+  const [tree, second] = composer.compose(syntaxOf(lexed.tokens), true, text.length);
+  const more =
+    second === undefined ? [] : [new YAMLParseError([second.range[0], second.range[1]], 'MULTIPLE_DOCS', '')];
+  const errors = [...(tree?.errors ?? []), ...more];
+  return tree !== undefined && errors.length === 0 ? { tree } : textFlaws(text, syntaxFlaws(text, errors));
+}
+
+/** What `parseDocument` does, but from the tokens that are there already: lexing is a third of its time. */
+function* syntaxOf(tokens: readonly string[]): Generator<CST.Token> {
+  const parser = new Parser();
+  for (const token of tokens) yield* parser.next(token);
+  yield* parser.end();
 }
 
 /** The first alias that stands for nothing, or the first of all when each stands for something. */
