@@ -13,6 +13,9 @@ import { OPENING_RUNS } from './jobs.ts';
 /** So many candidates are compared for a run; more are drawn while none of them shows anything new. */
 const candidates = { fewest: 3, most: 30 };
 
+/** A campaign of so many runs meets most properties by chance. Its opening seeks only what a certificate needs, among fewer candidates. */
+const LONG_CAMPAIGN = 200;
+
 /** Among so many candidates a property is sought. Some never show on a target, and only a MUST forbids a certificate. */
 const patience = { must: 120, should: 20 };
 const worth = { must: 10, should: 1 };
@@ -34,24 +37,29 @@ export interface Chooser {
  *
  * @param properties those that the judges of the runs are made of, in the same order.
  * @param behaviour the profile that the target behaves by. A release waits before it repairs, so other scenarios make its tasks compete.
+ * @param runs how many the campaign has.
  */
 export function coverageFirst(
   options: ScenarioOptions,
   properties: readonly Property[],
   seed: number,
   behaviour = options.profile,
+  runs = OPENING_RUNS,
 ): Chooser {
+  const isLong = runs >= LONG_CAMPAIGN;
+  const worthSeeking = isLong ? properties.filter(({ level }) => level === 'must') : properties;
   const named = suites.filter((suite) => options.suite.split(',').includes(suite));
   const drawable = drawableSuites(named, options.capabilities);
   const sought: Sought = new Map(
-    properties.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
+    worthSeeking.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
   );
   const stock = new Set<Candidate>();
   // Whether a release keeps a promise late or never shows only in scenarios that wait as long as it takes.
   const isSlower = isRelease(behaviour) && !isRelease(options.profile) && behaviour.edition === options.profile.edition;
   const drawing = isSlower ? { ...options, profile: behaviour } : options;
   const draw = (run: number, random: Random): Scenario => {
-    if (run <= OPENING_RUNS && sought.size > 0) return bestCandidate(options, behaviour, sought, stock, random);
+    if (run <= OPENING_RUNS && sought.size > 0)
+      return bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
     const drill = run > OPENING_RUNS ? drillIn(run, drawing, random) : undefined;
     return { ...(drill ?? walk(drawing, random)), profile: options.profile.name };
   };
@@ -85,17 +93,18 @@ function bestCandidate(
   sought: Sought,
   stock: Set<Candidate>,
   random: Random,
+  fewest: number,
 ): Scenario {
   const wanted = [...sought.keys()];
   const neediest = neediestSuite(sought);
   const draw = (suite: Suite): Candidate =>
     previewed(walk({ ...options, profile: behaviour }, random, suite), wanted, options.profile, behaviour);
   for (const suite of stock.size === 0 ? new Set(wanted.map((each) => each.suite)) : [neediest])
-    for (let nth = 0; nth < candidates.fewest; nth += 1) stock.add(draw(suite));
+    for (let nth = 0; nth < fewest; nth += 1) stock.add(draw(suite));
   const better = (one: Candidate, other: Candidate): Candidate =>
     gainOf(other, sought) > gainOf(one, sought) ? other : one;
   let best = [...stock].reduce(better);
-  let drawn = candidates.fewest;
+  let drawn = fewest;
   for (; drawn < candidates.most && gainOf(best, sought) === 0; drawn += 1) best = draw(neediest);
   losePatience(sought, neediest, drawn);
   stock.delete(best);

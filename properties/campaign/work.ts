@@ -72,6 +72,7 @@ async function judgeRuns(underway: Underway, first: number, last: number): Promi
     options.coverageFirst === false ? [] : judged,
     options.seed,
     behaviour,
+    options.runs,
   );
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run));
