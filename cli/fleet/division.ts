@@ -5,7 +5,6 @@ import {
   type CampaignResult,
   type Checkpoint,
   nothingGathered,
-  type Pool,
   runCampaign,
   type Shard,
   tallyOf,
@@ -17,8 +16,8 @@ import type { DrawOptions, ProfileOptions } from '../options.ts';
 import { tallyWithoutSecrets } from '../secrets.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import type { TargetOptions } from '../targets/wishes.ts';
-import type { JobOrder } from '../threads/campaignOrders.ts';
-import { type JobsOptions, threadCount, withJobs, withThreads } from '../threads/threads.ts';
+import { runInThreads, worthwhileThreads } from '../threads/campaignThreads.ts';
+import { type JobsOptions, threadCount, withJobs } from '../threads/threads.ts';
 import { checkpointSaver, checkpointToResume, removeCheckpoint } from './checkpoints.ts';
 import { expectDivisible, isDivisible, manifestOf } from './manifest.ts';
 import { shardValue, writeShard } from './shards.ts';
@@ -30,9 +29,6 @@ type Options = DivisionOptions &
   DrawOptions &
   ProfileOptions &
   TargetOptions & { readonly out: string; readonly terms: Terms };
-
-/** With fewer commands to run, a thread takes longer to get up to speed than it saves. */
-const COMMANDS_OF_A_THREAD = 10_000;
 
 /** Adds `--jobs`, `--shard` and `--resume`. */
 export function withDivision(command: Command): Command {
@@ -62,8 +58,8 @@ export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Option
 
 /** Code of the user's own is started several times only on request: two copies might want the same port or file. */
 function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options, { stderr }: Io): number {
-  const { jobs = 1, runs, length, shard } = options;
-  if (copies === 'freely') return threadCount(options, (runs * length) / (shard?.count ?? 1) / COMMANDS_OF_A_THREAD);
+  const { jobs = 1 } = options;
+  if (copies === 'freely') return threadCount(options, worthwhileThreads(options));
   if (copies === 'onRequest' && isDivisible(target)) return jobs;
   if (jobs > 1) stderr.write('--jobs has no effect: there is only one of this target\n');
   return 1;
@@ -106,22 +102,4 @@ function continued(campaign: CampaignOptions, resumed?: Checkpoint & { elapsedMs
   if (resumed === undefined) return campaign;
   const { timeLimitMs: limitMs } = campaign;
   return { ...campaign, resumed, timeLimitMs: limitMs && Math.max(0, limitMs - resumed.elapsedMs) };
-}
-
-function runInThreads(
-  campaign: CampaignOptions,
-  size: number,
-  order: Omit<JobOrder, 'job' | 'endsAtMs'>,
-): Promise<CampaignResult> {
-  if (size === 1) return runCampaign(campaign);
-  return withThreads(size, (threads) => {
-    const run: Pool['run'] = (job, endMs) =>
-      threads.run('workAsOrdered', {
-        ...order,
-        known: campaign.known,
-        job,
-        endsAtMs: Date.now() + endMs - performance.now(),
-      });
-    return runCampaign({ ...campaign, pool: { size, run } });
-  });
 }

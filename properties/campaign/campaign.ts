@@ -45,21 +45,25 @@ async function workThrough(underway: Underway, jobs: Jobs): Promise<void> {
   const lawsEndMs = fairEnd(underway.endMs, 4);
   const open = new Set(resumed?.open);
   let next = resumed?.next ?? shard.index - 1;
+  const isApart = (number: number): boolean => pool?.keepsOneForLaws === true && number < jobs.laws;
+  for (; isApart(next); next += shard.count) open.add(next);
   function* numbers(): Generator<number> {
-    yield* [...open];
+    yield* [...open].filter((number) => !isApart(number));
     while (next < jobs.count && gathered.interrupted === undefined && !isOver(scenariosEnd(underway))) {
       open.add(next);
       next += shard.count;
       yield next - shard.count;
     }
   }
-  await inLanes(pool?.size ?? 1, numbers(), async (number) => {
+  const take = async (number: number): Promise<void> => {
     const job = inTime(jobs.at(number), lawsEndMs);
     if (pool === undefined) await work(underway, job);
     else receive(underway, await pool.run(job, scenariosEnd(underway)));
     open.delete(number);
     options.onCheckpoint?.({ next, open: [...open], tally: tallyOf(gathered) });
-  });
+  };
+  const lanes = (pool?.size ?? 1) - (pool?.keepsOneForLaws ? 1 : 0);
+  await Promise.all([inLanes(1, [...open].filter(isApart), take), inLanes(lanes, numbers(), take)]);
 }
 
 /** Laws come first, and must not use up a short time: after their part of it, each is asked only a few questions. */

@@ -61,6 +61,16 @@ test('a campaign gives the same bytes alone, in a pool, and resumed while jobs w
   );
 });
 
+test('a thread kept for the laws changes no byte, also when the run is resumed', { tags: 'long' }, async () => {
+  const alone = JSON.stringify(await runCampaign(options));
+  const checkpoints: Checkpoint[] = [];
+  const onCheckpoint = (checkpoint: Checkpoint): void => void checkpoints.push(sent(checkpoint));
+  const pool = { ...disorderlyPool(), keepsOneForLaws: true } as const;
+  expect(JSON.stringify(await runCampaign({ ...options, pool, onCheckpoint }))).toBe(alone);
+  const resumed = checkpoints.find(({ open }) => open.some((number) => number < jobsOf(options).laws));
+  expect(JSON.stringify(await runCampaign({ ...options, pool, resumed: resumed ?? expect.unreachable() }))).toBe(alone);
+});
+
 test('a failure keeps the most harmful of all runs, in whatever order they are added', async () => {
   const runs = Array.from({ length: 30 }, (_, nth) => 21 + nth);
   const tallies = await Promise.all(

@@ -96,6 +96,8 @@ export interface Tally {
 export interface Pool {
   /** How many jobs it does at a time. */
   readonly size: number;
+  /** One of its threads asks about all laws and runs no scenario, so the others can begin with those at once. */
+  readonly keepsOneForLaws?: true;
   /** @param endMs when the job must end, as `performance.now()` counts in the calling thread. */
   run(job: Job, endMs: number): Promise<Tally>;
 }

@@ -1,0 +1,53 @@
+import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../properties/campaign/index.ts';
+import type { JobOrder } from './campaignOrders.ts';
+import { type Threads, withThreads } from './threads.ts';
+
+type Size = Pick<CampaignOptions, 'runs' | 'length' | 'shard'>;
+type Order = Omit<JobOrder, 'job' | 'endsAtMs'>;
+
+/** Each thread compiles the code of scenarios anew. With fewer commands to run, that takes longer than the thread saves. */
+const COMMANDS_OF_A_THREAD = 40_000;
+
+/** A campaign with fewer commands is over before a second thread is of any use, even for the laws. */
+const COMMANDS_BESIDE_LAWS = 10_000;
+
+function commandsOf({ runs, length, shard }: Size): number {
+  return (runs * length) / (shard?.count ?? 1);
+}
+
+/** How many threads a campaign in memory can keep busy for long enough: one for the laws, and those for scenarios. */
+export function worthwhileThreads(size: Size): number {
+  const commands = commandsOf(size);
+  return commands < COMMANDS_BESIDE_LAWS ? 1 : 1 + Math.max(1, Math.floor(commands / COMMANDS_OF_A_THREAD));
+}
+
+/** Runs a campaign in so many threads, each of which opens the target that the order names. */
+export function runInThreads(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
+  if (size === 1) return runCampaign(campaign);
+  const runOn = (threads: Threads): Pool['run'] => running(threads, { ...order, known: campaign.known });
+  // Behind a wire most of the time is the target's, and so every copy of it is worth having.
+  const isShort = campaign.adapter.mode === 'sync' && worthwhileThreads(campaign) <= size;
+  if (!isShort) return withThreads(size, (all) => runCampaign({ ...campaign, pool: { size, run: runOn(all) } }));
+  return withThreads(1, (one) =>
+    withThreads(size - 1, (others) =>
+      runCampaign({ ...campaign, pool: { size, keepsOneForLaws: true, run: dividing(runOn(one), runOn(others)) } }),
+    ),
+  );
+}
+
+function running(threads: Threads, order: Order): Pool['run'] {
+  return (job, endMs) =>
+    threads.run('workAsOrdered', { ...order, job, endsAtMs: Date.now() + endMs - performance.now() });
+}
+
+/** Laws go to the one thread and scenarios to the others. All of them shrink. */
+function dividing(one: Pool['run'], others: Pool['run']): Pool['run'] {
+  let isOneBusy = false;
+  return (job, endMs) => {
+    if (job.do === 'scenarios' || isOneBusy) return others(job, endMs);
+    isOneBusy = true;
+    return one(job, endMs).finally(() => {
+      isOneBusy = false;
+    });
+  };
+}
