@@ -3,6 +3,7 @@ import { mutantNamed } from '../adapters/mutants/catalog.ts';
 import { profiles } from '../model/profile.ts';
 import { toArray } from '../model/vector.ts';
 import { variantsOf } from './bench.ts';
+import type { BenchDocument } from './document.ts';
 import { largeCluster } from './largeCluster.ts';
 import { runBench } from './program.ts';
 import { type Measured, measure, median, ratioOf } from './rounds.ts';
@@ -85,7 +86,7 @@ describe('ratios', () => {
 });
 
 describe('the program', () => {
-  const quick = ['--rounds', '1', '--round-ms', '2', '--tablets', '100,200', '--depth', '4'];
+  const quick = ['--rounds', '1', '--round-ms', '2', '--tablets', '100,200', '--depth', '4', '--repeats', '0'];
 
   it('prints one JSON document, or tables of the same', async () => {
     const { code, stdout } = await run([...quick, '--format', 'json']);
@@ -100,12 +101,22 @@ describe('the program', () => {
       profile: 'documented-3.4',
       rounds: 1,
       variants: [{ name: 'campaign' }, { name: 'campaign, no recall' }, { name: 'bare loop' }],
-      targets: [{ atLeast: 0.4 }, { atLeast: 0.5 }, { atLeast: 1.85 }],
+      targets: [{ atLeast: 0.4 }, { atLeast: 0.5 }],
       stepCost: [
         { tablets: 100, stepRatio: 1, judgedRatio: 1 },
         { tablets: 200, failures: [] },
       ],
     });
+  });
+
+  it('times whole commands beside those of another clone', async () => {
+    const { stdout } = await run([...quick, '--repeats', '1', '--runs', '1', '--against', '.', '--format', 'json']);
+    const { commands, targets }: BenchDocument = JSON.parse(stdout);
+    const names = ['certify', 'certify, earlier', 'over stdio', 'over stdio, earlier'];
+    expect(commands.slice(0, 4).map(({ name }) => name)).toEqual(names);
+    expect(commands.filter((each) => !(each.processorS > 0 && each.commands > 0))).toEqual([]);
+    const [own, earlier] = commands.map(({ processorS }) => processorS);
+    expect(targets[0]?.ratio).toBeCloseTo((earlier ?? 0) / (own ?? 1), 1);
   });
 
   it.each([

@@ -1,15 +1,14 @@
 import { bareLoop } from './bareLoop.ts';
 import { campaign, campaignWithoutRecall } from './campaign.ts';
 import { type BenchDocument, documentOf } from './document.ts';
-import { againstEarlier } from './earlier.ts';
 import { exploreSpeed } from './explore.ts';
 import { measure } from './rounds.ts';
 import { stepCosts } from './stepCost.ts';
-import { threadSpeedUp } from './threads.ts';
 import type { Setting, Variant } from './variant.ts';
+import { type CommandEffort, commandTimes } from './wholeCommands.ts';
 
 /** How much is measured. */
-export interface Effort {
+export interface Effort extends CommandEffort {
   readonly rounds: number;
   /** How long a variant's turn lasts. */
   readonly roundMs: number;
@@ -18,10 +17,6 @@ export interface Effort {
   readonly tablets: readonly number[];
   /** The most commands of a run in the exhaustive search; all runs of the scope when absent. */
   readonly depth?: number;
-  /** A built clone of another commit, whose campaign is measured as well. */
-  readonly against?: string;
-  /** Told what is measured next. */
-  readonly onPhase: (phase: string) => void;
 }
 
 /** Turns before the first one that counts: the compiler needs seconds until such code is as fast as it gets. */
@@ -35,12 +30,10 @@ export function variantsOf(setting: Setting): readonly Variant[] {
   return [campaign(setting), campaignWithoutRecall(setting), bareLoop(setting)];
 }
 
-/** Measures everything, in one process. */
+/** Measures whole commands, and then their parts in this process. */
 export async function bench(setting: Setting, effort: Effort): Promise<BenchDocument> {
-  const { rounds, roundMs, seed, tablets, depth, against, onPhase } = effort;
-  if (against !== undefined) onPhase('the campaign beside the earlier one');
-  const earlier =
-    against === undefined ? undefined : await againstEarlier(against, setting.profile.name, 4 * rounds, seed);
+  const { rounds, roundMs, seed, tablets, depth, onPhase } = effort;
+  const commands = commandTimes(effort);
   const variants = variantsOf(setting);
   onPhase(variants.map(({ name }) => name).join(', '));
   const measured = await measure(variants, { rounds, roundMs, warmUpMs: warmUpTurns * roundMs, seed });
@@ -48,13 +41,5 @@ export async function bench(setting: Setting, effort: Effort): Promise<BenchDocu
   const costs = stepCosts(setting, tablets, stepCostTurns * roundMs);
   onPhase('the exhaustive search');
   const explored = await exploreSpeed(setting, rounds, roundMs, depth);
-  onPhase('two threads');
-  return documentOf(
-    setting.profile.name,
-    measured,
-    costs,
-    explored,
-    await threadSpeedUp(setting, rounds, roundMs),
-    earlier,
-  );
+  return documentOf(setting.profile.name, commands, measured, costs, explored);
 }

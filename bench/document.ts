@@ -1,8 +1,8 @@
 import { cpus } from 'node:os';
-import type { Duel } from './duel.ts';
 import type { ExploreSpeed } from './explore.ts';
 import { type Measured, median, ratioOf } from './rounds.ts';
 import type { StepCost } from './stepCost.ts';
+import type { CommandTime } from './wholeCommands.ts';
 
 /** One variant in numbers. */
 export interface VariantNumbers {
@@ -32,41 +32,45 @@ export interface BenchDocument {
   readonly machine: { readonly node: string; readonly cpu: string; readonly cores: number };
   readonly profile: string;
   readonly rounds: number;
+  readonly commands: readonly CommandTime[];
   readonly variants: readonly VariantNumbers[];
   readonly targets: readonly Target[];
   readonly stepCost: readonly StepCostNumbers[];
   readonly explore: ExploreSpeed;
-  /** The campaign beside that of `--against`. */
-  readonly earlier?: Duel;
 }
 
 /** Ratios that are promised: how many times as fast the one must be as the other. */
 const promises = [{ of: 'campaign', over: 'bare loop', atLeast: 0.4 }] as const;
 
+/** How many times as long the one command must take as the other. The earlier ones are meant to be those of commit 48da9d6. */
+const commandAims = [
+  { of: 'certify, earlier', over: 'certify', time: 'processorS', atLeast: 2.5 },
+  { of: 'over stdio, earlier', over: 'over stdio', time: 'wallS', atLeast: 2 },
+  { of: 'certify, one core', over: 'certify, two cores', time: 'wallS', atLeast: 1.5 },
+] as const;
+
 /** Puts what was measured into numbers that can be compared. */
 export function documentOf(
   profile: string,
+  commands: readonly CommandTime[],
   measured: readonly Measured[],
   costs: readonly StepCost[],
   explore: ExploreSpeed,
-  threadSpeedUp: number,
-  earlier?: Duel,
 ): BenchDocument {
   const processors = cpus();
   return {
     machine: { node: process.version, cpu: processors[0]?.model.trim() ?? 'unknown', cores: processors.length },
     profile,
     rounds: measured[0]?.rates.length ?? 0,
+    commands,
     variants: measured.map(numbersOf),
     targets: [
+      ...commandAims.flatMap((aim) => commandTarget(aim, commands)),
       ...promises.flatMap((promise) => targetOf(promise, measured)),
-      ...(earlier === undefined ? [] : [target('campaign / earlier campaign', earlier.ratio, 2)]),
       target('largest / smallest cluster', (costs[0]?.judgedUs ?? 0) / (costs.at(-1)?.judgedUs ?? 1), 0.5),
-      target('two threads / one', threadSpeedUp, 1.85),
     ],
     stepCost: costs.map((cost) => withGrowth(cost, costs[0] ?? cost)),
     explore,
-    ...(earlier === undefined ? {} : { earlier }),
   };
 }
 
@@ -90,6 +94,13 @@ function targetOf({ of, over, atLeast }: (typeof promises)[number], measured: re
   const other = measured.find(({ name }) => name === over);
   if (one === undefined || other === undefined) return [];
   return [target(`${of} / ${over}`, ratioOf(one, other), atLeast)];
+}
+
+function commandTarget(aim: (typeof commandAims)[number], commands: readonly CommandTime[]): Target[] {
+  const [one, other] = [aim.of, aim.over].map((wanted) => commands.find(({ name }) => name === wanted)?.[aim.time]);
+  if (one === undefined || other === undefined) return [];
+  const time = aim.time === 'wallS' ? 'wall' : 'processor';
+  return [target(`${time} time of ${aim.of} / ${aim.over}`, one / other, aim.atLeast)];
 }
 
 function target(name: string, ratio: number, atLeast: number): Target {

@@ -20,7 +20,10 @@ interface Options {
   readonly seed: number;
   readonly tablets: readonly number[];
   readonly depth?: number;
+  readonly repeats: number;
+  readonly runs?: number;
   readonly against?: string;
+  readonly program?: string;
 }
 
 const mostTablets = 1_000_000;
@@ -45,7 +48,9 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
 
 function commandFor(io: Io): Command {
   const command = new Command('bench')
-    .description('measures the campaign against a bare loop, the cost of a step, and the exhaustive search')
+    .description(
+      'times whole commands, and measures the campaign against a bare loop, the cost of a step, and the exhaustive search',
+    )
     .option('--rounds <n>', 'turns of each variant', integerValue('--rounds', 1, 1_000), 15)
     .option('--round-ms <ms>', 'how long a turn lasts', integerValue('--round-ms', 1, 600_000), 200)
     .option('--seed <n>', 'what the scenarios are drawn from', seedValue, 1)
@@ -56,7 +61,10 @@ function commandFor(io: Io): Command {
       [100, 1_000, 10_000, 100_000],
     )
     .option('--depth <n>', 'most commands of a run in the exhaustive search', integerValue('--depth', 1, 1_000))
-    .option('--against <clone>', 'a built clone of an earlier commit, whose campaign is compared with this one')
+    .option('--repeats <n>', 'how often each whole command is timed', integerValue('--repeats', 0, 100), 3)
+    .option('--runs <n>', 'scenarios of each whole command', integerValue('--runs', 1, 1_000_000))
+    .option('--against <clone>', 'a built clone of an earlier commit, whose commands are timed beside these')
+    .option('--program <command>', 'what is judged over stdio: (default: the example in Python)')
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
   return withProfile(withFormat(command));

@@ -1,16 +1,16 @@
 import { alignedTable } from '../cli/table.ts';
 import type { BenchDocument, StepCostNumbers, Target, VariantNumbers } from './document.ts';
-import type { Duel } from './duel.ts';
 import type { ExploreSpeed } from './explore.ts';
+import type { CommandTime } from './wholeCommands.ts';
 
 /** The document as aligned tables for a terminal. */
 export function tablesOf(document: BenchDocument): string {
   const { machine, profile, rounds } = document;
   const parts = [
     `Node ${machine.node}, ${machine.cores} x ${machine.cpu}, profile ${profile}, medians of ${rounds} rounds`,
+    commandTable(document.commands),
     variantTable(document.variants),
     targetTable(document.targets),
-    ...(document.earlier === undefined ? [] : [earlierText(document.earlier)]),
     stepCostTable(document.stepCost),
     exploreTable(document.explore),
   ];
@@ -46,13 +46,21 @@ function targetTable(targets: readonly Target[]): string {
   );
 }
 
-function earlierText({ commandsPerSecond, quarters, spoiled }: Duel): string {
-  const rates = commandsPerSecond.map((rate) => grouped(Math.round(rate))).join(' against ');
-  return [
-    `campaign and earlier campaign: ${rates} commands/s`,
-    `their ratio, quarter by quarter: ${quarters.map((ratio) => ratio.toFixed(2)).join(', ')}`,
-    ...(spoiled === 0 ? [] : [`rounds left out because the earlier one threw an error: ${spoiled}`]),
-  ].join('\n');
+function commandTable(times: readonly CommandTime[]): string {
+  return alignedTable(
+    [
+      { head: 'whole command' },
+      { head: 'wall, s', align: 'right' },
+      { head: 'processor, s', align: 'right' },
+      { head: 'commands/s', align: 'right' },
+    ],
+    times.map(({ name, wallS, processorS, commands }) => [
+      name,
+      wallS.toFixed(1),
+      processorS.toFixed(1),
+      grouped(Math.round(commands / wallS)),
+    ]),
+  );
 }
 
 function stepCostTable(costs: readonly StepCostNumbers[]): string {

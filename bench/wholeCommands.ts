@@ -1,0 +1,102 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { quote } from 'shell-quote';
+import { UsageError } from '../cli/errors.ts';
+import { median } from './rounds.ts';
+
+/** Which commands are timed, and how often. */
+export interface CommandEffort {
+  readonly repeats: number;
+  /** Of each command; the default of `certify` when absent. */
+  readonly runs?: number;
+  /** A built clone of another commit, which runs the same commands. */
+  readonly against?: string;
+  /** The command line of the program that is judged over `stdio:`; the example in Python when absent. */
+  readonly program?: string;
+  readonly onPhase: (phase: string) => void;
+}
+
+/** What a user waits for: a process from its start to its report. The times are medians. */
+export interface CommandTime {
+  readonly name: string;
+  readonly wallS: number;
+  /** Of all threads of the kit, without the program that it judges. */
+  readonly processorS: number;
+  readonly commands: number;
+}
+
+interface Invocation {
+  readonly name: string;
+  readonly clone: string;
+  readonly options?: readonly string[];
+  /** Those that the process may use, as `taskset` names them. */
+  readonly cores?: string;
+}
+
+const thisClone = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? '..' : '../..', import.meta.url));
+
+/** Node.js does not tell a parent how much processor time a child has used, so the child writes it to a pipe. */
+const tellsUsage = `data:text/javascript,${encodeURIComponent(`
+  import { writeSync } from 'node:fs';
+  import { isMainThread } from 'node:worker_threads';
+  const microseconds = ({ user, system }) => String(user + system);
+  if (isMainThread) process.on('exit', () => writeSync(3, microseconds(process.cpuUsage())));`)}`;
+
+/**
+ * Times whole commands. They take turns, so that a slow minute of the machine is slow for all of them.
+ *
+ * @throws UsageError when the other clone is not built, or a command gives no certificate.
+ */
+export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
+  const invocations = invocationsOf(effort);
+  const rounds = Array.from({ length: effort.repeats }, () => invocations.map((each) => timed(each, effort)));
+  return (rounds[0] ?? []).map((first) => {
+    const same = rounds.flat().filter(({ name }) => name === first.name);
+    const middle = (key: 'wallS' | 'processorS'): number => Math.round(100 * median(same.map((it) => it[key]))) / 100;
+    return { ...first, wallS: middle('wallS'), processorS: middle('processorS') };
+  });
+}
+
+function invocationsOf({ against, program }: CommandEffort): readonly Invocation[] {
+  if (against !== undefined && !existsSync(resolve(against, 'dist/cli/main.js')))
+    throw new UsageError(`--against: run \`npm run build\` in ${against} first`);
+  const example = quote(['python3', join(thisClone, 'examples/python/main.py')]);
+  const suites = program === undefined ? 'replication' : 'replication,operations,balancing';
+  const compared = [
+    { name: 'certify', clone: thisClone },
+    { name: 'over stdio', clone: thisClone, options: ['--target', `stdio:${program ?? example}`, '--suite', suites] },
+  ];
+  const pinned = [
+    { name: 'certify, one core', clone: thisClone, cores: '0' },
+    { name: 'certify, two cores', clone: thisClone, cores: '0,1' },
+  ];
+  return [
+    ...compared.flatMap((own) => [
+      own,
+      ...(against === undefined ? [] : [{ ...own, name: `${own.name}, earlier`, clone: against }]),
+    ]),
+    ...(spawnSync('taskset', ['-c', '1', 'true']).status === 0 ? pinned : []),
+  ];
+}
+
+function timed({ name, clone, options = [], cores }: Invocation, { runs, onPhase }: CommandEffort): CommandTime {
+  onPhase(name);
+  const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
+  const size = runs === undefined ? [] : ['--runs', String(runs)];
+  const certify = [resolve(clone, 'dist/cli/main.js'), 'certify', ...options, ...size, '--out', join(out, 'report')];
+  const node = [process.execPath, '--import', tellsUsage, ...certify];
+  const [file = '', ...args] = cores === undefined ? node : ['taskset', '-c', cores, ...node];
+  const startMs = performance.now();
+  const { status, output } = spawnSync(file, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
+  const wallS = (performance.now() - startMs) / 1000;
+  rmSync(out, { recursive: true, force: true });
+  const [, stdout, stderr, microseconds] = output;
+  const commands = /runs?, (\d+) commands/.exec(stdout ?? '')?.[1];
+  // Few runs leave something vacuous. But the time of a violation is mostly that of shrinking.
+  if (commands === undefined || status === 1)
+    throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
+  return { name, wallS, processorS: Number(microseconds) / 1e6, commands: Number(commands) };
+}
