@@ -9,7 +9,8 @@ import type { Checkpoint } from '../../properties/campaign/index.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { type Redact, tallyWithoutSecrets } from '../secrets.ts';
-import { expectSameCampaign } from './manifest.ts';
+import { expectedKit, expectSameCampaign } from './manifest.ts';
+import { expectCausesNoted } from './terms.ts';
 
 /** About so much work a killed process loses. */
 const EVERY_MS = 3_000;
@@ -36,7 +37,9 @@ export function checkpointToResume(out: string, owner: Owner, isAsked: boolean, 
     return undefined;
   }
   const file = readAs({ parse: parseJson, check: checkCheckpoint }, path);
-  expectSameCampaign(path, file.manifest, owner.manifest);
+  expectSameCampaign(path, file.manifest, { ...owner.manifest, kit: expectedKit(file.manifest) });
+  const failures = file.tally.found.map(({ failure }) => failure);
+  expectCausesNoted(file.manifest, failures, owner.manifest.terms?.deviations?.deviations);
   const { index, count } = file.shard;
   if (index !== owner.shard.index || count !== owner.shard.count) {
     throw new UsageError(`${path} belongs to shard ${index}/${count}: give each shard its own --out`);

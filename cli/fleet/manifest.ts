@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Adapter } from '../../adapters/adapter.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
+import { laterKinds } from '../../model/editions.ts';
 import type { Campaign, CampaignOptions } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';
@@ -17,6 +18,17 @@ const digest = createHash('sha256').update(properties.map(({ id }) => id).join()
 
 /** This kit, as manifests name it. Builds from git share a version, but number their jobs differently if their properties differ. */
 export const thisKit = `${version}+${digest.digest('hex').slice(0, 8)}`;
+
+/**
+ * Released kits whose shards and checkpoints this one can finish. They have the same laws, so they number their jobs alike, and this one
+ * still has all their properties. `tools/released/parts.long.test.ts` fails when that is no longer so.
+ */
+const releasedKits: readonly string[] = ['0.1.0+1a732bd4', '0.1.0+d7b01ff7'];
+
+/** The kit that some work must be of, given the one that it names: this one, or a released one. */
+export function expectedKit({ kit }: Manifest): string {
+  return releasedKits.includes(kit) ? kit : thisKit;
+}
 
 /**
  * Which campaign these options mean.
@@ -81,13 +93,19 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
   }
   const option = differingOption(found, expected);
   if (option !== undefined) throw new UsageError(`${what} belongs to another campaign: it differs in ${option}`);
-  const [one, other] = [found.capabilities, expected.capabilities];
+  const [one, other] = [usedCapabilities(found), usedCapabilities(expected)];
   const uneven = [...one, ...other].filter((each) => one.includes(each) !== other.includes(each));
   if (uneven.length > 0) {
     throw new UsageError(
       `${what} belongs to another campaign: only one of the two targets can do ${uneven.join(', ')}`,
     );
   }
+}
+
+/** Commands of a later edition are never drawn under other profiles, and earlier kits did not list them. */
+function usedCapabilities({ capabilities, profile }: Manifest): Manifest['capabilities'] {
+  if (profileValue(profile).edition !== undefined) return capabilities;
+  return capabilities.filter((each) => !laterKinds.some((kind) => kind === each));
 }
 
 /** Each machine may run its own copy of a server, at an address of its own. Two running clusters are never the same. */

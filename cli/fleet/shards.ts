@@ -7,7 +7,7 @@ import { checkShard } from '../../fixtures/parts/checks.ts';
 import type { Manifest, ShardFile } from '../../fixtures/parts/format.ts';
 import type { Shard, Tally } from '../../properties/campaign/index.ts';
 import { UsageError } from '../errors.ts';
-import { expectSameCampaign, thisKit } from './manifest.ts';
+import { expectedKit, expectSameCampaign } from './manifest.ts';
 
 const SHARD_FILE = 'shard.json';
 
@@ -38,7 +38,8 @@ export function readShards(paths: readonly string[]): { manifest: Manifest; tall
     .sort((one, other) => one.shard.index - other.shard.index);
   const [first] = files;
   if (first === undefined) throw new UsageError('name the reports of the shards');
-  for (const { path, manifest } of files) expectSameCampaign(path, manifest, { ...first.manifest, kit: thisKit });
+  const expected = { ...first.manifest, kit: expectedKit(first.manifest) };
+  for (const { path, manifest } of files) expectSameCampaign(path, manifest, expected);
   expectEachOnce(files, first.shard.count);
   return { manifest: first.manifest, tallies: files.map(({ tally }) => tally) };
 }

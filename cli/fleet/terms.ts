@@ -9,6 +9,8 @@ import type { DeviationOptions } from '../certifying/deviations.ts';
 import { UsageError } from '../errors.ts';
 import type { TargetOptions } from '../targets/wishes.ts';
 
+type Failed = Pick<Counterexample, 'property' | 'kind' | 'circumstances'>;
+
 /**
  * The terms that these options set.
  *
@@ -30,7 +32,7 @@ export function differingOption({ terms: one }: Manifest, { terms: other }: Mani
 }
 
 /**
- * Makes sure that finished work can be judged by a list. An entry that asks for the cause of a failure must have been there while the
+ * Makes sure that work which is done can be judged by a list. An entry that asks for the cause of a failure must have been there while the
  * scenarios ran: only one occurrence of each failure is kept, and the others may have had other causes.
  *
  * @param known the entries of the list that hold today.
@@ -38,25 +40,24 @@ export function differingOption({ terms: one }: Manifest, { terms: other }: Mani
  */
 export function expectCausesNoted(
   { terms }: Manifest,
-  counterexamples: readonly Counterexample[],
+  failures: readonly Failed[],
   known: readonly KnownDeviation[] = [],
 ): void {
   const asked = new Set(terms?.deviations?.deviations.map(questionOf));
-  const wasAsked = (entry: KnownDeviation, { circumstances }: Counterexample): boolean =>
+  const wasAsked = (entry: KnownDeviation, { circumstances }: Failed): boolean =>
     terms === undefined ? circumstances !== undefined : asked.has(questionOf(entry));
   const conditional = known.filter(({ when }) => when !== undefined);
-  const open = counterexamples.find((failure) =>
+  const open = failures.find((failure) =>
     conditional.some((entry) => names(entry, failure) && !wasAsked(entry, failure)),
   );
   if (open === undefined) return;
   throw new UsageError(
     `the list tolerates ${open.property} (${open.kind}) only for a certain cause, but the scenarios were run without that entry, ` +
-      'so the cause was not noted. Run them again with this --deviations (certify --shard, or campaign submit), ' +
-      'or leave it out here to get the verdict as they were run',
+      'so the cause was not noted. Run them again with this --deviations from the start, or leave it out here',
   );
 }
 
-function names(entry: KnownDeviation, { property, kind }: Counterexample): boolean {
+function names(entry: KnownDeviation, { property, kind }: Failed): boolean {
   return isShownBy(entry, { property, kind });
 }
 
