@@ -16,7 +16,7 @@ import {
 import { mediums, offers } from './moves.ts';
 
 /** R25: the statistics are renewed every minute, whatever the profile's own interval is. */
-const MINUTE_MS = 60_000;
+export const MINUTE_MS = 60_000;
 
 /** How old the statistics that are shown may be. */
 export function oldestMs(step: Step): number {

@@ -5,6 +5,7 @@ import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   declarable,
+  declines,
   excuses,
   Faults,
   Limits,
@@ -17,6 +18,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
+import { MINUTE_MS } from './counts.ts';
 import { countedOn, goesByScore, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
@@ -37,9 +39,6 @@ export const gapProperties: readonly Property[] = [
     start: watchGaps,
   },
 ];
-
-/** R25: statistics are renewed every minute. */
-const MINUTE_MS = 60_000;
 
 /** Two sets of statistics, and the scheduler's rounds in which a move is picked. */
 function balanceBoundMs({ profile }: Step): number {
@@ -69,6 +68,7 @@ function watchGaps(): Watcher {
     const isDue = after.nowMs - sinceMs >= balanceBoundMs(step);
     if (!isNew && !isDue) return;
     const medium = unevenIn(step, after);
+    if (medium === undefined) declines(say, whyUnclear(after));
     if (medium === undefined || (step.isRunning === true && !wasUneven)) sinceMs = Math.max(sinceMs, after.nowMs);
     else if (isDue) {
       sinceMs = after.nowMs;
@@ -115,16 +115,30 @@ const mayPause = excuses<[Step]>({
   'a load is unfinished': Loads.areUnfinished,
 });
 
+/** Why even a load that looks uneven may be left as it is. */
+function whyUnclear(seen: Observation): string | undefined {
+  if (isSchemaChanging(seen)) return 'a schema is being changed';
+  return mediums.some((medium) => hasHalfFullDisks(seen.load[medium])) ? 'disks are more than half full' : undefined;
+}
+
+function isSchemaChanging({ tables }: Observation): boolean {
+  return tables.some(({ altering }) => altering);
+}
+
+function hasHalfFullDisks(rows: readonly LoadRow[]): boolean {
+  return rows.some((row) => shareOf(row) >= HALF);
+}
+
 /**
  * A medium whose load is so uneven that every balancer of the profile has something to move.
  *
  * @param seen where the replicas are; how loaded backends are comes from the newest statistics.
  */
 function unevenIn(step: Step, seen: Observation): Medium | undefined {
-  if (seen.tables.some(({ altering }) => altering)) return undefined;
+  if (isSchemaChanging(seen)) return undefined;
   return mediums.find((medium) => {
     const rows = step.after.load[medium];
-    if (rows.length === 0 || rows.some((row) => shareOf(row) >= HALF)) return false;
+    if (rows.length === 0 || hasHalfFullDisks(rows)) return false;
     return goesByScore(step) ? hasHighAndLow(step, seen, medium, rows) : hasSkew(step, seen, medium);
   });
 }

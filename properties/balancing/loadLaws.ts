@@ -189,7 +189,7 @@ export const loadLaws: readonly Property[] = [
       if (less === undefined || more === undefined || !(more >= less - ROUNDING)) {
         return `more load lowers the score from ${less} to ${more}`;
       }
-      const isRising = calls.every((call) => isHalfEmpty(call.args[0]));
+      const isRising = calls.every((call) => isBelowRamp(call.args[0]));
       return isRising && more - less <= ROUNDING ? `more load leaves the score at ${less}` : undefined;
     },
   }),
@@ -239,7 +239,7 @@ export const loadLaws: readonly Property[] = [
   }),
 ];
 
-function isHalfEmpty(facts: unknown): boolean {
+function isBelowRamp(facts: unknown): boolean {
   return numberIn(facts, 'usedShare') < RAMP_START;
 }
 

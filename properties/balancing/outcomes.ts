@@ -223,11 +223,13 @@ function disturbanceIn(step: Step): string | undefined {
   if (!Faults.areNone(ledger.clonesStall.size === 0 ? ledger : { ...ledger, clonesStall: new Set() }))
     return 'a fault is in force';
   if (Loads.areUnfinished(step)) return 'a load is unfinished';
-  return Faults.isQuiet(command) || harmless.includes(command.do) ? undefined : 'the cluster has changed meanwhile';
+  return Faults.isQuiet(command) || neutralCommands.includes(command.do)
+    ? undefined
+    : 'the cluster has changed meanwhile';
 }
 
 /** Commands that have no say in which copy goes. */
-const harmless: readonly CommandKind[] = ['load', 'setConfig', 'stallClones', 'alterWriteQuorum', 'createTable'];
+const neutralCommands: readonly CommandKind[] = ['load', 'setConfig', 'stallClones', 'alterWriteQuorum', 'createTable'];
 
 /** Judges a moved tablet that has no replica too many any more. */
 function judgeLeftover(step: Step, say: Say, tablet: TabletView, move: TaskRow): void {

@@ -30,7 +30,7 @@ export const slotUseProperties: readonly Property[] = [
     only: ['advance'],
     judge: (step, say) => {
       const hasBusyPath = step.after.slots.some((path) => path.AvailSlots <= 0);
-      for (const waiting of hasBusyPath ? Slots.waitedFor(step) : [])
+      for (const waiting of hasBusyPath ? Slots.waitedFor(step, say) : [])
         if (waiting.sources.some(Slots.areFree)) judgeWaiting(step, say, waiting, 'blocked by another path');
     },
   },
@@ -45,7 +45,7 @@ export const slotUseProperties: readonly Property[] = [
     basis: convention('TabletSchedCtx', 'every healthy replica is tried as the source'),
     only: ['advance'],
     judge: (step, say) => {
-      for (const waiting of Slots.waitedFor(step))
+      for (const waiting of Slots.waitedFor(step, say))
         if (waiting.sources.some(Slots.areBusy)) judgeWaiting(step, say, waiting, 'gave up at a busy source');
     },
   },

@@ -74,10 +74,10 @@ function judgeScores(say: Say, all: readonly LoadRow[]): void {
   const rows = all.filter(({ Capacity }) => Capacity > 0);
   for (const less of rows) {
     for (const more of rows) {
-      const slack = less === more ? undefined : slackBetween(less, more, rows.length);
-      if (slack === undefined) continue;
+      const hasNoMoreLoad = less !== more && shareOf(less) <= shareOf(more) && less.ReplicaNum <= more.ReplicaNum;
+      if (!hasNoMoreLoad || (shareOf(less) < shareOf(more) && areWeighedUnalike(say, less, more))) continue;
       say.exercised();
-      if (less.Score <= more.Score + slack) continue;
+      if (less.Score <= more.Score + slackBetween(less, more, rows.length)) continue;
       const texts = [less, more].map(
         (row) => `${row.BeId} with ${shareOf(row)} used and ${row.ReplicaNum} replicas ${row.Score}`,
       );
@@ -89,16 +89,19 @@ function judgeScores(say: Say, all: readonly LoadRow[]): void {
 /** Coefficients that differ by more than this weigh two backends too differently to compare them. */
 const ALIKE = 0.01;
 
+const areWeighedUnalike = excuses<[LoadRow, LoadRow]>({
+  'the backends have different coefficients': (less, more) => Math.abs(less.CapCoeff - more.CapCoeff) > ALIKE,
+  'a backend is not available': (less, more) => !less.Available || !more.Available,
+});
+
 /**
- * How far the first score may lie above the second; undefined unless the first backend has neither a fuller disk nor more replicas.
- * Real shares are bytes over bytes, and hardly ever equal. A weight that differs a little moves a score by that much of the
- * backend's part of the replicas, which is at most the number of backends that are averaged.
+ * How far the score of the backend with less load may lie above the other. Real shares are bytes over bytes, and hardly ever equal.
+ * A weight that differs a little moves a score by that much of the backend's part of the replicas, which is at most the number of
+ * backends that are averaged.
  */
-function slackBetween(less: LoadRow, more: LoadRow, backends: number): number | undefined {
-  if (shareOf(less) > shareOf(more) || less.ReplicaNum > more.ReplicaNum) return undefined;
+function slackBetween(less: LoadRow, more: LoadRow, backends: number): number {
   if (shareOf(less) === shareOf(more)) return PRINTED;
-  const apart = Math.abs(less.CapCoeff - more.CapCoeff);
-  return apart > ALIKE || !less.Available || !more.Available ? undefined : PRINTED + (apart + PRINTED) * backends;
+  return PRINTED + (Math.abs(less.CapCoeff - more.CapCoeff) + PRINTED) * backends;
 }
 
 function isClose(one: number, other: number, by: number): boolean {

@@ -5,7 +5,7 @@ import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
 import * as Limits from './limits.ts';
-import type { Facts, Step } from './property.ts';
+import type { Facts, Say, Step } from './property.ts';
 import * as Tablets from './tablets.ts';
 import * as Tasks from './tasks.ts';
 
@@ -108,11 +108,17 @@ export function wasTried(step: Step, was: TaskRow, is: TaskRow): boolean {
   return is.FailedSched > was.FailedSched || step.after.nowMs - step.before.nowMs >= Limits.longestRoundMs(step);
 }
 
-/** The repairs that waited through the whole step although a round of the scheduler has passed. */
-export const waitedFor = memoizedLatest((step: Step): readonly WaitingRepair[] => {
+/** The repairs in place that waited through a whole step with a round of the scheduler. Where their needs are uncertain, that is said. */
+export function waitedFor(step: Step, say: Say): readonly WaitingRepair[] {
+  const found = repairsWaitingIn(step);
+  for (const each of found) if (typeof each === 'string') say.skipped?.(each);
+  return found.filter((each) => typeof each !== 'string');
+}
+
+const repairsWaitingIn = memoizedLatest((step: Step): readonly (WaitingRepair | string)[] => {
   const { before, after, command, profile } = step;
-  if (command.do !== 'advance' || command.seconds * 1000 < profile.schedulerIntervalMs) return [];
-  if (before.pending.length === 0 || !Cluster.hasSameBackends(before, after)) return [];
+  const hasRound = command.do === 'advance' && command.seconds * 1000 >= profile.schedulerIntervalMs;
+  if (!hasRound || before.pending.length === 0) return [];
   return after.pending.map((task) => waitingRepair(step, task)).filter((repair) => repair !== undefined);
 });
 
@@ -121,23 +127,27 @@ function canCatchUpNow(row: ReplicaStatusRow, { visibleVersion }: TabletView): b
   return row.State === 'NORMAL' && !Tablets.isBad(row) && row.Version < visibleVersion;
 }
 
-function waitingRepair(step: Step, task: TaskRow): WaitingRepair | undefined {
+/** What the task needs, or why that is uncertain; undefined when it is no repair in place that has waited before. */
+function waitingRepair(step: Step, task: TaskRow): WaitingRepair | string | undefined {
   const { before, after } = step;
   const repairsInPlace = task.Type === 'REPAIR' && task.Status === 'VERSION_INCOMPLETE';
   const was = repairsInPlace ? Tasks.sameIn(before.pending, task) : undefined;
   const tablet = was && Cluster.tabletWithId(after, task.TabletId);
   if (was === undefined || tablet === undefined) return undefined;
   const isUnchanged = was.Status === task.Status && at(before.tablets, tablet.index) === tablet;
-  if (!isUnchanged) return undefined;
+  if (!isUnchanged || !Cluster.hasSameBackends(before, after)) return 'the cluster has changed meanwhile';
   const complete = Tablets.completeRows(tablet);
   const [lagging, ...others] = tablet.replicas.filter((row) => !complete.includes(row));
-  if (lagging === undefined || others.length > 0 || !canCatchUpNow(lagging, tablet)) return undefined;
+  if (lagging === undefined || others.length > 0 || !canCatchUpNow(lagging, tablet))
+    return 'nobody can tell which replica is to catch up';
   const destination = pathOf(step, lagging);
   const sources = complete
     .filter(({ Status }) => Status === 'OK')
     .map((row) => pathOf(step, row))
     .filter((path) => path !== undefined);
-  return destination === undefined ? undefined : { task, was, tablet, destination, sources };
+  return destination === undefined
+    ? 'nobody can tell which path the repair needs'
+    : { task, was, tablet, destination, sources };
 }
 
 /** The path of a replica, where its backend lives and has one only. */

@@ -111,7 +111,7 @@ function isOverfull({ ledger, profile }: Step, { pending, running }: Observation
 
 function arm(step: Step, sinceMs: Map<number, number>, index: number): void {
   const tablet = at(step.after.tablets, index);
-  if (tablet === undefined || !isRepairable(tablet) || isPassedOver(step, tablet)) sinceMs.delete(index);
+  if (tablet === undefined || !isRepairable(tablet)) sinceMs.delete(index);
   else if (!sinceMs.has(index) || hasOtherTrouble(at(step.before.tablets, index), tablet)) {
     sinceMs.set(index, step.after.nowMs);
   }

@@ -81,7 +81,7 @@ function mayForceOut(step: Step, before: TabletView, after: TabletView): boolean
  */
 function clonesThatReplace(step: Step, before: TabletView, removed: readonly ReplicaStatusRow[]): number {
   const wasMissing =
-    removed.some((row) => isLost(step, before, row)) ||
+    removed.some((row) => holdsNothing(step, before, row)) ||
     before.replicas.some((row) => Faults.mayLackMerged(step, before, row));
   return countOf(
     Tasks.endedFor(step.after, before.tabletId),
@@ -114,14 +114,14 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
     after.replicas.length < Math.min(before.replicationNum, before.replicas.length)
   ) {
     say.violated(
-      removed.every((row) => isLost(step, before, row)) ? 'lost replica removed first' : 'removed below N',
+      removed.every((row) => holdsNothing(step, before, row)) ? 'lost replica removed first' : 'removed below N',
       `${Tablets.describe(after)} has ${after.replicas.length} of ${before.replicationNum} replicas after redundant ones were removed`,
     );
   }
 }
 
 /** Whether nothing can be read from the replica, so that its tablet loses nothing with it. */
-function isLost({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+function holdsNothing({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
   const backend = Cluster.backendWithId(before, row.BackendId);
   if (backend?.alive !== true || Tablets.isBad(row)) return true;
   return ledger.crashed.has(backend.name) || Faults.mayBeLost(ledger, tablet, backend.name);

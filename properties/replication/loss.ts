@@ -61,15 +61,15 @@ function lossesBy({ command, outcome, before }: Step): readonly Loss[] {
   if (outcome.kind !== 'done') return [];
   if (command.do === 'loseReplica') {
     const tablet = Cluster.tabletsIn(before, command.table, [command.partition])?.[command.bucket];
-    return tablet === undefined ? [] : lossOf(before, tablet, command.backend);
+    return tablet === undefined ? [] : destroyedOn(before, tablet, command.backend);
   }
   const losesOnlyDisk = command.do === 'failDisk' && Cluster.backendNamed(before, command.backend)?.disks.length === 1;
   return losesOnlyDisk
-    ? concatMap(Cluster.allTablets(before), (tablet) => lossOf(before, tablet, command.backend))
+    ? concatMap(Cluster.allTablets(before), (tablet) => destroyedOn(before, tablet, command.backend))
     : [];
 }
 
-function lossOf(before: Observation, tablet: TabletView, name: string): readonly Loss[] {
+function destroyedOn(before: Observation, tablet: TabletView, name: string): readonly Loss[] {
   const backend = Cluster.backendNamed(before, name)?.id ?? '';
   const row = Tablets.rowOn(tablet, backend);
   return row?.State === 'NORMAL' ? [{ tabletId: tablet.tabletId, backend, replicaId: row.ReplicaId }] : [];

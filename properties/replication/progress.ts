@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  declines,
   excuses,
   Faults,
   implied,
@@ -72,7 +73,10 @@ function stopsShortOfLoad(step: Step, tablet: TabletView, task: TaskRow): boolea
   const { profile, before } = step;
   if (profile.repairsUpTo !== 'visible' || !Loads.mayBecomeVisible(step, tablet.table)) return false;
   const was = Cluster.tabletWithId(before, tablet.tabletId);
-  return was === undefined || !waitingBeside(step, was, task).some((row) => isOutOfRank(step, was, row, task));
+  if (was === undefined) return true;
+  const wasDueFirst = (row: ReplicaStatusRow): boolean =>
+    whyNotItsTurn(step, row) === undefined && isOutOfRank(step, was, row, task);
+  return !laggingBeside(step, was, task).some(wasDueFirst);
 }
 
 /**
@@ -115,7 +119,8 @@ function watchTurns(): Watcher {
         task.Status === 'VERSION_INCOMPLETE' ? Cluster.tabletWithId(step.before, task.TabletId) : undefined;
       if (tablet === undefined) continue;
       passedOver.delete(keyOf(Tablets.rowOn(tablet, task.DestBe)));
-      for (const row of Tasks.isFinishedRepair(task) ? waitingBeside(step, tablet, task) : []) {
+      for (const row of Tasks.isFinishedRepair(task) ? laggingBeside(step, tablet, task) : []) {
+        if (declines(say, whyNotItsTurn(step, row))) continue;
         // Releases take the replica that ranks first, however long another has waited.
         const isUnfair = step.profile.replicaBy !== 'rank' || isOutOfRank(step, tablet, row, task);
         const times = (passedOver.get(keyOf(row)) ?? 0) + Number(isUnfair);
@@ -126,25 +131,24 @@ function watchTurns(): Watcher {
   };
 }
 
-/** The other lagging replicas that could have been repaired: they are finished, and their backends live and have a slot to spare. */
-function waitingBeside({ before, after }: Step, tablet: TabletView, { DestBe }: TaskRow): readonly ReplicaStatusRow[] {
-  const isBusy = (id: string): boolean =>
-    [...before.slots, ...after.slots].some((path) => path.BeId === id && path.AvailSlots <= 0);
-  const stays = (id: string): boolean => Cluster.backendWithId(after, id)?.decommissioned === false;
-  // Within a long wait a replica may catch up by itself, by publishing what it had stored.
-  const isAsBefore = ({ ReplicaId, Version }: ReplicaStatusRow): boolean =>
-    Tablets.rowWithId(Cluster.tabletWithId(after, tablet.tabletId), ReplicaId)?.Version === Version;
-  return tablet.replicas
-    .filter(isAsBefore)
-    .filter(
-      ({ BackendId: id, State, Status, Version }) =>
-        id !== DestBe &&
-        State !== 'CLONE' &&
-        Status === 'VERSION_ERROR' &&
-        Version < tablet.visibleVersion &&
-        stays(id) &&
-        !isBusy(id),
-    );
+/** The other finished replicas that lag all through the step. Within a long wait one may catch up by publishing what it had stored. */
+function laggingBeside({ after }: Step, tablet: TabletView, { DestBe }: TaskRow): readonly ReplicaStatusRow[] {
+  const now = Cluster.tabletWithId(after, tablet.tabletId);
+  return tablet.replicas.filter(
+    ({ BackendId, ReplicaId, State, Status, Version }) =>
+      BackendId !== DestBe &&
+      State !== 'CLONE' &&
+      Status === 'VERSION_ERROR' &&
+      Version < tablet.visibleVersion &&
+      Tablets.rowWithId(now, ReplicaId)?.Version === Version,
+  );
+}
+
+/** Why a lagging replica could not have been repaired in this step. */
+function whyNotItsTurn({ before, after }: Step, { BackendId }: ReplicaStatusRow): string | undefined {
+  if (Cluster.backendWithId(after, BackendId)?.decommissioned !== false) return 'its backend is leaving';
+  const isBusy = [...before.slots, ...after.slots].some((path) => path.BeId === BackendId && path.AvailSlots <= 0);
+  return isBusy ? 'no free slot on its backend' : undefined;
 }
 
 function judgeTurns({ after }: Step, say: Say, tablet: TabletView, row: ReplicaStatusRow, times: number): void {

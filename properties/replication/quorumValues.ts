@@ -13,7 +13,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { isVisible, type Loading, loadingOf, mayFail } from './loading.ts';
-import { quorumOf } from './quorum.ts';
+import { knownQuorums, quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
 
@@ -40,8 +40,6 @@ export const quorumValueProperties: readonly TabletProperty[] = [
       step.command.do === 'alterReplicationNum' ? judgeAlteration(step, say) : judgeOwnNumber(step, say),
   },
 ];
-
-const knownQuorums = ['MAJORITY', 'ONE', 'ALL'];
 
 /** A known value that is not in upper case, where a command gives one. */
 function variantIn(command: Command): { readonly table: string; readonly text: string } | undefined {

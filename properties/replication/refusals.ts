@@ -70,7 +70,7 @@ function judgeDefinitions(step: Step, say: Say): void {
   if (outcome.kind !== 'refused') return;
   say.exercised();
   const changed = after.tables.find(
-    (table, nth) => !isSame(table, before.tables[nth]) && !mayChange(say, step, table.name),
+    (table, nth) => !isSameTable(table, before.tables[nth]) && !mayChange(say, step, table.name),
   );
   if (before.tables.length !== after.tables.length || changed !== undefined)
     say.violated(
@@ -79,7 +79,7 @@ function judgeDefinitions(step: Step, say: Say): void {
     );
 }
 
-function isSame(table: TableView, before: TableView | undefined): boolean {
+function isSameTable(table: TableView, before: TableView | undefined): boolean {
   return table === before || JSON.stringify(table) === JSON.stringify(before);
 }
 

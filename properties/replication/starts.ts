@@ -92,7 +92,7 @@ function judgeRivals(
   const started = (after.pending.length === 0 ? [] : [...after.running, ...after.ended]).filter(
     (task) => mayHaveStarted(step, task) && Slots.areListedFor(step.profile, task),
   );
-  for (const waiting of started.length === 0 ? [] : Slots.waitedFor(step)) {
+  for (const waiting of started.length === 0 ? [] : Slots.waitedFor(step, say)) {
     for (const rival of started) {
       const was = Tasks.sameIn(before.pending, rival);
       const tookItsSlot = was !== undefined && Slots.areUsedBy(rival, waiting.destination.is);

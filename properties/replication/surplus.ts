@@ -65,7 +65,7 @@ function follow(step: Step, say: Say, known: ReadonlyMap<number, Surplus>): Map<
   const left = new Map<number, Surplus>();
   for (const was of Cluster.allTablets(before)) {
     const is = at(after.tablets, was.index);
-    if (is === undefined || !hasSurplus(step, was)) continue;
+    if (is === undefined || was.replicas.length <= was.replicationNum || mayKeepSurplus(say, step, was)) continue;
     if (is.replicas.length < was.replicas.length) say.exercised();
     const earlier = known.get(was.index);
     const surplus = earlier !== undefined && Tablets.haveSameReplicas(earlier.tablet, was) ? earlier : undefined;
@@ -78,9 +78,14 @@ function follow(step: Step, say: Say, known: ReadonlyMap<number, Surplus>): Map<
   return left;
 }
 
-/** Whether the tablet has more than enough replicas, and nothing is wrong with any of them. */
-function hasSurplus(step: Step, tablet: TabletView): boolean {
-  if (tablet.replicas.length <= tablet.replicationNum || Cluster.isAltering(step, tablet.table)) return false;
+/** Why a tablet may keep more replicas than it is to have. */
+const mayKeepSurplus = excuses<[Step, TabletView]>({
+  'the schema is being changed': (step, { table }) => Cluster.isAltering(step, table),
+  'the tablet needs a repair first': (step, tablet) => !hasOnlySoundReplicas(step, tablet),
+});
+
+/** Whether nothing is wrong with any replica, and enough of them are on backends that stay. */
+function hasOnlySoundReplicas(step: Step, tablet: TabletView): boolean {
   const sound = Tablets.completeRows(tablet).flatMap((row) => {
     const backend = Cluster.backendWithId(step.after, row.BackendId);
     return backend?.alive === true && !Faults.mayBeLost(step.ledger, tablet, backend.name) ? [backend] : [];

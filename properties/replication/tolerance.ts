@@ -55,11 +55,15 @@ function watchSilence(): Watcher {
     const { command, outcome, ledger, after } = step;
     if (command.do === 'crashBackend' && outcome.kind === 'done')
       silence = mayReplaceSooner(say, step, lastDownMs) ? undefined : silenceOf(step, command.backend);
-    else if (!concernsOneTable(command) && !Faults.isQuiet(command)) silence = undefined;
+    else if (silence !== undefined && endsSilence(say, step)) silence = undefined;
     if (ledger.crashed.size > 0 || command.do === 'crashBackend') lastDownMs = after.nowMs;
     if (silence !== undefined && silence.tabletIds.size > 0) judgeSilence(step, say, silence);
   };
 }
+
+const endsSilence = excuses<[Step]>({
+  'the cluster has changed during the silence': ({ command }) => !concernsOneTable(command) && !Faults.isQuiet(command),
+});
 
 function concernsOneTable(command: Command): boolean {
   return 'table' in command && !('backend' in command);

@@ -26,6 +26,7 @@ import {
   withoutGap,
   writableReplicas,
 } from './loading.ts';
+import { knownQuorums } from './quorum.ts';
 import { writeQuorumLaws } from './writeQuorumLaws.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -301,7 +302,6 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
       say.violated('tablet not named', `the load failed without naming a tablet or a backend: ${message}`);
   }
 }
-const knownQuorums = ['MAJORITY', 'ONE', 'ALL'];
 
 function quorumIn(command: Command): { table: string; value: string } | undefined {
   if (command.do === 'alterWriteQuorum') return { table: command.table, value: command.writeQuorum };
