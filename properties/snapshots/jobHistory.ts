@@ -97,5 +97,8 @@ function shown({ profile }: SharedDataStep, row: ClusterSnapshotJobRow): string 
 }
 
 function isSuperseded(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  return isGivenUp(step, row) || step.before.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
+  const { before, after, beforeMs, afterMs } = step;
+  // Where a start takes time, a job may finish under the new leader before anybody looks.
+  const jobs = afterMs > beforeMs ? [...before.jobs, ...after.jobs] : before.jobs;
+  return isGivenUp(step, row) || jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
 }

@@ -112,6 +112,9 @@ function enterBrokenOff(story: Story, step: SharedDataStep, restoration: Restora
 /** Whether a restore may put a volume elsewhere than it was seen before. */
 function mayMove({ before }: SharedDataStep, { volumes, moments }: Restoration): boolean {
   if (volumes === undefined || moments === undefined) return true;
+  // A volume that the snapshot does not know is gone with the old metadata.
+  if (volumes.some(({ name }) => moments.some(({ catalog }) => !catalog.volumes.some((other) => other.name === name))))
+    return true;
   const places = [...volumes, ...moments.flatMap(({ catalog }) => catalog.volumes)];
   return before.catalog.volumes.some(({ name, location }) =>
     places.some((other) => other.name === name && Folders.normalised(other.location) !== Folders.normalised(location)),

@@ -103,6 +103,8 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     clauses: ['S12'],
     basis: implied('Cluster Snapshot', 'a cluster can be restored as long as data and metadata are intact'),
     needs: ['crashFrontend'],
+    // No restore is broken off on a cluster that runs.
+    occasions: ['virtualTime'],
     judge: (step, say) => {
       if (!step.story.wasKilled) return;
       judgeAbout(step, say, 'objects', () => true);
