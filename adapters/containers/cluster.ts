@@ -8,7 +8,7 @@ import { containerFaults } from './faults.ts';
 import { guardLabelled } from './guard.ts';
 import { type Member, startMember, startPublished } from './member.ts';
 import { type ClusterNetwork, createNetwork } from './network.ts';
-import { type Joining, joinNodes } from './registration.ts';
+import { computeNodesMissed, frontendAnswers, type Joining, joinNodes } from './registration.ts';
 import { expectRunning, lastWords, openRuntime, removeLabelled } from './runtime.ts';
 import { createBucket } from './store.ts';
 
@@ -36,6 +36,8 @@ interface Start {
 
 /** How long any one answer of a member may take while the cluster starts. */
 const ANSWER_MS = 10_000;
+/** A release calls a node dead after four heartbeats, five seconds apart. */
+const MISSED_MS = 30_000;
 const DEFAULT_START_SECONDS = 300;
 /** The label of everything that belongs to a cluster; its value is the name of the network. */
 const LABEL = 'tabletproof.cluster';
@@ -95,11 +97,24 @@ async function startAll(start: Start): Promise<Omit<ContainerCluster, 'name' | '
     expectHope: () => expectRunning(client, [fe, ...backends.members, ...computeNodes.members]),
     lastWords: () => lastWords(client, fe),
   });
+  const restarting = {
+    frontend: target,
+    limitMs,
+    expectHope: () => expectRunning(client, [fe]),
+    lastWords: () => lastWords(client, fe),
+  };
+  const sharedData = {
+    frontend: fe,
+    computeNodes: computeNodes.members,
+    restoreFile: frontend.restoreFile,
+    frontendAnswers: () => frontendAnswers(restarting),
+    computeNodesMissed: () => computeNodesMissed(target, MISSED_MS),
+  };
   const faults = containerFaults(client, {
     network,
     members: [fe, ...backends.members, ...computeNodes.members],
     backends: backends.members.map((member, nth) => ({ member, outage: outages[nth % outages.length] ?? 'kill' })),
-    frontend: definition.computeNodes === undefined ? undefined : { member: fe, outage: 'kill' },
+    sharedData: definition.computeNodes === undefined ? undefined : sharedData,
   });
   return { url: nameOfTarget(target), bucket, faults };
 }

@@ -24,7 +24,11 @@ export interface NodesDefinition extends ContainerDefinition {
 export interface ClusterDefinition {
   readonly $schema?: string;
   /** The FE, reachable for the others as `fe`. */
-  readonly frontend: ContainerDefinition & { readonly queryPort: number };
+  readonly frontend: ContainerDefinition & {
+    readonly queryPort: number;
+    /** Where the kit puts a cluster_snapshot.yaml before it starts the FE for a restore; without it nothing is restored. */
+    readonly restoreFile?: string;
+  };
   /** `be1`, `be2`, ... */
   readonly backends?: NodesDefinition;
   /** `cn1`, `cn2`, ... */

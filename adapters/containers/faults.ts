@@ -1,8 +1,11 @@
-import type { ContainerRuntimeClient } from 'testcontainers';
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import type { CommandKind } from '../../model/scenario.ts';
 import { TargetError } from '../adapter.ts';
 import type { FaultInjector, FaultyBackend } from '../starrocks/live/faultInjector.ts';
+import { archiveOf } from './archive.ts';
 import type { Outage } from './definition.ts';
+import type { Engine } from './engine.ts';
 import { endpointOf, type Member } from './member.ts';
 import type { ClusterNetwork } from './network.ts';
 import { expectRunning } from './runtime.ts';
@@ -13,22 +16,34 @@ export interface Mortal {
   readonly outage: Outage;
 }
 
+/** The nodes of a cluster with shared data, whose FE can crash and be restored. */
+export interface SharedDataNodes {
+  readonly frontend: Member;
+  readonly computeNodes: readonly Member[];
+  /** Where the FE looks for the file of a restore; undefined when it does not. */
+  readonly restoreFile: string | undefined;
+  /** Waits until an FE that was started answers. */
+  frontendAnswers(): Promise<void>;
+  /** Waits, not for ever, until the FE has noticed that its compute nodes are away. */
+  computeNodesMissed(): Promise<void>;
+}
+
 /** Whom faults may come over. */
 export interface FaultyCluster {
   readonly network: ClusterNetwork;
   /** All nodes; each must run unless a fault has taken it away. */
   readonly members: readonly Member[];
   readonly backends: readonly Mortal[];
-  /** The FE where scenarios know its crash: on clusters with shared data. */
-  readonly frontend: Mortal | undefined;
+  /** Scenarios know a crash of the FE only on clusters with shared data. */
+  readonly sharedData: SharedDataNodes | undefined;
 }
 
 /**
  * Crashes nodes by what can happen to a machine: its processes are killed, it stands still, or it is cut off. Which of them
  * depends on the node only, so that a scenario that is run again sees the same.
  */
-export function containerFaults(client: ContainerRuntimeClient, cluster: FaultyCluster): FaultInjector {
-  const { network, members, backends, frontend } = cluster;
+export function containerFaults(client: Engine, cluster: FaultyCluster): FaultInjector {
+  const { network, members, backends, sharedData } = cluster;
   const away = new Set<Member>();
   const crash = async (mortal: Mortal): Promise<void> => {
     if (away.has(mortal.member)) return;
@@ -46,14 +61,32 @@ export function containerFaults(client: ContainerRuntimeClient, cluster: FaultyC
       client,
       members.filter((member) => !away.has(member)),
     );
+  const startFrontend = async ({ frontend, frontendAnswers }: SharedDataNodes): Promise<void> => {
+    if (!away.has(frontend)) return;
+    await restart(killed(frontend));
+    await frontendAnswers();
+  };
   const heal = async (): Promise<void> => {
-    await Promise.all((frontend === undefined ? backends : [frontend, ...backends]).map(restart));
+    if (sharedData !== undefined) await startFrontend(sharedData);
+    await Promise.all([...backends, ...(sharedData?.computeNodes ?? []).map(killed)].map(restart));
     await confirm();
+  };
+  // In the order of the documentation: the leader with the file, then the compute nodes.
+  const restore = async (file: string): Promise<void> => {
+    const nodes = known(sharedData, 'the FE');
+    if (nodes.restoreFile === undefined) throw new TargetError('unable', 'the frontend has no restoreFile');
+    await Promise.all([nodes.frontend, ...nodes.computeNodes].map(killed).map(crash));
+    await putFile(client, nodes.frontend, nodes.restoreFile, readFileSync(file));
+    await startFrontend(nodes);
+    // The snapshot says that they are alive, and nobody could tell when that has become true again.
+    await nodes.computeNodesMissed();
+    await heal();
   };
   return {
     commands: new Set<CommandKind>([
       ...(backends.length === 0 ? [] : (['crashBackend', 'restartBackend'] as const)),
-      ...(frontend === undefined ? [] : (['crashFrontend', 'restartFrontend'] as const)),
+      ...(sharedData === undefined ? [] : (['crashFrontend', 'restartFrontend'] as const)),
+      ...(sharedData?.restoreFile === undefined ? [] : (['restore'] as const)),
       'heal',
     ]),
     inject: async ({ do: kind }, backend) => {
@@ -63,9 +96,9 @@ export function containerFaults(client: ContainerRuntimeClient, cluster: FaultyC
         case 'restartBackend':
           return restart(backendIn(cluster, backend));
         case 'crashFrontend':
-          return crash(known(frontend, 'the FE'));
+          return crash(killed(known(sharedData, 'the FE').frontend));
         case 'restartFrontend':
-          return restart(known(frontend, 'the FE'));
+          return startFrontend(known(sharedData, 'the FE'));
         case 'heal':
           return heal();
         default:
@@ -73,6 +106,7 @@ export function containerFaults(client: ContainerRuntimeClient, cluster: FaultyC
       }
     },
     meansOf: () => 'the definition of the containers',
+    restore,
     confirm,
     heal,
   };
@@ -84,24 +118,48 @@ function backendIn({ backends }: FaultyCluster, backend: FaultyBackend | undefin
   return known(found, `the backend ${backend?.name} at ${backend?.host}`);
 }
 
-function known(mortal: Mortal | undefined, whom: string): Mortal {
-  if (mortal !== undefined) return mortal;
+function killed(member: Member): Mortal {
+  return { member, outage: 'kill' };
+}
+
+function known<T>(found: T | undefined, whom: string): T {
+  if (found !== undefined) return found;
   throw new TargetError('unable', `${whom} is in no container that could be stopped`);
 }
 
+/** Works on a container that has ended as well. */
+async function putFile(
+  { container: { dockerode } }: Engine,
+  { name, containerId }: Member,
+  path: string,
+  content: Uint8Array,
+): Promise<void> {
+  try {
+    const archive = archiveOf(posix.basename(path), content);
+    await dockerode.getContainer(containerId).putArchive(archive, { path: posix.dirname(path) });
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    throw new TargetError(
+      'unable',
+      `${path} cannot be written in ${name}; correct restoreFile or leave it out: ${why}`,
+      error,
+    );
+  }
+}
+
 async function takeAway(
-  { container: { dockerode } }: ContainerRuntimeClient,
+  { container: { dockerode } }: Engine,
   network: ClusterNetwork,
   { member: { containerId }, outage }: Mortal,
 ): Promise<void> {
   const container = dockerode.getContainer(containerId);
   switch (outage) {
     case 'kill':
-      return container.kill({ signal: 'SIGKILL' });
+      return void (await container.kill({ signal: 'SIGKILL' }));
     case 'pause':
-      return container.pause();
+      return void (await container.pause());
     case 'disconnect':
-      return dockerode.getNetwork(network.id).disconnect({ Container: containerId, Force: true });
+      return void (await dockerode.getNetwork(network.id).disconnect({ Container: containerId, Force: true }));
     default:
       return outage satisfies never;
   }
@@ -109,7 +167,7 @@ async function takeAway(
 
 /** Ends whatever keeps a container from working. */
 async function bringBack(
-  { container: { dockerode } }: ContainerRuntimeClient,
+  { container: { dockerode } }: Engine,
   network: ClusterNetwork,
   { member }: Mortal,
 ): Promise<void> {

@@ -3,6 +3,7 @@ import { TargetError } from '../adapter.ts';
 import { askRows, mustDo } from '../starrocks/connection/ask.ts';
 import type { Target } from '../starrocks/connection/target.ts';
 import { openWire, type Wire } from '../starrocks/connection/wire.ts';
+import { eventually } from '../starrocks/live/patience.ts';
 import { cell, rowsIn } from '../starrocks/sharedData/catalog.ts';
 import { doubleQuoted } from '../starrocks/statements/quoting.ts';
 import type { Member } from './member.ts';
@@ -63,10 +64,32 @@ export async function joinNodes(starting: Starting): Promise<void> {
   }
 }
 
+/** What is needed to wait for an FE that is started again. */
+export type Restarting = Pick<Starting, 'frontend' | 'limitMs' | 'expectHope' | 'lastWords'>;
+
+/**
+ * Waits until an FE that was started again answers. It is told no nodes: whether it still knows them is for the properties to judge.
+ * @throws TargetError as {@link joinNodes} does
+ */
+export async function frontendAnswers(starting: Restarting): Promise<void> {
+  const endMs = performance.now() + starting.limitMs;
+  (await until(endMs, starting, 'the FE does not answer', () => answering(starting.frontend))).close();
+}
+
+/** Waits until the FE calls no compute node alive, and at most so long. */
+export async function computeNodesMissed(frontend: Target, limitMs: number): Promise<void> {
+  const wire = await openWire(frontend);
+  try {
+    await eventually(limitMs, async () => ((await areReady(wire, computeNodes, 1)) ? undefined : 'missed'));
+  } finally {
+    wire.close();
+  }
+}
+
 /** Asks again and again until there is a result. */
 async function until<T>(
   endMs: number,
-  { expectHope, lastWords, limitMs }: Starting,
+  { expectHope, lastWords, limitMs }: Restarting,
   complaint: string,
   attempt: () => Promise<T | undefined>,
 ): Promise<T> {

@@ -1,5 +1,6 @@
 import { type ContainerRuntimeClient, getContainerRuntimeClient } from 'testcontainers';
 import { TargetError } from '../adapter.ts';
+import type { Engine } from './engine.ts';
 import type { Member } from './member.ts';
 
 /** How much of what a container printed is told. */
@@ -47,7 +48,7 @@ async function gone(removal: Promise<unknown>): Promise<void> {
  * Makes sure that containers which must run do so.
  * @throws TargetError `unable` for one that has run out of memory, or with the last lines of one that has ended
  */
-export async function expectRunning(client: ContainerRuntimeClient, members: readonly Member[]): Promise<void> {
+export async function expectRunning(client: Engine, members: readonly Member[]): Promise<void> {
   for (const member of members) {
     const { State, Config } = await client.container.dockerode.getContainer(member.containerId).inspect();
     if (State.OOMKilled) {
@@ -61,7 +62,7 @@ export async function expectRunning(client: ContainerRuntimeClient, members: rea
 }
 
 /** What a container printed last, as a sentence for a message. */
-export async function lastWords(client: ContainerRuntimeClient, { name, containerId }: Member): Promise<string> {
+export async function lastWords(client: Engine, { name, containerId }: Member): Promise<string> {
   const container = client.container.dockerode.getContainer(containerId);
   const output = await container.logs({ stdout: true, stderr: true, tail: TOLD_LINES });
   const said = outputText(output).trim();

@@ -1,13 +1,26 @@
 import type { ClusterDefinition } from './definition.ts';
 
-/** Starts a node after these lines were added to its configuration, whose last line may lack its end. */
-function nodeWith(kind: 'fe' | 'be' | 'cn', lines: readonly string[]): readonly string[] {
-  const home = `/opt/starrocks/${kind}`;
-  const conf = `${home}/conf/${kind}.conf`;
+/** Where the kit puts the file of a restore. Under the name that the FE reads, it would still be there at the next start. */
+const restoreFile = '/opt/starrocks/fe/conf/next_restore.yaml';
+
+/** What is done before a node starts; `flags` are given to its script. */
+const preparations = {
   // The images give an FE a heap of 8 GiB.
-  const heap = kind === 'fe' ? `sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' ${conf}; ` : '';
-  const start = `${heap}printf "\\n%s" "$@" "" >>${conf}; exec ${home}/bin/start_${kind}.sh --logconsole`;
-  return ['bash', '-ec', start, kind, ...lines];
+  fe: [
+    "sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' /opt/starrocks/fe/conf/fe.conf",
+    `if [ -f ${restoreFile} ]; then mv ${restoreFile} /opt/starrocks/fe/conf/cluster_snapshot.yaml; flags=--cluster_snapshot; fi`,
+  ],
+  be: [],
+  // It is started again only after a restore, which asks for an empty storage_root_path.
+  cn: ['rm -rf /opt/starrocks/cn/storage/*'],
+} as const;
+
+/** Starts a node after these lines were added to its configuration, whose last line may lack its end. */
+function nodeWith(kind: keyof typeof preparations, lines: readonly string[]): readonly string[] {
+  const home = `/opt/starrocks/${kind}`;
+  const configure = `printf "\\n%s" "$@" "" >>${home}/conf/${kind}.conf`;
+  const start = `exec ${home}/bin/start_${kind}.sh $flags --logconsole`;
+  return ['bash', '-ec', ['flags=', ...preparations[kind], configure, start].join('; '), kind, ...lines];
 }
 
 /** Without it every backend takes 90 % of the machine's memory for its own. */
@@ -63,6 +76,7 @@ export const starrocksSharedData: ClusterDefinition = {
     environment: besideStore,
     memoryGiB: 3,
     queryPort: 9030,
+    restoreFile,
   },
   computeNodes: {
     count: 3,

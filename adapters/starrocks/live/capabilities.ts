@@ -73,10 +73,11 @@ export function capabilitiesFor(permissions: Permissions): ReadonlySet<Capabilit
 
 /**
  * A restore replaces all that a cluster has, so that it must be the kit's alone. Scenarios know of no observers, which would come back
- * as followers. No other hook concerns a cluster whose data lies elsewhere.
+ * as followers. Nor does the FE crash under other people. No other hook concerns a cluster whose data lies elsewhere.
  */
 function isPossible(kind: CommandKind, { isAlone, isShared, mayConfigure, hasObservers }: Permissions): boolean {
   if (kind === 'restore') return isShared && isAlone && mayConfigure && !hasObservers;
+  if (kind === 'crashFrontend' || kind === 'restartFrontend') return isShared && isAlone && mayConfigure;
   return !isShared || kind === 'heal';
 }
 

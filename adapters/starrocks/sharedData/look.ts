@@ -21,6 +21,13 @@ export interface SqlLook {
   readonly nowMs: number;
 }
 
+/** A whole view, and what the statements have shown of it. */
+export interface SharedLook {
+  readonly nowMs: number;
+  readonly sharedData: SharedDataView;
+  readonly sql: SqlLook;
+}
+
 /** The error of an FE that does not run. */
 const serverDown = 1053;
 const intervalItem = 'automated_cluster_snapshot_interval_seconds';
@@ -64,9 +71,7 @@ export class SharedReader {
   }
 
   /** Both, read so that the bucket is the one that the statements were about (snapshots.md#reading-the-views). */
-  async look(
-    wire: Wire,
-  ): Promise<{ readonly nowMs: number; readonly sharedData: SharedDataView; readonly sql: SqlLook }> {
+  async look(wire: Wire): Promise<SharedLook> {
     let listing = await this.#bucket.list();
     for (let nth = 0; nth < mostBrackets; nth += 1) {
       const sql = await this.lookAtSql(wire);
@@ -81,6 +86,14 @@ export class SharedReader {
       'unable',
       `the bucket changed during each of ${mostBrackets} looks; let the target come to rest`,
     );
+  }
+
+  /** What was seen last, with the bucket as it is now: for whoever knows that the FE is down, and cannot even connect. */
+  async lookWhileDown(nowMs: number): Promise<SharedLook> {
+    if (this.#last === undefined) throw new TargetError('unable', 'the FE is down, and was never seen');
+    const sql = { ...this.#last, nowMs, view: { ...this.#last.view, isUp: false } };
+    const bucket = await this.#bucket.view(await this.#bucket.list(), sql.view.catalog.volumes);
+    return { nowMs, sharedData: { ...sql.view, bucket }, sql };
   }
 
   async #lookWhileUp(wire: Wire, nowMs: number): Promise<SqlLook> {

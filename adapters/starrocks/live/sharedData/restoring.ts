@@ -28,17 +28,26 @@ const HEARTBEAT_SECONDS = 5;
  * @throws TargetError when somebody else has tables there now, or it does not work; what has become of the cluster is not known then
  */
 export async function restoreCluster(site: Site, wire: Wire, command: Restore, facts: RestoreFacts): Promise<Wire> {
-  const { pool, faults, homes } = site;
+  const { faults, homes } = site;
   const strangers = (await sharedStrangersOf(wire)).filter(({ database }) => !database.startsWith(homes.prefix));
   if (strangers.length > 0) {
     const names = strangers.map(({ database }) => database).join(', ');
     throw new TargetError('unable', `somebody has made tables in ${names}, which a restore would take away`);
   }
-  const nodes = await nodesOf(wire);
-  const heartbeatSeconds = Number((await configOf(wire)).get('heartbeat_timeout_second') ?? HEARTBEAT_SECONDS);
+  const returns = await beforeOutage(site, wire);
   await withFile(restoreFileText(command, facts), async (file) => faults?.restore?.(file, facts.leader));
   wire.close();
-  return returned(pool, nodes, HEARTBEATS * heartbeatSeconds * 1000);
+  return returns();
+}
+
+/** Waits until a cluster is back with the nodes that it had, and gives a connection to it. */
+export type Return = () => Promise<Wire>;
+
+/** Notes the nodes of a cluster whose FE is about to be stopped. */
+export async function beforeOutage({ pool }: Site, wire: Wire): Promise<Return> {
+  const nodes = await nodesOf(wire);
+  const heartbeatSeconds = Number((await configOf(wire)).get('heartbeat_timeout_second') ?? HEARTBEAT_SECONDS);
+  return () => returned(pool, nodes, HEARTBEATS * heartbeatSeconds * 1000);
 }
 
 /** The file holds keys, so that nobody else may read it and it goes as soon as it was used. */
@@ -77,10 +86,10 @@ async function returned(pool: Pool, before: ReadonlyMap<string, boolean>, heartb
   });
   if (away.length === 0) return wire;
   wire.close();
-  throw new TargetError('timeout', `after the restore ${away.join(', ')} did not come back to life`);
+  throw new TargetError('timeout', `${away.join(', ')} did not come back to life after the FE was started`);
 }
 
-/** What was connected before the restore is not any more, and does not know it yet. */
+/** What was connected before the start is not any more, and does not know it yet. */
 async function answering(pool: Pool): Promise<Wire> {
   const wire = await pool.take();
   try {

@@ -6,6 +6,7 @@ import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import { type AsyncSession, type Observation, TargetError } from '../../../adapter.ts';
 import { withoutTablets } from '../../../withoutTablets.ts';
 import { askTexts, mustDo } from '../../connection/ask.ts';
+import type { Wire } from '../../connection/wire.ts';
 import { sharedOutcome } from '../../outcomes/sharedData.ts';
 import type { TargetBucket } from '../../privateCluster/sharedDataSession.ts';
 import { createBucketReader } from '../../sharedData/bucket.ts';
@@ -26,10 +27,13 @@ import { expectOwn, placed } from './ownCommands.ts';
 import { recycleBinReader, unseenRecycleBin } from './recycleBin.ts';
 import { restoreFactsOf } from './restoreFacts.ts';
 import { keepsFrontends, restoreSource } from './restoreSource.ts';
-import { restoreCluster } from './restoring.ts';
+import { beforeOutage, type Return, restoreCluster } from './restoring.ts';
 
 /** How long a job that is under way may take to end once snapshots are off. */
 const LAST_JOB_MS = 120_000;
+
+/** How long two jobs may take to start, beyond their intervals. */
+const NEXT_JOB_MS = 30_000;
 
 const INTERVAL = 'automated_cluster_snapshot_interval_seconds';
 /** No snapshot is begun meanwhile. */
@@ -63,7 +67,10 @@ export async function openLiveSharedSession(
     });
     const { sharedData } = await reader.look(wire);
     const connection = new LiveConnection(site, wire);
-    return new LiveSharedSession({ site, connection, bucket, databases, locations, reader }, new Hidden(sharedData));
+    return new LiveSharedSession(
+      { site, connection, bucket, databases, locations, reader, startMs },
+      new Hidden(sharedData),
+    );
   } catch (error) {
     wire.close();
     throw error;
@@ -92,6 +99,8 @@ interface Scene {
   readonly databases: OwnDatabases;
   readonly locations: Locations;
   readonly reader: SharedReader;
+  /** When the scenario began, by the clock of the site. */
+  readonly startMs: number;
 }
 
 class LiveSharedSession implements AsyncSession {
@@ -102,6 +111,8 @@ class LiveSharedSession implements AsyncSession {
   #folders: SharedDataView['bucket']['folders'] = [];
   #recycled: readonly Home[] = [];
   #isOn = false;
+  /** Present while the kit keeps the FE down. */
+  #outage: Return | undefined;
   /** What the interval was before it was made long for a restore. */
   #intervalSeconds: number | undefined;
 
@@ -110,12 +121,22 @@ class LiveSharedSession implements AsyncSession {
     this.#hidden = hidden;
   }
 
-  /** A snapshot that is made, or deleted, while the cluster is stopped for a restore would confuse everybody. */
   async prepare(command: Command): Promise<void> {
-    if (command.do !== 'restore' || !this.#isOn) return;
+    const stopsFrontend = command.do === 'restore' || command.do === 'crashFrontend';
+    if (!stopsFrontend || !this.#isOn || this.#outage !== undefined) return;
     expectOwn(command, this.#scene.site);
     await this.observe();
     const intervalMs = this.#view?.intervalMs ?? 0;
+    if (command.do === 'restore') return this.#pause(command, intervalMs);
+    // A crash shows most when it interrupts a job beside a finished snapshot, and chance seldom hits so short a time.
+    await this.#rest(
+      Math.min(2 * intervalMs + NEXT_JOB_MS, LAST_JOB_MS),
+      ({ snapshots, jobs }) => snapshots.length > 0 && jobs.some(isUnderWay),
+    );
+  }
+
+  /** A snapshot that is made, or deleted, while the cluster is stopped for a restore would confuse everybody. */
+  async #pause(command: Restore, intervalMs: number): Promise<void> {
     await this.#rest(intervalMs + LAST_JOB_MS, ({ snapshots }) => snapshots.length > 0);
     this.#intervalSeconds = intervalMs / 1000;
     await this.#configure({ do: 'setConfig', name: INTERVAL, value: String(PAUSE_SECONDS) });
@@ -124,11 +145,14 @@ class LiveSharedSession implements AsyncSession {
 
   async apply(command: Command, _choices: readonly number[]): Promise<Outcome> {
     expectOwn(command, this.#scene.site);
+    if (command.do === 'advance') return this.#letPass(command.seconds);
+    if (command.do === 'heal') return this.#heal();
+    if (this.#outage !== undefined) return command.do === 'restartFrontend' ? this.#heal() : whileDown(command);
     switch (command.do) {
-      case 'advance':
-        return this.#letPass(command.seconds);
-      case 'heal':
-        return this.#scene.connection.heal();
+      case 'crashFrontend':
+        return this.#crash(command);
+      case 'restartFrontend':
+        return { kind: 'refused', message: 'the leader FE is running' };
       case 'setConfig':
         return this.#configure(command);
       case 'restore':
@@ -139,8 +163,9 @@ class LiveSharedSession implements AsyncSession {
   }
 
   async observe(): Promise<Observation> {
-    const { reader, site, connection } = this.#scene;
+    const { reader, site, connection, startMs } = this.#scene;
     const { nowMs, sharedData, sql } = await patiently(async () => {
+      if (this.#outage !== undefined) return reader.lookWhileDown(site.clock() - startMs);
       const wire = await connection.open();
       await site.homes.sign(wire, site.clock() / 1000);
       return reader.look(wire);
@@ -153,7 +178,7 @@ class LiveSharedSession implements AsyncSession {
 
   async close(): Promise<void> {
     const { connection, databases } = this.#scene;
-    await connection.heal();
+    await this.#heal();
     if (this.#isOn) await mustDo(await connection.open(), 'ADMIN SET AUTOMATED CLUSTER SNAPSHOT OFF');
     this.#isOn = false;
     await connection.leave(async (wire) => {
@@ -179,6 +204,31 @@ class LiveSharedSession implements AsyncSession {
     });
   }
 
+  async #crash(command: Command): Promise<Outcome> {
+    const { site, connection } = this.#scene;
+    const wire = await connection.open();
+    this.#outage = await beforeOutage(site, wire);
+    await site.faults?.inject(command, undefined);
+    wire.close();
+    return { kind: 'done' };
+  }
+
+  /** An FE that is down is the only fault that there can be. */
+  async #heal(): Promise<Outcome> {
+    const outcome = await this.#scene.connection.heal();
+    if (this.#outage !== undefined) await this.#goOnWith(await this.#outage());
+    this.#outage = undefined;
+    return outcome;
+  }
+
+  /** A frontend that was started anew has the configuration of its file. */
+  async #goOnWith(wire: Wire): Promise<void> {
+    const { site, connection } = this.#scene;
+    connection.replace(wire);
+    await site.tuned?.again(wire);
+    await connection.config.again(wire);
+  }
+
   #configure(command: Extract<Command, { do: 'setConfig' }>): Promise<Outcome> {
     return this.#scene.connection.configure(command, () => this.#change(command));
   }
@@ -196,11 +246,8 @@ class LiveSharedSession implements AsyncSession {
     const wire = await connection.open();
     const facts = await restoreFactsOf(wire, view, folder, bucket, site.homes.prefix);
     const restored = await restoreCluster(site, wire, command, facts);
-    connection.replace(restored);
     this.#isOn = true;
-    // A frontend that was started anew has the configuration of its file.
-    await site.tuned?.again(restored);
-    await connection.config.again(restored);
+    await this.#goOnWith(restored);
     if (this.#intervalSeconds !== undefined) {
       await this.#configure({ do: 'setConfig', name: INTERVAL, value: String(this.#intervalSeconds) });
     }
@@ -243,4 +290,9 @@ class LiveSharedSession implements AsyncSession {
 
 function isUnderWay({ STATE }: SharedDataView['jobs'][number]): boolean {
   return /^(INITIALIZING|SNAPSHOTING|UPLOADING)$/.test(STATE);
+}
+
+/** The file of a restore is written from what the FE tells, so that the kit cannot make one meanwhile, and the scenario ends. */
+function whileDown({ do: kind }: Command): Outcome {
+  return { kind: kind === 'restore' ? 'indefinite' : 'refused', message: 'the leader FE is down' };
 }

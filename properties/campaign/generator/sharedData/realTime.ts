@@ -32,7 +32,7 @@ export function inRealTime(emphasis: Emphasis<SharedDataState>): Emphasis<Shared
   const adapted = (letters: readonly SharedDataLetter[]): readonly SharedDataLetter[] =>
     letters
       .filter((letter) => !foreign.has(letter) && (letter.kind !== 'restore' || plainRestores.includes(letter)))
-      .map(shortened);
+      .map((letter) => shortened(letter.kind === 'restore' ? whileUp(letter) : letter));
   return {
     ...emphasis,
     letters: adapted(emphasis.letters),
@@ -43,6 +43,11 @@ export function inRealTime(emphasis: Emphasis<SharedDataState>): Emphasis<Shared
       return { topology, opening: isAboutRestores ? restoredTwice(random).map(shortened) : adapted(opening) };
     },
   };
+}
+
+/** The file of a restore is written from what the FE tells. */
+function whileUp(letter: SharedDataLetter): SharedDataLetter {
+  return { ...letter, isEnabled: (state) => state.isUp && letter.isEnabled(state) };
 }
 
 /** The letter with commands that nobody has to wait long for. */
