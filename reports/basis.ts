@@ -4,7 +4,8 @@ import { counted, plain } from './text.ts';
 
 /** What a demand rests on, in one sentence. */
 export function basisText({ is, source, text }: Basis): string {
-  return is === 'convention' ? `a convention of StarRocks (${source}): ${text}` : `${is} in "${source}": ${text}`;
+  if (is === 'convention') return `a convention of StarRocks (${source}): ${text}`;
+  return `${is} in "${source}"${is === 'stated' ? ', in our words' : ''}: ${text}`;
 }
 
 /** Which numbers a program can declare, so that it is not measured by those of StarRocks; nothing where there are none. */

@@ -1,8 +1,9 @@
 import { properties } from '../properties/catalog.ts';
 import { clauses } from '../properties/clauses.ts';
-import type { Property } from '../properties/judging/index.ts';
+import type { Basis, Property } from '../properties/judging/index.ts';
 import { unchecked } from '../properties/unchecked.ts';
 import { basisText } from '../reports/basis.ts';
+import { CREDIT, quotationsOf } from '../reports/story/quotations.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
 import { codes, page } from './page.ts';
 
@@ -11,7 +12,8 @@ certificate; a SHOULD that could not be judged does not prevent it. "Needs" list
 that the property can be judged. If it cannot, the property is **unknown**, never a pass. [coverage.md](coverage.md)
 lists the clauses.
 
-Each demand has a basis. The sentences are given in our own words, with the section of the documentation that has them.
+Each demand has a basis. The table gives it in our own words, with the section of the documentation. What is stated links to
+the very [sentences](#sentences).
 
 | basis | means | a system that fails |
 | --- | --- | --- |
@@ -43,6 +45,9 @@ export function renderProperties(): string {
       ['clause', 'promise', 'properties'],
       judged.map(({ id, promise }) => [id, markdown(promise), speakersFor(id)]),
     ),
+    '## Sentences',
+    `${CREDIT} \`…\` marks what is left out. What the edition 4.0 adds is not quoted: its properties name the section alone.`,
+    ...statedSentences().flatMap(sentenceBlocks),
     '## Not judged',
     'What systems could get wrong, too, but what no target can be judged by.',
     markdownTable(
@@ -53,9 +58,26 @@ export function renderProperties(): string {
 }
 
 function row({ id, level, form, clauses: own, title, needs, basis, basisOfKinds = {} }: Property): readonly string[] {
-  const kinds = Object.entries(basisOfKinds).map(([kind, each]) => `*${kind}* is ${markdown(basisText(each))}`);
-  const bases = [...(basis === undefined ? [] : [markdown(basisText(basis))]), ...kinds];
+  const kinds = Object.entries(basisOfKinds).map(([kind, each]) => `*${kind}* is ${basisCell(each)}`);
+  const bases = [...(basis === undefined ? [] : [basisCell(basis)]), ...kinds];
   return [id, level, form, own.join(', '), markdown(title), bases.join('<br>'), codes(needs)];
+}
+
+function basisCell(basis: Basis): string {
+  const links = (basis.sentences ?? []).map((name) => `[${name}](#${name.toLowerCase()})`);
+  return markdown(basisText(basis)) + (links.length === 0 ? '' : ` (${links.join(', ')})`);
+}
+
+function statedSentences(): readonly string[] {
+  const bases = properties.flatMap(({ basis, basisOfKinds = {} }) => [basis, ...Object.values(basisOfKinds)]);
+  return [...new Set(bases.flatMap((basis) => basis?.sentences ?? []))].sort();
+}
+
+function sentenceBlocks(name: string): readonly string[] {
+  return quotationsOf([name]).flatMap(({ english, original, url }) => [
+    `### ${name}`,
+    `> ${markdown(english)}\n>\n> ${markdown(original)} ([page](${url}))`,
+  ]);
 }
 
 function speakersFor(clause: string): string {

@@ -50,7 +50,7 @@ export const balanceProperties: readonly Property[] = [
     id: 'LB-10',
     title: 'replicas move from a backend with more load to one with less',
     clauses: ['R23'],
-    basis: stated('Replica balancing', 'a tablet is moved from a backend with high load to one with low load'),
+    basis: stated('Replica balancing', 'a tablet is moved from a backend with high load to one with low load', 'R23'),
     level: 'must',
     form: 'step',
     of: 'all',

@@ -47,7 +47,7 @@ export const cloneLimitLaws: readonly Property[] = [
     clauses: ['R30'],
     basis: convention('TabletScheduler', 'a number of slots that makes no sense is brought within limits'),
     basisOfKinds: {
-      'number not taken': stated('Resource control', 'tablet_sched_slot_num_per_path gives the number of slots'),
+      'number not taken': stated('Resource control', 'tablet_sched_slot_num_per_path gives the number of slots', 'R30'),
     },
     questions: () =>
       fc

@@ -12,7 +12,7 @@ export const directionProperties: readonly Property[] = [
     level: 'should',
     suite: 'balancing',
     needs: ['advance'],
-    basis: stated('Replica balancing', 'a tablet is moved from a backend with high load to one with low load'),
+    basis: stated('Replica balancing', 'a tablet is moved from a backend with high load to one with low load', 'R23'),
     form: 'step',
     of: 'all',
     only: ['advance'],

@@ -40,7 +40,7 @@ export const moveProperties: readonly Property[] = [
     id: 'SC-22',
     title: 'a move is not carried out for a tablet that has become unhealthy',
     clauses: ['R23'],
-    basis: stated('Balancing policy', 'the tablets that are balanced are healthy ones'),
+    basis: stated('Balancing policy', 'the tablets that are balanced are healthy ones', 'R27'),
     form: 'always',
     of: 'tasks',
     judge: (step, say) => {

@@ -27,6 +27,8 @@ export const historyProperties: readonly Property[] = [
       stated(
         'Check tablet scheduling tasks',
         'a task has one of six states, and those that are over are in the history',
+        'R28-states',
+        'R28',
       ),
       'task_history_length',
     ),
@@ -49,7 +51,7 @@ export const historyProperties: readonly Property[] = [
     title: 'every task that ended otherwise than FINISHED says why',
     clauses: ['R28'],
     occasions: ['failClones', 'stallClones'],
-    basis: stated('Check tablet scheduling tasks', 'ErrMsg tells why a task in the history has not finished'),
+    basis: stated('Check tablet scheduling tasks', 'ErrMsg tells why a task in the history has not finished', 'R28'),
     form: 'always',
     of: 'tasks',
     judge: (step, say) => {

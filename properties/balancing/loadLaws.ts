@@ -143,7 +143,12 @@ export const loadLaws: readonly Property[] = [
     id: 'LB-1',
     title: 'the capacity coefficient is 0.5 below 50 %, 1 above the high water mark, and 2u - 0.5 between',
     clauses: ['R26'],
-    basis: stated('BE load', 'capacityCoefficient is 0.5 below 50 %, 1 above 75 %, and twice the use less 0.5 between'),
+    basis: stated(
+      'BE load',
+      'capacityCoefficient is 0.5 below 50 %, 1 above 75 %, and twice the use less 0.5 between',
+      'R26',
+      'R26-line',
+    ),
     level: 'must',
     questions: (profile) => shares.map((share) => [coefficientOf(share, profile)]),
     judge: ([answer], [call]) => {
@@ -156,7 +161,12 @@ export const loadLaws: readonly Property[] = [
     id: 'LB-2',
     title: 'the two coefficients sum to 1, are no less than 0, and the one of the capacity never falls as disks fill',
     clauses: ['R26'],
-    basis: stated('BE load', 'the two coefficients sum to one, and that of the capacity rises with the use of disks'),
+    basis: stated(
+      'BE load',
+      'the two coefficients sum to one, and that of the capacity rises with the use of disks',
+      'R26',
+      'R26-line',
+    ),
     level: 'must',
     questions: (profile) =>
       fc

@@ -38,7 +38,7 @@ export const slotNumberProperties: readonly Property[] = [
     title: 'every path has as many slots as are configured, within a round of the scheduler after a change',
     clauses: ['R30'],
     basis: declarable(
-      stated('Resource control', 'tablet_sched_slot_num_per_path gives the number of slots, and is dynamic'),
+      stated('Resource control', 'tablet_sched_slot_num_per_path gives the number of slots, and is dynamic', 'R30'),
       'scheduler_interval_ms',
     ),
     basisOfKinds: { 'slots changed late': everySecond },
@@ -52,7 +52,7 @@ export const slotNumberProperties: readonly Property[] = [
     title: 'a smaller number of slots ends nothing that runs, and lets nothing start on a path that has too many',
     clauses: ['R30'],
     occasions: ['stallClones'],
-    basis: stated('Resource control', 'no task is scheduled to a backend whose slots are all taken'),
+    basis: stated('Resource control', 'no task is scheduled to a backend whose slots are all taken', 'R29-full'),
     basisOfKinds: {
       'clone ended': convention('TabletScheduler', 'running clones go on when the number of slots is lowered'),
     },

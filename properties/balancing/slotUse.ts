@@ -58,7 +58,7 @@ export const slotUseProperties: readonly Property[] = [
     clauses: ['R31'],
     occasions: ['stallClones'],
     basis: declarable(
-      stated('Resource control', 'two slots are for balancing alone, so that repairs cannot hold it up'),
+      stated('Resource control', 'two slots are for balancing alone, so that repairs cannot hold it up', 'R31'),
       'scheduler_interval_ms',
     ),
     judge: judgeBalanceSlots,

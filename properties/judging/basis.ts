@@ -6,8 +6,10 @@ export interface Basis {
   readonly is: 'stated' | 'implied' | 'convention';
   /** The section of the documentation; for a convention the class of StarRocks, or the other page, that has it. */
   readonly source: string;
-  /** The sentence in our own words, the argument that leads from it to the demand, or what StarRocks does. */
+  /** What the sentences say, in our own words; the argument that leads from it to the demand, or what StarRocks does. */
   readonly text: string;
+  /** Of what is stated, the names of the very sentences: a clause such as `R03`, or a further one such as `R03-values`. */
+  readonly sentences?: readonly string[];
   /** The numbers by which the demand is measured, under the names by which a program can declare its own. */
   readonly declarable?: readonly string[];
 }
@@ -41,9 +43,14 @@ export type Section =
   | 'Restore the cluster'
   | 'Appendix';
 
-/** A sentence of the documentation demands it. */
-export function stated(source: Section, sentence: string): Basis {
-  return { is: 'stated', source, text: sentence };
+/**
+ * Sentences of the documentation demand it.
+ *
+ * @param gist what they say, in our own words.
+ * @param sentences their names in `reports/story/quotations.ts` or `sentences.ts`. Only a later edition has none there.
+ */
+export function stated(source: Section, gist: string, ...sentences: readonly string[]): Basis {
+  return { is: 'stated', source, text: gist, sentences };
 }
 
 /** No system can keep the sentences of this section without it. */

@@ -27,6 +27,7 @@ export const cellProperties: readonly Property[] = [
     basis: stated(
       'Check tablet scheduling tasks',
       'SrcBe and SrcPath are the source, DestBe and DestPath the destination',
+      'R28-ends',
     ),
     form: 'eventually',
     start: watchEnds,
@@ -37,7 +38,7 @@ export const cellProperties: readonly Property[] = [
     title: 'a replica that has long held its rows is shown with them, and with a size',
     clauses: ['R18', 'R20'],
     needs: ['advance', 'showTablets'],
-    basis: stated('Check replica status', 'SHOW TABLET shows the size and the row count of tablets'),
+    basis: stated('Check replica status', 'SHOW TABLET shows the size and the row count of tablets', 'R18'),
     form: 'eventually',
     start: watchSizes,
   },

@@ -17,7 +17,11 @@ export const distributionProperties: readonly TabletProperty[] = [
     id: 'SQL-7',
     title: 'every backend has a row with the number of its replicas and its share of all',
     clauses: ['R19'],
-    basis: stated('Check replica status', 'the answer has the number of replicas on each backend, and its percentage'),
+    basis: stated(
+      'Check replica status',
+      'the answer has the number of replicas on each backend, and its percentage',
+      'R19',
+    ),
     judge: (step, say) => {
       const answer = answerTo(step, say, 'showReplicaDistribution');
       if (answer === undefined) return;

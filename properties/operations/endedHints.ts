@@ -17,6 +17,7 @@ export const endedHintProperties: readonly Property[] = [
     basis: stated(
       'Set replica priority level',
       'a hint ends when it is cancelled, and when the leader changes or restarts',
+      'R22',
     ),
     form: 'eventually',
     start: watchEndedHints,

@@ -58,6 +58,7 @@ export const hintProperties: readonly Property[] = [
     basis: stated(
       'Set replica priority level',
       'ADMIN CANCEL REPAIR TABLE withdraws the hint for a table or for partitions',
+      'R22',
     ),
     basisOfKinds: {
       'task ended': convention('TabletChecker', 'tasks stay when their hint is withdrawn'),
@@ -72,10 +73,10 @@ export const hintProperties: readonly Property[] = [
     id: 'CK-8',
     title: 'no hint outlives the leader, and repair goes on under the next one',
     clauses: ['R22'],
-    basis: stated('Set replica priority level', 'a hint expires when the leader changes or restarts'),
+    basis: stated('Set replica priority level', 'a hint expires when the leader changes or restarts', 'R22'),
     basisOfKinds: {
       'no repair under the new leader': whileRepairing(
-        stated('Automatic replica repair', 'failed replicas are repaired automatically'),
+        stated('Automatic replica repair', 'failed replicas are repaired automatically', 'R14'),
       ),
     },
     needs: ['changeLeader', 'advance'],

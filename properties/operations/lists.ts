@@ -18,7 +18,7 @@ export const listProperties: readonly Property[] = [
     title: 'the lists of waiting and of running tasks show exactly those',
     clauses: ['R28'],
     occasions: ['stallClones'],
-    basis: stated('Check tablet scheduling tasks', 'one list shows the pending tasks, another the running ones'),
+    basis: stated('Check tablet scheduling tasks', 'one list shows the pending tasks, another the running ones', 'R28'),
     level: 'must',
     suite: 'operations',
     needs: ['showProc'],

@@ -43,17 +43,30 @@ const permitted: Readonly<Partial<Record<CommandKind, IsPermitted>>> = {
     command.do === 'abortLoad' && ledger.inFlight.get(command.load)?.disturbed === false,
 };
 
-const hinting = stated('Set replica priority level', 'ADMIN REPAIR TABLE gives a hint, and its CANCEL withdraws it');
+const hinting = stated(
+  'Set replica priority level',
+  'ADMIN REPAIR TABLE gives a hint, and its CANCEL withdraws it',
+  'R21',
+  'R22',
+);
 const changingNodes = implied('Automatic replica repair', 'backends are deployed in a cluster and dropped from it');
 
 /** Why a statement must not be refused, by the kind of failure. */
 export const basisOfRefusals: Readonly<Record<string, Basis>> = {
-  'createTable refused': stated('Overview', 'a table is created with its replication_num, given as many backends'),
-  'alterWriteQuorum refused': stated('Write quorum', 'ALTER TABLE gives an existing table a write_quorum'),
-  'beginLoad refused': stated('Automatic replica repair', 'data can be loaded while enough replicas are healthy'),
+  'createTable refused': stated(
+    'Overview',
+    'a table is created with its replication_num, given as many backends',
+    'R01-create',
+  ),
+  'alterWriteQuorum refused': stated('Write quorum', 'ALTER TABLE gives an existing table a write_quorum', 'R04'),
+  'beginLoad refused': stated(
+    'Automatic replica repair',
+    'data can be loaded while enough replicas are healthy',
+    'R13',
+  ),
   'repairTable refused': hinting,
   'cancelRepair refused': hinting,
-  'setConfig refused': stated('Resource control', 'tablet_sched_slot_num_per_path can be raised at run time'),
+  'setConfig refused': stated('Resource control', 'tablet_sched_slot_num_per_path can be raised at run time', 'R30'),
   'addBackend refused': changingNodes,
   'dropBackend refused': changingNodes,
   'older name refused': convention('the page FE Configuration', 'schedule_slot_num_per_path names the same item'),

@@ -23,6 +23,8 @@ export const statisticProperties: readonly TabletProperty[] = [
     basis: stated(
       'Check replica status',
       "'/statistic' counts tables, tablets, replicas and unhealthy tablets by database and in total",
+      'R15',
+      'R15-inconsistent',
     ),
     judge: (step, say) => {
       const [result] = resultsOf(step);
@@ -43,7 +45,7 @@ export const statisticProperties: readonly TabletProperty[] = [
     id: 'SQL-10',
     title: 'the statistic of a database lists the tablets that were counted as unhealthy and as inconsistent',
     clauses: ['R16'],
-    basis: stated('Check replica status', 'UnhealthyTablets has the ids of the unhealthy tablets of a database'),
+    basis: stated('Check replica status', 'UnhealthyTablets has the ids of the unhealthy tablets of a database', 'R16'),
     judge: (step, say) => {
       const [result, detail] = resultsOf(step);
       const row = result === undefined ? undefined : databaseRow(shownRows(result));

@@ -30,6 +30,8 @@ export const tabletProperties: readonly Property[] = [
     basis: stated(
       'Check replica status',
       'the answer names database, table and partition, and DetailCmd shows all replicas',
+      'R20-names',
+      'R20',
     ),
     needs: ['showTablet'],
     on: ['showTablet'],
@@ -43,6 +45,7 @@ export const tabletProperties: readonly Property[] = [
     basis: stated(
       'Check replica status',
       'SHOW TABLET FROM shows the tablets of a table with their versions and states',
+      'R18',
     ),
     needs: ['showTablets'],
     on: ['showTablets'],

@@ -33,6 +33,7 @@ export const urgencyProperties: readonly Property[] = [
     basis: stated(
       'Set replica priority level',
       'ADMIN REPAIR TABLE gives the tablets of a table or partition the priority VERY_HIGH',
+      'R21',
     ),
     basisOfKinds: {
       'delayed in spite of the hint': convention('TabletChecker', 'a hinted tablet is queued without the usual delay'),

@@ -40,6 +40,8 @@ export const checkerProperties: readonly Property[] = [
       stated(
         'Automatic replica repair',
         'the checker looks at all tablets in each interval, and queues a task for what needs repair',
+        'R06',
+        'R09-queue',
       ),
       'tablet_sched_checker_interval_seconds',
       'tablet_sched_be_down_tolerate_time_s',

@@ -30,6 +30,7 @@ export const cloneProperties: readonly Property[] = [
     basis: stated(
       'Automatic replica repair',
       'a lagging replica gets an incremental clone on the backend that stores it',
+      'R07-place',
     ),
     form: 'step',
     of: 'tablet',
@@ -51,7 +52,11 @@ export const cloneProperties: readonly Property[] = [
     title: 'a replica whose missing versions were compacted away is repaired all the same',
     clauses: ['R07', 'R08', 'R14'],
     basis: whileRepairing(
-      stated('Automatic replica repair', 'a replica that lags too far for an incremental clone gets a full one'),
+      stated(
+        'Automatic replica repair',
+        'a replica that lags too far for an incremental clone gets a full one',
+        'R08-when',
+      ),
     ),
     form: 'eventually',
     needs: ['advance', 'compact'],

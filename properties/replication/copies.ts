@@ -25,7 +25,7 @@ export const copyProperties: readonly TabletProperty[] = [
     id: 'CL-3',
     title: 'a clone that has finished has brought everything that its source held',
     clauses: ['R10'],
-    basis: stated('Automatic replica repair', 'a clone duplicates the data files of a healthy replica'),
+    basis: stated('Automatic replica repair', 'a clone duplicates the data files of a healthy replica', 'R10'),
     form: 'eventually',
     start: watchCloned,
   },

@@ -186,7 +186,11 @@ export const healthProperties: readonly Property[] = [
       'a backend is dead only after its tolerance, not in the moment in which that ends',
     ),
     basisOfKinds: {
-      'liveness ignored': stated('Automatic replica repair', 'the replicas of a backend without heartbeats are lost'),
+      'liveness ignored': stated(
+        'Automatic replica repair',
+        'the replicas of a backend without heartbeats are lost',
+        'R08-when',
+      ),
     },
     questions: ({ backendDownToleranceMs }) =>
       fc

@@ -34,6 +34,7 @@ export const publishingProperties: readonly Property[] = [
     basis: stated(
       'Loading data into a multi-replica table',
       'a load is made visible once all of its tablets have stored it',
+      'R02',
     ),
     basisOfKinds: {
       'out of order': convention('DatabaseTransactionMgr', 'loads are published in the order of their commits'),
@@ -68,7 +69,7 @@ export const publishingProperties: readonly Property[] = [
     clauses: ['R02'],
     occasions: ['stallPublish'],
     basis: whileRepairing(
-      stated('Loading data into a multi-replica table', 'what all tablets have stored is made visible'),
+      stated('Loading data into a multi-replica table', 'what all tablets have stored is made visible', 'R02'),
     ),
     needs: ['advance'],
     form: 'eventually',

@@ -38,6 +38,7 @@ export const schedulerProperties: readonly Property[] = [
       'state in the wrong list': stated(
         'Check tablet scheduling tasks',
         'one list shows the pending tasks, another the running ones',
+        'R28',
       ),
     },
     form: 'always',
@@ -91,6 +92,8 @@ export const schedulerProperties: readonly Property[] = [
     basis: stated(
       'Automatic replica repair',
       'a lost replica is made anew on a surviving backend, and replicas lie on different ones',
+      'R08',
+      'R01',
     ),
     basisOfKinds: {
       'decommissioned destination': convention('the page ALTER SYSTEM', 'a decommissioned backend gets no replicas'),
@@ -104,7 +107,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-13',
     title: 'a clone copies from a replica that is alive, not bad and complete for the version of the task',
     clauses: ['R10'],
-    basis: stated('Automatic replica repair', 'a clone copies from a healthy replica'),
+    basis: stated('Automatic replica repair', 'a clone copies from a healthy replica', 'R10'),
     basisOfKinds: {
       'source behind a committed load': convention(
         'TabletSchedCtx',
@@ -122,7 +125,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-14',
     title: 'a clone runs between two different backends, or between two disks when it only moves a replica',
     clauses: ['R10'],
-    basis: stated('Overview', 'a failed replica is cloned from another backend'),
+    basis: stated('Overview', 'a failed replica is cloned from another backend', 'R01-clone'),
     form: 'always',
     of: 'tasks',
     judge: (step, say) => {
@@ -152,7 +155,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-16',
     title: 'a task removes one redundant replica, and only of a tablet with more than N',
     clauses: ['R11'],
-    basis: stated('Automatic replica repair', 'the replicas that a repair removes are the redundant ones'),
+    basis: stated('Automatic replica repair', 'the replicas that a repair removes are the redundant ones', 'R11'),
     basisOfKinds: {
       'removed without a task': convention('TabletScheduler', 'each removal is a task of its own'),
       'lost replica removed first': convention(
@@ -170,7 +173,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-24',
     title: 'once faults are over every tablet that can be repaired becomes healthy',
     clauses: ['R14'],
-    basis: whileRepairing(stated('Automatic replica repair', 'failed replicas are repaired automatically')),
+    basis: whileRepairing(stated('Automatic replica repair', 'failed replicas are repaired automatically', 'R14')),
     form: 'eventually',
     start: () => repairWatcher('still unhealthy', () => true),
   },

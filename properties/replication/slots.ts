@@ -10,7 +10,7 @@ export const slotProperties: readonly Property[] = [
     id: 'SL-1',
     title: 'no path runs more clones than it has slots',
     clauses: ['R10', 'R29'],
-    basis: stated('Resource control', 'no task is scheduled to a backend whose slots are all taken'),
+    basis: stated('Resource control', 'no task is scheduled to a backend whose slots are all taken', 'R29-full'),
     judge: onEachPath(judgeLimit),
   },
   {
@@ -26,7 +26,7 @@ export const slotProperties: readonly Property[] = [
     id: 'SL-3',
     title: 'a clone occupies a slot at its source and one at its destination',
     clauses: ['R10', 'R29'],
-    basis: stated('Resource control', 'a clone takes one slot at its source and one at its destination'),
+    basis: stated('Resource control', 'a clone takes one slot at its source and one at its destination', 'R29'),
     judge: judgeEnds,
   },
   {

@@ -39,7 +39,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-3',
     title: 'a load that succeeded has its data on a write quorum of every tablet that it wrote',
     clauses: ['R02', 'R03'],
-    basis: stated('Write quorum', 'a write succeeds only when a quorum of replicas has acknowledged it'),
+    basis: stated('Write quorum', 'a write succeeds only when a quorum of replicas has acknowledged it', 'R03'),
     basisOfKinds: {
       'visible below quorum': convention(
         'DatabaseTransactionMgr',
@@ -117,7 +117,11 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-12',
     title: 'a load that a write quorum of healthy replicas can store succeeds',
     clauses: ['R13'],
-    basis: stated('Automatic replica repair', 'data can be loaded while enough replicas for write_quorum are healthy'),
+    basis: stated(
+      'Automatic replica repair',
+      'data can be loaded while enough replicas for write_quorum are healthy',
+      'R13',
+    ),
     form: 'outcome',
     on: loadKinds,
     judge: (step, say) => {
@@ -136,7 +140,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-13',
     title: 'a load with fewer writable replicas than the quorum fails and names the tablet or the backend',
     clauses: ['R03', 'R13'],
-    basis: stated('Write quorum', 'a load fails when fewer replicas than the quorum report success'),
+    basis: stated('Write quorum', 'a load fails when fewer replicas than the quorum report success', 'R03-values'),
     basisOfKinds: {
       'tablet not named': convention('OlapTableSink', 'the error of a load names the tablet or the backend'),
     },
@@ -159,7 +163,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-20',
     title: 'one failing replica of three does not fail a load under MAJORITY',
     clauses: ['R03', 'R13'],
-    basis: stated('Write quorum', 'under MAJORITY a load succeeds when most replicas report success'),
+    basis: stated('Write quorum', 'under MAJORITY a load succeeds when most replicas report success', 'R03-values'),
     form: 'outcome',
     on: ['load'],
     judge: judgeSingleFailure,

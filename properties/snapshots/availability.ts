@@ -26,7 +26,11 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     title: 'while ON a snapshot is finished in every interval',
     clauses: ['S02', 'S03'],
     basis: declarable(
-      stated('Automated cluster snapshot', 'automated_cluster_snapshot_interval_seconds gives the cycle of snapshots'),
+      stated(
+        'Automated cluster snapshot',
+        'automated_cluster_snapshot_interval_seconds gives the cycle of snapshots',
+        'S03',
+      ),
       'automated_cluster_snapshot_interval_seconds',
       'snapshot_step_ms',
     ),
@@ -45,7 +49,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-2',
     title: 'once a snapshot was finished while ON, one that can be restored is always in the bucket',
     clauses: ['S06'],
-    basis: stated('Cluster Snapshot', 'one snapshot is available at all times'),
+    basis: stated('Cluster Snapshot', 'one snapshot is available at all times', 'S06'),
     form: 'always',
     judge: judgeRestorable,
   },
@@ -69,7 +73,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-4',
     title: 'once a newer snapshot is finished the older one does not stay so',
     clauses: ['S06', 'S08'],
-    basis: stated('Cluster Snapshot', 'older snapshots are dropped right after the latest is made'),
+    basis: stated('Cluster Snapshot', 'older snapshots are dropped right after the latest is made', 'S06'),
     needs: ['advance'],
     form: 'eventually',
     start: watchSuperseded,
@@ -94,7 +98,11 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-6',
     title: 'the view lists the newest finished snapshot while ON, and none that is deleted, failed or unfinished',
     clauses: ['S06', 'S08'],
-    basis: stated('View cluster snapshot', 'the view shows the latest snapshot, and those that are yet to be dropped'),
+    basis: stated(
+      'View cluster snapshot',
+      'the view shows the latest snapshot, and those that are yet to be dropped',
+      'S08',
+    ),
     basisOfKinds: {
       'listed without a job': convention('ClusterSnapshotMgr', 'the row of a job stays as long as its snapshot does'),
     },

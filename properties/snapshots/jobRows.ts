@@ -67,7 +67,7 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     id: 'SJ-4',
     title: 'a job has a finish time once it has finished, and keeps it on every FE',
     clauses: ['S09'],
-    basis: stated('View cluster snapshot job', 'finished_time is the time at which the job was finished'),
+    basis: stated('View cluster snapshot job', 'finished_time is the time at which the job was finished', 'S09-times'),
     form: 'eventually',
     start: watchFinishTimes,
   },
@@ -88,7 +88,7 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     id: 'SJ-6',
     title: 'a failed job says why, and no other one has an error message',
     clauses: ['S09'],
-    basis: stated('View cluster snapshot job', 'error_message has the error of the job, if there is one'),
+    basis: stated('View cluster snapshot job', 'error_message has the error of the job, if there is one', 'S09-error'),
     basisOfKinds: {
       'reason without a failure': convention('ClusterSnapshotJob', 'only a job that ends as ERROR gets a message'),
     },

@@ -31,6 +31,7 @@ export const scheduleProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Automated cluster snapshot',
       'automated_cluster_snapshot_interval_seconds gives the cycle of snapshots',
+      'S03',
     ),
     basisOfKinds: {
       // A cycle may also keep to a grid, so that one late job shortens the next gap, or may repeat a failed job sooner.

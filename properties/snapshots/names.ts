@@ -40,7 +40,7 @@ export const nameProperties: readonly SharedDataProperty[] = [
     id: 'SN-16',
     title: 'a snapshot is named after the time of its creation in milliseconds, and both views show that time',
     clauses: ['S04', 'S08', 'S09'],
-    basis: stated('Automated cluster snapshot', 'a snapshot is named automated_cluster_snapshot_{timestamp}'),
+    basis: stated('Automated cluster snapshot', 'a snapshot is named automated_cluster_snapshot_{timestamp}', 'S04'),
     basisOfKinds: {
       'time of the name': oneTime,
       'views disagree': oneTime,
@@ -51,8 +51,9 @@ export const nameProperties: readonly SharedDataProperty[] = [
       'not the time of creation': stated(
         'View cluster snapshot job',
         'created_time is the time at which the job was created',
+        'S09-times',
       ),
-      'wrong type': stated('View cluster snapshot', 'the only type of snapshots is automated'),
+      'wrong type': stated('View cluster snapshot', 'the only type of snapshots is automated', 'S08-type'),
     },
     form: 'always',
     judge: judgeTimes,

@@ -34,6 +34,7 @@ export const objectProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Automated cluster snapshot',
       'snapshots lie in meta/image of the service, below the location of the volume',
+      'S05',
     ),
     form: 'eventually',
     start: watchPaths,

@@ -33,7 +33,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     id: 'SN-8',
     title: 'after OFF no snapshot is left, neither in the views nor in the bucket',
     clauses: ['S07'],
-    basis: stated('Automated cluster snapshot', 'after OFF the system purges the old snapshots'),
+    basis: stated('Automated cluster snapshot', 'after OFF the system purges the old snapshots', 'S07'),
     needs: ['advance'],
     form: 'eventually',
     start: watchOff,
@@ -81,7 +81,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     id: 'SN-15',
     title: 'a snapshot cannot be made by hand',
     clauses: ['S01'],
-    basis: stated('Cluster Snapshot', 'snapshots cannot be made by hand'),
+    basis: stated('Cluster Snapshot', 'snapshots cannot be made by hand', 'S01'),
     form: 'outcome',
     on: ['createSnapshot'],
     judge: (step, say) => {

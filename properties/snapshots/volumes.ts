@@ -34,6 +34,7 @@ export const volumeProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Automated cluster snapshot',
       'ON names the volume that stores the snapshots, or else the default one does',
+      'S02',
     ),
     start: () => together(watchVolumes(), watchOldVolume()),
   },

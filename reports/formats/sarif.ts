@@ -5,7 +5,7 @@ import { jsonText } from '../../fixtures/write.ts';
 import type { FiledStory, Findings } from '../findings.ts';
 import { headingOf } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
-import { type Quotation, quotationsOf } from '../story/quotations.ts';
+import { CREDIT, type Quotation, quotationsOf } from '../story/quotations.ts';
 import { plain } from '../text.ts';
 import { fromRoot, locationOf } from './location.ts';
 
@@ -27,7 +27,11 @@ export function sarifJson(findings: Findings, root: string, version: string): st
       ...(known.length === 0 ? {} : { toolExecutionNotifications: known.map(notificationOf) }),
     },
   ];
-  for (const quotation of quotationsOf([...new Set(properties.flatMap(({ clauses }) => clauses))].sort()))
+  // A finding may rest on the sentence of a clause that is not its property's.
+  const quoted = stories.flatMap(({ quotations }) => quotations.map(({ clause }) => clause));
+  for (const quotation of quotationsOf(
+    [...new Set([...properties.flatMap(({ clauses }) => clauses), ...quoted])].sort(),
+  ))
     run.addRule(ruleOf(quotation));
   for (const story of stories.filter((each) => !known.includes(each))) run.addResult(resultOf(story, findings, root));
   const log = new SarifBuilder();
@@ -42,7 +46,7 @@ function ruleOf({ clause, promise, english, original, url }: Quotation): SarifRu
     fullDescriptionText: literal(english),
     helpUri: url,
   });
-  builder.rule.help = { text: literal(`${english}\n${original}`) };
+  builder.rule.help = { text: literal(`${english}\n${original}\n${CREDIT}`) };
   return builder;
 }
 

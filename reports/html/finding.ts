@@ -2,7 +2,7 @@ import { basisSentence } from '../basis.ts';
 import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { partingCaveat, partingText } from '../story/parting.ts';
-import type { Quotation } from '../story/quotations.ts';
+import { CREDIT, type Quotation } from '../story/quotations.ts';
 import type { Topic } from '../story/relevance.ts';
 import { harmText, originText, topicOf } from '../story/story.ts';
 import { type Content, folded, html, type Markup, table } from './markup.ts';
@@ -42,6 +42,7 @@ function quotations(all: readonly Quotation[]): Content {
   return [
     all.slice(0, 2).map(quotation),
     more.length > 0 && folded(`Also ${more.map(({ clause }) => clause).join(', ')}`, more.map(quotation)),
+    all.length > 0 && html`<p class="soft">${CREDIT}</p>`,
   ];
 }
 

@@ -6,6 +6,7 @@ import { listingBlocks, ROWS_TOLD } from '../listing.ts';
 import { narrate } from '../narrate.ts';
 import { timeText } from '../story/events.ts';
 import { mentions } from '../story/names.ts';
+import { CREDIT } from '../story/quotations.ts';
 import { differsFromStart, originText, type Story } from '../story/story.ts';
 import { codeBlock, counted, markdown, markdownTable, plain } from '../text.ts';
 import { columnsOf, type Exchange, type Session } from './sessions.ts';
@@ -47,6 +48,7 @@ function bugReport(story: Story, seen: Witness, session: Session): string {
     ...quotations.map(
       ({ english, original, url }) => `> ${markdown(english)}\n>\n> ${markdown(original)} ([documentation](${url}))`,
     ),
+    ...(quotations.length === 0 ? [] : [CREDIT]),
     '## Real behavior',
     `Seen: ${markdown(story.seen)}.`,
     ...provingAnswers(story, exchanges).flatMap((answer) => answerBlocks(answer, story)),

@@ -8,6 +8,7 @@ import { type Cells, cellsText } from './comparison.ts';
 import { isCompared } from './course.ts';
 import { partingCaveat, partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
+import { CREDIT } from './quotations.ts';
 import { sidesOf } from './sides.ts';
 import { harmText, originText, type Story, topicOf } from './story.ts';
 
@@ -59,6 +60,7 @@ export function claimBlocks({ expected, seen, quotations, counterexample: { basi
     ...quotations.map(
       ({ clause, english, original, url }) => `> [${clause}](${url}): ${markdown(english)}\n>\n> ${markdown(original)}`,
     ),
+    ...(quotations.length === 0 ? [] : [CREDIT]),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { clauses } from '../../properties/clauses.ts';
 import type { Basis, Section } from '../../properties/judging/index.ts';
+import { type Excerpt, furtherSentences } from './sentences.ts';
 
 /** Where the documentation makes a promise, and in which words. */
 export interface Quotation {
@@ -16,8 +17,12 @@ export interface Quotation {
 const replicaPage = 'https://docs.starrocks.io/docs/administration/management/resource_management/Replica/';
 const snapshotPage = 'https://docs.starrocks.io/docs/administration/cluster_snapshot/';
 
-/** `…` marks what is left out. */
-const excerpts: Readonly<Record<string, readonly [original: string, english: string]>> = {
+/** Stands with every quotation. */
+export const CREDIT =
+  'Quoted from the Japanese edition of the documentation of StarRocks 3.4 (Apache-2.0). The English is our translation.';
+
+/** The sentences that stand for each clause. */
+const excerpts: Readonly<Record<string, Excerpt>> = {
   R01: [
     '各 tablet は replication_num のレプリカを持ちます。…同じ tablet のレプリカは異なる BE ノードに保存されます。',
     'Each tablet has replication_num replicas. … Replicas of the same tablet are kept on different BE nodes.',
@@ -107,8 +112,8 @@ const excerpts: Readonly<Record<string, readonly [original: string, english: str
     'The hint expires when the leader FE changes or restarts. … ADMIN CANCEL REPAIR TABLE withdraws it.',
   ],
   R23: [
-    'StarRocks はまず低負荷ノードに tablet のレプリカを作成し、その後高負荷ノード上の対応するレプリカを削除します。',
-    'StarRocks first creates a replica on the node with low load, and then deletes its counterpart on the node with high load.',
+    '高負荷ノードから低負荷ノードに tablet を移動するために、StarRocks はまず低負荷ノードに tablet のレプリカを作成し、その後高負荷ノード上の対応するレプリカを削除します。',
+    'To move a tablet from a node with high load to one with low load, StarRocks first creates a replica on the latter, and then deletes its counterpart on the former.',
   ],
   R24: [
     '可能な限り、StarRocks は同じ記憶媒体タイプの BE ノード間で tablet を移動します。',
@@ -208,11 +213,12 @@ const excerpts: Readonly<Record<string, readonly [original: string, english: str
   ],
 };
 
-/** What the documentation says about these clauses. Those of a user's own properties and of later editions have no quotation. */
-export function quotationsOf(ids: readonly string[]): readonly Quotation[] {
-  return ids.flatMap((clause) => {
+/** The sentences of these names or clauses. Clauses of a user's own properties and of later editions have no quotation. */
+export function quotationsOf(names: readonly string[]): readonly Quotation[] {
+  return names.flatMap((name) => {
+    const [clause = name] = name.split('-');
     const promise = clauses.find(({ id }) => id === clause)?.promise;
-    const excerpt = excerpts[clause];
+    const excerpt = excerpts[name] ?? furtherSentences[name];
     if (promise === undefined || excerpt === undefined) return [];
     const url = clause.startsWith('S') ? snapshotPage : replicaPage;
     return [{ clause, promise, original: excerpt[0], english: excerpt[1], url }];
@@ -241,9 +247,13 @@ const clausesIn: Readonly<Record<Section, readonly string[]>> = {
   Appendix: ['S13', 'S14', 'S15', 'S16'],
 };
 
-/** The quotations that a finding rests on: of the clauses of its property, those in the section of its basis. A convention has none. */
+/**
+ * The quotations that a finding rests on. What is stated names its sentences. For what is implied they are those of the property's
+ * clauses that stand in the section of the basis. A convention has none.
+ */
 export function quotationsFor(ids: readonly string[], basis: Basis | undefined): readonly Quotation[] {
   if (basis === undefined) return quotationsOf(ids);
+  if (basis.sentences !== undefined) return quotationsOf(basis.sentences);
   const [, inSection = []] = Object.entries(clausesIn).find(([section]) => section === basis.source) ?? [];
   const cited = ids.filter((id) => inSection.includes(id));
   return quotationsOf(cited.length === 0 && inSection.length <= 2 ? inSection : cited);

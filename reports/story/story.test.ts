@@ -12,6 +12,7 @@ import { questionsOf } from './laws.ts';
 import { naming } from './names.ts';
 import { quotationsFor, quotationsOf } from './quotations.ts';
 import { topicFor } from './relevance.ts';
+import { furtherSentences } from './sentences.ts';
 
 function scenario(replicationNum: number, ...rest: readonly Command[]): Scenario {
   const commands: Command[] = [
@@ -39,6 +40,20 @@ const timeout = scenario(
 
 test('every clause has a quotation', () => {
   expect(quotationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.filter(({ edition }) => !edition).length);
+});
+
+test('whatever is stated in the documentation of 3.4 quotes its sentences, and every further sentence is used', () => {
+  const stated = properties
+    .filter(({ edition }) => edition === undefined)
+    .flatMap(({ id, basis, basisOfKinds = {} }) =>
+      [basis, ...Object.values(basisOfKinds)].map((each) => ({ id, ...each })),
+    )
+    .filter(({ is }) => is === 'stated');
+  const unquoted = stated.filter(
+    ({ sentences = [] }) => sentences.length === 0 || quotationsOf(sentences).length < sentences.length,
+  );
+  expect(unquoted).toEqual([]);
+  expect(stated.flatMap(({ sentences }) => sentences)).toEqual(expect.arrayContaining(Object.keys(furtherSentences)));
 });
 
 test('a leaked slot is one cause, told at the second of the timeout', async () => {
@@ -121,5 +136,6 @@ test('a finding quotes the sentence that it rests on, and a convention none', ()
     quotationsFor(refusals.clauses, basisOf(refusals, kind)).map(({ clause }) => clause);
   expect(quoted('setConfig refused')).toEqual(['R30']);
   expect(quoted('alterWriteQuorum refused')).toEqual(['R04']);
+  expect(quoted('beginLoad refused')).toEqual(['R13']);
   expect(quoted('older name refused')).toEqual([]);
 });

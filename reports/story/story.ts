@@ -37,12 +37,10 @@ export interface Story {
  * @param profile by which the reference runs; without one nothing is compared.
  */
 export function storyOf(counterexample: Counterexample, expected: string, profile: Profile | undefined): Story {
-  const { evidence, message, clauses, worst, kind } = counterexample;
-  const told = {
-    counterexample,
-    expected,
-    quotations: nearestFirst(quotationsFor(clauses, counterexample.basis), `${expected} ${kind}`),
-  };
+  const { evidence, message, clauses, worst, kind, basis } = counterexample;
+  const quoted = quotationsFor(clauses, basis);
+  const quotations = basis?.sentences === undefined ? nearestFirst(quoted, `${expected} ${kind}`) : quoted;
+  const told = { counterexample, expected, quotations };
   if (evidence.form === 'law') {
     const questions = profile === undefined ? [] : questionsOf(evidence.calls, profile);
     // Many messages end with the question as JSON, which is shown in a better form.

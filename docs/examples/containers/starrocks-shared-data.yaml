@@ -5,7 +5,7 @@ frontend:
   command:
     - bash
     - -ec
-    - sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' /opt/starrocks/fe/conf/fe.conf; printf "\n%s" "$@" "" >>/opt/starrocks/fe/conf/fe.conf; exec /opt/starrocks/fe/bin/start_fe.sh --logconsole
+    - flags=; sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' /opt/starrocks/fe/conf/fe.conf; if [ -f /opt/starrocks/fe/conf/next_restore.yaml ]; then mv /opt/starrocks/fe/conf/next_restore.yaml /opt/starrocks/fe/conf/cluster_snapshot.yaml; flags=--cluster_snapshot; fi; printf "\n%s" "$@" "" >>/opt/starrocks/fe/conf/fe.conf; exec /opt/starrocks/fe/bin/start_fe.sh $flags --logconsole
     - fe
     - run_mode = shared_data
     - cloud_native_storage_type = S3
@@ -21,13 +21,14 @@ frontend:
     AWS_EC2_METADATA_DISABLED: "true"
   memoryGiB: 3
   queryPort: 9030
+  restoreFile: /opt/starrocks/fe/conf/next_restore.yaml
 computeNodes:
   count: 3
   image: starrocks/cn-ubuntu:{version}
   command:
     - bash
     - -ec
-    - printf "\n%s" "$@" "" >>/opt/starrocks/cn/conf/cn.conf; exec /opt/starrocks/cn/bin/start_cn.sh --logconsole
+    - flags=; rm -rf /opt/starrocks/cn/storage/*; printf "\n%s" "$@" "" >>/opt/starrocks/cn/conf/cn.conf; exec /opt/starrocks/cn/bin/start_cn.sh $flags --logconsole
     - cn
     - mem_limit = 1536M
   environment:

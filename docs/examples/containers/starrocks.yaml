@@ -5,7 +5,7 @@ frontend:
   command:
     - bash
     - -ec
-    - sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' /opt/starrocks/fe/conf/fe.conf; printf "\n%s" "$@" "" >>/opt/starrocks/fe/conf/fe.conf; exec /opt/starrocks/fe/bin/start_fe.sh --logconsole
+    - flags=; sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' /opt/starrocks/fe/conf/fe.conf; if [ -f /opt/starrocks/fe/conf/next_restore.yaml ]; then mv /opt/starrocks/fe/conf/next_restore.yaml /opt/starrocks/fe/conf/cluster_snapshot.yaml; flags=--cluster_snapshot; fi; printf "\n%s" "$@" "" >>/opt/starrocks/fe/conf/fe.conf; exec /opt/starrocks/fe/bin/start_fe.sh $flags --logconsole
     - fe
     - tablet_sched_checker_interval_seconds = 1
   environment:
@@ -18,7 +18,7 @@ backends:
   command:
     - bash
     - -ec
-    - printf "\n%s" "$@" "" >>/opt/starrocks/be/conf/be.conf; exec /opt/starrocks/be/bin/start_be.sh --logconsole
+    - flags=; printf "\n%s" "$@" "" >>/opt/starrocks/be/conf/be.conf; exec /opt/starrocks/be/bin/start_be.sh $flags --logconsole
     - be
     - mem_limit = 1536M
     - report_tablet_interval_seconds = 2

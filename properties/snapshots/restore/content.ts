@@ -36,6 +36,8 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Cluster Snapshot',
       'a snapshot holds all objects of the cluster, and the cluster can be restored from it',
+      'S10',
+      'S11',
     ),
     judge: (step, say) => {
       judgeRefused(step, say);
@@ -47,7 +49,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     id: 'RS-2',
     title: 'a restored table has the rows that were visible at the capture, and none from after it',
     clauses: ['S10'],
-    basis: stated('Cluster Snapshot', 'a snapshot is the state of the cluster at one moment, data and metadata'),
+    basis: stated('Cluster Snapshot', 'a snapshot is the state of the cluster at one moment, data and metadata', 'S10'),
     basisOfKinds: { 'captured late': earlyCapture },
     judge: (step, say) => {
       judgeAbout(step, say, 'rows', hasTables);

@@ -22,7 +22,12 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
     id: 'RS-10',
     title: 'after a restore there are the leader and the FEs of the file, without the section the leader alone',
     clauses: ['S14'],
-    basis: stated('Appendix', 'the file lists the other FEs; without the section there is only the leader'),
+    basis: stated(
+      'Appendix',
+      'the file lists the other FEs; without the section there is only the leader',
+      'S14',
+      'S16',
+    ),
     judge: judgeFrontends,
   },
   {
@@ -30,7 +35,12 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
     id: 'RS-11',
     title: 'after a restore there are the compute nodes of the file, without the section those of the snapshot',
     clauses: ['S15'],
-    basis: stated('Appendix', 'the file lists the compute nodes; without the section they stay those of the original'),
+    basis: stated(
+      'Appendix',
+      'the file lists the compute nodes; without the section they stay those of the original',
+      'S15',
+      'S16',
+    ),
     judge: judgeComputeNodes,
   },
   {
@@ -38,7 +48,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
     id: 'RS-12',
     title: 'after a restore the volumes of the file lie where it says, and their tables with them',
     clauses: ['S16'],
-    basis: stated('Restore the cluster', 'the storage volumes are configured anew as the file says'),
+    basis: stated('Restore the cluster', 'the storage volumes are configured anew as the file says', 'S16'),
     judge: judgeVolumes,
   },
   {

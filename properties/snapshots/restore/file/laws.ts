@@ -79,7 +79,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-1',
     title: 'a good cluster_snapshot.yaml is accepted and read as it was written, however it is laid out',
     clauses: ['S13', 'S14', 'S15', 'S16'],
-    basis: stated('Appendix', 'the template gives the sections and keys of the file'),
+    basis: stated('Appendix', 'the template gives the sections and keys of the file', 'S13-template', 'S16'),
     level: 'must',
     questions: twins,
     judge: (said, calls) => {
@@ -91,7 +91,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     'YM-2',
     'must',
     ['S13'],
-    stated('Appendix', 'the volume of the snapshot must be defined in storage_volumes'),
+    stated('Appendix', 'the volume of the snapshot must be defined in storage_volumes', 'S13'),
     'a storage volume name that storage_volumes does not define is refused',
   ),
   refusal(
@@ -105,7 +105,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-4',
     title: 'an FE is a follower unless its type says observer, and any other type is refused',
     clauses: ['S14'],
-    basis: stated('Appendix', 'the type of an FE is follower, the default, or observer'),
+    basis: stated('Appendix', 'the type of an FE is follower, the default, or observer', 'S14'),
     level: 'must',
     questions: fc.tuple(brokenFiles('YM-4'), typeless).map(([broken, typed]) => [...broken, ...typed]),
     judge: (said, calls) => {
@@ -177,7 +177,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-11',
     title: 'leaving out an optional section changes nothing about the others',
     clauses: ['S14', 'S15', 'S16'],
-    basis: stated('Appendix', 'the sections of nodes are optional'),
+    basis: stated('Appendix', 'the sections of nodes are optional', 'S14-optional'),
     level: 'must',
     questions: partialFiles,
     judge: ([said], [call]) => mustSay(said, expectedOf(call)),
