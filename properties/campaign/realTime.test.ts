@@ -4,6 +4,8 @@ import { memoryAdapter } from '../../adapters/memory.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
+import { properties } from '../catalog.ts';
+import { newJudge } from '../judging/index.ts';
 import { hasIntervened } from './realTime.ts';
 
 const hint: Command = { do: 'repairTable', table: 't1' };
@@ -30,4 +32,11 @@ test("a hint that goes during a cancellation may be the checker's doing, if it c
   const one = seenAfter(create('t1'), hint);
   expect(hasIntervened({ do: 'cancelRepair', table: 't2' }, two, { ...two, hints: [] })).toBe(true);
   expect(hasIntervened({ do: 'cancelRepair', table: 't1' }, one, { ...one, hints: [] })).toBe(false);
+});
+
+test('a property that cannot judge a command because more has happened says so', () => {
+  const judge = newJudge(properties, profiles['documented-3.4']);
+  const one = seenAfter(create('t1'), hint);
+  judge.feedBlurred({ do: 'cancelRepair', table: 't1' }, { kind: 'done' }, one, { ...one, hints: [] });
+  expect([...(judge.skipped.get('CK-7')?.keys() ?? [])]).toEqual([expect.stringContaining('more has changed')]);
 });

@@ -65,6 +65,7 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
     },
     judgeOutcome,
     judgeSeen: (step) => {
+      declineBlurred(outcomes.of(step.command.do));
       judgeEach(lenient.of(step.command.do), step);
       judgeDuties(seen, step);
     },
@@ -139,7 +140,10 @@ export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf, pr
       judgeEach(all, step);
     },
     judgeOutcome,
-    judgeSeen: (step) => judgeEach(all, step),
+    judgeSeen: (step) => {
+      declineBlurred(outcomes.of(step.command.do));
+      judgeEach(all, step);
+    },
   };
 }
 
@@ -154,6 +158,13 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
     say.skipped?.('two snapshots have one name');
     judge = start();
   };
+}
+
+/** A bug whose effect looks like the work of time hides here each time, and only this reason then points at it. */
+function declineBlurred<S>(outcomes: readonly Entry<S>[]): void {
+  for (const { property, say } of outcomes)
+    if (property.form === 'outcome' && property.allowsForTime !== true)
+      say.skipped?.('more has changed than the command explains, perhaps by itself');
 }
 
 function judgeEach<S>(entries: readonly Entry<S>[], step: S): void {
