@@ -61,7 +61,7 @@ const found = record(
     scenario,
     run: count,
   },
-  { worst: record({ scenario, run: count, harm }) },
+  { worst: record({ scenario, run: count, harm }), soundSystem: text },
 );
 const capabilities = arrayOf({ enum: allCapabilities });
 const knownDeviation = record(

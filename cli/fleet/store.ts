@@ -102,10 +102,11 @@ export class CampaignStore {
   }
 
   async #addFailure(found: Found): Promise<void> {
-    // One that a list excuses must not take the place of one that it does not.
+    // One that a list excuses, or a false alarm, must not take the place of one that counts.
     const { circumstances } = found.failure;
     const key = `${findingKey(found.failure)}${circumstances === undefined ? '' : JSON.stringify(circumstances)}`;
-    await this.#keep('findings', key, [found.run], { found: [found] });
+    const place = found.soundSystem === undefined ? key : `false alarm ${key}`;
+    await this.#keep('findings', place, [found.run], { found: [found] });
     if (found.worst === undefined) return;
     const { harm, run } = found.worst;
     await this.#keep('findings', `worst ${key}`, [-harm.lostLoads, -harm.outageMs, run], { found: [found] });

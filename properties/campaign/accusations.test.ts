@@ -1,11 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
 import { profiles } from '../../model/profile.ts';
 import { convention, type Property, type Say, type Step, stated } from '../judging/index.ts';
 import { runCampaign } from './campaign.ts';
-import type { CampaignOptions, CampaignResult } from './types.ts';
+import type { CampaignOptions, CampaignResult, Counterexample } from './types.ts';
 
 const profile = profiles['documented-3.4'];
 const aSentence = stated('Overview', 'a sentence');
@@ -59,6 +59,47 @@ test('shrinking does not slide from a true finding into a false alarm of the sam
     ({ outcome, index }) => outcome.kind === 'refused' && (outcome.message === '' || index === 0),
   );
   const { verdict, counterexamples } = await judged(silent, property(sloppy, { basis: aSentence }));
+  expect(verdict).toBe('violates');
+  expect(counterexamples[0]?.evidence).toMatchObject({ trace: [{ outcome: { kind: 'done' } }, {}] });
+});
+
+/** The reference, but with something of its own in the message of each refusal. */
+function shouting(behaviour = profile): SyncAdapter {
+  return memoryAdapter(behaviour, { rules: withFault({ reasonTold: (message) => `${message}!` }) }, 'shouting');
+}
+
+const isShouted = ({ outcome }: Step): boolean => outcome.kind === 'refused' && outcome.message.endsWith('!');
+const hasSixteenSlots = ({ after }: Step): boolean => after.slots.some(({ TotalSlots }) => TotalSlots === 16);
+
+describe.each<[string, (step: Step) => boolean]>([
+  ['the reference', () => true],
+  ['a variant', hasSixteenSlots],
+])('false alarms that %s shows hide no true finding of their kind', (_, isAlike) => {
+  const sloppy = property(
+    objectingTo((step) => isShouted(step) || (isAlike(step) && step.before.backends.length <= 4)),
+    { basis: aSentence },
+  );
+  const roomy = { ...profile, slotsPerPath: 16 };
+  const drawing = { runs: 12, shrinkExecutions: 30 };
+
+  test('which comes later, and of which alone a listener hears', { tags: 'long' }, async () => {
+    const sound = await judged({ ...memoryAdapter(roomy), isSound: false }, sloppy, drawing);
+    expect([sound.verdict, sound.setAside?.[0]?.foundRun]).toEqual(['unknown', 1]);
+    const heard = new Set<number>();
+    const onCounterexample = ({ foundRun }: Counterexample): void => void heard.add(foundRun);
+    const { verdict, counterexamples } = await judged(shouting(roomy), sloppy, { ...drawing, onCounterexample });
+    expect(verdict).toBe('violates');
+    expect(counterexamples[0]?.foundRun).toBeGreaterThan(1);
+    expect([...heard]).toEqual([counterexamples[0]?.foundRun]);
+  });
+});
+
+test('shrinking that has slid into a false alarm which only a variant shows is done again', { tags: 'long' }, async () => {
+  const sloppy = objectingTo(
+    (step) => isShouted(step) || (hasSixteenSlots(step) && step.outcome.kind === 'refused' && step.index === 0),
+  );
+  const target = shouting({ ...profile, slotsPerPath: 16 });
+  const { verdict, counterexamples } = await judged(target, property(sloppy, { basis: aSentence }));
   expect(verdict).toBe('violates');
   expect(counterexamples[0]?.evidence).toMatchObject({ trace: [{ outcome: { kind: 'done' } }, {}] });
 });

@@ -1,11 +1,13 @@
-import { lawNames, type SyncAdapter } from '../../adapters/adapter.ts';
+import { type Adapter, lawNames, type SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { basisOf, essenceOf, isRelease, newJudge, type Property } from '../judging/index.ts';
 import { runSync } from './execute.ts';
-import type { CampaignOptions, Counterexample, Finding } from './types.ts';
+import { findingKey } from './tally.ts';
+import type { CampaignOptions, Counterexample, Finding, Found } from './types.ts';
+import { unshrunk } from './unshrunk.ts';
 
 type Checking = Pick<CampaignOptions, 'adapter' | 'profile' | 'properties'>;
 type Evidence = Counterexample['evidence'];
@@ -17,20 +19,43 @@ const DECISIONS = 16;
 /**
  * Tries an accusation on sound systems before it is made: on the reference with other free decisions, and on its variants. If one of
  * them fails alike, the kit is at fault, and the counterexample names that system.
- *
- * @param isQuick whether to ask the reference alone, because the scenario is long and a shorter one will be checked.
  */
-export function checked(options: Checking, counterexample: Counterexample, isQuick = false): Counterexample {
-  const property = accuserOf(options, counterexample);
-  if (property === undefined) return counterexample;
+export function checked(options: Checking, counterexample: Counterexample): Counterexample {
+  const soundSystem = soundSystemFailing(options, counterexample, counterexample.evidence);
+  return soundSystem === undefined ? counterexample : { ...counterexample, soundSystem };
+}
+
+/** For each target, the earliest run in which a finding has stood the check. The jobs of a thread share it. */
+const earliestUpheld = new WeakMap<Adapter, Map<string, number>>();
+
+/**
+ * Checks a failure as soon as it is met, so that a false alarm does not take the place of a true finding of its kind. One that comes
+ * after a true finding is never reported, and needs no check.
+ */
+export function checkedAsMet(options: CampaignOptions, found: Found): Found {
+  const upheld = earliestUpheld.get(options.adapter) ?? new Map<string, number>();
+  const key = `${options.seed} ${findingKey(found.failure)}`;
+  if ((upheld.get(key) ?? Number.POSITIVE_INFINITY) < found.run) return found;
+  const { soundSystem } = checked(options, unshrunk(found, options.properties));
+  if (soundSystem !== undefined) return { ...found, soundSystem };
+  earliestUpheld.set(options.adapter, upheld.set(key, found.run));
+  return found;
+}
+
+/** Whether any sound system fails in this way, too. */
+export function failsOnSoundSystem(options: Checking, finding: Finding, scenario: Scenario): boolean {
+  return soundSystemFailing(options, finding, { form: 'scenario', scenario, trace: [] }) !== undefined;
+}
+
+function soundSystemFailing(options: Checking, finding: Finding, evidence: Evidence): string | undefined {
+  const property = accuserOf(options, finding);
+  if (property === undefined) return undefined;
   const { profile } = options;
-  const { evidence, kind } = counterexample;
+  const { kind } = finding;
   const fails = (adapter: SyncAdapter, tried: Evidence): boolean => failsAlike(adapter, profile, property, kind, tried);
   const reference = memoryAdapter(profile);
-  if (withOtherChoices(evidence).some((tried) => fails(reference, tried)))
-    return { ...counterexample, soundSystem: reference.target };
-  const variant = (isQuick ? [] : variantsFor(profile, property, kind)).find((adapter) => fails(adapter, evidence));
-  return variant === undefined ? counterexample : { ...counterexample, soundSystem: variant.target };
+  if (withOtherChoices(evidence).some((tried) => fails(reference, tried))) return reference.target;
+  return variantsFor(profile, property, kind).find((adapter) => fails(adapter, evidence))?.target;
 }
 
 /** Whether the reference fails in this way, too, so that shrinking must not go there. */

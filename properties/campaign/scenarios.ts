@@ -8,7 +8,7 @@ import { type Answered, harmOf, notingIn } from './harm.ts';
 import { isNote } from './notes.ts';
 import type { Follow } from './plan/progress.ts';
 import type { Gathered } from './result.ts';
-import { isNew, keep } from './shrinkFindings.ts';
+import { asChecked, isNew, keep } from './shrinkFindings.ts';
 import { addExercised, addFound, addSkipped, findingKey } from './tally.ts';
 import type { EndMs } from './timeLimit.ts';
 import type { CampaignOptions, Found } from './types.ts';
@@ -92,7 +92,7 @@ function gather(underway: Underway, scenario: Scenario, run: number, judge: Judg
   const harm = isComparable ? harmOf(scenario, steps) : undefined;
   const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
   for (const failure of judge.failures) {
-    const found = { failure, scenario, run, ...worst };
+    const found = asChecked(options, { failure, scenario, run, ...worst });
     keep(options, gathered, found);
     addFound(gathered, found);
   }

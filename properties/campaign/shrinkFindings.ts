@@ -1,6 +1,6 @@
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
-import { checked, failsOnReference } from './accusations.ts';
+import { checked, checkedAsMet, failsOnReference, failsOnSoundSystem } from './accusations.ts';
 import { campaignDefaults } from './defaults.ts';
 import { interruption } from './execute.ts';
 import { inLanes } from './lanes.ts';
@@ -25,9 +25,14 @@ export function keep(options: CampaignOptions, gathered: Gathered, found: Found)
   options.onCounterexample?.(unshrunk(found, options.properties));
 }
 
-/** Whether a failure is no note, and not on the list of what is known of the target; the others are not tried again. */
-export function isNew(options: CampaignOptions, { failure }: Found): boolean {
-  if (isNote(options, failure)) return false;
+/** A failure that was met just now, with the sound system that fails alike, if it would count against the target. */
+export function asChecked(options: CampaignOptions, found: Found): Found {
+  return isNew(options, found) ? checkedAsMet(options, found) : found;
+}
+
+/** Whether a failure is no note, no false alarm, and not on the list of what is known of the target; the others are not tried again. */
+export function isNew(options: CampaignOptions, { failure, soundSystem }: Found): boolean {
+  if (soundSystem !== undefined || isNote(options, failure)) return false;
   if (failure.circumstances !== undefined) return failure.isKnown !== true;
   return options.isKnown?.(failure.property, failure.kind) !== true;
 }
@@ -87,7 +92,8 @@ async function shrinkOne(
   const isTried = isNew(options, found);
   const counts = { done, of: all.length, commands: gathered.commands, failures: all.length };
   options.onProgress?.({ phase: 'shrinking', ...counts, ...(isTried ? { finding: { property, kind } } : {}) });
-  if (isNote(options, found.failure)) return { counterexamples: [unshrunk(found, judged)], found: [] };
+  if (found.soundSystem !== undefined || isNote(options, found.failure))
+    return { counterexamples: [unshrunk(found, judged)], found: [] };
   if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
   const waiting = all.slice(done).filter((other) => isNew(options, other));
   const untilMs = fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
@@ -122,7 +128,10 @@ function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interru
   return adapter.mode === 'async' && isUsual ? wireShrinkExecutions : shrinkExecutions;
 }
 
-/** The counterexample of a failure. Sound systems are asked before it is shrunk, and after. */
+/**
+ * The counterexample of a failure. While it is shrunk only the reference is asked, which is quick. If that has led from a true finding
+ * to a false alarm, it is shrunk once more, and every sound system is asked.
+ */
 export async function shrunk(
   options: CampaignOptions,
   judged: readonly Property[],
@@ -131,10 +140,21 @@ export async function shrunk(
   endMs: EndMs,
 ): Promise<Counterexample> {
   const met = unshrunk(found, judged);
-  const first = checked(options, met, true);
-  if (first.soundSystem !== undefined) return first;
-  const shortest = await shortestOf(options, judged, gathered, found, endMs);
-  return isOver(endMs) && shortest.shrinkExecutions === 0 ? shortest : checked(options, shortest);
+  if (met.soundSystem !== undefined) return met;
+  const guardedBy = (failsAlike: typeof failsOnReference): Promise<Counterexample> =>
+    shortestOf(options, judged, gathered, found, endMs, (candidate) => failsAlike(options, found.failure, candidate));
+  const shortest = await guardedBy(failsOnReference);
+  if (isOver(endMs) && shortest.shrinkExecutions === 0) return shortest;
+  if (checked(options, shortest).soundSystem === undefined) return withTrueWorst(options, shortest);
+  // The case of an earlier campaign, or of a stored part, may not have been checked yet.
+  const first = checked(options, met);
+  return first.soundSystem === undefined ? withTrueWorst(options, await guardedBy(failsOnSoundSystem)) : first;
+}
+
+/** The most harmful run of a kind may be a false alarm although the first is none. */
+function withTrueWorst(options: CampaignOptions, counterexample: Counterexample): Counterexample {
+  const { worst, ...rest } = counterexample;
+  return worst !== undefined && failsOnSoundSystem(options, counterexample, worst.scenario) ? rest : counterexample;
 }
 
 /** A target that breaks the conversation while a failure is shrunk leaves the best that was known of it. */
@@ -144,6 +164,7 @@ async function shortestOf(
   gathered: Gathered,
   found: Found,
   endMs: EndMs,
+  isFalseAlarm: (candidate: Scenario) => boolean,
 ): Promise<Counterexample> {
   const { adapter, profile, reference, known } = options;
   const executions = executionsFor(options, gathered);
@@ -155,9 +176,10 @@ async function shortestOf(
     if (adapter.mode === 'async') options.onCounterexample?.(best);
   };
   // Other failures that a candidate shows are kept, and shrunk later.
-  const onOther = (other: Found): void => keep(options, gathered, other);
+  const onOther = (other: Found): void => {
+    if (isNews(gathered, other)) keep(options, gathered, asChecked(options, other));
+  };
   const likely = reference === undefined ? {} : { reference };
-  const isFalseAlarm = (candidate: Scenario): boolean => failsOnReference(options, found.failure, candidate);
   const minimizing = {
     ownCommands: options.ownCommands,
     adapter,

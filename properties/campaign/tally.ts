@@ -37,25 +37,31 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const found of tally.found) addFound(gathered, found);
 }
 
-/**
- * Of two failures of one kind, that of the earlier run stays, with the worse harm, whichever is added first. One that no known
- * deviation excuses stays in any case.
- */
+/** How little a failure tells: most if it counts against the target, less as a false alarm, least if a known deviation excuses it. */
+function rankOf({ failure, soundSystem }: Found): number {
+  if (failure.isKnown === true) return 2;
+  return soundSystem === undefined ? 0 : 1;
+}
+
+/** Of two failures of one kind the one stays that tells more, or else that of the earlier run, whichever is added first. It gets the worse harm. */
 export function addFound(gathered: Gathered, found: Found): void {
   const key = findingKey(found.failure);
   const known = gathered.found.get(key) ?? found;
-  const isAlike = found.failure.isKnown === known.failure.isKnown;
-  const [kept, other] = (isAlike ? found.run < known.run : known.failure.isKnown) ? [found, known] : [known, found];
-  const { scenario, run } = kept;
-  const failure = joined(kept.failure, other.failure);
-  const worst = isAlike ? worseOf(known.worst, found.worst) : kept.worst;
-  gathered.found.set(key, worst === undefined ? { failure, scenario, run } : { failure, scenario, run, worst });
+  const isBetter = (rankOf(found) - rankOf(known) || found.run - known.run) < 0;
+  const [kept, other] = isBetter ? [found, known] : [known, found];
+  const { scenario, run, soundSystem } = kept;
+  const worst = found.failure.isKnown === known.failure.isKnown ? worseOf(known.worst, found.worst) : kept.worst;
+  gathered.found.set(key, {
+    ...{ failure: joined(kept.failure, other.failure), scenario, run },
+    ...(worst === undefined ? {} : { worst }),
+    ...(soundSystem === undefined ? {} : { soundSystem }),
+  });
 }
 
-/** Whether a failure tells more than what is kept of its kind: nothing is, or only what a known deviation excuses. */
-export function isNews({ found }: Gathered, { failure }: Found): boolean {
-  const kept = found.get(findingKey(failure));
-  return kept === undefined || (kept.failure.isKnown === true && failure.isKnown !== true);
+/** Whether a failure tells more than what is kept of its kind. */
+export function isNews(gathered: Gathered, found: Found): boolean {
+  const kept = gathered.found.get(findingKey(found.failure));
+  return kept === undefined || rankOf(found) < rankOf(kept);
 }
 
 /** Notes that a property had something to judge so many more times. */

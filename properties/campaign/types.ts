@@ -219,6 +219,8 @@ export interface Found {
   readonly run: number;
   /** Of all runs with this failure, the one that did the most harm; absent while none did any. */
   readonly worst?: Harmful;
+  /** The sound system that fails alike in this scenario. */
+  readonly soundSystem?: string;
 }
 
 /** A run in which clients suffered. */

@@ -3,7 +3,10 @@ import { cutAfter } from './shrinker/scenarios.ts';
 import type { Counterexample, Found } from './types.ts';
 
 /** A failure as it was met, before it is shrunk. Its steps end at the violation. */
-export function unshrunk({ failure, scenario, run }: Found, properties: readonly Property[]): Counterexample {
+export function unshrunk(
+  { failure, scenario, run, soundSystem }: Found,
+  properties: readonly Property[],
+): Counterexample {
   return {
     property: failure.property,
     clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
@@ -13,6 +16,7 @@ export function unshrunk({ failure, scenario, run }: Found, properties: readonly
     foundCommands: scenario.commands.length,
     foundRun: run,
     shrinkExecutions: 0,
+    ...(soundSystem === undefined ? {} : { soundSystem }),
     ...(failure.circumstances === undefined ? {} : { circumstances: failure.circumstances }),
   };
 }
