@@ -10,7 +10,7 @@ import type { Follow } from './plan/progress.ts';
 import type { Gathered } from './result.ts';
 import { asChecked, isNew, keep } from './shrinkFindings.ts';
 import { addExercised, addFound, addSkipped, findingKey } from './tally.ts';
-import type { EndMs } from './timeLimit.ts';
+import { type EndMs, isOver } from './timeLimit.ts';
 import type { CampaignOptions, Found } from './types.ts';
 
 /** So much of a limited time is kept for running failures again and shortening them, once there are any; but not hours of a night. */
@@ -92,7 +92,8 @@ function gather(underway: Underway, scenario: Scenario, run: number, judge: Judg
   const harm = isComparable ? harmOf(scenario, steps) : undefined;
   const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
   for (const failure of judge.failures) {
-    const found = asChecked(options, { failure, scenario, run, ...worst });
+    const met = { failure, scenario, run, ...worst };
+    const found = isOver(scenariosEnd(underway)) ? met : asChecked(options, met);
     keep(options, gathered, found);
     addFound(gathered, found);
   }
