@@ -94,7 +94,9 @@ describe.each<[string, (step: Step) => boolean]>([
   });
 });
 
-test('shrinking that has slid into a false alarm which only a variant shows is done again', { tags: 'long' }, async () => {
+test('shrinking that has slid into a false alarm which only a variant shows is done again', {
+  tags: 'long',
+}, async () => {
   const sloppy = objectingTo(
     (step) => isShouted(step) || (hasSixteenSlots(step) && step.outcome.kind === 'refused' && step.index === 0),
   );

@@ -21,9 +21,13 @@ function judgeRows({ conditions, result, isCopied }: Answer, rows: readonly Show
   for (const condition of conditions) {
     const wanted = condition.column.toLowerCase();
     const column = result.columns.find((name) => name.toLowerCase() === wanted);
-    if (column === undefined) continue;
+    if (column === undefined) {
+      say.skipped?.('a column was left out');
+      continue;
+    }
     const legible = rows.filter((row) => !isCopied || isLegible(row.cell(column), condition));
     if (legible.length > 0 || !isCopied) say.exercised();
+    if (legible.length < rows.length) say.skipped?.('a cell is not legible');
     const stray = legible.find((row) => !isFulfilled(condition, row.cell(column)));
     if (stray !== undefined)
       say.violated(kind, `WHERE ${textOfCondition(condition)} shows a row whose ${column} is ${stray.cell(column)}`);

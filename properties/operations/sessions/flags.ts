@@ -4,7 +4,8 @@ import { eachAnswer, hasColumns, type SessionCheck } from './answer.ts';
 /** Whether a replica is shown as OK in the same row that tells why it is not (R17). */
 export const flagChecks: readonly SessionCheck[] = [
   eachAnswer('SQL-5', 'replicaStatus', (answer, rows, say) => {
-    if (!hasColumns(answer, 'IsBad') && !hasColumns(answer, 'LastFailedVersion')) return;
+    if (!hasColumns(answer, 'IsBad') && !hasColumns(answer, 'LastFailedVersion'))
+      return void say.skipped?.('a column was left out');
     for (const row of rows) {
       if (row.cell('Status') !== 'OK') continue;
       say.exercised();

@@ -71,11 +71,17 @@ function judgeSlots(answer: Answer, looks: readonly Clones[], suspects: Readonly
   const unexplained = new Set<string>();
   for (const row of shownRows(answer.result)) {
     const [free, total] = [wholeNumber(row.cell('AvailSlots')), wholeNumber(row.cell('TotalSlots'))];
-    if (free === undefined || total === undefined) continue;
+    if (free === undefined || total === undefined) {
+      say.skipped?.('a cell is not legible');
+      continue;
+    }
     say.exercised();
     const path = pathOf(row, 'BeId', 'PathHash');
     if (free > total) say.violated('slots do not add up', `${path ?? 'a path'}: ${total} slots, but ${free} free`);
-    if (path === undefined || looks.length === 0) continue;
+    if (path === undefined || looks.length === 0) {
+      say.skipped?.('the clones on the path are not known');
+      continue;
+    }
     const clones = Math.max(...looks.map((look) => look.get(path) ?? 0));
     const excess = total - free - clones;
     if (excess <= 0) continue;

@@ -8,7 +8,7 @@ import { type Answer, eachAnswer, hasAllRows, hasColumns, isElided, type Session
 export const sumChecks: readonly SessionCheck[] = [
   eachAnswer('SQL-7', 'distribution', judgeShares),
   eachAnswer('SQL-8', 'distribution', (answer, rows, say) => {
-    if (!hasColumns(answer, 'Graph')) return;
+    if (!hasColumns(answer, 'Graph')) return void say.skipped?.('a column was left out');
     judgeGraph(
       say,
       rows.filter((row) => !Number.isNaN(replicasIn(row)) && !(answer.isCopied && isElided(row.cell('Graph')))),
@@ -25,7 +25,8 @@ function judgeShares(answer: Answer, all: readonly Shown[], say: Say): void {
   const counted = all.filter((row) => replicasIn(row) >= 0);
   const rows = answer.isCopied ? counted.filter((row) => !Number.isNaN(percentIn(row.cell('Percent')))) : counted;
   const seen = sumOf(counted.map(replicasIn));
-  if (rows.length === 0) return;
+  if (all.length === 0) return;
+  if (rows.length === 0) return void say.skipped?.('a cell is not legible');
   say.exercised();
   if (hasAllRows(answer) && counted.length === all.length)
     for (const row of rows) judgeShare(say, row, replicasIn(row), seen);
@@ -68,7 +69,7 @@ function hasEveryDatabase(answer: Answer, rows: readonly Shown[], total: Shown |
 }
 
 function judgePart(say: Say, column: string, total: Shown, databases: readonly Shown[]): void {
-  if (databases.length === 0) return;
+  if (databases.length === 0) return void say.skipped?.('a cell is not legible');
   say.exercised();
   const sum = sumOf(databases.map((row) => Number(row.cell(column))));
   if (sum > Number(total.cell(column)))
