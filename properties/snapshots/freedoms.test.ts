@@ -126,6 +126,12 @@ describe('what is still demanded beside these freedoms', () => {
       restored({}, '1:FINISHED'),
     ),
     pair(
+      'SJ-6: error of a job that was over',
+      finished,
+      act({ do: 'changeLeader' }, '', { jobs: [{ ...jobRow(1, 'FINISHED'), ERROR_MESSAGE: 'interrupted' }] }),
+      wait(100, '1:FINISHED 2:ERROR'),
+    ),
+    pair(
       'SJ-12: cycle too short',
       on,
       wait(210, '', { jobs: [jobRow(1, 'DELETED'), startedAt(2, 150, 'DELETED'), startedAt(3, 200, 'FINISHED')] }),

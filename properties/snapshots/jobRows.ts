@@ -13,7 +13,15 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { followerBoundMs, isPoisoned, isSeenThroughout, leaderAnswers, mayBeStuck } from './conditions.ts';
+import {
+  followerBoundMs,
+  isPoisoned,
+  isSeen,
+  isSeenThroughout,
+  isStoreSound,
+  leaderAnswers,
+  mayBeStuck,
+} from './conditions.ts';
 import { isUnsettled, poisoned, unsteadyClock } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -94,18 +102,8 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     },
     occasions: ['failStore', 'breakStore', 'crashFrontend', 'changeLeader'],
     form: 'always',
-    judge: ({ after }, say) => {
-      if (!after.isUp) return;
-      for (const row of after.jobs) {
-        if (row.STATE === 'ERROR') say.exercised();
-        if (row.STATE === 'ERROR' && isEmpty(row))
-          say.violated('failed without a reason', `${Jobs.describe(row)} is ERROR`);
-        else if (row.STATE !== 'ERROR' && !isEmpty(row))
-          say.violated(
-            'reason without a failure',
-            `${Jobs.describe(row)} is ${row.STATE}, but says: ${row.ERROR_MESSAGE}`,
-          );
-      }
+    judge: (step, say) => {
+      if (step.after.isUp) for (const row of step.after.jobs) judgeMessage(step, say, row);
     },
   },
 ];
@@ -221,6 +219,24 @@ function judgeTimes(step: SharedDataStep, say: Say): void {
     else if (finished > after.clockMs)
       say.violated('finished in the future', `${Jobs.describe(row)} finished in the future`);
   }
+}
+
+function judgeMessage(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow): void {
+  if (row.STATE === 'ERROR') {
+    say.exercised();
+    if (isEmpty(row)) say.violated('failed without a reason', `${Jobs.describe(row)} is ERROR`);
+  } else if (!isEmpty(row)) {
+    const told = `${Jobs.describe(row)} is ${row.STATE}, but says: ${row.ERROR_MESSAGE}`;
+    say.violated('reason without a failure', told);
+    if (hadNothingToDo(step, row)) say.violated('error of a job that was over', told);
+  }
+}
+
+/** A job may tell of a request that it had to repeat, or of a deletion that failed. One that only rests meets no error. */
+function hadNothingToDo(step: SharedDataStep, { JOB_ID, STATE }: ClusterSnapshotJobRow): boolean {
+  const was = isSeen(step) ? Jobs.withId(step.before, JOB_ID) : undefined;
+  const rests = STATE === 'DELETED' || (STATE === 'FINISHED' && isStoreSound(step));
+  return rests && was?.STATE === STATE && isEmpty(was);
 }
 
 function isEmpty({ ERROR_MESSAGE: message }: ClusterSnapshotJobRow): boolean {
