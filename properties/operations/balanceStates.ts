@@ -23,10 +23,10 @@ const types = [
   'intra-node tablet distribution',
 ];
 
-/** The documents give no threshold. Nobody calls disks balanced whose used shares are further apart than this (interpretation 31). */
+/** The documents give no threshold. Used shares that are further apart are not balanced, unless the profile's thresholds say so (interpretation 31). */
 const WIDEST_GAP = 0.5;
 /** The example of the documents calls two more tablets an imbalance. */
-const UNEVEN_TABLETS = 2;
+const WIDEST_TABLET_GAP = 1;
 /** A used share may be rounded to whole percent. */
 const SHARE_ERROR = 0.01;
 
@@ -136,13 +136,13 @@ function judgeDisks(step: Step, say: Say): void {
     const isOfBackends = row.cell('StorageMedium') === summary[0]?.cell('StorageMedium');
     if (claim !== undefined && isOfBackends && !mayBeOfTwoMoments(say, step))
       judgeTruth(say, `the use of ${row.cell('StorageMedium')}`, claim, shares, {
-        gap: WIDEST_GAP,
+        gap: Math.max(WIDEST_GAP, step.profile.diskSafeThreshold, step.profile.loadScoreThreshold),
         error: SHARE_ERROR,
       });
   }
 }
 
-/** @param amounts what each backend has, by its id. */
+/** `amounts`: what each backend has, by its id. `gap`: the widest one that may still be called balanced. */
 function judgeTruth(
   say: Say,
   what: string,
@@ -151,7 +151,7 @@ function judgeTruth(
   { gap, error }: { readonly gap: number; readonly error: number },
 ): void {
   const [most, least] = [Math.max(...amounts.values()), Math.min(...amounts.values())];
-  if (isBalanced && most - least >= gap)
+  if (isBalanced && most - least > gap + error)
     say.violated(
       'imbalance not shown',
       `${what} ranges from ${least} to ${most} on the backends, but is called balanced`,
@@ -194,7 +194,7 @@ function watchTablets(): Watcher {
         claim,
         countsOf(after, command),
         {
-          gap: UNEVEN_TABLETS,
+          gap: WIDEST_TABLET_GAP,
           error: 0,
         },
       );
