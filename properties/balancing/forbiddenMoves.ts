@@ -32,7 +32,7 @@ export const moveProperties: readonly Property[] = [
     of: 'tasks',
     judge: (step, say) => {
       for (const task of Tasks.startedIn(step))
-        if (task.Type === 'REPAIR' && Tasks.addsReplica(task)) judgeMedium(step, say, task);
+        if (task.Type === 'REPAIR' && makesNewReplica(step, task)) judgeMedium(step, say, task);
     },
   },
   {
@@ -50,6 +50,18 @@ export const moveProperties: readonly Property[] = [
     },
   },
 ];
+
+/** The status alone does not tell: a backend that is emptied may be relieved by a lagging replica that catches up where it lies. */
+function makesNewReplica({ before, after }: Step, task: TaskRow): boolean {
+  const { TabletId, DestBe } = task;
+  if (!Tasks.addsReplica(task)) return false;
+  const [was, is] = [before, after].map((seen) => Tablets.rowOn(Cluster.tabletWithId(seen, TabletId), DestBe));
+  const wasJustMade = Tasks.endedFor(after, TabletId).some(
+    (other) => Tasks.isFinishedClone(other) && other.DestBe === DestBe,
+  );
+  const wasThere = was !== undefined && was.ReplicaId === is?.ReplicaId;
+  return is?.State === 'CLONE' || !(wasThere || wasJustMade);
+}
 
 function judgeMedium(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);

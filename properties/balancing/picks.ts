@@ -105,27 +105,35 @@ const movedTwice = memoizedLatest((open: readonly TaskRow[]): TaskRow | undefine
 
 /** Why the tablet cannot have been healthy at any moment of the step, or undefined. */
 function ailment(step: Step, before: TabletView, after: TabletView): string | undefined {
-  const ailing = before.replicas.find((row) => isAiling(step, step.before, row) && lasts(step, after, row));
+  const ailing = before.replicas.find((row) => isAilingThroughout(step, after, row));
   if (ailing !== undefined) return `its replica ${ailing.ReplicaId} is ${ailing.State}/${ailing.Status} all the while`;
-  const sound = new Set(
-    [...before.replicas, ...after.replicas].filter(({ Status }) => Status === 'OK').map((row) => row.ReplicaId),
-  );
+  const mayHaveBeenSound = ({ ReplicaId, BackendId, Status }: ReplicaStatusRow): boolean =>
+    Status === 'OK' ||
+    (Tablets.rowWithId(after, ReplicaId)?.Status ?? Status) !== Status ||
+    Tasks.endedFor(step.after, after.tabletId).some(
+      (task) => Tasks.isFinishedRepair(task) && task.DestBe === BackendId,
+    );
+  const sound = new Set([...before.replicas, ...after.replicas].filter(mayHaveBeenSound).map((row) => row.ReplicaId));
   const isCounted = step.profile.backendDownToleranceMs === 0 && isShort(step);
   if (!isCounted || sound.size >= after.replicationNum) return undefined;
   return `it has ${sound.size} of ${after.replicationNum} sound replicas`;
 }
 
-function lasts(step: Step, after: TabletView, row: ReplicaStatusRow): boolean {
+/** Between one ailment and another a replica may have been sound, so the same one must show at both looks. */
+function isAilingThroughout(step: Step, after: TabletView, row: ReplicaStatusRow): boolean {
   const now = Tablets.rowWithId(after, row.ReplicaId);
-  return now !== undefined && isAiling(step, step.after, now);
+  const later = now === undefined ? [] : ailmentsOf(step, step.after, now);
+  return ailmentsOf(step, step.before, row).some((has, nth) => has && later[nth] === true);
 }
 
-/** Within its tolerance a release takes a silent backend for alive. */
-function isAiling({ profile }: Step, observation: Observation, row: ReplicaStatusRow): boolean {
-  const backend = Cluster.backendWithId(observation, row.BackendId);
-  if (Tablets.isBad(row) || backend === undefined || backend.decommissioned || row.Status === 'VERSION_ERROR')
-    return true;
-  return row.Status === 'DEAD' && profile.backendDownToleranceMs === 0;
+/** Whether the replica is bad, leaving, behind, dead. Within its tolerance a release takes a silent backend for alive. */
+function ailmentsOf({ profile }: Step, observation: Observation, row: ReplicaStatusRow): readonly boolean[] {
+  return [
+    Tablets.isBad(row),
+    Cluster.backendWithId(observation, row.BackendId)?.decommissioned !== false,
+    row.Status === 'VERSION_ERROR',
+    row.Status === 'DEAD' && profile.backendDownToleranceMs === 0,
+  ];
 }
 
 function judgeSpread(step: Step, say: Say): void {

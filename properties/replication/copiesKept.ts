@@ -76,20 +76,20 @@ function mayForceOut(step: Step, before: TabletView, after: TabletView): boolean
 }
 
 /**
- * A repair may remove what it has made redundant before it is marked as finished. One for a missing replica makes none redundant that
- * was there and only needed to catch up.
+ * A repair may remove what it has made redundant before it is marked as finished. One for a missing replica does so only if some replica
+ * was lost when it began, which may have come back since. It makes none redundant that was there and only needed to catch up.
  */
-function clonesThatReplace(step: Step, before: TabletView, removed: readonly ReplicaStatusRow[]): number {
-  const wasMissing =
-    removed.some((row) => holdsNothing(step, before, row)) ||
-    before.replicas.some((row) => Faults.mayLackMerged(step, before, row));
+function clonesThatReplace(step: Step, before: TabletView): number {
+  const wasMissing = before.replicas.some(
+    (row) => holdsNothing(step, before, row) || Faults.mayLackMerged(step, before, row),
+  );
   return countOf(
     Tasks.endedFor(step.after, before.tabletId),
     (task) =>
       task.Type === 'REPAIR' &&
       task.State === 'FINISHED' &&
       !Tasks.removesReplica(task) &&
-      (wasMissing || task.Status !== 'REPLICA_MISSING'),
+      (wasMissing || task.Status !== 'REPLICA_MISSING' || Tasks.isOpenIn(step.before, task)),
   );
 }
 
@@ -101,7 +101,7 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
   const removed = before.replicas.filter((row) => row.State !== 'CLONE' && !Tablets.has(after, row.ReplicaId));
   if (removals.length === 0 && removed.length === 0) return;
   say.exercised();
-  if (removed.length > removals.length + clonesThatReplace(step, before, removed)) {
+  if (removed.length > removals.length + clonesThatReplace(step, before)) {
     say.violated(
       'removed without a task',
       `${removed.length} replicas of ${Tablets.describe(after)} are gone, but ${removals.length} tasks removed one`,
