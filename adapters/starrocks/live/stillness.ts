@@ -1,4 +1,4 @@
-import type { ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
+import type { BackendRow, ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
 import { sameElements } from '../../observing/same.ts';
 import type { SqlLook } from '../views/look.ts';
 
@@ -37,13 +37,22 @@ function hasSame(left: SqlLook, right: SqlLook, part: (look: SqlLook) => readonl
   return JSON.stringify(part(left)) === JSON.stringify(part(right));
 }
 
+type Work = Pick<SqlLook, 'pending' | 'running' | 'scheduled' | 'hints'>;
+
+/** What of a look tells whether the cluster is at rest. */
+interface Resting extends Work, Pick<SqlLook, 'tables'> {
+  readonly backends: readonly Pick<BackendRow, 'BackendId' | 'Alive'>[];
+}
+
 /**
  * Whether nothing will change any more by itself: every backend is seen as it is, every tablet is healthy, no load waits
  * to become visible, no task and no repair hint is under way.
  * @param isRunning whether the process of a backend runs, by its id
  */
-export function isAtRest(look: SqlLook, isRunning: (backendId: string) => boolean): boolean {
+export function isAtRest(look: Resting, isRunning: (backendId: string) => boolean): boolean {
   const { backends, tables } = look;
+  // The status of a replica is under test as well, and may hide that its backend is dead.
+  const living = new Set(backends.filter(({ Alive }) => Alive).map(({ BackendId }) => BackendId));
   return (
     isIdle(look) &&
     backends.every(({ BackendId, Alive }) => Alive === isRunning(BackendId)) &&
@@ -55,7 +64,7 @@ export function isAtRest(look: SqlLook, isRunning: (backendId: string) => boolea
             ({ replicas, missing }) =>
               missing === 0 &&
               replicas.length === replicationNum &&
-              replicas.every((replica) => isSound(replica, visibleVersion)),
+              replicas.every((replica) => living.has(replica.BackendId) && isSound(replica, visibleVersion)),
           ),
         ),
     )
@@ -89,7 +98,7 @@ export function looseEnds({ pending, running, scheduled, slots }: SqlLook): read
 }
 
 /** Whether the scheduler has no task and no hint. */
-export function isIdle({ pending, running, scheduled, hints }: SqlLook): boolean {
+export function isIdle({ pending, running, scheduled, hints }: Work): boolean {
   return pending.length + running.length + scheduled.length + hints.length === 0;
 }
 
