@@ -19,6 +19,7 @@ import {
   wait,
 } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
+import { viewsWhile } from './statements.ts';
 
 const clone = about('incremental or full clone');
 const reads = about('reads during a repair');
@@ -26,7 +27,8 @@ const views = about('counts of the views');
 
 const query = (name: string): Command => ({ do: 'query', table: name });
 
-function lags(seen: Observation): boolean {
+/** Whether a look shows a replica that has missed a load. */
+export function lags(seen: Observation): boolean {
   return someTablet(seen, ({ replicas }) => replicas.some(({ Status }) => Status === 'VERSION_ERROR'));
 }
 
@@ -55,12 +57,7 @@ export function laggingReplicas(cast: Cast): Script {
   const { one, all, profile } = cast;
   const asked: Script = [
     expecting(reads('a query while replicas lag', 'DU-1', lags), query('t1')),
-    expecting(views('unhealthy tablets while replicas lag', ['SQL-9', 'SQL-10'], lags), { do: 'showStatistic' }),
-    expecting(
-      views('a filter by status while replicas lag', 'SQL-3', lags),
-      { do: 'showReplicaStatus', table: 't1', status: { operator: '!=', value: 'OK' } },
-      { do: 'showReplicaStatus', table: 't1', status: { operator: '=', value: 'VERSION_ERROR' } },
-    ),
+    ...viewsWhile('replicas lag', 'VERSION_ERROR', lags),
   ];
   const repaired = clone('a replica that has missed one load is repaired in place', 'CL-13');
   return [

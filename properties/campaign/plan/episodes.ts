@@ -9,7 +9,7 @@ import { unevenTable } from './moves.ts';
 import { stalledPublication, twoLaggingReplicas } from './publication.ts';
 import { busyDestination, busySources, earlyHints, onlySource, withdrawnHints } from './queue.ts';
 import { everyReplica, failingWrites, majority, oneReplica } from './quorum.ts';
-import { badReplicas, surplusReplicas } from './removal.ts';
+import { badReplicas, laggingSurplus, surplusReplicas } from './removal.ts';
 import type { Cast } from './script.ts';
 import { type Script, type Stage, stagesOf } from './situation.ts';
 import { successiveSnapshots } from './snapshots.ts';
@@ -48,7 +48,7 @@ export type Groups = readonly (readonly Author[])[];
 
 /** The episodes of the plan for this kind of cluster. No MUST depends on the `last` ones, which give way to those that one depends on. */
 export function planFor({ sharedData }: Topology): { readonly first: Groups; readonly last: Groups } {
-  if (sharedData === undefined) return { first: forTablets, last: [[twoLaggingReplicas]] };
+  if (sharedData === undefined) return { first: forTablets, last: [[laggingSurplus], [twoLaggingReplicas]] };
   return { first: [[({ misses }, topology) => successiveSnapshots(topology, misses)]], last: [] };
 }
 

@@ -1,7 +1,23 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import { Tablets } from '../../judging/index.ts';
-import { type Cast, load, neglectMs, replicate, setBad, someTablet, table, times, untilRest, wait } from './script.ts';
+import { lags, missed } from './clones.ts';
+import {
+  type Cast,
+  fault,
+  ifAble,
+  load,
+  neglectMs,
+  noBalance,
+  replicate,
+  setBad,
+  someTablet,
+  table,
+  times,
+  untilRest,
+  wait,
+} from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
+import { statusesWhile } from './statements.ts';
 
 const removal = about('removal of the right replica');
 
@@ -24,9 +40,25 @@ export function badReplicas({ one, all, profile }: Cast): Script {
   return [
     table('t1', 2, buckets),
     load('l1', 't1'),
+    expecting(judged, ...times(buckets, (nth) => [setBad('t1', nth - 1, one)])),
+    ...statusesWhile('replicas are bad', 'DEAD', hasBad),
+    expecting(judged, ...untilRest(neglectMs(profile), profile)),
+    { do: 'query', table: 't1' },
+  ];
+}
+
+/** Replicas lag and cannot be repaired, and then their tablets need one replica less. */
+export function laggingSurplus(cast: Cast): Script {
+  const { one, all, profile } = cast;
+  return [
+    ...ifAble(cast, noBalance),
+    table('t1', 3, 2 * all.length),
+    load('l1', 't1'),
+    ...fault('failClones', [one], true),
+    ...missed('l2', 't1', one, cast),
     expecting(
-      judged,
-      ...times(buckets, (nth) => [setBad('t1', nth - 1, one)]),
+      removal('a lagging replica goes, and the complete ones stay', 'SC-17', lags),
+      replicate('t1', 2),
       ...untilRest(neglectMs(profile), profile),
     ),
     { do: 'query', table: 't1' },

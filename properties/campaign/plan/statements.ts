@@ -1,7 +1,36 @@
+import type { Observation } from '../../../adapters/adapter.ts';
 import { type Cast, table } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const views = about('counts of the views');
+
+/**
+ * What an operator asks about a damaged table. Each kind of damage takes another way through the code of these views.
+ *
+ * @param damage as in "while replicas lag".
+ * @param status what the damaged replicas are shown as.
+ */
+export function statusesWhile(damage: string, status: string, shows: (seen: Observation) => boolean): Script {
+  return [
+    expecting(views(`the status of replicas while ${damage}`, 'SQL-5', shows), {
+      do: 'showReplicaStatus',
+      table: 't1',
+    }),
+    expecting(
+      views(`a filter by status while ${damage}`, 'SQL-3', shows),
+      { do: 'showReplicaStatus', table: 't1', status: { operator: '!=', value: 'OK' } },
+      { do: 'showReplicaStatus', table: 't1', status: { operator: '=', value: status } },
+    ),
+  ];
+}
+
+/** The same with the statistic, which counts the tables of all scenarios and so needs the cluster to itself. */
+export function viewsWhile(damage: string, status: string, shows: (seen: Observation) => boolean): Script {
+  return [
+    expecting(views(`unhealthy tablets while ${damage}`, ['SQL-9', 'SQL-10'], shows), { do: 'showStatistic' }),
+    ...statusesWhile(damage, status, shows),
+  ];
+}
 
 /** Each statement about a table, and statements at their edges: a page past the last row, a table that does not exist, an unknown value. */
 export function statements({ all }: Cast): Script {

@@ -7,7 +7,6 @@ import {
   load,
   neglectMs,
   noBalance,
-  queueingMs,
   replicate,
   rounds,
   setting,
@@ -17,6 +16,7 @@ import {
   wait,
 } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
+import { viewsWhile } from './statements.ts';
 
 const timeouts = about('timeouts and dead backends');
 
@@ -27,7 +27,7 @@ function hasGivenUp(_: Observation, { ended }: Observation): boolean {
   return ended.some(({ State }) => State === 'CANCELLED' || State === 'TIMEOUT');
 }
 
-/** Clones hang until their time is over. Then their slots must be free again. */
+/** Clones hang until their time is over. Then their slots must be free again, and their tablets still get their replicas. */
 export function hangingClones({ all, profile }: Cast): Script {
   return [
     noBalance,
@@ -46,7 +46,7 @@ export function hangingClones({ all, profile }: Cast): Script {
       ...rounds(3, profile),
     ),
     ...fault('stallClones', all, false),
-    wait(queueingMs(profile)),
+    expecting(timeouts('a clone that was given up is tried again', 'CK-1'), ...untilRest(neglectMs(profile), profile)),
   ];
 }
 
@@ -72,6 +72,7 @@ export function deadBackend(cast: Cast): Script {
     expecting(about('write quorum')('MAJORITY: a backend is dead', ['WQ-7', 'WQ-12'], hasDead), load('l3', 't2')),
     { do: 'dropTable', table: 't2' },
     { do: 'dropTable', table: 't3' },
+    ...viewsWhile('a backend is dead', 'DEAD', hasDead),
     expecting(about('reads during a repair')('a query while a backend is dead', 'DU-1', hasDead), {
       do: 'query',
       table: 't1',
