@@ -46,7 +46,7 @@ export function hangingClones({ all, profile }: Cast): Script {
       ...rounds(3, profile),
     ),
     ...fault('stallClones', all, false),
-    expecting(timeouts('a clone that was given up is tried again', 'CK-1'), ...untilRest(neglectMs(profile), profile)),
+    expecting(timeouts('a clone that was given up is tried again', 'SC-1'), ...untilRest(neglectMs(profile), profile)),
   ];
 }
 
