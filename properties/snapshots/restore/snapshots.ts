@@ -1,3 +1,4 @@
+import type { ClusterSnapshotJobRow } from '../../../model/views/snapshot.ts';
 import {
   convention,
   excuses,
@@ -82,28 +83,30 @@ export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
 function judgeRestored(step: SharedDataStep, say: Say): void {
   const ended = restoreToJudge(step, say);
   if (ended === undefined) return;
-  const { after } = step;
-  const { source } = ended;
   say.exercised();
-  const row = Jobs.named(after, source);
+  const row = Jobs.named(step.after, ended.source);
+  // Without the job, SN-2 and SN-3 still demand a snapshot in the bucket and in the view.
   if (row === undefined)
-    say.violated('snapshot unknown after its restore', `the restored cluster has no job of ${source}`);
-  else if (Jobs.hasFinished(row) && after.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other)))
-    return void say.skipped?.('a newer snapshot is finished already');
+    say.violated('snapshot unknown after its restore', `the restored cluster has no job of ${ended.source}`);
+  else if (isReplaced(step, row)) say.skipped?.('a newer snapshot is finished already');
+  else judgeKept(step, say, ended, row);
+}
+
+function isReplaced({ after }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  return Jobs.hasFinished(row) && after.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
+}
+
+function judgeKept(step: SharedDataStep, say: Say, ended: Ended, row: ClusterSnapshotJobRow): void {
+  const { after, story } = step;
   const { state } = Restores.agreedAutomation(ended.moments.map(({ automation }) => automation));
-  if (row !== undefined && row.STATE !== 'FINISHED')
+  if (row.STATE !== 'FINISHED')
     say.violated('restored snapshot not kept', `${Jobs.describe(row)} was restored from, and is ${row.STATE} now`);
-  else if (
-    state === 'on' &&
-    (row === undefined ? after.snapshots.length === 0 : Jobs.listed(after, source) === undefined)
-  )
-    say.violated('restored snapshot not listed', `${source} was restored from, but is not listed`);
-  if (row !== undefined) judgeOtherJobs(step, say, ended);
-  if (
-    !step.story.damaged.has(source) &&
-    !after.bucket.folders.some((folder) => folder.name === source && Folders.isRestorable(folder))
-  )
-    say.violated('restored snapshot deleted', `the folder of ${source} is gone since the restore from it`);
+  else if (state === 'on' && Jobs.listed(after, ended.source) === undefined)
+    say.violated('restored snapshot not listed', `${Jobs.describe(row)} was restored from, but is not listed`);
+  judgeOtherJobs(step, say, ended);
+  const folders = after.bucket.folders.filter((folder) => folder.name === ended.source);
+  if (!story.damaged.has(ended.source) && !folders.some(Folders.isRestorable))
+    say.violated('restored snapshot deleted', `the folder of ${ended.source} is gone since the restore from it`);
 }
 
 /** The other jobs are what they were at the capture, or what may have become of that since. */
