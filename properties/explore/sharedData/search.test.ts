@@ -96,7 +96,11 @@ describe('search of the main branch, judged by the documents', () => {
     { id: 'SJ-10', name: 'retention', isWatched: true, way: [...toTheFullFolder, 'advance'] },
     // 1.16: OFF does not end the job, and the next ON shows what became of it.
     { id: 'SN-8', name: 'off-race', way: ['disableSnapshots'] },
-    { id: 'SN-9', name: 'off-race', way: ['disableSnapshots', 'enableSnapshots'] },
+    {
+      id: 'SN-9',
+      name: 'off-race',
+      way: [...toTheFullFolder.slice(1), 'disableSnapshots', 'advance', 'enableSnapshots'],
+    },
     // 2.20: what lies on a volume that is gone fails every later job.
     { id: 'SN-14', name: 'off-race', way: ['disableSnapshots', 'enableSnapshots', 'dropVolume'] },
     // 7.9: a folder that lacks something is restored all the same.
