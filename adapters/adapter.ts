@@ -149,7 +149,7 @@ export interface AsyncSession {
   observe(): Promise<Observation>;
   /**
    * Says that exactly these commands will be applied, with one look before the first and after each, unless the session ends early.
-   * The target may then begin with the next command as soon as it has been looked at.
+   * The target may then carry out several before the first of them is judged.
    */
   foresee?(scenario: Scenario): void;
   /**

@@ -9,6 +9,13 @@ import type { Answers, WireShown } from './wireTypes.ts';
 /** What is asked: the fields of `stdio-request.schema.json` but for the id. */
 export type Request = { readonly ask: string } & Readonly<Record<string, unknown>>;
 
+/** The line that came after a request, not read yet. */
+export interface Reply {
+  readonly id: number;
+  readonly request: Request;
+  readonly line: string;
+}
+
 /** Requests and answers as JSON lines; each answer repeats the id of its request. */
 export class Conversation {
   readonly #program: Program;
@@ -21,22 +28,30 @@ export class Conversation {
     this.#checks = checks;
   }
 
+  /** Sends a request and reads its answer. */
+  async ask<Form extends keyof Answers>(form: Form, request: Request, timeoutMs: number): Promise<Answers[Form]> {
+    return this.read(form, await this.send(request, timeoutMs));
+  }
+
   /**
-   * Asks, and checks that the answer has the form that it must have.
+   * Sends a request and waits for the line that answers it.
+   *
+   * @throws TargetError when there is none.
+   */
+  async send(request: Request, timeoutMs: number): Promise<Reply> {
+    this.#asked += 1;
+    const id = this.#asked;
+    return { id, request, line: await this.#program.exchange(JSON.stringify({ id, ...request }), timeoutMs) };
+  }
+
+  /**
+   * Reads an answer, and checks that it has the form that it must have.
    *
    * @param form the definition of `stdio-answer.schema.json` that the answer must fit.
    * @param passed an observation from earlier answers; what the answer repeats of it is not checked again.
-   * @throws TargetError when there is no answer, none that fits, or one that says that the request cannot be carried out.
+   * @throws TargetError when it does not fit, or says that the request cannot be carried out.
    */
-  async ask<Form extends keyof Answers>(
-    form: Form,
-    request: Request,
-    timeoutMs: number,
-    passed?: WireShown,
-  ): Promise<Answers[Form]> {
-    this.#asked += 1;
-    const id = this.#asked;
-    const line = await this.#program.exchange(JSON.stringify({ id, ...request }), timeoutMs);
+  read<Form extends keyof Answers>(form: Form, { id, request, line }: Reply, passed?: WireShown): Answers[Form] {
     const value = this.#parse(line);
     if (isLogRecord(value)) throw this.#program.giveUp('nonsense', strayLine('has no field of an answer', line));
     const answered = isObject(value) ? value.id : undefined;

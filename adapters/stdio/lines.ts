@@ -8,22 +8,16 @@ export interface LineReader {
 
 /** A reader for lines that end with a line feed, if need be after a carriage return. */
 export function createLineReader(): LineReader {
-  let parts: string[] = [];
-  let pending = 0;
+  let unfinished = '';
   return {
     take: (chunk) => {
-      const [first = '', ...others] = chunk.split('\n');
-      parts.push(first);
-      pending += first.length;
-      if (others.length === 0) return [];
-      const lines = [parts.join(''), ...others];
-      const rest = lines.pop() ?? '';
-      parts = [rest];
-      pending = rest.length;
-      return lines.map((line) => line.replace(/\r$/, ''));
+      const lines = chunk.split('\n');
+      lines[0] = unfinished + lines[0];
+      unfinished = lines.pop() ?? '';
+      return lines.map((line) => (line.endsWith('\r') ? line.slice(0, -1) : line));
     },
     get pending() {
-      return pending;
+      return unfinished.length;
     },
   };
 }

@@ -30,7 +30,7 @@ const REST_MS = 200;
 interface Waiting {
   readonly resolve: (line: string) => void;
   readonly reject: (error: TargetError) => void;
-  readonly timer: NodeJS.Timeout;
+  readonly request: string;
 }
 
 /**
@@ -52,6 +52,7 @@ class RunningProgram implements Program {
   #said = '';
   #failure: TargetError | undefined;
   #waiting: Waiting | undefined;
+  #limit: { readonly timeoutMs: number; readonly timer: NodeJS.Timeout } | undefined;
 
   constructor(file: string, child: ChildProcessWithoutNullStreams) {
     this.#file = file;
@@ -89,15 +90,9 @@ class RunningProgram implements Program {
   exchange(line: string, timeoutMs: number): Promise<string> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {
-      const late = (): void => {
-        const more = 'TABLETPROOF_STDIO_TIMEOUT_MS gives a slow program more time';
-        this.giveUp(
-          'timeout',
-          `the program gave no answer within ${timeoutMs / 1000} s to ${line.slice(0, 200)} (${more})`,
-        );
-      };
-      this.#waiting = { resolve, reject, timer: setTimeout(late, timeoutMs) };
+      this.#waiting = { resolve, reject, request: line };
       this.#child.stdin.write(`${line}\n`);
+      this.#startLimit(timeoutMs);
     });
   }
 
@@ -119,6 +114,20 @@ class RunningProgram implements Program {
     this.#endGroup();
   }
 
+  /** One timer serves all requests, since a new one for each costs more than many an answer. The program keeps this process alive. */
+  #startLimit(timeoutMs: number): void {
+    if (this.#limit?.timeoutMs === timeoutMs) return void this.#limit.timer.refresh();
+    clearTimeout(this.#limit?.timer);
+    this.#limit = { timeoutMs, timer: setTimeout(() => this.#giveUpWaiting(timeoutMs), timeoutMs).unref() };
+  }
+
+  #giveUpWaiting(timeoutMs: number): void {
+    if (this.#waiting === undefined) return;
+    const request = this.#waiting.request.slice(0, 200);
+    const more = 'TABLETPROOF_STDIO_TIMEOUT_MS gives a slow program more time';
+    this.giveUp('timeout', `the program gave no answer within ${timeoutMs / 1000} s to ${request} (${more})`);
+  }
+
   #readLines(): void {
     const reader = createLineReader();
     this.#child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
@@ -138,7 +147,6 @@ class RunningProgram implements Program {
   #takeWaiting(): Waiting | undefined {
     const waiting = this.#waiting;
     this.#waiting = undefined;
-    clearTimeout(waiting?.timer);
     return waiting;
   }
 

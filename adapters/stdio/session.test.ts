@@ -1,6 +1,5 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { describe, expect, it } from 'vitest';
-import { profiles } from '../../model/profile.ts';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../model/scenario.ts';
 import { type Capability, TargetError, UnreliableError } from '../adapter.ts';
 import { createChecks } from './checks.ts';
@@ -96,23 +95,45 @@ describe('answers in full', () => {
     await session.confirm(['a finding']);
     expect(asked).toEqual(['open', ...Array(12).fill('apply')]);
   });
+});
 
-  it('are followed at once by the next command of a scenario that is foreseen', async () => {
-    const { session, asked } = await opened({ tells: (nth) => ({ observation: { ...empty, nowMs: nth } }) });
-    const commands = [wait, wait, wait];
-    session.foresee({
-      profile: profiles['documented-3.4'].name,
-      suite: 'replication',
-      topology,
-      commands,
-      choices: [],
-    });
+describe('the commands of a scenario that is foreseen', () => {
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
+  afterEach(() => void vi.useRealTimers());
+
+  async function foreseeing(script: Script) {
+    const { session, ...others } = await opened(script);
+    const commands = Array<Command>(12).fill(wait);
+    session.foresee({ profile: 'documented-3.4', suite: 'replication', topology, commands, choices: [] });
     await session.observe();
-    await session.apply(wait, []);
-    expect(asked).toEqual(['open', 'apply']);
-    expect((await session.observe()).nowMs).toBe(1);
-    await session.close();
-    expect(asked).toEqual(['open', 'apply', 'apply', 'close']);
+    return { session, ...others };
+  }
+
+  it.each<readonly [string, number, Script['tells']]>([
+    ['to the end', 12, () => ({ observation: empty })],
+    ['up to an answer that shows nothing', 2, (nth) => (nth < 2 ? { observation: empty } : {})],
+    ['up to the next comparison', 10, () => ({ changes: {} })],
+    ['up to an open outcome', 1, () => ({ outcome: { kind: 'indefinite', message: 'lost' }, observation: empty })],
+    ['for a short time only', 3, () => (vi.advanceTimersByTime(100) ? { observation: empty } : {})],
+  ])('are sent ahead %s', async (_how, count, tells) => {
+    const { asked, steps } = await foreseeing({ tells });
+    await steps(1);
+    expect(asked).toEqual(['open', ...Array(count).fill('apply')]);
+  });
+
+  it('are observed one by one, up to the one at which the program breaks off', async () => {
+    const { steps } = await foreseeing({
+      tells: (nth) => (nth < 4 ? { observation: { ...empty, nowMs: nth } } : expect.unreachable('broke off')),
+    });
+    expect((await steps(3)).map(({ nowMs }) => nowMs)).toEqual([1, 2, 3]);
+    await expect(steps(1)).rejects.toThrow('broke off');
+  });
+
+  it.each([3, 12])('are compared at the right moment when the scenario ends after %i', async (count) => {
+    const has = (nth: number) => ({ nowMs: nth });
+    const { session, steps } = await foreseeing({ tells: (nth) => ({ changes: has(nth) }), has });
+    await steps(count);
+    await expect(session.confirm(['a finding'])).resolves.toBeUndefined();
   });
 });
 

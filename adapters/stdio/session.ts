@@ -1,10 +1,10 @@
 import type { Command, Outcome, Scenario, Topology } from '../../model/scenario.ts';
 import { type AsyncSession, type Capability, type Observation, UnreliableError } from '../adapter.ts';
-import type { Conversation } from './conversation.ts';
+import type { Conversation, Reply } from './conversation.ts';
 import { Observer } from './observing.ts';
 import { Picture } from './picture.ts';
 import type { Program } from './program.ts';
-import type { Answers, WireChanges, WireShown } from './wireTypes.ts';
+import type { WireChanges, WireShown } from './wireTypes.ts';
 
 /** What the sessions of one program share. */
 export interface Connection {
@@ -24,6 +24,9 @@ interface Order {
 /** After so many answers with changes, the program is asked for the whole observation, to compare. */
 const CHANGES_BETWEEN_COMPARISONS = 10;
 
+/** For so long commands are sent before their answers are judged. A time limit may be passed by as much. */
+const MOST_AHEAD_MS = 250;
+
 /** One scenario in a cluster of the program. */
 export class ProgramSession implements AsyncSession {
   readonly #connection: Connection;
@@ -36,9 +39,9 @@ export class ProgramSession implements AsyncSession {
   #taken: WireShown | undefined;
   #hasToldChanges = false;
   #uncompared = 0;
-  #foreseen: Scenario | undefined;
-  /** The answer to the next command, if that was sent ahead. */
-  #ahead: Promise<Answers['applied']> | undefined;
+  #foreseen: readonly Order[] = [];
+  /** The answers to the next commands, if those were sent ahead. The last one may be a failure. */
+  readonly #ahead: Promise<Reply>[] = [];
 
   constructor(connection: Connection, topology: Topology) {
     this.#connection = connection;
@@ -52,15 +55,15 @@ export class ProgramSession implements AsyncSession {
     this.#see(observation);
   }
 
-  foresee(scenario: Scenario): void {
-    this.#foreseen = scenario;
+  foresee({ commands, choices }: Scenario): void {
+    this.#foreseen = commands.map((command, nth) => ({ command, choices: choices[nth] ?? [] }));
   }
 
   async apply(command: Command, choices: readonly number[]): Promise<Outcome> {
-    const answer = this.#ahead ?? this.#send({ command, choices });
-    this.#ahead = undefined;
+    if (this.#ahead.length === 0) await this.#sendAhead();
     this.#applied.push({ command, choices });
-    const { outcome, observation, changes } = await answer;
+    const reply = await (this.#ahead.shift() ?? this.#send({ command, choices }));
+    const { outcome, observation, changes } = this.#connection.conversation.read('applied', reply, this.#picture.shown);
     if (changes === undefined) this.#see(observation);
     else this.#seeChanges(changes, observation);
     if (this.#uncompared >= CHANGES_BETWEEN_COMPARISONS) await this.#compare();
@@ -69,7 +72,6 @@ export class ProgramSession implements AsyncSession {
 
   async observe(): Promise<Observation> {
     const shown = await this.#shown();
-    this.#sendAhead();
     const taken = this.#observer.take(shown, this.#taken);
     this.#taken = shown;
     if ('observation' in taken) return taken.observation;
@@ -79,8 +81,8 @@ export class ProgramSession implements AsyncSession {
   async confirm(findings: readonly string[]): Promise<void> {
     if (!this.#hasToldChanges) return;
     const { confirmed } = this.#connection;
-    const next = this.#foreseen?.commands[this.#applied.length];
-    if (this.#ahead !== undefined && next !== undefined) await this.apply(next, this.#nextChoices());
+    const unread = this.#foreseen.slice(this.#applied.length, this.#applied.length + this.#ahead.length);
+    for (const { command, choices } of unread) await this.apply(command, choices);
     if (this.#uncompared > 0) await this.#compare();
     if (findings.every((finding) => confirmed.has(finding))) return;
     await this.#repeat();
@@ -89,28 +91,31 @@ export class ProgramSession implements AsyncSession {
 
   async close(): Promise<void> {
     const { conversation, timeoutMs } = this.#connection;
-    await this.#ahead;
     await conversation.ask('done', { ask: 'close' }, timeoutMs);
   }
 
-  #send({ command, choices }: Order): Promise<Answers['applied']> {
+  #send({ command, choices }: Order): Promise<Reply> {
     const { conversation, timeoutMs, able } = this.#connection;
     // Where time is real it has to pass.
     const waitMs = command.do === 'advance' && !able.has('virtualTime') ? command.seconds * 1000 : 0;
-    return conversation.ask('applied', { ask: 'apply', command, choices }, timeoutMs + waitMs, this.#picture.shown);
+    return conversation.send({ ask: 'apply', command, choices }, timeoutMs + waitMs);
   }
 
-  /** The program works on the next command while the kit judges this one. It still has only one request at a time. */
-  #sendAhead(): void {
-    const command = this.#foreseen?.commands[this.#applied.length];
-    if (command === undefined) return;
-    this.#ahead = this.#send({ command, choices: this.#nextChoices() });
-    // Whoever waits for the answer is told what went wrong.
-    this.#ahead.catch(() => undefined);
-  }
-
-  #nextChoices(): readonly number[] {
-    return this.#foreseen?.choices[this.#applied.length] ?? [];
+  /**
+   * Sends the foreseen commands, each after the answer to the one before, and leaves the answers to be read later. Judging many steps in
+   * a row takes half the time of taking turns with the program, because the processor keeps the judge in its caches.
+   */
+  async #sendAhead(): Promise<void> {
+    const endMs = performance.now() + MOST_AHEAD_MS;
+    let uncompared = this.#uncompared;
+    for (const order of this.#foreseen.slice(this.#applied.length)) {
+      const replying = this.#send(order);
+      this.#ahead.push(replying);
+      // A failure is told when its turn comes, so that the steps before it are judged.
+      const { line } = await replying.catch(() => ({ line: '' }));
+      if (line.includes('changes"')) uncompared += 1;
+      if (!leavesNothingToAsk(line) || uncompared >= CHANGES_BETWEEN_COMPARISONS || performance.now() > endMs) return;
+    }
   }
 
   #see(observation: WireShown | undefined): void {
@@ -140,7 +145,8 @@ export class ProgramSession implements AsyncSession {
 
   async #askForWhole(): Promise<WireShown> {
     const { conversation, timeoutMs } = this.#connection;
-    return (await conversation.ask('observed', { ask: 'observe' }, timeoutMs, this.#picture.shown)).observation;
+    const reply = await conversation.send({ ask: 'observe' }, timeoutMs);
+    return conversation.read('observed', reply, this.#picture.shown).observation;
   }
 
   /** A change that was left out would make the kit judge a cluster that does not exist. */
@@ -155,7 +161,7 @@ export class ProgramSession implements AsyncSession {
 
   /** A change that came late is no longer seen in the end, but may have caused a finding. */
   async #repeat(): Promise<void> {
-    this.#foreseen = undefined;
+    this.#foreseen = [];
     await this.close();
     await this.open();
     for (const { command, choices } of this.#applied.splice(0)) {
@@ -164,4 +170,12 @@ export class ProgramSession implements AsyncSession {
       if (this.#uncompared > 0) await this.#compare();
     }
   }
+}
+
+/**
+ * Whether the next command follows this answer, as far as a glance at the text tells: it shows the cluster, and the scenario can go on.
+ * Where in doubt, the next command waits until the answer is read.
+ */
+function leavesNothingToAsk(line: string): boolean {
+  return /"(?:observation|changes)" ?: ?\{/.test(line) && !line.includes('indefinite"');
 }

@@ -55,7 +55,7 @@ export function runSync(
  * Runs a scenario on an adapter behind a wire. Rejects with a TargetError when the conversation breaks.
  *
  * @param endMs when the scenario is broken off: the command that is under way then is the last one.
- * @param isForeseen whether the target may work one command ahead of the judge. Not where `onStep` stops the run.
+ * @param isForeseen whether the target may work ahead of the judge. Not where `onStep` stops the run.
  */
 export async function runAsync(
   adapter: Extract<Adapter, { mode: 'async' }>,
