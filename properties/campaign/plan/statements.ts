@@ -12,12 +12,12 @@ const views = about('counts of the views');
  */
 export function statusesWhile(damage: string, status: string, shows: (seen: Observation) => boolean): Script {
   return [
-    expecting(views(`the status of replicas while ${damage}`, 'SQL-5', shows), {
-      do: 'showReplicaStatus',
-      table: 't1',
-    }),
     expecting(
-      views(`a filter by status while ${damage}`, 'SQL-3', shows),
+      [
+        views(`the status of replicas while ${damage}`, 'SQL-5', shows),
+        views(`a filter by status while ${damage}`, 'SQL-3', shows),
+      ],
+      { do: 'showReplicaStatus', table: 't1' },
       { do: 'showReplicaStatus', table: 't1', status: { operator: '!=', value: 'OK' } },
       { do: 'showReplicaStatus', table: 't1', status: { operator: '=', value: status } },
     ),
