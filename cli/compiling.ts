@@ -7,10 +7,6 @@ import { setFlagsFromString } from 'node:v8';
 export const compilerFlags: readonly string[] = [
   '--max-inlined-bytecode-size-cumulative=100',
   '--no-turbo-loop-peeling',
-  // An inlined `map` or `find` is compiled for one kind of array, and thrown away when an empty one comes.
-  '--no-turbo-inline-array-builtins',
-  // Most functions of a short run are called too seldom to repay their compilation. Later engines count in another way.
-  ...(process.versions.v8.startsWith('11.') ? ['--interrupt-budget=300000'] : []),
   // A full collection throws away the compiled code of closures, which every run makes anew: so it should be rare.
   '--heap-growing-percent=300',
   // Little survives a step, and the other cores have work of their own.
@@ -20,4 +16,17 @@ export const compilerFlags: readonly string[] = [
 /** Sets them for all threads of this process. Only programs call this: a library has no business doing so. */
 export function tuneCompiler(): void {
   for (const flag of compilerFlags) setFlagsFromString(flag);
+}
+
+/** These save a seventh of a default certificate, and cost a campaign of many minutes about as much. */
+const shortRunFlags: readonly string[] = [
+  // An inlined `map` or `find` is compiled for one kind of array, and thrown away when an empty one comes.
+  '--no-turbo-inline-array-builtins',
+  // Most functions of a short run are called too seldom to repay their compilation. Later engines count in another way.
+  ...(process.versions.v8.startsWith('11.') ? ['--interrupt-budget=300000'] : []),
+];
+
+/** Makes the engine compile still less, for a campaign that is over before better code would pay. */
+export function tuneForShortRun(): void {
+  for (const flag of shortRunFlags) setFlagsFromString(flag);
 }

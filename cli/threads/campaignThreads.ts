@@ -1,4 +1,5 @@
 import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../properties/campaign/index.ts';
+import { tuneForShortRun } from '../compiling.ts';
 import type { JobOrder } from './campaignOrders.ts';
 import { type Threads, withThreads } from './threads.ts';
 
@@ -10,6 +11,9 @@ const COMMANDS_OF_A_THREAD = 40_000;
 
 /** A campaign with fewer commands is over before a second thread is of any use, even for the laws. */
 const COMMANDS_BESIDE_LAWS = 10_000;
+
+/** A thread with fewer commands to run ends before its code is fully compiled. */
+const COMMANDS_OF_A_SHORT_RUN = 100_000;
 
 function commandsOf({ runs, length, shard }: Size): number {
   return (runs * length) / (shard?.count ?? 1);
@@ -23,6 +27,7 @@ export function worthwhileThreads(size: Size): number {
 
 /** Runs a campaign in so many threads, each of which opens the target that the order names. */
 export function runInThreads(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
+  if (commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN) tuneForShortRun();
   if (size === 1) return runCampaign(campaign);
   const runOn = (threads: Threads): Pool['run'] => running(threads, { ...order, known: campaign.known });
   // Behind a wire most of the time is the target's, and so every copy of it is worth having.
