@@ -12,6 +12,7 @@ export class OwnPart {
   /** The same row is always the same object, so that what did not change is seen not to have. */
   readonly #shifted = new WeakMap<TaskRow, TaskRow>();
 
+  readonly #undisturbed = undisturbedSlots(({ TabletId }) => !this.#tablets.has(TabletId));
   readonly #isInOrder: (path: SlotsRow) => boolean;
 
   /**
@@ -36,14 +37,13 @@ export class OwnPart {
       this.#partitions.add(id);
       for (const { tabletId } of tablets) this.#tablets.add(tabletId);
     }
-    const others = look.running.filter(({ TabletId }) => !this.#tablets.has(TabletId));
     return {
       ...look,
       pending: this.#tasks(look.pending),
       running: this.#tasks(look.running),
       history: this.#tasks(look.history),
       scheduled: look.scheduled.filter((id) => this.#tablets.has(id)),
-      slots: this.#isAlone ? inOrder(slotsWithout(others, look.slots), this.#isInOrder) : [],
+      slots: this.#isAlone ? inOrder(this.#undisturbed(look), this.#isInOrder) : [],
       hints: look.hints.filter(({ Partition }) => this.#partitions.has(Partition)),
       foreignReplicas: foreignReplicasIn(look),
     };
@@ -66,6 +66,28 @@ export class OwnPart {
     this.#shifted.set(row, shifted);
     return shifted;
   }
+}
+
+type Ends = Pick<TaskRow, 'TabletId' | 'SrcBe' | 'DestBe'>;
+
+interface Work {
+  readonly pending: readonly Ends[];
+  readonly running: readonly Ends[];
+  readonly slots: readonly SlotsRow[];
+}
+
+/**
+ * Follows which slots others leave alone. A move that waits may give back slots that it does not hold, even after balancing was switched
+ * off (clones.md#slots-freed-twice). The backends at its ends then say nothing until no clone uses them any more.
+ */
+export function undisturbedSlots(isForeign: (task: Ends) => boolean) {
+  const spoiled = new Set<string>();
+  return ({ pending, running, slots }: Work): readonly SlotsRow[] => {
+    for (const id of spoiled)
+      if (!running.some(({ SrcBe, DestBe }) => SrcBe === id || DestBe === id)) spoiled.delete(id);
+    for (const { SrcBe, DestBe } of pending.filter(isForeign)) spoiled.add(SrcBe).add(DestBe);
+    return inOrder(slotsWithout(running.filter(isForeign), slots), ({ BeId }) => !spoiled.has(BeId));
+  };
 }
 
 /**
