@@ -139,6 +139,12 @@ const followsRemoval = excuses<[Step, TabletView]>({
   'a replica was removed meanwhile': (step, tablet) => endedFor(step, tablet).some(Tasks.removesReplica),
 });
 
+/** A removal need not be a task of its own: a clone may remove what it has made redundant. */
+const mayBeTrimmed = excuses<[Step, TabletView, backendId: string]>({
+  'a clone to another backend may have removed the replica': (step, tablet, backendId) =>
+    endedFor(step, tablet).some((task) => Tasks.isFinishedClone(task) && task.DestBe !== backendId),
+});
+
 /** The full clones, running or finished, whose replicas have appeared in this step. */
 function fullClonesOf(step: Step, before: TabletView, after: TabletView): readonly TaskRow[] {
   if (Tablets.haveSameReplicas(before, after)) return [];
@@ -155,7 +161,7 @@ function judgeReplacement(step: Step, say: Say, before: TabletView, after: Table
     if (followsRemoval(say, step, after)) return;
     say.exercised();
     const was = Tablets.rowOn(before, DestBe);
-    if (was !== undefined && was.State !== 'CLONE') {
+    if (was !== undefined && was.State !== 'CLONE' && !mayBeTrimmed(say, step, after, DestBe)) {
       say.violated(
         'backend reused',
         `the new replica of ${Tablets.describe(after)} is on ${Cluster.backendName(step.after, DestBe)}, which had one already`,
