@@ -9,6 +9,12 @@ export const declarableItems: readonly ConfigItem[] = [
   ...configItems.filter(({ number }) => number !== undefined),
   gives('clone_duration_ms', 'long', times('cloneDurationMs'), positive),
   gives('load_statistics_interval_ms', 'long', times('statisticsIntervalMs'), positive),
+  gives(
+    'priority_look_interval_ms',
+    'long',
+    { read: ({ priorityLookMs }) => priorityLookMs ?? 0, change: (_, priorityLookMs) => ({ priorityLookMs }) },
+    positive,
+  ),
   gives('repair_hint_lifetime_ms', 'long', times('hintLifetimeMs'), positive),
   gives('scheduler_interval_ms', 'long', times('schedulerIntervalMs'), positive),
   gives(
