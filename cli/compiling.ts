@@ -18,7 +18,7 @@ export function tuneCompiler(): void {
   for (const flag of compilerFlags) setFlagsFromString(flag);
 }
 
-/** These save a seventh of a default certificate, and cost a campaign of many minutes about as much. */
+/** These save about a seventh of a default certificate, and would make a campaign of many minutes a quarter slower. */
 const shortRunFlags: readonly string[] = [
   // An inlined `map` or `find` is compiled for one kind of array, and thrown away when an empty one comes.
   '--no-turbo-inline-array-builtins',

@@ -53,7 +53,7 @@ describe('explore', () => {
     const kinds = report.violations.map(
       ({ property, kind }: { property: string; kind: string }) => `${property} ${kind}`,
     );
-    expect(kinds).toEqual(expect.arrayContaining(['SN-8 finished though OFF', 'SN-9 stale snapshot listed']));
+    expect(kinds).toEqual(expect.arrayContaining(['SN-8 finished though OFF', 'SN-8 folder left after OFF']));
     const documented = await explore(...scope);
     expect(documented.code).toBe(exits.unknown);
     expect(JSON.parse(documented.out)).toMatchObject({ violations: [], pinned: { depth: 14 } });
