@@ -63,7 +63,7 @@ describe('replay', () => {
   test('shows with --trace what trace.md tells of a counterexample', { tags: 'long' }, async () => {
     const target = ['--target', 'memory:lagging-replica-read'];
     const out = join(folder, 'traced');
-    const drawn = ['--suite', 'replication', '--runs', '3', '--shrink', '60'];
+    const drawn = ['--suite', 'replication', '--runs', '20', '--shrink', '60'];
     await tabletproof(['certify', ...target, ...drawn, '--out', out]);
     const [name = ''] = readdirSync(join(out, 'counterexamples'));
     const place = join(out, 'counterexamples', name);
