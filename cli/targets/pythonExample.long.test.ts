@@ -153,7 +153,7 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     const { code, out, err } = await certify(`stdio:python3 ${example}/main.py`, drawn);
     const open = JSON.parse(out).properties.filter(({ verdict }: { verdict: string }) => verdict !== 'pass');
     expect(open.map(({ id, reason }: { id: string; reason: string }) => `${id}: ${reason}`)).toEqual([
-      'SC-30: no scenario brought about what it judges; give it more --runs or --time',
+      'SC-30: it always declined to judge; its most frequent reason: a fault is in force',
       'SC-21: the target cannot do: beginSchemaChange',
       'DU-2: the target cannot do: loseReplica',
     ]);
