@@ -37,6 +37,11 @@ const datedByFinish = memoized((jobs: Jobs) =>
   ),
 );
 
+/** Multiplying by a number that shares no factor with the modulus keeps ids apart, and mixes their order. */
+function scattered(id: string): string {
+  return String((BigInt(id) * 6_364_136_223_846_793_005n) % 2n ** 62n);
+}
+
 /** Other ways to show the snapshots of the reference. */
 export const shownSnapshotVariants: readonly SoundVariant[] = [
   {
@@ -63,5 +68,21 @@ export const shownSnapshotVariants: readonly SoundVariant[] = [
       followerSnapshots: datedByFinish(followerJobs)(followerSnapshots),
     })),
     differs: ['SN-16'],
+  },
+  {
+    name: 'job-ids-at-random',
+    clauses: ['S09'],
+    story: 'the id of a job says nothing about its age',
+    shows: showingJobs((jobs) => jobs.map((row) => ({ ...row, JOB_ID: scattered(row.JOB_ID) }))),
+    differs: ['SJ-3'],
+  },
+  {
+    name: 'jobs-stay-finished',
+    clauses: ['S06', 'S09'],
+    story: 'a job that has made a snapshot stays FINISHED when that is deleted',
+    shows: showingJobs((jobs) =>
+      jobs.map((row) => (row.STATE === 'EXPIRED' || row.STATE === 'DELETED' ? { ...row, STATE: 'FINISHED' } : row)),
+    ),
+    differs: ['SN-4', 'SN-8'],
   },
 ];

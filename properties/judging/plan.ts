@@ -154,7 +154,7 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
   let judge = start();
   if (property.suite !== 'snapshot') return judge;
   return (step, say) => {
-    if (!areNamesShared(step)) return void judge(step, say);
+    if (!areNamesShared(step, property.clauses)) return void judge(step, say);
     say.skipped?.('two snapshots have one name');
     judge = start();
   };

@@ -11,9 +11,17 @@ import {
   stated,
   type Watcher,
 } from '../judging/index.ts';
-import { isGivenUp, jobBoundMs, leaderAnswers, staysOn } from './conditions.ts';
+import {
+  isDeletionOverdue,
+  isGivenUp,
+  isStillThere,
+  jobBoundMs,
+  jobsAreMarked,
+  leaderAnswers,
+  staysOn,
+} from './conditions.ts';
 import { isUnsettled, unknownSwitch, unsettled } from './excuses.ts';
-import { watchLeftovers } from './leftovers.ts';
+import { failedUploads, watchLeftovers } from './leftovers.ts';
 import { watchNextSnapshot } from './nextSnapshot.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -74,6 +82,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     title: 'once a newer snapshot is finished the older one does not stay so',
     clauses: ['S06', 'S08'],
     basis: stated('Cluster Snapshot', 'older snapshots are dropped right after the latest is made', 'S06'),
+    basisOfKinds: { 'superseded job not marked': jobsAreMarked },
     needs: ['advance'],
     form: 'eventually',
     start: watchSuperseded,
@@ -83,7 +92,8 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-5',
     title: 'folders of superseded and of failed jobs go while ON',
     clauses: ['S06'],
-    basis: implied('Cluster Snapshot', 'only one snapshot is kept, so nothing else stays in its place'),
+    basis: implied('Cluster Snapshot', 'only one snapshot is kept, so no older one stays in its place'),
+    basisOfKinds: failedUploads,
     needs: ['advance'],
     form: 'eventually',
     start: () =>
@@ -150,7 +160,7 @@ function watchSuperseded(): Watcher<SharedDataStep> {
       since.clear();
       return;
     }
-    const finished = Jobs.inOrder(step.after.jobs).filter((row) => row.STATE === 'FINISHED');
+    const finished = Jobs.inOrder(step, step.after.jobs).filter((row) => row.STATE === 'FINISHED');
     const superseded = finished.slice(0, -1);
     for (const id of since.keys()) if (!superseded.some((row) => row.JOB_ID === id)) since.delete(id);
     if (finished.length === 1 && staysOn(step)) say.exercised();
@@ -159,7 +169,10 @@ function watchSuperseded(): Watcher<SharedDataStep> {
       since.set(row.JOB_ID, sinceMs);
       if (step.afterMs - sinceMs <= jobBoundMs(step)) continue;
       say.exercised();
-      say.violated('superseded stays finished', `${Jobs.describe(row)} is still FINISHED, though a newer one is`);
+      const told = `${Jobs.describe(row)} is still FINISHED, though a newer one is`;
+      if (isStillThere(step, row) && isDeletionOverdue(step, sinceMs))
+        say.violated('superseded stays finished', `${told}, and its snapshot is not deleted`);
+      else say.violated('superseded job not marked', told);
     }
   };
 }
@@ -174,7 +187,7 @@ function judgeListing(step: SharedDataStep, say: Say): void {
     else if (row.STATE !== 'FINISHED' && row.STATE !== 'EXPIRED')
       say.violated('listed though not there', `${name} is listed, but ${Jobs.describe(row)} is ${row.STATE}`);
   }
-  const newest = Jobs.newestFinished(after);
+  const newest = Jobs.newestFinished(step, after);
   if (newest === undefined || isGivenUp(step, newest)) return;
   say.exercised();
   if (Jobs.listed(after, newest.SNAPSHOT_NAME) === undefined)

@@ -1,6 +1,6 @@
 import { countOf } from '../../model/lists.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { Jobs, Restores, type SharedDataStep } from '../judging/index.ts';
+import { convention, Folders, Jobs, Restores, type SharedDataStep } from '../judging/index.ts';
 
 const SLACK_MS = 5_000;
 
@@ -19,6 +19,19 @@ export function deletionBoundMs(step: SharedDataStep): number {
   const { story, profile } = step;
   return (1 + story.armedDeletes) * ((profile.deleteRetryMs ?? 0) + 2 * jobBoundMs(step));
 }
+
+/** Whether there has been time enough to delete what was given up at this moment, and since the store last failed. */
+export function isDeletionOverdue(step: SharedDataStep, sinceMs: number): boolean {
+  return isStoreUsable(step) && step.afterMs - Math.max(sinceMs, step.story.troubleMs) > deletionBoundMs(step);
+}
+
+/** Whether a snapshot is still listed, or has a folder. */
+export function isStillThere(step: SharedDataStep, { SNAPSHOT_NAME: name }: ClusterSnapshotJobRow): boolean {
+  return Jobs.listed(step.after, name) !== undefined || Folders.ownNamed(step, name).length > 0;
+}
+
+/** The documentation lists the states of jobs, but does not say when a job leaves FINISHED. */
+export const jobsAreMarked = convention('ClusterSnapshotMgr', 'a job leaves FINISHED when its snapshot is given up');
 
 /** How long it may take until the next snapshot is finished, with a new job for every request that may fail. */
 export function nextSnapshotBoundMs(step: SharedDataStep): number {

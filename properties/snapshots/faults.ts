@@ -12,7 +12,7 @@ import {
 } from '../judging/index.ts';
 import { isGivenUp, isStoreSound, leaderAnswers, staysOn } from './conditions.ts';
 import { faultyStore, poisoned, unsettled } from './excuses.ts';
-import { watchLeftovers } from './leftovers.ts';
+import { failedUploads, watchLeftovers } from './leftovers.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
 
@@ -46,6 +46,7 @@ export const faultProperties: readonly SharedDataProperty[] = [
       implied('Cluster Snapshot', 'only one snapshot is kept, so one failure must not end the deletion'),
       'snapshot_delete_retry_ms',
     ),
+    basisOfKinds: failedUploads,
     level: 'should',
     needs: ['advance'],
     form: 'eventually',
@@ -94,14 +95,14 @@ const mayChangeFolders = excuses<[SharedDataStep]>({
 });
 
 function judgeUntouched(step: SharedDataStep, say: Say, kind: string): void {
-  const live = stillFinished(step);
+  const live = stillLive(step);
   if (live.length === 0 || mayChangeFolders(say, step)) return;
   for (const row of live) judgeSame(step, say, row, kind);
 }
 
-function stillFinished({ before, after }: SharedDataStep): readonly ClusterSnapshotJobRow[] {
-  return after.jobs.filter(
-    (row) => row.STATE === 'FINISHED' && Jobs.named(before, row.SNAPSHOT_NAME)?.STATE === 'FINISHED',
+function stillLive(step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
+  return step.after.jobs.filter(
+    (row) => Jobs.isLive(step, row) && Jobs.named(step.before, row.SNAPSHOT_NAME)?.STATE === 'FINISHED',
   );
 }
 
@@ -145,8 +146,8 @@ function judgeDeletion(step: SharedDataStep, say: Say): void {
   if (step.after.isUp) judgeTables(step, say);
 }
 
-function isLive({ after }: SharedDataStep, { name }: SnapshotFolderView): boolean {
-  return after.isUp && Jobs.named(after, name)?.STATE === 'FINISHED';
+function isLive(step: SharedDataStep, { name }: SnapshotFolderView): boolean {
+  return step.after.isUp && Jobs.isLive(step, Jobs.named(step.after, name));
 }
 
 /** Of another cluster, or on no volume. What a restore has left in the cluster's own place is an old snapshot, and may go. */
@@ -201,7 +202,7 @@ function hasOnlyFailed(step: SharedDataStep, live: ClusterSnapshotJobRow): boole
 
 function judgeFailedUpload(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
-  const live = isOnWithFaultyStore(step) ? Jobs.newestFinished(before) : undefined;
+  const live = isOnWithFaultyStore(step) ? Jobs.newestFinished(step, before) : undefined;
   if (live === undefined || isGivenUp(step, live) || !hasOnlyFailed(step, live)) return;
   if (mayLoseOld(say, step)) return;
   say.exercised();
@@ -229,7 +230,7 @@ function awaitsDeletion(step: SharedDataStep): boolean {
 
 /** While the folder of an expired snapshot cannot be deleted the newest one must stay what it is. */
 function judgeFailedDeletion(step: SharedDataStep, say: Say): void {
-  const live = isOnWithFaultyStore(step) && awaitsDeletion(step) ? Jobs.newestFinished(step.before) : undefined;
+  const live = isOnWithFaultyStore(step) && awaitsDeletion(step) ? Jobs.newestFinished(step, step.before) : undefined;
   if (live === undefined || mayFailInCleanUp(say, step)) return;
   say.exercised();
   if (Jobs.named(step.after, live.SNAPSHOT_NAME)?.STATE === 'ERROR')

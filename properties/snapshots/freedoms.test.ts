@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { basisOf } from '../judging/index.ts';
 import { restoreProperties, snapshotProperties } from './index.ts';
-import { folder, jobRow, look, snapshotRow, table } from './testing/looks.ts';
+import { folder, jobRow, look, type Patch, snapshotRow, table } from './testing/looks.ts';
 import { pair, testPairs } from './testing/pairs.ts';
-import { act, captured, judged, type Move, off, on, restored, wait } from './testing/runs.ts';
+import { act, captured, judged, type Move, off, on, refuse, restored, wait } from './testing/runs.ts';
 
 const finished = [on, wait(110, '1:FINISHED')];
 const later = { catalog: { tables: [{ ...table, loads: ['l1', 'l2'] }] } };
@@ -15,6 +15,15 @@ const oneFile = {
 };
 const failedAndDeleted = { jobs: [{ ...jobRow(1, 'ERROR'), STATE: 'DELETED' }] } as const;
 const short = { intervalMs: 1_000 };
+
+const madeLast = { ...jobRow(1, 'FINISHED'), JOB_ID: '3' };
+const allFinished = { jobs: [1, 2, 3].map((nth) => jobRow(nth, 'FINISHED')) };
+const litterAfterOff = [off('1:DELETED 2:ERROR', litter()), wait(400, '1:DELETED 2:ERROR', litter())];
+
+/** The folders of these snapshots, and what the second job has left. */
+function litter(...whole: readonly number[]): Patch {
+  return { bucket: { folders: [...whole.map((nth) => folder(nth)), folder(2, {}, 'VERSION')] } };
+}
 
 function startedAt(nth: number, seconds: number, state: ClusterSnapshotJobRow['STATE']): ClusterSnapshotJobRow {
   return { ...jobRow(nth, state), CREATED_TIME: seconds * 1000 };
@@ -104,6 +113,65 @@ const freedoms: readonly (readonly [about: string, ids: readonly string[], moves
     ['SJ-12'],
     [on, wait(310, '', { jobs: [startedAt(1, 150, 'DELETED'), jobRow(2, 'DELETED'), jobRow(3, 'FINISHED')] })],
   ],
+  [
+    'the newer job has the smaller id',
+    ['SJ-10', 'SN-1', 'SN-6'],
+    [
+      ...finished,
+      wait(100, '1:EXPIRED 2:FINISHED', { jobs: [jobRow(1, 'EXPIRED'), { ...jobRow(2, 'FINISHED'), JOB_ID: '0' }] }),
+    ],
+  ],
+  [
+    'jobs stay FINISHED when their snapshots are deleted',
+    ['SJ-8', 'SN-4', 'SN-8', 'SN-18', 'SP-2', 'SP-5', 'SP-8'],
+    [
+      ...finished,
+      ...[200, 400].map((seconds) => wait(seconds, '3:FINISHED', allFinished)),
+      off('', allFinished),
+      ...[1, 400].map((seconds) => wait(seconds, '', allFinished)),
+    ],
+  ],
+  [
+    'the files of a failed upload stay',
+    ['SN-5', 'SN-8'],
+    [...finished, ...[100, 400].map((seconds) => wait(seconds, '1:FINISHED 2:ERROR', litter(1))), ...litterAfterOff],
+  ],
+  [
+    'every checkpoint makes a snapshot',
+    ['SJ-12'],
+    [
+      ...finished,
+      act({ do: 'checkpoint' }, '', { jobs: [jobRow(1, 'FINISHED'), startedAt(2, 110, 'INITIALIZING')] }),
+      wait(90, '', { jobs: [jobRow(1, 'DELETED'), startedAt(2, 110, 'FINISHED'), startedAt(3, 200, 'INITIALIZING')] }),
+    ],
+  ],
+  [
+    'a clock that was set back gives a job the name of a deleted snapshot',
+    ['SJ-9', 'SN-6', 'SN-17'],
+    [
+      on,
+      wait(210, '1:DELETED 2:FINISHED'),
+      act({ do: 'stepClock', seconds: -200 }, '1:DELETED 2:FINISHED'),
+      wait(100, '1:FINISHED', {
+        jobs: [jobRow(1, 'DELETED'), jobRow(2, 'DELETED'), madeLast],
+      }),
+    ],
+  ],
+  [
+    'the snapshot that was made last is restored from meta, though the clock has given it the earlier name',
+    ['RS-5'],
+    [
+      on,
+      wait(210, '2:FINISHED'),
+      act({ do: 'stepClock', seconds: -200 }, '2:FINISHED'),
+      wait(100, '2:EXPIRED 1:FINISHED', { jobs: [jobRow(2, 'EXPIRED'), madeLast] }),
+      restored({ source: { from: 'meta' } }, '1:FINISHED', { jobs: [madeLast] }),
+    ],
+  ],
+  ...(['leaderListed', 'duplicateHost', 'wrongSuffix'] as const).map(
+    (flaw) =>
+      [`a restore overlooks the flaw ${flaw}`, ['RS-7'], [...captured(), restored({ flaw }, '1:FINISHED')]] as const,
+  ),
 ];
 
 test.each(freedoms)('no certificate is lost when %s', (_about, ids, moves) => {
@@ -136,6 +204,18 @@ describe('what is still demanded beside these freedoms', () => {
       on,
       wait(210, '', { jobs: [jobRow(1, 'DELETED'), startedAt(2, 150, 'DELETED'), startedAt(3, 200, 'FINISHED')] }),
       wait(310, '1:DELETED 2:DELETED 3:FINISHED'),
+    ),
+    pair(
+      'RS-7: flawed file accepted',
+      captured(),
+      restored({ flaw: 'duplicateHost' }, '1:FINISHED', { computeNodes: ['cn1', 'cn1'] }),
+      refuse({ do: 'restore', source: { from: 'snapshot', job: 1 }, flaw: 'duplicateHost' }, '1:FINISHED'),
+    ),
+    pair(
+      'SN-5: folder left behind',
+      [...finished, wait(100, '1:EXPIRED 2:FINISHED')],
+      wait(400, '1:EXPIRED 2:FINISHED'),
+      wait(400, '1:DELETED 2:FINISHED'),
     ),
     pair(
       'SN-16: time outside the job',

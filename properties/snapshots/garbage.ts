@@ -87,7 +87,7 @@ function boundaryOf(step: SharedDataStep, started: ReadonlyMap<string, number>):
     return isRunning ? undefined : Number.POSITIVE_INFINITY;
   }
   if (!staysOn(step)) return undefined;
-  const rows = Jobs.inOrder(before.jobs).filter((row) => Jobs.hasFinished(row) || Jobs.isUnfinished(row));
+  const rows = Jobs.inOrder(step, before.jobs).filter((row) => Jobs.hasFinished(row) || Jobs.isUnfinished(row));
   const live = rows.findLastIndex((row) => row.STATE === 'FINISHED');
   if (live < 0) {
     if (profile.beforeFirstSnapshot === 'keepAll' || rows.some(Jobs.isUnfinished)) return undefined;

@@ -120,11 +120,16 @@ function judgeInterrupted(
   return true;
 }
 
+const mayBeDeleted = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
+  'the snapshot was made and given up between two looks': (step, row) =>
+    !Jobs.isLive(step, row) && !step.story.finished.has(row.SNAPSHOT_NAME),
+});
+
 function judgeFinished(step: SharedDataStep, say: Say): void {
   const { after } = step;
   if (!leaderAnswers(step)) return;
   for (const row of Jobs.turned(step, 'FINISHED')) {
-    if (mayLackObjects(say, step, row.SNAPSHOT_NAME)) continue;
+    if (mayLackObjects(say, step, row.SNAPSHOT_NAME) || mayBeDeleted(say, step, row)) continue;
     say.exercised();
     const folders = after.bucket.folders.filter((folder) => folder.name === row.SNAPSHOT_NAME);
     if (folders.length === 0) {
@@ -173,7 +178,7 @@ function judgeExpired(step: SharedDataStep, say: Say): void {
   if (expired.length === 0 || mayEndJobs(say, step)) return;
   for (const row of expired) {
     say.exercised();
-    const isReplaced = step.after.jobs.some((other) => Jobs.isNewer(other, row) && supersedes(step, other));
+    const isReplaced = step.after.jobs.some((other) => Jobs.isNewer(step, other, row) && supersedes(step, other));
     if (!isReplaced && !isGivenUp(step, row))
       say.violated(
         'expired without a successor',

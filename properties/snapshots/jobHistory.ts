@@ -42,8 +42,9 @@ function judgeHistory(step: SharedDataStep, say: Say): void {
     say.exercised();
     if (!Jobs.isTerminal(row) && !mayHaveEnded(step, row))
       say.violated('row lost', `${Jobs.describe(row)} was ${row.STATE}, and its row is gone`);
-    const kept = Jobs.inOrder(before.jobs).find(
-      (other) => Jobs.isTerminal(other) && Jobs.isNewer(row, other) && Jobs.withId(after, other.JOB_ID) !== undefined,
+    const kept = Jobs.inOrder(step, before.jobs).find(
+      (other) =>
+        Jobs.isTerminal(other) && Jobs.isNewer(step, row, other) && Jobs.withId(after, other.JOB_ID) !== undefined,
     );
     // A failed job may be kept longer than a younger one, as long as its folder is in the bucket.
     if (kept !== undefined && kept.STATE === 'DELETED')
@@ -56,7 +57,7 @@ function judgeHistory(step: SharedDataStep, say: Say): void {
 
 /** Whether the job can have come to its end, and its row have been given up for others, within the step. */
 function mayHaveEnded(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  const newer = step.after.jobs.filter((other) => Jobs.isNewer(other, row));
+  const newer = step.after.jobs.filter((other) => Jobs.isNewer(step, other, row));
   const isLive = row.STATE === 'FINISHED' && !isGivenUp(step, row) && !isPoisoned(step);
   return isLive ? newer.some((other) => supersedes(step, other)) : newer.length > 0;
 }
@@ -100,5 +101,5 @@ function isSuperseded(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean
   const { before, after, beforeMs, afterMs } = step;
   // Where a start takes time, a job may finish under the new leader before anybody looks.
   const jobs = afterMs > beforeMs ? [...before.jobs, ...after.jobs] : before.jobs;
-  return isGivenUp(step, row) || jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
+  return isGivenUp(step, row) || jobs.some((other) => Jobs.isNewer(step, other, row) && Jobs.hasFinished(other));
 }

@@ -145,7 +145,7 @@ function watchIds(): Watcher<SharedDataStep> {
   return (step, say) => {
     const { after } = step;
     if (!after.isUp) return;
-    const rows = Jobs.inOrder(after.jobs);
+    const rows = Jobs.byId(after.jobs);
     const greatest = rows.at(-1)?.JOB_ID;
     if (!leaderAnswers(step) || isUnsettled(say, step)) {
       highest = greatest;

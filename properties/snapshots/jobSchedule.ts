@@ -66,6 +66,7 @@ const disturbances = {
     !before.isUp || !after.isUp || command.do === 'changeLeader',
   'the interval may count anew': ({ before, after, command }: SharedDataStep) =>
     before.intervalMs !== after.intervalMs || command.do === 'enableSnapshots',
+  'a checkpoint may start a job': ({ command }: SharedDataStep) => command.do === 'checkpoint',
 };
 const isDisturbed = excuses<[SharedDataStep]>(disturbances);
 const mayBeHeldUp = excuses<[SharedDataStep]>({ ...disturbances, ...brokenStore, ...poisoned });
@@ -139,8 +140,8 @@ function judgeSetting({ after }: SharedDataStep, say: Say, intervalMs: number): 
     );
 }
 
-function lastOf({ after }: SharedDataStep): ClusterSnapshotJobRow | undefined {
-  return Jobs.inOrder(after.jobs).at(-1);
+function lastOf(step: SharedDataStep): ClusterSnapshotJobRow | undefined {
+  return Jobs.inOrder(step, step.after.jobs).at(-1);
 }
 
 const mayCountFromElsewhere = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({

@@ -1,7 +1,7 @@
 import { memoizedLatest } from '../../model/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { excuses, Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
+import { convention, excuses, Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
 import { canDelete, deletionBoundMs, isPoisoned, isSeenThroughout, isStoreUsable, jobBoundMs } from './conditions.ts';
 import { brokenStore, poisoned, unsettled } from './excuses.ts';
 
@@ -25,6 +25,18 @@ export interface LeftoverPromise {
   readonly kind: string;
   readonly message: string;
   concerns(step: SharedDataStep, leftover: Leftover): boolean;
+}
+
+const FAILED_UPLOAD = 'failed upload left';
+
+/** The documentation promises that old snapshots are deleted, and says nothing of files that never became one. */
+export const failedUploads = {
+  [FAILED_UPLOAD]: convention('ClusterSnapshotMgr', 'the files of a failed job are deleted like those of a snapshot'),
+};
+
+/** The kind of failure for a folder that stays: the given one if it ever held a snapshot. */
+export function kindOfLeftover({ story }: SharedDataStep, { name }: SnapshotFolderView, kind: string): string {
+  return story.finished.has(name) ? kind : FAILED_UPLOAD;
 }
 
 /**
@@ -79,7 +91,10 @@ function judge(step: SharedDataStep, say: Say, leftover: Leftover, kind: string,
   say.exercised();
   const seconds = Math.round((step.afterMs - leftover.sinceMs) / 1000);
   const state = leftover.row?.STATE ?? 'no longer listed';
-  say.violated(kind, `${message}: ${leftover.folder.name} (${state}) is still there after ${seconds} s`);
+  say.violated(
+    kindOfLeftover(step, leftover.folder, kind),
+    `${message}: ${leftover.folder.name} (${state}) is still there after ${seconds} s`,
+  );
 }
 
 /** What happens to the store or the FE begins the time anew. */

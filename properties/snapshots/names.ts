@@ -64,6 +64,9 @@ export const nameProperties: readonly SharedDataProperty[] = [
     title: 'no two snapshots have the same name, also when the clock was set back',
     clauses: ['S04'],
     basis: implied('Automated cluster snapshot', 'the name of a snapshot is its folder, which two cannot share'),
+    basisOfKinds: {
+      'name of a deleted snapshot': convention('ClusterSnapshotMgr', 'snapshots and their jobs are looked up by name'),
+    },
     level: 'should',
     form: 'eventually',
     start: watchNames,
@@ -71,7 +74,7 @@ export const nameProperties: readonly SharedDataProperty[] = [
 ];
 
 interface Ids {
-  readonly jobId: string;
+  readonly job: ClusterSnapshotJobRow;
   readonly fe: number;
   readonly starmgr: number;
 }
@@ -88,8 +91,8 @@ function watchJournalIds(): Watcher<SharedDataStep> {
     for (const row of after.snapshots) {
       const job = Jobs.named(after, row.SNAPSHOT_NAME);
       if (job === undefined || mayLackObjects(say, step, row.SNAPSHOT_NAME)) continue;
-      const ids = { jobId: job.JOB_ID, fe: row.FE_JOURNAL_ID, starmgr: row.STARMGR_JOURNAL_ID };
-      judgeIds(say, row.SNAPSHOT_NAME, ids, known);
+      const ids = { job, fe: row.FE_JOURNAL_ID, starmgr: row.STARMGR_JOURNAL_ID };
+      judgeIds(step, say, row.SNAPSHOT_NAME, ids, known);
       known.set(row.SNAPSHOT_NAME, ids);
     }
   };
@@ -100,15 +103,15 @@ function forgetLost({ after }: SharedDataStep, known: Map<string, Ids>): void {
   for (const name of known.keys()) if (Jobs.named(after, name) === undefined) known.delete(name);
 }
 
-function judgeIds(say: Say, name: string, ids: Ids, known: ReadonlyMap<string, Ids>): void {
+function judgeIds(step: SharedDataStep, say: Say, name: string, ids: Ids, known: ReadonlyMap<string, Ids>): void {
   say.exercised();
   if (ids.fe <= 0 || ids.starmgr <= 0)
     say.violated('no journal id', `${name} is listed with the journal ids ${ids.fe} and ${ids.starmgr}`);
   const was = known.get(name);
   if (was !== undefined && (was.fe !== ids.fe || was.starmgr !== ids.starmgr))
     say.violated('journal ids changed', `the journal ids of ${name} changed from ${was.fe}/${was.starmgr}`);
-  for (const [other, { jobId, fe, starmgr }] of known) {
-    if (Jobs.compareIds(jobId, ids.jobId) >= 0) continue;
+  for (const [other, { job, fe, starmgr }] of known) {
+    if (!Jobs.isNewer(step, ids.job, job)) continue;
     if (fe >= ids.fe)
       say.violated('FE journal id did not grow', `${name} has FE journal id ${ids.fe}, ${other} before it had ${fe}`);
     if (starmgr > ids.starmgr)
@@ -192,16 +195,27 @@ function watchNames(): Watcher<SharedDataStep> {
       named.clear();
       return;
     }
-    for (const row of Jobs.inOrder(step.after.jobs)) {
+    for (const row of Jobs.inOrder(step, step.after.jobs)) {
       const { JOB_ID: id, SNAPSHOT_NAME: name } = row;
       const owner = named.get(name);
       if (owner === undefined) {
         if (named.size > 0) say.exercised();
         named.set(name, id);
-      } else if (owner !== id && !mayRepeat(say, step, row))
-        say.violated('name used twice', `jobs ${owner} and ${id} both make ${name}`);
+      } else if (owner !== id && Jobs.withId(step.before, id)?.SNAPSHOT_NAME !== name && !mayRepeat(say, step, row))
+        say.violated(
+          isFreeAgain(step, owner) ? 'name of a deleted snapshot' : 'name used twice',
+          `jobs ${owner} and ${id} both make ${name}`,
+        );
     }
   };
+}
+
+/** A clock that was set back shows a time again. That harms nobody if the snapshot of that time is gone. */
+function isFreeAgain(step: SharedDataStep, ownerId: string): boolean {
+  const owner = Jobs.withId(step.after, ownerId);
+  const isInUse =
+    owner !== undefined && (Jobs.isUnfinished(owner) || owner.STATE === 'EXPIRED' || Jobs.isLive(step, owner));
+  return step.story.clockBackMs > 0 && !isInUse;
 }
 
 /** The profile of a release says that it names a snapshot by its clock alone (snapshots.md#names-and-ids). */

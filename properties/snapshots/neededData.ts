@@ -4,6 +4,7 @@ import {
   excuses,
   Folders,
   implied,
+  Jobs,
   type Moment,
   mayTakeNeededData,
   Restores,
@@ -68,14 +69,10 @@ function judgeLiveData(step: SharedDataStep, say: Say): void {
   if (!hasDataChanged || story.protectedNames.size === 0 || mayDeleteLiveData(say, step)) return;
   for (const name of story.protectedNames) {
     const capture = story.captures.get(name);
-    if (capture?.isOver !== true || !after.jobs.some((row) => isLive(row, name))) continue;
+    if (capture?.isOver !== true || !Jobs.isLive(step, Jobs.named(after, name))) continue;
     say.exercised();
     for (const table of capture.moments[0]?.catalog.tables ?? []) judgeTable(step, say, name, capture, table);
   }
-}
-
-function isLive({ SNAPSHOT_NAME: name, STATE }: SharedDataStep['after']['jobs'][number], wanted: string): boolean {
-  return name === wanted && STATE === 'FINISHED';
 }
 
 function judgeTable(step: SharedDataStep, say: Say, name: string, capture: Capture, table: SharedTableView): void {

@@ -36,7 +36,7 @@ export function watchNextSnapshot(promise: NextSnapshotPromise): Watcher<SharedD
       return;
     }
     const begins = beginning(step);
-    const newest = Jobs.inOrder(step.after.jobs).findLast(Jobs.hasFinished)?.SNAPSHOT_NAME;
+    const newest = Jobs.inOrder(step, step.after.jobs).findLast(Jobs.hasFinished)?.SNAPSHOT_NAME;
     if (begins !== undefined || wait === undefined) {
       if (wait !== undefined && promise.concerns(step, wait.reason)) say.skipped?.(interruptions[begins ?? 'other']);
       wait = { reason: keptReason(wait, begins), sinceMs: step.afterMs, intervalMs, newest };

@@ -15,7 +15,7 @@ import {
 import { leaderAnswers } from './conditions.ts';
 import { knownRestore } from './endedRestore.ts';
 import { isUnsettled, mayLackObjects, unsettled } from './excuses.ts';
-import { watchLeftovers } from './leftovers.ts';
+import { failedUploads, watchLeftovers } from './leftovers.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
 
@@ -69,6 +69,7 @@ export const objectProperties: readonly SharedDataProperty[] = [
     title: 'a folder whose deletion has begun goes as a whole',
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'a snapshot that is dropped is no longer in the store'),
+    basisOfKinds: failedUploads,
     needs: ['advance'],
     form: 'eventually',
     start: () =>
@@ -185,14 +186,15 @@ const mayHaveHadJob = excuses<[SharedDataStep]>({
     Jobs.mayHaveMissed(step) || step.before.jobs.some((row) => Jobs.named(step.after, row.SNAPSHOT_NAME) === undefined),
 });
 
-function judgeGone({ before, after, story }: SharedDataStep, say: Say, folder: SnapshotFolderView): void {
+function judgeGone(step: SharedDataStep, say: Say, folder: SnapshotFolderView): void {
+  const { before, after, story } = step;
   if (story.foreign.has(Folders.identity(before, folder))) {
     if (Jobs.named(before, folder.name) === undefined)
       say.violated('folder of another deleted', `the folder ${folder.name} belongs to no job, but was deleted`);
     return;
   }
   const row = Jobs.named(after, folder.name);
-  if (row?.STATE === 'FINISHED')
+  if (row !== undefined && Jobs.isLive(step, row))
     say.violated('live folder deleted', `${Jobs.describe(row)} is FINISHED, but its folder was deleted`);
 }
 
@@ -201,7 +203,7 @@ function judgeContent(step: SharedDataStep, say: Say): void {
   if (!leaderAnswers(step)) return;
   for (const job of after.jobs) {
     const { SNAPSHOT_NAME: name } = job;
-    if (job.STATE !== 'FINISHED' || mayLackObjects(say, step, name)) continue;
+    if (!Jobs.isLive(step, job) || mayLackObjects(say, step, name)) continue;
     const folders = Folders.ownNamed(step, name);
     if (folders.length === 0) continue;
     say.exercised();

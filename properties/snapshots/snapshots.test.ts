@@ -40,8 +40,14 @@ testPairs([
   pair(
     'SN-4: superseded stays finished',
     [...finished, wait(100, '1:FINISHED 2:FINISHED')],
-    wait(60, '1:FINISHED 2:FINISHED'),
+    wait(400, '1:FINISHED 2:FINISHED'),
     [wait(5, '1:FINISHED 2:FINISHED'), wait(5, '1:DELETED 2:FINISHED')],
+  ),
+  pair(
+    'SN-4: superseded job not marked',
+    [...finished, wait(100, '1:FINISHED 2:FINISHED')],
+    wait(60, '1:FINISHED 2:FINISHED'),
+    wait(60, '1:EXPIRED 2:FINISHED'),
   ),
   pair(
     'SN-5: folder left behind',
@@ -101,7 +107,13 @@ testPairs([
     wait(400, '1:EXPIRED', { snapshots: [] }),
     wait(400, '1:DELETED'),
   ),
-  pair('SN-8: finished though OFF', [...finished, off('1:FINISHED')], wait(60, '1:FINISHED'), wait(400, '1:DELETED')),
+  pair('SN-8: finished though OFF', [...finished, off('1:FINISHED')], wait(400, '1:FINISHED'), wait(400, '1:DELETED')),
+  pair(
+    'SN-8: job not marked after OFF',
+    [...finished, off('1:FINISHED')],
+    wait(60, '1:FINISHED'),
+    wait(60, '1:DELETED'),
+  ),
   pair(
     'SN-8: listed though OFF',
     [...finished, off('1:EXPIRED')],

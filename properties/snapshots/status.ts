@@ -61,12 +61,13 @@ function judgeSwitch({ story, after }: SharedDataStep, say: Say, row: Shown): vo
 }
 
 /** The zone in which times are shown is unknown, so that only the distance between the two is judged. */
-function judgeTimes({ after, story }: SharedDataStep, say: Say, row: Shown, hasStartedJob: boolean): void {
+function judgeTimes(step: SharedDataStep, say: Say, row: Shown, hasStartedJob: boolean): void {
+  const { after, story } = step;
   const [last, next] = [row.cell('LastSnapshotTime'), row.cell('NextSnapshotTime')].map(
     (cell) => time.decode(cell)?.value ?? undefined,
   );
-  const finished = Jobs.newestFinished(after);
-  const newest = Jobs.inOrder(after.jobs).at(-1);
+  const finished = Jobs.newestFinished(step, after);
+  const newest = Jobs.inOrder(step, after.jobs).at(-1);
   if (after.jobs.every((job) => !Jobs.hasFinished(job)) && story.finished.size === 0 && last !== undefined)
     say.violated('time of no snapshot', 'no snapshot was ever finished, but LastSnapshotTime is shown');
   if (finished === undefined || story.olderJobs.has(finished.SNAPSHOT_NAME)) return;

@@ -15,14 +15,17 @@ import {
 import {
   canDelete,
   deletionBoundMs,
+  isDeletionOverdue,
   isSeenThroughout,
+  isStillThere,
   isStoreUsable,
   jobBoundMs,
+  jobsAreMarked,
   leaderAnswers,
   staysOn,
 } from './conditions.ts';
 import { faultyStore, isUnsettled, poisoned, unsettled } from './excuses.ts';
-import { watchLeftovers } from './leftovers.ts';
+import { failedUploads, kindOfLeftover, watchLeftovers } from './leftovers.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
 
@@ -34,6 +37,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     title: 'after OFF no snapshot is left, neither in the views nor in the bucket',
     clauses: ['S07'],
     basis: stated('Automated cluster snapshot', 'after OFF the system purges the old snapshots', 'S07'),
+    basisOfKinds: { 'job not marked after OFF': jobsAreMarked, ...failedUploads },
     needs: ['advance'],
     form: 'eventually',
     start: watchOff,
@@ -57,6 +61,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
       implied('Automated cluster snapshot', 'the purge after OFF is automatic, so one failure must not end it'),
       'snapshot_delete_retry_ms',
     ),
+    basisOfKinds: failedUploads,
     level: 'should',
     needs: ['advance'],
     form: 'eventually',
@@ -129,13 +134,12 @@ function watchOff(): Watcher<SharedDataStep> {
   };
 }
 
-function judgeOff(step: SharedDataStep, say: Say, { sinceMs, hadTrouble }: Quiet): void {
+function judgeOff(step: SharedDataStep, say: Say, quiet: Quiet): void {
+  const { sinceMs, hadTrouble } = quiet;
   const { after, afterMs, story, profile } = step;
   // On a running system few scenarios wait until the time is over, so what is gone sooner counts as well.
   if (!hadTrouble && after.snapshots.length === 0 && Folders.ownIn(step).length === 0) say.exercised();
-  const finished = after.jobs.find((row) => row.STATE === 'FINISHED' && afterMs - sinceMs > expiryBoundMs(step, row));
-  if (finished !== undefined)
-    say.violated('finished though OFF', `${Jobs.describe(finished)} is FINISHED, though automated snapshots are OFF`);
+  for (const row of after.jobs) if (row.STATE === 'FINISHED') judgeFinished(step, say, quiet, row);
   // SN-10 judges what is left then.
   if (hadTrouble) return void say.skipped?.('a deletion may have failed since OFF');
   if (afterMs - sinceMs <= deletionBoundMs(step)) return;
@@ -143,11 +147,22 @@ function judgeOff(step: SharedDataStep, say: Say, { sinceMs, hadTrouble }: Quiet
   const [listed] = after.snapshots.filter(({ STORAGE_VOLUME }) => !story.droppedVolumes.has(STORAGE_VOLUME));
   if (listed !== undefined)
     say.violated('listed though OFF', `${listed.SNAPSHOT_NAME} is still listed, though automated snapshots are OFF`);
-  const left = Folders.ownIn(step).find(
+  const left = Folders.ownIn(step).filter(
     (folder) => !profile.trimsFailedJobs || Jobs.named(after, folder.name) !== undefined,
   );
-  if (left !== undefined)
-    say.violated('folder left after OFF', `the folder of ${left.name} is still there after OFF, and the store worked`);
+  for (const folder of left)
+    say.violated(
+      kindOfLeftover(step, folder, 'folder left after OFF'),
+      `the folder of ${folder.name} is still there after OFF, and the store worked`,
+    );
+}
+
+/** A snapshot that was completed in spite of OFF has only a moment; an older one has the time of a deletion. */
+function judgeFinished(step: SharedDataStep, say: Say, quiet: Quiet, row: SharedDataView['jobs'][number]): void {
+  if (step.afterMs - quiet.sinceMs <= expiryBoundMs(step, row)) return;
+  const mustBeGone = (step.story.wasRunningAtOff && !quiet.hadTrouble) || isDeletionOverdue(step, quiet.sinceMs);
+  const kind = mustBeGone && isStillThere(step, row) ? 'finished though OFF' : 'job not marked after OFF';
+  say.violated(kind, `${Jobs.describe(row)} is FINISHED, though automated snapshots are OFF`);
 }
 
 /** A job that was running at OFF tells how long it took. After that it only has to be marked as expired. */
@@ -161,6 +176,7 @@ const mayStillOffer = excuses<[SharedDataStep]>({
   ...unsettled,
   ...survivingJob,
   'the purge may still be under way': (step) => step.afterMs - step.story.offSinceMs <= jobBoundMs(step),
+  'the purge may have failed': (step) => !isDeletionOverdue(step, Number.NEGATIVE_INFINITY),
 });
 
 function judgeStale(step: SharedDataStep, say: Say): void {

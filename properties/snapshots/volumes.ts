@@ -13,7 +13,7 @@ import {
 } from '../judging/index.ts';
 import { followerBoundMs, isSeenThroughout, leaderAnswers, staysOn } from './conditions.ts';
 import { brokenStore, isUnsettled, mayLackObjects, poisoned, unsettled } from './excuses.ts';
-import { watchLeftovers } from './leftovers.ts';
+import { failedUploads, watchLeftovers } from './leftovers.ts';
 import { watchNextSnapshot } from './nextSnapshot.ts';
 
 const described = {
@@ -36,6 +36,7 @@ export const volumeProperties: readonly SharedDataProperty[] = [
       'ON names the volume that stores the snapshots, or else the default one does',
       'S02',
     ),
+    basisOfKinds: failedUploads,
     start: () => together(watchVolumes(), watchOldVolume()),
   },
   {

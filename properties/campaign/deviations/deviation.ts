@@ -82,6 +82,18 @@ const formerKinds: Readonly<Record<string, readonly string[]>> = {
   'id of a dropped tablet': ['id without a task'],
   'task of a dropped tablet lost': ['not in the history'],
   'forgotten during the repair': ['ends early'],
+  'superseded job not marked': ['superseded stays finished'],
+  'job not marked after OFF': ['finished though OFF'],
+  'failed upload left': [
+    'folder left behind',
+    'folder left after OFF',
+    'not deleted after OFF',
+    'left on the old volume',
+    'half deleted',
+    'deletion not tried again',
+  ],
+  'name of a deleted snapshot': ['name used twice'],
+  'harmless flaw accepted': ['flawed file accepted'],
 };
 
 /** Whether the entry names this kind of divergence, also by the name that it had when the list was written. */

@@ -36,11 +36,12 @@ const forWatchers = { omit: 'only watchers of whole runs read it' };
 
 const bookkeeping = record<Story, Frame>(
   {
-    troubleMs: forWatchers,
+    troubleMs: { omit: 'it only excuses a deletion that is late' },
     onSinceMs: forWatchers,
     offSinceMs: (ms, out, story) => sinceOff(remembersOff(story) ? ms : -1, out),
     clock: anything,
     runningAtOn: anything,
+    haveIdsFallen: anything,
     inherited: { omit: 'it only excuses a deletion beside which a load overwrites what a restore has found' },
     captures: { omit: '`stateKey` adds those that can still be restored' },
     // Nothing asks what a finished restore was about.

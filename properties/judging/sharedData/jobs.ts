@@ -1,4 +1,4 @@
-import { memoized } from '../../../model/memo.ts';
+import { memoized, memoizedLatest } from '../../../model/memo.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../../model/views/snapshot.ts';
 import type { SharedDataStep } from '../property.ts';
@@ -42,13 +42,76 @@ export function compareIds(one: string, other: string): number {
   return a < b ? -1 : Number(a > b);
 }
 
-/** Rows in the order in which the jobs were created. */
-export const inOrder = memoized((rows: readonly ClusterSnapshotJobRow[]): readonly ClusterSnapshotJobRow[] => {
-  return [...rows].sort((one, other) => compareIds(one.JOB_ID, other.JOB_ID));
+type Rows = readonly ClusterSnapshotJobRow[];
+
+/** Rows in the order of their ids. */
+export const byId = memoized((rows: Rows): Rows => rows.toSorted((one, other) => compareIds(one.JOB_ID, other.JOB_ID)));
+
+/**
+ * Whether every job up to the end of the step has got a greater id than those before it. The documentation does not promise that,
+ * but where it holds, ids order even the jobs that a restore brings back unseen.
+ */
+export const doIdsGrow = memoizedLatest(({ before, after, story, command }: SharedDataStep): boolean => {
+  if (story.haveIdsFallen === true) return false;
+  if (before.jobs === after.jobs || command.do === 'restore' || story.unsettled) return true;
+  const fresh = byId(after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
+  const [first, greatest] = [fresh[0], byId(before.jobs).at(-1)];
+  if (first !== undefined && greatest !== undefined && compareIds(first.JOB_ID, greatest.JOB_ID) < 0) return false;
+  return fresh.every((row, nth) => compareTimes(fresh[nth - 1] ?? row, row) <= 0);
 });
 
-export function isNewer(one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): boolean {
-  return compareIds(one.JOB_ID, other.JOB_ID) > 0;
+/** A name holds the time more exactly than the view shows it. */
+function compareTimes(one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): number {
+  const [a, b] = [one.SNAPSHOT_NAME, other.SNAPSHOT_NAME];
+  return (one.CREATED_TIME ?? 0) - (other.CREATED_TIME ?? 0) || (a < b ? -1 : Number(a > b));
+}
+
+/** Negative when the first job is the older one. Times alone do not tell, for the clock may be set back between two looks. */
+function compareAges(step: SharedDataStep, one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): number {
+  const bySight = doIdsGrow(step) ? 0 : firstSight(step, one) - firstSight(step, other) || compareTimes(one, other);
+  return bySight || compareIds(one.JOB_ID, other.JOB_ID);
+}
+
+/** The place of a job among those that were seen before the step; all that are new come after them. */
+function firstSight({ before, after, story, command }: SharedDataStep, row: ClusterSnapshotJobRow): number {
+  const hasAppeared = withId(before, row.JOB_ID) === undefined && withId(after, row.JOB_ID) !== undefined;
+  const isNew = hasAppeared && command.do !== 'restore' && !story.unsettled;
+  const place = isNew ? -1 : story.numbered.lastIndexOf(row.SNAPSHOT_NAME);
+  return place < 0 ? story.numbered.length : place;
+}
+
+/** Rows of the step in the order in which the jobs were created. */
+export function inOrder(step: SharedDataStep, rows: Rows): Rows {
+  return doIdsGrow(step) ? byId(rows) : rows.toSorted((one, other) => compareAges(step, one, other));
+}
+
+/** Whether the first job was created after the other one. */
+export function isNewer(step: SharedDataStep, one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): boolean {
+  return compareAges(step, one, other) > 0;
+}
+
+/** Whether a newer job has made a snapshot by the end of the step. */
+export function isReplaced(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  const newest = newestMade(step);
+  return newest !== undefined && newest !== row && isNewer(step, newest, row);
+}
+
+const newestMade = memoizedLatest((step: SharedDataStep) => inOrder(step, step.after.jobs).findLast(hasFinished));
+
+/**
+ * Whether the snapshot of a job must be kept after the step. Its state alone does not tell: the documentation lets a job stay
+ * FINISHED when its snapshot is deleted for a newer one, or for OFF.
+ */
+export function isLive(step: SharedDataStep, row: ClusterSnapshotJobRow | undefined): boolean {
+  return row?.STATE === 'FINISHED' && !isPurged(step, row) && !isReplaced(step, row);
+}
+
+function isPurged(
+  { command, outcome, story }: SharedDataStep,
+  { SNAPSHOT_NAME: name }: ClusterSnapshotJobRow,
+): boolean {
+  if (story.automation.state === 'off' || (command.do === 'disableSnapshots' && outcome.kind === 'done')) return true;
+  return story.olderJobs.has(name) && story.runningAtOn?.includes(name) !== true;
 }
 
 export function withId({ jobs }: SharedDataView, id: string): ClusterSnapshotJobRow | undefined {
@@ -69,14 +132,15 @@ export function listed({ snapshots }: SharedDataView, name: string): ClusterSnap
 }
 
 /** The finished snapshot of the newest job. */
-export function newestFinished({ jobs }: SharedDataView): ClusterSnapshotJobRow | undefined {
-  return inOrder(jobs).findLast((row) => row.STATE === 'FINISHED');
+export function newestFinished(step: SharedDataStep, { jobs }: SharedDataView): ClusterSnapshotJobRow | undefined {
+  return inOrder(step, jobs).findLast((row) => row.STATE === 'FINISHED');
 }
 
 /** Jobs that were seen first after the step, in order of creation. */
-export function newIn({ before, after }: SharedDataStep): readonly ClusterSnapshotJobRow[] {
+export function newIn(step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
+  const { before, after } = step;
   if (before.jobs === after.jobs) return [];
-  return inOrder(after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
+  return inOrder(step, after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
 }
 
 /** Jobs that came into a state in the step, as far as both ends of it show. */

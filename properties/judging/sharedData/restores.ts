@@ -34,7 +34,14 @@ export function sourceOf(step: SharedDataStep, { source, volumes }: Restore): So
     (folder) => Folders.locationOf(before, folder) === Folders.normalised(location) && folder.serviceId === serviceId,
   );
   const folders = source.from === 'meta' ? there : there.filter((folder) => folder.name === name);
-  return { folders, volume: { name: volume, location } };
+  return isNewestInDoubt(step, folders) ? undefined : { folders, volume: { name: volume, location } };
+}
+
+/** Once the clock was set back, the snapshot with the latest name need not be the one that was made last. Either may be meant. */
+function isNewestInDoubt({ story, profile }: SharedDataStep, folders: readonly SnapshotFolderView[]): boolean {
+  if (story.clockBackMs === 0 || profile.restoredFromMeta === 'firstListed') return false;
+  const places = byName(folders.filter(Folders.isRestorable)).map(({ name }) => story.numbered.lastIndexOf(name));
+  return places.some((place) => place > (places.at(-1) ?? place));
 }
 
 /** Where a snapshot lies: on the volume to which its job wrote, wherever that is now. */

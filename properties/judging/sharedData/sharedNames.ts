@@ -1,3 +1,4 @@
+import { memoized } from '../../../model/memo.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Jobs from './jobs.ts';
@@ -9,13 +10,22 @@ let latest: { readonly step: SharedDataStep; readonly areShared: boolean } | und
  * (snapshots.md#interval), so that they share a folder and a row in the view once the clock was set back, and the end
  * of the one is that of the other: nobody can tell what should become of them. It is over when none of them has a
  * folder or may get one. Many properties ask about the same step, so the latest answer is kept.
+ *
+ * Another system may take the name of a deleted snapshot again, which confuses only while both jobs are shown. The properties
+ * about names themselves (S04) go on then.
  */
-export function areNamesShared(step: SharedDataStep): boolean {
-  const { story, profile } = step;
-  if (profile.measuredBy !== 'wallClock' || story.clockBackMs === 0) return false;
+export function areNamesShared(step: SharedDataStep, clauses: readonly string[]): boolean {
+  const { before, after, story, profile } = step;
+  if (story.clockBackMs === 0) return false;
+  if (profile.measuredBy !== 'wallClock')
+    return (showsNameTwice(before.jobs) || showsNameTwice(after.jobs)) && !clauses.includes('S04');
   if (latest?.step !== step) latest = { step, areShared: hasSharedNames(step) };
   return latest.areShared;
 }
+
+const showsNameTwice = memoized(
+  (jobs: SharedDataView['jobs']) => new Set(jobs.map((row) => row.SNAPSHOT_NAME)).size < jobs.length,
+);
 
 function hasSharedNames(step: SharedDataStep): boolean {
   const { before, after, story } = step;

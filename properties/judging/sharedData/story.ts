@@ -130,6 +130,8 @@ export interface Story {
   readonly captures: Map<string, Capture>;
   /** Names of snapshots in the order in which their jobs were first seen. */
   readonly numbered: string[];
+  /** Whether a job has had a smaller id than an older one; absent until then. */
+  haveIdsFallen?: true;
   /** How many ended jobs the history keeps, as it was configured last; undefined before the first step. */
   historyLimit: number | undefined;
   /** Whether some job may never have been seen. */

@@ -72,7 +72,8 @@ function enterDamage(story: Story, step: SharedDataStep): void {
 }
 
 /** A folder that appears because volumes and their locations have changed is none that a job has made. */
-function enterVolumes(story: Story, { command, outcome, before, after }: SharedDataStep): void {
+function enterVolumes(story: Story, step: SharedDataStep): void {
+  const { command, outcome, before, after } = step;
   switch (command.do) {
     case 'copyVolume':
       break;
@@ -94,7 +95,7 @@ function enterVolumes(story: Story, { command, outcome, before, after }: SharedD
     if (!known.has(key)) story.foreign.add(key);
   }
   if (command.do !== 'copyVolume' || outcome.kind !== 'done') return;
-  const live = after.jobs.filter((row) => row.STATE === 'FINISHED').map((row) => row.SNAPSHOT_NAME);
+  const live = after.jobs.filter((row) => Jobs.isLive(step, row)).map((row) => row.SNAPSHOT_NAME);
   const isComplete = story.automation.state === 'on' && !story.storeBroken && story.armed === 0;
   story.copies.set(Folders.normalised(command.location), {
     volume: command.volume,

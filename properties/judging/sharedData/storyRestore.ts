@@ -53,14 +53,14 @@ function enterExposed(story: Story, { after }: SharedDataStep): void {
 }
 
 /** Nothing keeps what a snapshot needs once it was given up, whatever a later restore makes of it. */
-function enterProtection(story: Story, { after }: SharedDataStep): void {
+function enterProtection(story: Story, step: SharedDataStep): void {
   const isOn = story.automation.state === 'on';
   const names = new Set<string>();
   for (const name of story.captures.keys()) {
     if (story.unkept.has(name)) continue;
-    const row = Jobs.named(after, name);
+    const row = Jobs.named(step.after, name);
     const isKept = isOn && row !== undefined && !story.olderJobs.has(name);
-    if (isKept && row.STATE === 'FINISHED') names.add(name);
+    if (isKept && row.STATE === 'FINISHED' && !Jobs.isReplaced(step, row)) names.add(name);
     else if (!isKept || !Jobs.isUnfinished(row)) story.unkept.add(name);
   }
   story.protectedNames = names;

@@ -13,6 +13,7 @@ export function enterSnapshots(story: Story, step: SharedDataStep): void {
   story.historyLimit ??= profile.jobHistoryLimit;
   if (command.do === 'setConfig' && historyNames.includes(command.name)) story.historyLimit = Number(command.value);
   if (!after.isUp) return;
+  if (!Jobs.doIdsGrow(step)) story.haveIdsFallen = true;
   const fresh = freshJobs(story, step).map((row) => row.SNAPSHOT_NAME);
   for (const name of fresh) enterNewName(story, step, name);
   for (const { name, serviceId } of after.bucket.folders)
@@ -51,7 +52,7 @@ function freshJobs(story: Story, step: SharedDataStep): readonly ClusterSnapshot
   const isRunning = command.do !== 'restore' && before.isUp && story.restoration?.isOver !== false;
   const isFresh = ({ SNAPSHOT_NAME: name, JOB_ID: id }: ClusterSnapshotJobRow): boolean =>
     !story.numbered.includes(name) || (isRunning && Jobs.withId(before, id)?.SNAPSHOT_NAME !== name);
-  return Jobs.inOrder(after.jobs.filter(isFresh));
+  return Jobs.inOrder(step, after.jobs.filter(isFresh));
 }
 
 /** A restored cluster may use a name of a job that it has never heard of, when the clock was set back. */

@@ -88,12 +88,8 @@ function judgeRestored(step: SharedDataStep, say: Say): void {
   // Without the job, SN-2 and SN-3 still demand a snapshot in the bucket and in the view.
   if (row === undefined)
     say.violated('snapshot unknown after its restore', `the restored cluster has no job of ${ended.source}`);
-  else if (isReplaced(step, row)) say.skipped?.('a newer snapshot is finished already');
+  else if (Jobs.hasFinished(row) && Jobs.isReplaced(step, row)) say.skipped?.('a newer snapshot is finished already');
   else judgeKept(step, say, ended, row);
-}
-
-function isReplaced({ after }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  return Jobs.hasFinished(row) && after.jobs.some((other) => Jobs.isNewer(other, row) && Jobs.hasFinished(other));
 }
 
 function judgeKept(step: SharedDataStep, say: Say, ended: Ended, row: ClusterSnapshotJobRow): void {

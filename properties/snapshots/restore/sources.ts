@@ -1,5 +1,6 @@
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import {
+  convention,
   excuses,
   Folders,
   implied,
@@ -67,6 +68,12 @@ export const restoreSourceProperties: readonly SharedDataProperty[] = [
     title: 'a restore that is refused for what can be known in advance leaves the FE as it was',
     clauses: ['S12'],
     basis: implied('Restore the cluster', 'a restore that is refused has not happened'),
+    basisOfKinds: {
+      'harmless flaw accepted': convention(
+        'RestoreClusterSnapshotMgr',
+        'a node cannot be added twice, and a path must end in meta or in a snapshot',
+      ),
+    },
     level: 'should',
     form: 'eventually',
     start: watchRefused,
@@ -171,11 +178,21 @@ function judgeSurvival(step: SharedDataStep, say: Say, kept: Moment): boolean {
   return cannotStart;
 }
 
-function judgeFlaw({ outcome, profile }: SharedDataStep, say: Say, { flaw, killedAfter }: Restore): void {
+/** The documentation does not say that these must be refused: a system may as well do what was plainly meant. */
+const harmlessFlaws = new Set<Restore['flaw']>(['leaderListed', 'duplicateHost', 'wrongSuffix']);
+
+function judgeFlaw({ outcome, after, profile }: SharedDataStep, say: Say, { flaw, killedAfter }: Restore): void {
   if (flaw === undefined || killedAfter !== undefined) return;
   if (profile.restoreValidates === 'late') return void say.skipped?.(CHECKS_LATE);
   say.exercised();
-  if (outcome.kind !== 'refused') say.violated('flawed file accepted', `a file with this flaw was accepted: ${flaw}`);
+  if (outcome.kind === 'refused') return;
+  const isHarmless = harmlessFlaws.has(flaw) && !hasNodeTwice(after);
+  const kind = isHarmless ? 'harmless flaw accepted' : 'flawed file accepted';
+  say.violated(kind, `a file with this flaw was accepted: ${flaw}`);
+}
+
+function hasNodeTwice({ frontends, computeNodes }: SharedDataStep['after']): boolean {
+  return [frontends.map(({ host }) => host), computeNodes].some((hosts) => new Set(hosts).size < hosts.length);
 }
 
 function judgeKept({ after, story }: SharedDataStep, say: Say, kept: Moment): void {
