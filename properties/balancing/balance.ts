@@ -19,6 +19,7 @@ import {
   partitionsIn,
   shareOf,
 } from './moves.ts';
+import { basisOfSource, kindByOrigin } from './origins.ts';
 import { moveOutcomes } from './outcomes.ts';
 import { pickProperties } from './picks.ts';
 import { loadStatistics } from './statistics.ts';
@@ -51,14 +52,14 @@ export const balanceProperties: readonly Property[] = [
     title: 'replicas move from a backend with more load to one with less',
     clauses: ['R23'],
     basis: stated('Replica balancing', 'a tablet is moved from a backend with high load to one with low load', 'R23'),
+    basisOfKinds: basisOfSource,
     level: 'must',
     form: 'step',
     of: 'all',
     only: ['advance'],
     judge: (step, say) => {
-      const kind = 'moves to the higher load';
-      if (goesByScore(step)) judgeMoves(step, say, kind, () => true, climbs);
-      judgeMoves(step, say, kind, isForDisks(step, say), fillsUp);
+      if (goesByScore(step)) judgeDirection(step, say, () => true, climbs);
+      judgeDirection(step, say, isForDisks(step, say), fillsUp);
     },
   },
   {
@@ -81,6 +82,16 @@ export const balanceProperties: readonly Property[] = [
   ...moveOutcomes,
   ...gapProperties,
 ];
+
+function judgeDirection(
+  step: Step,
+  say: Say,
+  concerns: (task: TaskRow) => boolean,
+  wrong: (ends: Ends) => string | undefined,
+): void {
+  const isWrong = (move: TaskRow): boolean => endsOf(step, move).every((ends) => wrong(ends) !== undefined);
+  judgeMoves(step, say, (move) => kindByOrigin(step, move, 'moves to the higher load', isWrong), concerns, wrong);
+}
 
 function judgeNeedlessMoves(step: Step, say: Say): void {
   const isOff = Limits.isBalancingOff(step.ledger);

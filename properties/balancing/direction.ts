@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { Cluster, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
 import { countedOn, describeMove, endsOf, hasUnknownLoad, newMoves, shareOf } from './moves.ts';
+import { basisOfSource, kindByOrigin } from './origins.ts';
 
 /** The direction of moves, whatever a balancer takes for load (R23). */
 export const directionProperties: readonly Property[] = [
@@ -13,6 +14,7 @@ export const directionProperties: readonly Property[] = [
     suite: 'balancing',
     needs: ['advance'],
     basis: stated('Replica balancing', 'a tablet is moved from a backend with high load to one with low load', 'R23'),
+    basisOfKinds: basisOfSource,
     form: 'step',
     of: 'all',
     only: ['advance'],
@@ -30,19 +32,24 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   if (hasChangedBefore(step, move, neighbours))
     return void say.skipped?.('replicas came or went before the move was picked');
   say.exercised();
-  const given = Tablets.countOn(neighbours, move.SrcBe);
-  const taken = countedOn(neighbours, move.DestBe);
-  const isUphill = endsOf(step, move).every(
-    ({ source, destination }) =>
-      source.Score < destination.Score &&
-      source.ReplicaNum < destination.ReplicaNum &&
-      shareOf(source) <= shareOf(destination),
-  );
-  if (given < taken && isUphill)
+  const isWrong = (task: TaskRow): boolean => isUphill(step, task, neighbours);
+  if (isWrong(move))
     say.violated(
-      'moves from low to high',
-      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${given} replicas of the partition against ${taken}`,
+      kindByOrigin(step, move, 'moves from low to high', isWrong),
+      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${Tablets.countOn(neighbours, move.SrcBe)} replicas of the partition against ${countedOn(neighbours, move.DestBe)}`,
     );
+}
+
+function isUphill(step: Step, move: TaskRow, neighbours: readonly TabletView[]): boolean {
+  return (
+    Tablets.countOn(neighbours, move.SrcBe) < countedOn(neighbours, move.DestBe) &&
+    endsOf(step, move).every(
+      ({ source, destination }) =>
+        source.Score < destination.Score &&
+        source.ReplicaNum < destination.ReplicaNum &&
+        shareOf(source) <= shareOf(destination),
+    )
+  );
 }
 
 /** Whether another task of the partition has finished between the last look and the choice of this move. */

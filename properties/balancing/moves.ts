@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
@@ -76,6 +77,13 @@ export function isFresh(step: Step, { Create }: TaskRow): boolean {
   return isShort(step) || !after.ended.some(({ Finished }) => (Finished ?? 0) >= sinceMs);
 }
 
+/** Statistics may be made more often than they must. Then the last ones show what tasks have done since the move was picked. */
+export function precedesStatistics({ before, after }: Step, { Create }: TaskRow): boolean {
+  const hasChangedLoad = ({ State, Finished }: TaskRow): boolean =>
+    State === 'FINISHED' && (Finished ?? 0) > (Create ?? 0);
+  return after.ended.some(hasChangedLoad) && !isDeepStrictEqual(before.load, after.load);
+}
+
 /** Whether the balancer goes by the documented load score, and not by the use of disks and then numbers of replicas. */
 export function goesByScore({ profile }: Step): boolean {
   return profile.balanceBy === 'loadScore';
@@ -84,6 +92,7 @@ export function goesByScore({ profile }: Step): boolean {
 /** Why nobody knows the load by which a move was picked. */
 export const hasUnknownLoad = excuses<[Step, TaskRow]>({
   'the statistics of the move were not seen': (step, task) => !isFresh(step, task),
+  'the statistics may be younger than the move': precedesStatistics,
   'the statistics do not show both ends of the move': (step, task) => endsOf(step, task).length === 0,
 });
 
@@ -128,13 +137,14 @@ export function shareOf({ UsedCapacity, Capacity }: LoadRow): number {
 /**
  * Judges new moves by the statistics that they may be based on: a move is wrong when it is wrong by all of them.
  *
+ * @param kind of a failure, or what gives it for a move.
  * @param concerns whether a move is the subject, given its ends in each of those statistics.
  * @param wrong what is wrong with a move by some statistics, or undefined.
  */
 export function judgeMoves(
   step: Step,
   say: Say,
-  kind: string,
+  kind: string | ((task: TaskRow) => string),
   concerns: (task: TaskRow, ends: readonly Ends[]) => boolean,
   wrong: (ends: Ends) => string | undefined,
 ): void {
@@ -143,7 +153,8 @@ export function judgeMoves(
     if (!concerns(task, ends) || hasUnknownLoad(say, step, task)) continue;
     say.exercised();
     const reasons = ends.map(wrong);
-    if (reasons.every((reason) => reason !== undefined)) say.violated(kind, `${describeMove(task)}: ${reasons.at(-1)}`);
+    if (reasons.every((reason) => reason !== undefined))
+      say.violated(typeof kind === 'string' ? kind : kind(task), `${describeMove(task)}: ${reasons.at(-1)}`);
   }
 }
 

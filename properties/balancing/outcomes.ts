@@ -20,6 +20,7 @@ import {
 } from '../judging/index.ts';
 import { watchCircles } from './circles.ts';
 import { describeMove, endsOf, isMoved, isShort, movesIn } from './moves.ts';
+import { basisOfSource, lighterOrigins, sourceNotRelieved } from './origins.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -59,6 +60,7 @@ export const moveOutcomes: readonly Property[] = [
     title: 'after a move the copy on the former backend is the one that goes',
     clauses: ['R11', 'R23'],
     basis: stated('Replica balancing', 'the replica that a move drops is the one on the backend with high load', 'R23'),
+    basisOfKinds: basisOfSource,
     level: 'must',
     form: 'eventually',
     start: watchLeftovers,
@@ -115,8 +117,8 @@ function keepsItsCopy(ledger: Ledger, backend: BackendView | undefined, tablet: 
 function watchLeftovers(): Watcher {
   /** Tablets with a finished move whose superfluous replica has not gone yet, with that move. */
   const moved = new Map<string, TaskRow>();
-  /** Moves whose copy has seen no disturbance while it was made. */
-  const sound = new TaskMap<true>();
+  /** Moves whose copy has seen no disturbance while it was made, with the backends that they cannot have been meant to relieve. */
+  const sound = new TaskMap<readonly string[]>();
   return (step, say) => {
     const disturbance = disturbanceIn(step);
     if (disturbance !== undefined) {
@@ -126,13 +128,14 @@ function watchLeftovers(): Watcher {
       return;
     }
     for (const task of movesIn(step)) {
-      if (Tasks.sameIn(step.before.running, task) === undefined) sound.put(task, true);
-      if (task.State === 'FINISHED' && sound.get(task) === true) moved.set(task.TabletId, task);
+      if (Tasks.sameIn(step.before.running, task) === undefined)
+        sound.put(task, sound.get(task) ?? lighterOrigins(step, task));
+      if (task.State === 'FINISHED' && sound.get(task) !== undefined) moved.set(task.TabletId, task);
     }
     for (const [tabletId, task] of moved) {
       const tablet = Cluster.tabletWithId(step.after, tabletId);
       if (tablet === undefined || mayKeepAnother(say, step, tablet, task)) moved.delete(tabletId);
-      else if (!hasSurplus(tablet) && moved.delete(tabletId)) judgeLeftover(step, say, tablet, task);
+      else if (!hasSurplus(tablet) && moved.delete(tabletId)) judgeLeftover(step, say, tablet, task, sound.get(task));
     }
   };
 }
@@ -232,15 +235,20 @@ function disturbanceIn(step: Step): string | undefined {
 const neutralCommands: readonly CommandKind[] = ['load', 'setConfig', 'stallClones', 'alterWriteQuorum', 'createTable'];
 
 /** Judges a moved tablet that has no replica too many any more. */
-function judgeLeftover(step: Step, say: Say, tablet: TabletView, move: TaskRow): void {
+function judgeLeftover(step: Step, say: Say, tablet: TabletView, move: TaskRow, lighter: readonly string[] = []): void {
   const hasLeft = Tablets.rowOn(tablet, move.SrcBe) === undefined;
   if (!hasLeft && mayHaveSpared(say, step, tablet, move)) return;
   say.exercised();
   if (hasLeft) return;
   const moved = `${Tablets.describe(tablet)} was moved from backend ${move.SrcBe} to ${move.DestBe}`;
+  const hasRelievedLighter = lighter.some((id) => Tablets.rowOn(tablet, id) === undefined);
   if (Tablets.rowOn(tablet, move.DestBe) === undefined)
     say.violated('new copy removed', `${moved}, and the new copy was removed`);
-  else say.violated('another copy removed', `${moved}, but a third replica was removed`);
+  else
+    say.violated(
+      hasRelievedLighter ? 'another copy removed' : sourceNotRelieved,
+      `${moved}, but a third replica was removed`,
+    );
 }
 
 /** Why another replica may rightly have gone in place of the one on the former backend. */

@@ -26,6 +26,7 @@ import {
   pathIn,
   tabletOf,
 } from './moves.ts';
+import { basisOfSource, kindByOrigin } from './origins.ts';
 
 const common = { suite: 'balancing', needs: ['advance'], form: 'step', of: 'all' } as const;
 
@@ -63,6 +64,7 @@ export const pickProperties: readonly Property[] = [
       'where possible, tablets move between backends of the same storage medium',
       'R24',
     ),
+    basisOfKinds: basisOfSource,
     level: 'must',
     only: ['advance'],
     judge: judgeMedium,
@@ -164,9 +166,20 @@ function judgeMedium(step: Step, say: Say): void {
       to === wanted || to === pathIn(step, task.SrcBe, task.SrcPath)?.medium
         ? undefined
         : otherPlace(step, tablet, wanted, task.DestBe);
-    if (other !== undefined)
-      say.violated('medium changed', `${describeMove(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
+    if (other === undefined) continue;
+    const kind = kindByOrigin(
+      step,
+      task,
+      'medium changed',
+      (move) => move.SrcBe === task.SrcBe || !mayHoldOn(step, move.SrcBe, to),
+    );
+    say.violated(kind, `${describeMove(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
   }
+}
+
+/** No view says on which of its disks a backend keeps a replica. */
+function mayHoldOn({ before }: Step, backendId: string, medium: Medium | undefined): boolean {
+  return Cluster.backendWithId(before, backendId)?.disks.some((disk) => disk.medium === medium) === true;
 }
 
 /** The destination itself or a backend without the tablet, if it has half of a disk of the medium left, before and after the step. */

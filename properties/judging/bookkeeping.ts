@@ -288,8 +288,14 @@ function forgetTable(ledger: Ledger, table: string): void {
 function lowersSlots(command: Command, after: Observation): boolean {
   const configured = Limits.slotsSetBy(command);
   if (configured === undefined) return false;
-  if (after.slots.some((path) => path.TotalSlots - path.AvailSlots > configured)) return true;
+  // Free slots that are shown as none do not tell how many are taken.
+  const taken = (path: SlotsRow): number => Math.max(path.TotalSlots - path.AvailSlots, clonesOn(after, path));
+  if (after.slots.some((path) => taken(path) > configured)) return true;
   return after.slots.some((path) => path.TotalSlots > clampSlotsPerPath(configured)) && after.tables.length > 0;
+}
+
+function clonesOn({ running }: Observation, path: SlotsRow): number {
+  return running.filter((task) => Slots.areUsedBy(task, path)).length;
 }
 
 /** A running cluster's slots are left out of a look while they change, so nobody can tell whether the new number is too low for what runs. */
@@ -300,8 +306,7 @@ function setsHiddenSlots(command: Command, after: Observation): boolean {
 /** Whether every path shows the configured number, and runs no more clones than that. */
 function fitsSlots(ledger: Ledger, after: Observation): boolean {
   const configured = clampSlotsPerPath(Limits.slots(ledger) ?? 0);
-  const fits = (path: SlotsRow): boolean =>
-    path.TotalSlots === configured && after.running.filter((task) => Slots.areUsedBy(task, path)).length <= configured;
+  const fits = (path: SlotsRow): boolean => path.TotalSlots === configured && clonesOn(after, path) <= configured;
   return !hidesSlots(after) && after.slots.every(fits);
 }
 

@@ -10,6 +10,7 @@ import {
   declarable,
   declines,
   excuses,
+  Faults,
   implied,
   Limits,
   type Property,
@@ -185,6 +186,9 @@ function hasCheckerRound({ command, profile }: Step): boolean {
 const mayHaveAiled = excuses<[Step, TabletView]>({
   'the tablet has changed meanwhile': ({ after }, { index }) => after.touched.includes(index),
   'the backends have changed meanwhile': ({ before, after }) => before.backends !== after.backends,
+  // A lost replica that is filled again where it lies looks as it did before anybody knew.
+  'a replica may have been lost': ({ before, ledger }, tablet) =>
+    tablet.replicas.some((row) => Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, row.BackendId))),
   // A move that failed has left nothing but its task: its copy came and went within the step.
   'the tablet was moved meanwhile': ({ after }, { tabletId }) =>
     Tasks.allIn(after).some((task) => task.TabletId === tabletId && Tasks.isMove(task)),

@@ -74,12 +74,15 @@ export function isVisible(outcome: Outcome): boolean {
   return outcome.kind === 'loaded' && outcome.status === 'VISIBLE';
 }
 
+/** Whether the backend took writes when this load was written. What it has stored stays on its disk if it crashes before the commit. */
+export function mayHaveWritten({ command, ledger }: Step, backend: string): boolean {
+  if (command.do !== 'commitLoad') return Faults.takesWrites(ledger, backend);
+  return ledger.inFlight.get(command.load)?.unreachable.has(backend) !== true && !ledger.dropped.has(backend);
+}
+
 /** Whether the kit had left the backend able to store this load and make it visible. */
 export function couldStore(step: Step, backend: string): boolean {
-  const { command, ledger } = step;
-  if (command.do !== 'commitLoad') return Faults.takesWrites(ledger, backend);
-  const unreachable = ledger.inFlight.get(command.load)?.unreachable.has(backend) === true;
-  return !unreachable && !ledger.crashed.has(backend) && !ledger.dropped.has(backend);
+  return mayHaveWritten(step, backend) && !step.ledger.crashed.has(backend);
 }
 
 /**
@@ -188,5 +191,7 @@ export function markedSinceWritten(step: Step, tablet: TabletView | undefined): 
 export function mayHaveStored(step: Step, { visibleVersion }: TabletView, row: ReplicaStatusRow): boolean {
   if (Tablets.isComplete(row, visibleVersion)) return true;
   if (row.State === 'CLONE' || Tablets.isBad(row)) return false;
-  return row.LastFailedVersion < visibleVersion && couldStore(step, Cluster.backendName(step.before, row.BackendId));
+  return (
+    row.LastFailedVersion < visibleVersion && mayHaveWritten(step, Cluster.backendName(step.before, row.BackendId))
+  );
 }

@@ -53,10 +53,12 @@ function onEachPath(judge: (step: Step, say: Say, path: SlotsRow, used: number) 
 }
 
 /** Lowering the number of slots ends nothing that runs, so more may run for a while. */
-const mayRunMore = excuses<[Step]>({
-  'the number of slots was just lowered': ({ ledger, command }) =>
-    ledger.slotsLowered || Limits.slotsSetBy(command) !== undefined,
-});
+function areLowered({ ledger, command }: Step): boolean {
+  return ledger.slotsLowered || Limits.slotsSetBy(command) !== undefined;
+}
+
+const mayRunMore = excuses<[Step]>({ 'the number of slots was just lowered': areLowered });
+
 function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
   if (used > path.TotalSlots && !mayRunMore(say, step))
     say.violated(
@@ -68,7 +70,7 @@ function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
 function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
   const free = path.TotalSlots - used;
   // Where more clones run than a lowered number allows, the free slots may be shown as none.
-  const addsUp = path.AvailSlots === free || (path.AvailSlots === 0 && free < 0 && step.ledger.slotsLowered);
+  const addsUp = path.AvailSlots === free || (path.AvailSlots === 0 && free < 0 && areLowered(step));
   if (addsUp) return;
   say.violated(
     Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),

@@ -21,6 +21,7 @@ import {
   markedSinceWritten,
   mayFail,
   mayHaveStored,
+  mayHaveWritten,
   targetOf,
   visibleLoadOf,
   withoutGap,
@@ -82,6 +83,12 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
       'Automatic replica repair',
       'health is told by versions, so a replica without the load must not show its version',
     ),
+    basisOfKinds: {
+      'published while down': convention(
+        'DatabaseTransactionMgr',
+        'a replica gets a version only when its backend has published it',
+      ),
+    },
     form: 'outcome',
     on: loadKinds,
     judge: judgeMissedReplicas,
@@ -232,8 +239,8 @@ function judgeMissedReplicas(step: Step, say: Say): void {
       const now = Tablets.rowOn(after, row.BackendId);
       if (now?.ReplicaId === row.ReplicaId && Tablets.isComplete(now, after.visibleVersion)) {
         say.violated(
-          'missed load not noticed',
-          `${backend} could not store the load, but its replica of ${Tablets.describe(after)} counts as complete`,
+          mayHaveWritten(step, backend) ? 'published while down' : 'missed load not noticed',
+          `${backend} could not ${mayHaveWritten(step, backend) ? 'publish' : 'store'} the load, but its replica of ${Tablets.describe(after)} counts as complete`,
         );
       }
     }

@@ -71,6 +71,13 @@ export interface JudgedDeviations {
 
 /** Kinds that were reported as a part of another one: lists that name the older kind mean both. */
 const formerKinds: Readonly<Record<string, readonly string[]>> = {
+  'wrong for its source': [
+    'moves to the higher load',
+    'moves from low to high',
+    'medium changed',
+    'another copy removed',
+  ],
+  'published while down': ['missed load not noticed'],
   'taken by moves': ['slots do not add up', 'slot not released', 'slot lost in an attempt'],
   'surplus while balancing': [
     'too many clones',
