@@ -99,7 +99,7 @@ export function isPoisoned(step: SharedDataStep): boolean {
   const { profile, story, before, after } = step;
   if (profile.missingVolume !== 'poison' || !story.volumesLost) return false;
   const mayLackVolume = (row: ClusterSnapshotJobRow): boolean =>
-    row.STATE !== 'DELETED' && !hasKept(step, story.places.get(row.SNAPSHOT_NAME)?.volume);
+    !hasKept(step, story.places.get(row.SNAPSHOT_NAME)?.volume);
   const lacksOwn = story.automation.state !== 'off' && !hasKept(step, story.automation.volume);
   return lacksOwn || before.jobs.some(mayLackVolume) || after.jobs.some(mayLackVolume);
 }
