@@ -5,6 +5,7 @@ import {
   convention,
   declarable,
   excuses,
+  Limits,
   type Property,
   type Say,
   Slots,
@@ -65,7 +66,7 @@ export const slotUseProperties: readonly Property[] = [
   },
 ];
 
-/** Why a repair on a running target may have waited through the step although its slots are free at both looks. */
+/** Why a repair may have waited through the step although its slots are free at both looks. */
 const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
   'a clone that has ended may have had the slot': ({ isRunning, after }) =>
     isRunning === true && after.ended.length > 0,
@@ -73,6 +74,12 @@ const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
     isRunning === true &&
     task.FailedSched <= was.FailedSched &&
     after.nowMs - before.nowMs < 3 * profile.schedulerIntervalMs,
+  'no task shows that the scheduler has had a round': (step) =>
+    step.isRunning !== true &&
+    step.after.nowMs - step.before.nowMs < Limits.longestRoundMs(step) &&
+    !Tasks.allIn(step.after).some(
+      ({ LstVisit, LstSched }) => Math.max(LstVisit ?? 0, LstSched ?? 0) > step.before.nowMs,
+    ),
 });
 
 function judgeWaiting(step: Step, say: Say, waiting: Slots.WaitingRepair, kind: string): void {
