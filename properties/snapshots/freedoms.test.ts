@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { basisOf } from '../judging/index.ts';
 import { restoreProperties, snapshotProperties } from './index.ts';
-import { folder, jobRow, look, type Patch, snapshotRow, table } from './testing/looks.ts';
+import { catalog, folder, jobRow, look, type Patch, snapshotRow, table } from './testing/looks.ts';
 import { pair, testPairs } from './testing/pairs.ts';
 import { act, captured, judged, type Move, off, on, refuse, restored, wait } from './testing/runs.ts';
 
@@ -16,6 +16,7 @@ const oneFile = {
 const failedAndDeleted = { jobs: [{ ...jobRow(1, 'ERROR'), STATE: 'DELETED' }] } as const;
 const short = { intervalMs: 1_000 };
 
+const added = { name: 'v3', location: 's3://bucket/v3', isDefault: false, comment: '' };
 const madeLast = { ...jobRow(1, 'FINISHED'), JOB_ID: '3' };
 const allFinished = { jobs: [1, 2, 3].map((nth) => jobRow(nth, 'FINISHED')) };
 const litterAfterOff = [off('1:DELETED 2:ERROR', litter()), wait(400, '1:DELETED 2:ERROR', litter())];
@@ -166,6 +167,14 @@ const freedoms: readonly (readonly [about: string, ids: readonly string[], moves
       act({ do: 'stepClock', seconds: -200 }, '2:FINISHED'),
       wait(100, '2:EXPIRED 1:FINISHED', { jobs: [jobRow(2, 'EXPIRED'), madeLast] }),
       restored({ source: { from: 'meta' } }, '1:FINISHED', { jobs: [madeLast] }),
+    ],
+  ],
+  [
+    'a restore makes a volume that only the file knows',
+    ['RS-1', 'RS-12'],
+    [
+      ...captured(),
+      restored({ volumes: [added] }, '1:FINISHED', { catalog: { volumes: [...catalog.volumes, added] } }),
     ],
   ],
   ...(['leaderListed', 'duplicateHost', 'wrongSuffix'] as const).map(

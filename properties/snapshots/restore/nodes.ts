@@ -96,7 +96,11 @@ function judgeVolumes(step: SharedDataStep, say: Say): void {
   const wanted = ended.moments.map(({ catalog }) =>
     catalog.volumes.map((volume) => movedVolume(volume, ended.volumes)),
   );
-  if (!wanted.some((volumes) => sorted(volumes) === sorted(is.map(shownVolume))))
+  // The file should name only volumes of the original cluster. Whether another one is made is left open.
+  const isKnown = ({ name }: VolumeView): boolean =>
+    !ended.volumes.some((listed) => listed.name === name) ||
+    ended.moments.some(({ catalog }) => catalog.volumes.some((captured) => captured.name === name));
+  if (!wanted.some((volumes) => sorted(volumes) === sorted(is.filter(isKnown).map(shownVolume))))
     say.violated(
       'other volumes',
       `the volumes are ${said(is.map(shownVolume))}, but should be ${said(wanted[0] ?? [])}`,
