@@ -176,7 +176,7 @@ const mayStillOffer = excuses<[SharedDataStep]>({
   ...unsettled,
   ...survivingJob,
   'the purge may still be under way': (step) => step.afterMs - step.story.offSinceMs <= jobBoundMs(step),
-  'the purge may have failed': (step) => !isDeletionOverdue(step, Number.NEGATIVE_INFINITY),
+  'the purge may have failed': (step) => !isDeletionOverdue(step, step.story.offSinceMs),
 });
 
 function judgeStale(step: SharedDataStep, say: Say): void {
