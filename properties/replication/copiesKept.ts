@@ -80,9 +80,7 @@ function mayForceOut(step: Step, before: TabletView, after: TabletView): boolean
  * was lost when it began, which may have come back since. It makes none redundant that was there and only needed to catch up.
  */
 function clonesThatReplace(step: Step, before: TabletView): number {
-  const wasMissing = before.replicas.some(
-    (row) => holdsNothing(step, before, row) || Faults.mayLackMerged(step, before, row),
-  );
+  const wasMissing = before.replicas.some((row) => mayBeGivenUp(step, before, row));
   return countOf(
     Tasks.endedFor(step.after, before.tabletId),
     (task) =>
@@ -114,15 +112,18 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
     after.replicas.length < Math.min(before.replicationNum, before.replicas.length)
   ) {
     say.violated(
-      removed.every((row) => holdsNothing(step, before, row)) ? 'lost replica removed first' : 'removed below N',
+      removed.every((row) => mayBeGivenUp(step, before, row)) ? 'lost replica removed first' : 'removed below N',
       `${Tablets.describe(after)} has ${after.replicas.length} of ${before.replicationNum} replicas after redundant ones were removed`,
     );
   }
 }
 
-/** Whether nothing can be read from the replica, so that its tablet loses nothing with it. */
-function holdsNothing({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+/**
+ * Whether nothing can be read from the replica, so that its tablet loses nothing with it. No view shows whether one that lags can still
+ * catch up; CL-13 objects if it is replaced although it could.
+ */
+function mayBeGivenUp({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
   const backend = Cluster.backendWithId(before, row.BackendId);
-  if (backend?.alive !== true || Tablets.isBad(row)) return true;
+  if (backend?.alive !== true || Tablets.isBad(row) || !Tablets.isComplete(row, tablet.visibleVersion)) return true;
   return ledger.crashed.has(backend.name) || Faults.mayBeLost(ledger, tablet, backend.name);
 }
