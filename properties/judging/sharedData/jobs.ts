@@ -66,10 +66,14 @@ function compareTimes(one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow):
   return (one.CREATED_TIME ?? 0) - (other.CREATED_TIME ?? 0) || (a < b ? -1 : Number(a > b));
 }
 
-/** Negative when the first job is the older one. Times alone do not tell, for the clock may be set back between two looks. */
+/**
+ * Negative when the first job is the older one. Once the clock was set back, times alone do not tell. Until then they tell better than the
+ * order of first sight, for a restore brings back old jobs.
+ */
 function compareAges(step: SharedDataStep, one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): number {
-  const bySight = doIdsGrow(step) ? 0 : firstSight(step, one) - firstSight(step, other) || compareTimes(one, other);
-  return bySight || compareIds(one.JOB_ID, other.JOB_ID);
+  if (doIdsGrow(step)) return compareIds(one.JOB_ID, other.JOB_ID);
+  const bySight = step.story.clockBackMs > 0 ? firstSight(step, one) - firstSight(step, other) : 0;
+  return bySight || compareTimes(one, other) || compareIds(one.JOB_ID, other.JOB_ID);
 }
 
 /** The place of a job among those that were seen before the step; all that are new come after them. */
