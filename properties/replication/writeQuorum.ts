@@ -46,6 +46,10 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
         'DatabaseTransactionMgr',
         'a load becomes visible only when a quorum of replicas is complete with it',
       ),
+      'visible on no replica': implied(
+        'Loading data into a multi-replica table',
+        'queries read replicas that have the version, so a load is not visible while none has it',
+      ),
     },
     form: 'outcome',
     on: loadKinds,
@@ -198,12 +202,19 @@ function judgeQuorum(step: Step, say: Say): void {
     const holding = Tablets.completeRows(tablet).length;
     const needed = quorumOf(tablet) - markedSinceWritten(step, before[nth]).length;
     if (holding >= needed) continue;
-    const stored = tablet.replicas.filter((row) => mayHaveStored(step, tablet, row)).length;
     say.violated(
-      stored < needed ? 'success below quorum' : 'visible below quorum',
+      shortfallOf(step, tablet, needed),
       `the load succeeded, but ${Tablets.describe(tablet)} has ${holding} of ${quorumOf(tablet)} replicas with its data`,
     );
   }
+}
+
+/** The kind of a tablet's lack of complete replicas after a visible load. A backend that is down cannot show what it has stored. */
+function shortfallOf(step: Step, tablet: TabletView, needed: number): string {
+  const stored = tablet.replicas.filter((row) => mayHaveStored(step, tablet, row));
+  if (stored.length < needed) return 'success below quorum';
+  const isDown = stored.some((row) => step.ledger.crashed.has(Cluster.backendName(step.before, row.BackendId)));
+  return Tablets.completeRows(tablet).length === 0 && !isDown ? 'visible on no replica' : 'visible below quorum';
 }
 
 function judgeGhosts({ ledger: { failed } }: Step, say: Say, contents: Contents): void {

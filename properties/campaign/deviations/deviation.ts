@@ -77,6 +77,8 @@ const formerKinds: Readonly<Record<string, readonly string[]>> = {
     'medium changed',
     'another copy removed',
   ],
+  'visible below quorum': ['success below quorum'],
+  'visible on no replica': ['success below quorum', 'visible below quorum'],
   'published while down': ['missed load not noticed'],
   'taken by moves': ['slots do not add up', 'slot not released', 'slot lost in an attempt'],
   'surplus while balancing': [
