@@ -12,7 +12,7 @@ import {
   Tablets,
   type Watcher,
 } from '../judging/index.ts';
-import { isVisible, type Loading, loadingOf, mayFail } from './loading.ts';
+import { isVisible, type Loading, loadingOf, markedSinceWritten, mayFail } from './loading.ts';
 import { knownQuorums, quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -137,7 +137,8 @@ function judgeLoad(step: Step, say: Say, loading: Loading, needed: (tablet: Tabl
       'refused by another number',
       `every tablet has a quorum of the replicas of its own partition, but: ${outcome.message}`,
     );
-  const lacksQuorum = (tablet: TabletView): boolean => Tablets.completeRows(tablet).length < needed(tablet);
+  const lacksQuorum = (tablet: TabletView, nth: number): boolean =>
+    Tablets.completeRows(tablet).length + markedSinceWritten(step, loading.before[nth]).length < needed(tablet);
   const short = isVisible(outcome) ? loading.after.find(lacksQuorum) : undefined;
   if (short !== undefined)
     say.violated(
