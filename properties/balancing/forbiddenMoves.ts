@@ -71,11 +71,11 @@ function judgeMedium(step: Step, say: Say, task: TaskRow): void {
   if (chosen === undefined) return void say.skipped?.('the disk of the destination is not shown');
   say.exercised();
   if (chosen.medium === medium) return;
-  const better = step.after.backends.find((backend) =>
-    Faults.disksOf(step.ledger, backend).some(
-      (disk) => disk.medium === medium && wouldTake(step, task, tablet, backend, disk),
-    ),
-  );
+  // StarRocks tries one path of each backend, so a second one that is free proves nothing.
+  const better = step.after.backends.find((backend) => {
+    const disks = Faults.disksOf(step.ledger, backend).filter((disk) => disk.medium === medium);
+    return disks.length > 0 && disks.every((disk) => wouldTake(step, task, tablet, backend, disk));
+  });
   if (better !== undefined)
     say.violated(
       'wrong medium',
