@@ -9,7 +9,7 @@ import type { SlotsRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
 import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
-import { begun, enterLoad, settleWaiting, stopWaiting } from './ledgerLoads.ts';
+import { begun, enterClones, enterLoad, settleWaiting, stopWaiting } from './ledgerLoads.ts';
 import * as Limits from './limits.ts';
 import * as ListedHints from './listedHints.ts';
 import { shownVersion } from './loads.ts';
@@ -25,6 +25,7 @@ import * as Tablets from './tablets.ts';
 export function enter(ledger: Ledger, command: Command, outcome: Outcome, after: Observation, profile: Profile): void {
   if (ledger.inFlight.size > 0 && !Faults.isQuiet(command))
     for (const load of ledger.inFlight.values()) load.disturbed = true;
+  enterClones(ledger, after);
   if (outcome.kind === 'refused') enterFailure(ledger, command);
   else if (outcome.kind === 'indefinite') enterUncertainty(ledger, command);
   else if (!isSnapshotCommand(command)) enterSuccess(ledger, command, outcome, after, profile);

@@ -4,7 +4,7 @@ export interface LoadInFlight {
   readonly partitions: readonly string[];
   /** The finished replicas on living backends that there were when it was written. */
   readonly replicas: ReadonlySet<string>;
-  /** All finished replicas of that moment, whatever their backends: only these can have its data. */
+  /** All finished replicas of that moment, whatever their backends: only these were written to. */
   readonly present: ReadonlySet<string>;
   /** Those that were about to be removed already then. */
   readonly leaving: ReadonlySet<string>;
@@ -14,6 +14,8 @@ export interface LoadInFlight {
   disturbed: boolean;
   /** Whether another FE has become the leader since then, so that it may have ended with the former one. */
   sawLeaderChange?: true;
+  /** Whether a clone has ended on one of the unreachable backends since then, which may have brought its data there. */
+  mayBeCloned?: true;
 }
 
 /** The version from which on a partition shows a committed load. */

@@ -4,6 +4,7 @@ import * as Cluster from './cluster.ts';
 import type { Ledger, LoadInFlight } from './ledger.ts';
 import { shownVersion, waitingIn } from './loads.ts';
 import { rowsOf } from './tablets.ts';
+import { isFinishedClone } from './tasks.ts';
 
 /** A load that has just been planned and written. */
 export function begun(ledger: Ledger, after: Observation, table: string, partitions: readonly string[]): LoadInFlight {
@@ -18,6 +19,16 @@ export function begun(ledger: Ledger, after: Observation, table: string, partiti
     unreachable: new Set([...ledger.crashed, ...ledger.writesFail]),
     disturbed: false,
   };
+}
+
+/** A clone copies the files of a replica, and those of an open load may be among them. */
+export function enterClones({ inFlight }: Ledger, after: Observation): void {
+  if (inFlight.size === 0) return;
+  for (const { TabletId, DestBe } of after.ended.filter(isFinishedClone)) {
+    const table = Cluster.tabletWithId(after, TabletId)?.table;
+    for (const load of inFlight.values())
+      if (load.table === table && load.unreachable.has(Cluster.backendName(after, DestBe))) load.mayBeCloned = true;
+  }
 }
 
 /** Enters a load that was answered as visible, or as committed and visible later. */

@@ -185,9 +185,9 @@ function withoutMovingCopy(tablet: TabletView, { running }: Observation): Tablet
   return { ...tablet, replicas };
 }
 
-/** A healthy tablet that has just been moved keeps the replica on its former backend for some rounds. */
-function withoutMovedReplica(tablet: TabletView, { after, profile }: Step, move: TaskRow | undefined): TabletView {
-  if (move === undefined || after.nowMs - (move.Finished ?? 0) > 3 * profile.checkerIntervalMs) return tablet;
+/** A healthy tablet that has been moved may keep the replica on its former backend for as long as any repair may take. */
+function withoutMovedReplica(tablet: TabletView, step: Step, move: TaskRow | undefined): TabletView {
+  if (move === undefined || step.after.nowMs - (move.Finished ?? 0) > settleBoundMs(step)) return tablet;
   return { ...tablet, replicas: tablet.replicas.filter((row) => row.BackendId !== move.SrcBe) };
 }
 

@@ -37,6 +37,10 @@ export const urgencyProperties: readonly Property[] = [
     ),
     basisOfKinds: {
       'delayed in spite of the hint': convention('TabletChecker', 'a hinted tablet is queued without the usual delay'),
+      'urgency changed by the scheduler': convention(
+        'TabletScheduler',
+        'a hinted repair stays VERY_HIGH, and so is one that follows another task',
+      ),
     },
     form: 'step',
     of: 'all',
@@ -88,9 +92,20 @@ function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
     say.violated(
-      'born without urgency',
+      isUpToScheduler(step, task) ? 'urgency changed by the scheduler' : 'born without urgency',
       `the repair of ${Tablets.describe(tablet)} is hinted, but was queued with ${task.DynmPrio}`,
     );
+}
+
+/**
+ * The documentation lets the scheduler give hinted tablets other priorities (R21). It may have done so with a task that began as
+ * VERY_HIGH, or that it has queued itself when another one ended.
+ */
+function isUpToScheduler({ after }: Step, task: TaskRow): boolean {
+  const isSequel = Tasks.endedFor(after, task.TabletId).some(
+    (other) => other !== task && other.Finished === task.Create,
+  );
+  return task.OrigPrio === 'VERY_HIGH' || isSequel;
 }
 
 /** The lists show whole seconds. On a running cluster a tablet that had no task at the look before has got it after that look. */

@@ -2,8 +2,14 @@ import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/lists.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, hasRoomOnEveryDisk, type Step, Tablets } from '../judging/index.ts';
+import { Cluster, convention, excuses, Faults, hasRoomOnEveryDisk, type Step, Tablets } from '../judging/index.ts';
 import { quorumOf } from './quorum.ts';
+
+/** The documentation lets a clone copy the files of a replica, and does not except those of a load that is still open. */
+export const clonesLeaveOpenLoads = convention(
+  'EngineCloneTask',
+  'a clone copies nothing of a load that is still open',
+);
 
 /** What a step loaded, when its command was a load that the kit knows. */
 export interface Loading {
@@ -78,6 +84,11 @@ export function isVisible(outcome: Outcome): boolean {
 export function mayHaveWritten({ command, ledger }: Step, backend: string): boolean {
   if (command.do !== 'commitLoad') return Faults.takesWrites(ledger, backend);
   return ledger.inFlight.get(command.load)?.unreachable.has(backend) !== true && !ledger.dropped.has(backend);
+}
+
+/** Whether a clone may have brought the load to a backend that could not store it. */
+export function mayBeCloned({ command, ledger }: Step): boolean {
+  return command.do === 'commitLoad' && ledger.inFlight.get(command.load)?.mayBeCloned === true;
 }
 
 /** Whether the kit had left the backend able to store this load and make it visible. */

@@ -19,7 +19,7 @@ import {
   type Watcher,
   whileRepairing,
 } from '../judging/index.ts';
-import { type Contents, couldStore, loadingOf, visibleLoadOf } from './loading.ts';
+import { type Contents, clonesLeaveOpenLoads, couldStore, loadingOf, visibleLoadOf } from './loading.ts';
 import { quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -53,10 +53,7 @@ export const publishingProperties: readonly Property[] = [
     id: 'WQ-11',
     title: 'a replica that came after a load was written does not count as having it',
     clauses: ['R05'],
-    basis: implied(
-      'Automatic replica repair',
-      'health is told by versions, so a replica without the load must not show its version',
-    ),
+    basis: clonesLeaveOpenLoads,
     needs: ['commitLoad'],
     form: 'outcome',
     on: ['commitLoad'],
@@ -126,7 +123,7 @@ function judgeWhole({ ledger }: Step, say: Say, contents: Contents): void {
   }
 }
 
-/** Only the replicas that were finished when the load was written can have its data. */
+/** Only the replicas that were finished when the load was written were given its data. */
 function judgeLatecomers(step: Step, say: Say): void {
   const loading = visibleLoadOf(step);
   const load = loading && step.ledger.inFlight.get(loading.label);

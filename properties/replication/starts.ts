@@ -24,13 +24,17 @@ export const startProperties: readonly Property[] = [
     clauses: ['R09'],
     occasions: ['stallClones'],
     basis: implied('Set replica priority level', 'a high priority is given so that a tablet is repaired first'),
+    basisOfKinds: {
+      'urgent task put off': convention('TabletScheduler', 'a task that has failed is tried again in the next round'),
+    },
     only: ['advance'],
     judge: (step, say) =>
       judgeRivals(step, say, (waiting, started) => {
         const isMoreUrgent = [waiting.task, waiting.was].every(
           (task) => Tasks.urgency(task.DynmPrio) > Math.max(...started.map(({ DynmPrio }) => Tasks.urgency(DynmPrio))),
         );
-        return isMoreUrgent ? 'less urgent first' : undefined;
+        if (!isMoreUrgent) return undefined;
+        return mayBeBackingOff(waiting.task, started[0]) ? 'urgent task put off' : 'less urgent first';
       }),
   },
   {
@@ -72,6 +76,12 @@ const mayHaveLackedSource = excuses<[Step, Slots.WaitingRepair, TaskRow]>({
 function hadExtraRound({ before, profile }: Step, { task, was }: Slots.WaitingRepair): boolean {
   const rounds = Math.ceil(Math.max(0, visitedMs(task) - before.nowMs) / profile.schedulerIntervalMs);
   return task.FailedSched - was.FailedSched > rounds;
+}
+
+/** Whether the task was tried in vain, and left alone when the rival started. Nothing says how soon it is to be tried again. */
+function mayBeBackingOff(task: TaskRow, rival: TaskRow): boolean {
+  const hasFailed = task.FailedSched > 0 || task.LstSched !== null;
+  return hasFailed && visitedMs(task) < (rival.LstSched ?? 0);
 }
 
 function visitedMs({ LstVisit }: TaskRow): number {

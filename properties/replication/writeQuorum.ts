@@ -14,11 +14,13 @@ import {
 } from '../judging/index.ts';
 import {
   type Contents,
+  clonesLeaveOpenLoads,
   couldStore,
   isVisible,
   type Loading,
   loadingOf,
   markedSinceWritten,
+  mayBeCloned,
   mayFail,
   mayHaveStored,
   mayHaveWritten,
@@ -88,6 +90,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
       'health is told by versions, so a replica without the load must not show its version',
     ),
     basisOfKinds: {
+      'open load cloned': clonesLeaveOpenLoads,
       'published while down': convention(
         'DatabaseTransactionMgr',
         'a replica gets a version only when its backend has published it',
@@ -250,12 +253,17 @@ function judgeMissedReplicas(step: Step, say: Say): void {
       const now = Tablets.rowOn(after, row.BackendId);
       if (now?.ReplicaId === row.ReplicaId && Tablets.isComplete(now, after.visibleVersion)) {
         say.violated(
-          mayHaveWritten(step, backend) ? 'published while down' : 'missed load not noticed',
+          kindOfMiss(step, backend),
           `${backend} could not ${mayHaveWritten(step, backend) ? 'publish' : 'store'} the load, but its replica of ${Tablets.describe(after)} counts as complete`,
         );
       }
     }
   }
+}
+
+function kindOfMiss(step: Step, backend: string): string {
+  if (mayHaveWritten(step, backend)) return 'published while down';
+  return mayBeCloned(step) ? 'open load cloned' : 'missed load not noticed';
 }
 
 function judgeVersions(step: Step, say: Say): void {

@@ -79,6 +79,9 @@ const formerKinds: Readonly<Record<string, readonly string[]>> = {
   ],
   'visible below quorum': ['success below quorum'],
   'visible on no replica': ['success below quorum', 'visible below quorum'],
+  'open load cloned': ['missed load not noticed'],
+  'urgency changed by the scheduler': ['born without urgency'],
+  'urgent task put off': ['less urgent first'],
   'published while down': ['missed load not noticed'],
   'taken by moves': ['slots do not add up', 'slot not released', 'slot lost in an attempt'],
   'surplus while balancing': [

@@ -235,6 +235,7 @@ const loadsInFlight = list(
     leaving: replicaIds,
     unreachable: backendNames,
     sawLeaderChange: exact,
+    mayBeCloned: exact,
   }),
 );
 const hintsGiven = list(allBut<HintGiven>({ firstMs: age, latestMs: age }));
