@@ -40,3 +40,15 @@ test('a property that cannot judge a command because more has happened says so',
   judge.feedBlurred({ do: 'cancelRepair', table: 't1' }, { kind: 'done' }, one, { ...one, hints: [] });
   expect([...(judge.skipped.get('CK-7')?.keys() ?? [])]).toEqual([expect.stringContaining('more has changed')]);
 });
+
+test('a priority that changes with a failed attempt is the work of a round, and without one that of the command', () => {
+  const lacking: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 3 };
+  const wide: Command = { do: 'createTable', table: 't1', replicationNum: 2, partitions: ['p1'], buckets: 16 };
+  const before = seenAfter(wide, lacking, { do: 'advance', seconds: 20 });
+  const lowered = (attempts: number): Observation => ({
+    ...before,
+    ended: [],
+    pending: before.pending.map((task) => ({ ...task, DynmPrio: 'LOW', FailedSched: task.FailedSched + attempts })),
+  });
+  expect([1, 0].map((attempts) => hasIntervened({ do: 'heal' }, before, lowered(attempts)))).toEqual([true, false]);
+});

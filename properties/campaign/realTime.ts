@@ -20,12 +20,21 @@ export function atOnce(before: Observation, after: Observation): Observation {
   return { ...after, nowMs: before.nowMs };
 }
 
-/** Tasks are born, begin and end in rounds only. */
+/** Tasks are born, begin and end in rounds only. An attempt that fails counts if the task is not what it was. */
 function hasRound(before: Observation, after: Observation): boolean {
   if (after.ended.length > 0 || !sameTexts(before.running.map(Tasks.identity), after.running.map(Tasks.identity)))
     return true;
-  const known = new Set(before.pending.map(Tasks.identity));
-  return after.pending.some((task: TaskRow) => !known.has(Tasks.identity(task)));
+  const known = new Map(before.pending.map((task) => [Tasks.identity(task), task]));
+  return after.pending.some((task) => {
+    const was = known.get(Tasks.identity(task));
+    return was === undefined || isChangedByAttempt(was, task);
+  });
+}
+
+/** Waiting tasks are tried in every round, so an attempt alone says little. No attempt makes a task VERY_HIGH, but a hint does. */
+function isChangedByAttempt(was: TaskRow, is: TaskRow): boolean {
+  const isReranked = was.DynmPrio !== is.DynmPrio && is.DynmPrio !== 'VERY_HIGH';
+  return was.FailedSched !== is.FailedSched && (isReranked || was.Status !== is.Status);
 }
 
 /**
