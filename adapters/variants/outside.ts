@@ -21,6 +21,8 @@ export const outsideVariants: readonly SoundVariant[] = [
     clauses: ['R11'],
     story: 'a repair removes the redundant replica itself, and is finished then',
     rules: { trimsAfterClone: () => true },
+    // Where it replaces a replica that lags, no view tells that from a replica that vanishes.
+    differs: ['SC-16'],
   },
   {
     name: 'disk-loss-at-heartbeat',

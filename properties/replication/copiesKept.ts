@@ -80,7 +80,9 @@ function mayForceOut(step: Step, before: TabletView, after: TabletView): boolean
  * was lost when it began, which may have come back since. It makes none redundant that was there and only needed to catch up.
  */
 function clonesThatReplace(step: Step, before: TabletView): number {
-  const wasMissing = before.replicas.some((row) => mayBeGivenUp(step, before, row));
+  const wasMissing = before.replicas.some(
+    (row) => holdsNothing(step, before, row) || Faults.mayLackMerged(step, before, row),
+  );
   return countOf(
     Tasks.endedFor(step.after, before.tabletId),
     (task) =>
@@ -118,12 +120,14 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
   }
 }
 
-/**
- * Whether nothing can be read from the replica, so that its tablet loses nothing with it. No view shows whether one that lags can still
- * catch up; CL-13 objects if it is replaced although it could.
- */
-function mayBeGivenUp({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+/** No view shows whether a replica that lags can still catch up. CL-13 objects if it is replaced although it could. */
+function mayBeGivenUp(step: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+  return holdsNothing(step, tablet, row) || !Tablets.isComplete(row, tablet.visibleVersion);
+}
+
+/** Whether nothing can be read from the replica, so that its tablet loses nothing with it. */
+function holdsNothing({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
   const backend = Cluster.backendWithId(before, row.BackendId);
-  if (backend?.alive !== true || Tablets.isBad(row) || !Tablets.isComplete(row, tablet.visibleVersion)) return true;
+  if (backend?.alive !== true || Tablets.isBad(row)) return true;
   return ledger.crashed.has(backend.name) || Faults.mayBeLost(ledger, tablet, backend.name);
 }
