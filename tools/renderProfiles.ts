@@ -55,8 +55,7 @@ const unexpressed: readonly (readonly [release: string, does: string, reason: st
 /** `docs/profiles.md`: every field of every profile. */
 export function renderProfiles(): string {
   const profiles = profileNames.map(profileNamed).filter((profile) => profile !== undefined);
-  const [first] = profiles;
-  const fields = first === undefined ? [] : Object.keys(first).filter((field) => field !== 'name');
+  const fields = [...new Set(profiles.flatMap(Object.keys))].filter((field) => field !== 'name');
   const head = ['field', ...profiles.map(({ name }) => `\`${name}\``)];
   return page(
     'Profiles',
@@ -77,6 +76,7 @@ function valuesOf(field: string, profiles: readonly Profile[]): readonly string[
 }
 
 function shown(value: unknown): string {
+  if (value === undefined) return 'not set';
   if (typeof value === 'number') return value.toLocaleString('en-US');
   if (Array.isArray(value)) return value.length === 0 ? 'none' : value.map(shown).join(', ');
   if (typeof value !== 'object' || value === null) return String(value);
