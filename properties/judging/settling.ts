@@ -188,6 +188,8 @@ function withoutMovingCopy(tablet: TabletView, { running }: Observation): Tablet
 /** A healthy tablet that has been moved may keep the replica on its former backend for as long as any repair may take. */
 function withoutMovedReplica(tablet: TabletView, step: Step, move: TaskRow | undefined): TabletView {
   if (move === undefined || step.after.nowMs - (move.Finished ?? 0) > settleBoundMs(step)) return tablet;
+  // The move may have ended with the removal of another replica than its source.
+  if (Tablets.isHealthy(tablet, step.after)) return tablet;
   return { ...tablet, replicas: tablet.replicas.filter((row) => row.BackendId !== move.SrcBe) };
 }
 
