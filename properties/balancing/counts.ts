@@ -163,9 +163,17 @@ const hasUnknownCount = excuses<[BackendView, Medium]>({
     foreignReplicas > 0 && disks.some((disk) => disk.medium !== medium),
 });
 
-function follow({ command, before, after }: Step, counts: Counts): void {
-  // A failed clone has left no replica, but the statistics may have counted it while it ran.
-  let isChanged = !hasSamePlaces(counts.backends, after.backends) || after.ended.length > 0;
+/** A failed clone has left no replica, but the statistics may have counted it while it ran. Its task has ended, or waits again. */
+function mayHaveCloned({ before, after }: Step): boolean {
+  return (
+    after.ended.length > 0 ||
+    after.pending.some((task) => (task.LstSched ?? 0) > before.nowMs && Tasks.addsReplica(task))
+  );
+}
+
+function follow(step: Step, counts: Counts): void {
+  const { command, before, after } = step;
+  let isChanged = !hasSamePlaces(counts.backends, after.backends) || mayHaveCloned(step);
   counts.backends = after.backends;
   for (const index of after.touched) {
     const was = at(before.tablets, index);
