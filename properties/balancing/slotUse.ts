@@ -66,7 +66,7 @@ export const slotUseProperties: readonly Property[] = [
   },
 ];
 
-/** Why a repair may have waited through the step although its slots are free at both looks. */
+/** Why a repair on a running target may have waited through the step although its slots are free at both looks. */
 const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
   'a clone that has ended may have had the slot': ({ isRunning, after }) =>
     isRunning === true && after.ended.length > 0,
@@ -74,6 +74,10 @@ const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
     isRunning === true &&
     task.FailedSched <= was.FailedSched &&
     after.nowMs - before.nowMs < 3 * profile.schedulerIntervalMs,
+});
+
+/** The documentation gives the scheduler no period, so in virtual time a short wait need not hold a round either. */
+const mayLackRound = excuses<[Step]>({
   'no task shows that the scheduler has had a round': (step) =>
     step.isRunning !== true &&
     step.after.nowMs - step.before.nowMs < Limits.longestRoundMs(step) &&
@@ -86,7 +90,7 @@ function judgeWaiting(step: Step, say: Say, waiting: Slots.WaitingRepair, kind: 
   if (mayHaveHadNoChance(say, step, waiting)) return;
   say.exercised();
   const { tablet, destination, sources } = waiting;
-  if (Slots.areFree(destination) && sources.some(Slots.areFree))
+  if (Slots.areFree(destination) && sources.some(Slots.areFree) && !mayLackRound(say, step))
     say.violated(
       kind,
       `the repair of ${Tablets.describe(tablet)} waits, although backend ${destination.is.BeId} and a source have free slots`,

@@ -123,8 +123,8 @@ testPairs([
   pair(
     'SN-9: stale snapshot listed',
     finished,
-    [off('1:FINISHED'), act(on.command, '1:FINISHED'), wait(60, '1:FINISHED')],
-    [off('1:DELETED'), act(on.command, '1:DELETED'), wait(60, '1:DELETED')],
+    [off('1:FINISHED'), act(on.command, '1:FINISHED'), wait(400, '1:FINISHED')],
+    [off('1:DELETED'), act(on.command, '1:DELETED'), wait(400, '1:DELETED')],
   ),
   pair(
     'SN-10: not deleted after OFF',
