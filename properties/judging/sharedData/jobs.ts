@@ -114,7 +114,9 @@ function isPurged(
   { command, outcome, story }: SharedDataStep,
   { SNAPSHOT_NAME: name }: ClusterSnapshotJobRow,
 ): boolean {
-  if (story.automation.state === 'off' || (command.do === 'disableSnapshots' && outcome.kind === 'done')) return true;
+  // A story begins with OFF, also for somebody who only watches a cluster and has never seen it switched.
+  const wasSwitchedOff = story.automation.state === 'off' && story.offSinceMs > 0;
+  if (wasSwitchedOff || (command.do === 'disableSnapshots' && outcome.kind === 'done')) return true;
   return story.olderJobs.has(name) && story.runningAtOn?.includes(name) !== true;
 }
 
