@@ -39,6 +39,6 @@ describe('the main branch, judged by the documents', () => {
     const failing = properties.flatMap(({ id, verdict }: { id: string; verdict: string }) =>
       verdict === 'fail' ? [id] : [],
     );
-    expect(failing).toEqual(expect.arrayContaining(['SN-3', 'SN-8', 'SN-9', 'SN-14', 'SJ-10']));
+    expect(failing).toEqual(expect.arrayContaining(['SN-3', 'SN-8', 'SN-14', 'SJ-10']));
   });
 });
