@@ -191,7 +191,7 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     ['replication', faults.slice(3, 4)],
     ['snapshot', [keepsSnapshots]],
   ])('gets the same report on %s whether it answers with changes or in full', async (suite, planted) => {
-    const args = ['--suite', suite, ...common, '--runs', '2', '--shrink', '3'];
+    const args = ['--suite', suite, ...common, '--runs', '4', '--shrink', '3'];
     const withChanges = await certifyWith(planted, args);
     expect(withChanges.code).toBe(exits.violates);
     expect(await certifyWith([...planted, answersInFull], args)).toEqual(withChanges);
