@@ -52,7 +52,7 @@ async function programFor(args: readonly string[], context: Context): Promise<Co
   const program = new Command('tabletproof')
     .description(
       'Tests whether a system keeps replicated tablets and cluster snapshots as the StarRocks documentation specifies.\n\n' +
-        'Start with `tabletproof certify --target TARGET`. Without a target it tests the built-in reference, in about a minute.',
+        'Start with `tabletproof certify --target TARGET`. Without a target it tests the built-in reference, in under a minute.',
     )
     .version(version)
     .exitOverride()
