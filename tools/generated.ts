@@ -12,6 +12,7 @@ import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
 import { renderReportSchema } from './schemas/report.ts';
 import { renderScenarioSchema } from './schemas/scenario.ts';
+import { renderStdioAnswerSchema } from './schemas/stdioAnswer.ts';
 
 /** One page of the documentation, or a schema, that is made from the code. */
 export interface GeneratedPage {
@@ -41,5 +42,6 @@ export const generatedPages: readonly GeneratedPage[] = [
   { path: 'fixtures/schemas/recording.schema.json', render: renderRecordingSchema },
   { path: 'fixtures/schemas/report.schema.json', render: renderReportSchema },
   { path: 'fixtures/schemas/scenario.schema.json', render: renderScenarioSchema },
+  { path: 'adapters/stdio/stdio-answer.schema.json', render: renderStdioAnswerSchema },
   { path: 'tools/rooms.json', render: renderRooms },
 ];

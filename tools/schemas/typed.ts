@@ -34,6 +34,12 @@ export type Cases<Union, Tag extends keyof Union> = {
 
 export const flag: SchemaOf<boolean> = { json: { type: 'boolean' } };
 
+export const anything: SchemaOf<unknown> = { json: {} };
+
+export function decimal(minimum?: number): SchemaOf<number> {
+  return { json: { type: 'number', minimum } };
+}
+
 export function integer(bounds: { readonly minimum?: number; readonly maximum?: number } = {}): SchemaOf<number> {
   return { json: { type: 'integer', ...bounds } };
 }
@@ -61,8 +67,24 @@ export function oneOf<const Words extends readonly string[]>(words: Words): Sche
   return { json: { enum: words } };
 }
 
+/** Fewer words than the type has, where the type serves other targets too. */
+export function someOf<T>(words: readonly NoInfer<T>[]): SchemaOf<T> {
+  return { json: { enum: words } };
+}
+
 export function either<One, Other>(one: SchemaOf<One>, other: SchemaOf<Other>): SchemaOf<One | Other> {
   return { json: { anyOf: [one.json, other.json] }, defs: defsOf([one, other]) };
+}
+
+/** An object that fits at least one of these schemas. */
+export function anyObjectOf(schemas: readonly SchemaOf<never>[]): SchemaOf<never> {
+  return { json: { type: 'object', anyOf: schemas.map(({ json }) => json) }, defs: defsOf(schemas) };
+}
+
+/** A text or a number, or null. */
+export function orNull<T extends string | number>({ json }: SchemaOf<T>): SchemaOf<T | null> {
+  if (!('type' in json)) throw new RangeError('only a schema that names its type can take null as well');
+  return { json: { ...json, type: [json.type, 'null'] } };
 }
 
 export function listOf<T>(item: SchemaOf<T>, maxItems?: number, minItems?: number): SchemaOf<readonly T[]> {
@@ -87,6 +109,19 @@ export function open<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T> 
   return objectOf(members, undefined);
 }
 
+/** The same object, whose members `needed` may be absent only where it has the member `instead`. */
+export function requiredWithout<T>(
+  instead: keyof T & string,
+  needed: readonly (keyof T & string)[],
+  schema: SchemaOf<T>,
+): SchemaOf<T> {
+  const having = (keys: readonly string[]) => ({
+    properties: Object.fromEntries(keys.map((key) => [key, true])),
+    required: keys,
+  });
+  return { ...schema, json: { ...schema.json, if: having([instead]), else: having(needed) } };
+}
+
 export function described<T>(description: string, schema: SchemaOf<T>): SchemaOf<T> {
   return { ...schema, json: { description, ...schema.json } };
 }
@@ -96,10 +131,18 @@ export function named<T>(name: string, { json, defs }: SchemaOf<T>): SchemaOf<T>
   return { json: { $ref: `#/$defs/${name}` }, defs: { ...defs, [name]: json } };
 }
 
-/** A union whose cases are told apart by one member. Each case is named after its tag, which is how messages list them. */
-export function tagged<Union, Tag extends keyof Union & string>(tag: Tag, cases: Cases<Union, Tag>): SchemaOf<Union> {
+/**
+ * A union whose cases are told apart by one member. Each case is named after its tag, which is how messages list them.
+ *
+ * @param otherNames for tags whose name another schema has.
+ */
+export function tagged<Union, Tag extends keyof Union & string>(
+  tag: Tag,
+  cases: Cases<Union, Tag>,
+  otherNames: Readonly<Record<string, string>> = {},
+): SchemaOf<Union> {
   const all = Object.entries<readonly [string, AnyMembers]>(cases).map(([name, [description, members]]) =>
-    named(name, described(description, objectOf({ [tag]: exactly(name), ...members }, false))),
+    named(otherNames[name] ?? name, described(description, objectOf({ [tag]: exactly(name), ...members }, false))),
   );
   const json = { type: 'object', discriminator: { propertyName: tag }, oneOf: all.map((each) => each.json) };
   return { json, defs: defsOf(all) };

@@ -1,0 +1,168 @@
+import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
+import { type Answers, PROTOCOL_VERSION, type WireChanges, type WireShown } from '../../adapters/stdio/wireTypes.ts';
+import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+import { MANY } from './cells.ts';
+import { sharedData } from './shownSharedData.ts';
+import { shownTablets } from './shownTablets.ts';
+import {
+  anyObjectOf,
+  anything,
+  between,
+  type Cases,
+  closed,
+  count,
+  decimal,
+  described,
+  exactly,
+  listOf,
+  mapOf,
+  named,
+  oneOf,
+  optional,
+  orNull,
+  requiredWithout,
+  schemaFile,
+  someOf,
+  tagged,
+  text,
+} from './typed.ts';
+
+const content = named(
+  'content',
+  described(
+    'The loads whose rows were read from one tablet, in any order.',
+    closed<TabletContent>({
+      table: text(4_096),
+      partition: text(4_096),
+      bucket: count,
+      loads: listOf(text(4_096), MANY),
+    }),
+  ),
+);
+
+const resultSet = named(
+  'resultSet',
+  described(
+    "Columns and rows as text; null is SQL's NULL.",
+    closed<ResultSet>({ columns: listOf(text(4_096), 256), rows: listOf(listOf(orNull(text(1_048_576)), 256), MANY) }),
+  ),
+);
+
+const outcomes: Cases<Outcome, 'kind'> = {
+  done: ['It was carried out.', {}],
+  loaded: [
+    'A load or a commit succeeded: visible now, or certainly later.',
+    { status: oneOf(['VISIBLE', 'COMMITTED']) },
+  ],
+  answered: ['What a query or readReplica found, tablet by tablet.', { contents: listOf(content, MANY) }],
+  listed: [
+    'What a statement showed: one result set for each statement that the command stands for.',
+    { results: listOf(resultSet, 16) },
+  ],
+  refused: ['It was refused, and nothing has changed.', { message: text(65_536) }],
+  indefinite: [
+    'Nobody knows whether it happened, or will happen yet. Only loads and queries may end so.',
+    { message: text(65_536) },
+  ],
+};
+
+const outcome = named(
+  'outcome',
+  described('How a command ended.', tagged<Outcome, 'kind'>('kind', outcomes, { done: 'doneOutcome' })),
+);
+
+const nowMs = described('Milliseconds since the cluster was opened; all times are on this clock.', count);
+const shown = { ...shownTablets, sharedData: optional(sharedData) };
+
+const observation = named<WireShown>(
+  'observation',
+  described(
+    'What a client sees of the cluster at one moment. Fields in capitals are columns of the documented statements.',
+    requiredWithout(
+      'sharedData',
+      ['backends', 'tables', 'pending', 'running', 'history', 'scheduled', 'slots'],
+      closed<WireChanges & Pick<WireShown, 'nowMs'>>({ nowMs, ...shown }),
+    ),
+  ),
+);
+
+const changes = named(
+  'changes',
+  described(
+    'In place of an observation: those of its fields that differ from the observation before, each as a whole. Needs the capability virtualTime.',
+    closed<WireChanges>({ nowMs: optional(nowMs), ...shown }),
+  ),
+);
+
+type Answer<Name extends keyof Answers> = Answers[Name] & { readonly id: number };
+
+const id = described('The id of the request that is answered.', between(1, Number.MAX_SAFE_INTEGER));
+
+/** A program has no files that the kit could read. */
+const capability = someOf<Capability>(allCapabilities.filter((each) => each !== 'localFiles'));
+
+const hello = named(
+  'hello',
+  described(
+    'The answer to hello: who answers, and what it can do.',
+    closed<Answer<'hello'> & { readonly protocol: typeof PROTOCOL_VERSION }>({
+      id,
+      protocol: described('The version of the protocol that it speaks.', exactly(PROTOCOL_VERSION)),
+      name: described('Its name in reports.', text(200, 1)),
+      config: optional(
+        described(
+          "Numbers in which every new cluster differs from the profile, by the names of StarRocks' configuration.",
+          mapOf(decimal(0)),
+        ),
+      ),
+      capabilities: described(
+        'What it can do: commands that it takes; laws, when it answers pure decisions; choices, when it lets the scenario decide what the specification leaves open; virtualTime, when time passes only by advance; exclusive, when nobody but the kit uses it.',
+        listOf(capability, 200),
+      ),
+    }),
+  ),
+);
+
+const done = named(
+  'done',
+  described(
+    'The answer to open and close; open may show the cluster at once.',
+    closed<Answer<'done'>>({ id, observation: optional(observation) }),
+  ),
+);
+
+const applied = named(
+  'applied',
+  described(
+    'The answer to apply: how the command ended; it may show the cluster at once, or what has changed in it.',
+    closed<Answer<'applied'>>({ id, outcome, observation: optional(observation), changes: optional(changes) }),
+  ),
+);
+
+const observed = named(
+  'observed',
+  described('The answer to observe.', closed<Answer<'observed'>>({ id, observation })),
+);
+
+const decided = named(
+  'decided',
+  described('The answer to law: what the pure decision comes to.', closed<Answer<'decided'>>({ id, answer: anything })),
+);
+
+const failed = named(
+  'failed',
+  described(
+    'The answer to any request that cannot be carried out at all. It ends the run: a command that is refused as it should be is an outcome.',
+    closed<Answer<'failed'>>({ id, error: text(65_536, 1) }),
+  ),
+);
+
+const answer = described(
+  'One line that a program behind --target stdio: writes: the answer to one request.',
+  anyObjectOf([hello, done, applied, observed, decided, failed]),
+);
+
+/** `adapters/stdio/stdio-answer.schema.json`. */
+export function renderStdioAnswerSchema(): string {
+  return schemaFile('urn:tabletproof:schema:stdio-answer:1', 'Answer of a program', answer);
+}
