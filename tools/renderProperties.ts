@@ -46,7 +46,7 @@ export function renderProperties(): string {
       judged.map(({ id, promise }) => [id, markdown(promise), speakersFor(id)]),
     ),
     '## Sentences',
-    `${CREDIT} \`…\` marks what is left out. What the edition 4.0 adds is not quoted: its properties name the section alone.`,
+    `${CREDIT} \`…\` marks what is left out.`,
     ...statedSentences().flatMap(sentenceBlocks),
     '## Not judged',
     'What systems could get wrong, too, but what no target can be judged by.',

@@ -47,7 +47,7 @@ export type Section =
  * Sentences of the documentation demand it.
  *
  * @param gist what they say, in our own words.
- * @param sentences their names in `reports/story/quotations.ts` or `sentences.ts`. Only a later edition has none there.
+ * @param sentences their names in `reports/story/`: `quotations.ts`, `sentences.ts` or `laterSentences.ts`.
  */
 export function stated(source: Section, gist: string, ...sentences: readonly string[]): Basis {
   return { is: 'stated', source, text: gist, sentences };

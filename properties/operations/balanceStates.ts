@@ -41,6 +41,7 @@ export const balanceStateProperties: readonly Property[] = [
     basis: stated(
       'View System Balance Status',
       'for each medium and type it shows whether there is balance, and how many tablets wait and run',
+      'R32',
     ),
     judge: judgeSummary,
   },
@@ -53,6 +54,7 @@ export const balanceStateProperties: readonly Property[] = [
     basis: stated(
       'View System Balance Status',
       'where disk use is not balanced, the highest and the lowest are shown with their backends or paths',
+      'R33',
     ),
     judge: judgeDisks,
   },
@@ -64,6 +66,7 @@ export const balanceStateProperties: readonly Property[] = [
     basis: stated(
       'View System Balance Status',
       'both show whether the tablets are distributed evenly, the former with details',
+      'R34',
     ),
     form: 'eventually',
     start: watchTablets,

@@ -29,6 +29,8 @@ export const editionProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Automated cluster snapshot',
       'ON and ADMIN ALTER take a positive number of one of five units; without that the configuration decides, by default 600 seconds',
+      'S17',
+      'S18',
     ),
     needs: ['alterSnapshotInterval'],
     start: watchInterval,
@@ -41,6 +43,7 @@ export const editionProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Automated cluster snapshot',
       'the statement shows whether the feature is on, its interval and volume, and the times of the last and the next snapshot',
+      'S19',
     ),
     needs: ['showSnapshotStatus'],
     start: watchStatus,
@@ -53,6 +56,7 @@ export const editionProperties: readonly SharedDataProperty[] = [
     basis: stated(
       'Automated cluster snapshot',
       'without a name the built-in volume is used, and the statement fails where there is none',
+      'S20',
     ),
     needs: [],
     start: watchBuiltIn,

@@ -32,8 +32,8 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
     <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)}</p>${commands.map(command)}</div>`;
 }
 
-function quotation({ clause, english, original, url }: Quotation): Markup {
-  return html`<blockquote><p><a href="${url}">${clause}</a> ${english}</p><p class="soft" lang="ja">${original}</p></blockquote>`;
+function quotation({ clause, english, original, language, url }: Quotation): Markup {
+  return html`<blockquote><p><a href="${url}">${clause}</a> ${english}</p><p class="soft" lang="${language}">${original}</p></blockquote>`;
 }
 
 /** The two nearest are shown; some properties cite seven clauses. */

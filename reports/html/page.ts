@@ -30,7 +30,7 @@ export function reportPage(findings: Findings): string {
     <body><header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}</p>
     ${[...sessionLines(result), ...situationLines(result), ...warningsOf(result)].map((warning) => html`<p>${warning}</p>`)}</header>
     <main>${clauseOverview(findings)}${findings.causes.length > 0 && findingList(findings)}${noteOverview(result)}${deviationOverview(result)}${propertyOverview(result)}</main>
-    <footer class="soft"><p>Made by tabletproof. Quotations are from the Japanese documentation of StarRocks 3.4; the translations are the kit's.</p></footer>
+    <footer class="soft"><p>Made by tabletproof. Quotations are from the documentation of StarRocks; the translations are the kit's.</p></footer>
     <script>${{ markup: script }}</script></body></html>
     `.markup;
 }

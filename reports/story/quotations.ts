@@ -1,5 +1,6 @@
 import { clauses } from '../../properties/clauses.ts';
 import type { Basis, Section } from '../../properties/judging/index.ts';
+import { laterOnReplicas, laterOnSnapshots } from './laterSentences.ts';
 import { type Excerpt, furtherSentences } from './sentences.ts';
 
 /** Where the documentation makes a promise, and in which words. */
@@ -7,8 +8,9 @@ export interface Quotation {
   readonly clause: string;
   /** The clause as the kit sums it up. */
   readonly promise: string;
-  /** An excerpt from the Japanese edition of the documentation of StarRocks 3.4 (Apache-2.0), from which the clauses were taken. */
+  /** An excerpt from the documentation of StarRocks (Apache-2.0), from which the clauses were taken. */
   readonly original: string;
+  readonly language: 'ja' | 'zh';
   /** The kit's translation of it. */
   readonly english: string;
   readonly url: string;
@@ -19,7 +21,7 @@ const snapshotPage = 'https://docs.starrocks.io/docs/administration/cluster_snap
 
 /** Stands with every quotation. */
 export const CREDIT =
-  'Quoted from the Japanese edition of the documentation of StarRocks 3.4 (Apache-2.0). The English is our translation.';
+  'Quoted from the documentation of StarRocks 3.4, or of 4.0 for what that adds (Apache-2.0). The English is our translation.';
 
 /** The sentences that stand for each clause. */
 const excerpts: Readonly<Record<string, Excerpt>> = {
@@ -213,15 +215,16 @@ const excerpts: Readonly<Record<string, Excerpt>> = {
   ],
 };
 
-/** The sentences of these names or clauses. Clauses of a user's own properties and of later editions have no quotation. */
+/** The sentences of these names or clauses. Clauses of a user's own properties have no quotation. */
 export function quotationsOf(names: readonly string[]): readonly Quotation[] {
   return names.flatMap((name) => {
     const [clause = name] = name.split('-');
     const promise = clauses.find(({ id }) => id === clause)?.promise;
-    const excerpt = excerpts[name] ?? furtherSentences[name];
+    const excerpt = excerpts[name] ?? furtherSentences[name] ?? laterOnReplicas[name] ?? laterOnSnapshots[name];
     if (promise === undefined || excerpt === undefined) return [];
     const url = clause.startsWith('S') ? snapshotPage : replicaPage;
-    return [{ clause, promise, original: excerpt[0], english: excerpt[1], url }];
+    const language = name in laterOnSnapshots ? 'zh' : 'ja';
+    return [{ clause, promise, original: excerpt[0], language, english: excerpt[1], url }];
   });
 }
 

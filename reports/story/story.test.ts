@@ -39,12 +39,11 @@ const timeout = scenario(
 );
 
 test('every clause has a quotation', () => {
-  expect(quotationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.filter(({ edition }) => !edition).length);
+  expect(quotationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.length);
 });
 
-test('whatever is stated in the documentation of 3.4 quotes its sentences, and every further sentence is used', () => {
+test('whatever is stated quotes its sentences, and every further sentence is used', () => {
   const stated = properties
-    .filter(({ edition }) => edition === undefined)
     .flatMap(({ id, basis, basisOfKinds = {} }) =>
       [basis, ...Object.values(basisOfKinds)].map((each) => ({ id, ...each })),
     )

@@ -9,7 +9,11 @@ export const joiningProperties: readonly SharedDataProperty[] = [
     title:
       'a follower, observer or compute node that is added after a restore joins in that role, and no other node changes',
     clauses: ['S21'],
-    basis: stated('Restore the cluster', 'after the leader has started, the other nodes are added by ALTER SYSTEM'),
+    basis: stated(
+      'Restore the cluster',
+      'after the leader has started, the other nodes are added by ALTER SYSTEM',
+      'S21',
+    ),
     edition: '4.0',
     level: 'must',
     of: 'sharedData',
