@@ -1,6 +1,12 @@
 import { clampSlotsPerPath } from '../../model/replication/decisions/slots.ts';
+import type { Rules } from '../../model/replication/rules.ts';
 import { isAvailable } from '../../model/replication/state.ts';
 import type { SoundVariant } from './variant.ts';
+
+const renewing: Rules['addHints'] = (hints, given) => [
+  ...hints.filter((hint) => !given.some(({ partitionId }) => partitionId === hint.partitionId)),
+  ...given,
+];
 
 /** Other ways to serve operators and to even out load. */
 export const operationVariants: readonly SoundVariant[] = [
@@ -26,19 +32,14 @@ export const operationVariants: readonly SoundVariant[] = [
   {
     name: 'hint-holds-to-the-end',
     clauses: ['R21'],
-    story: 'a repair hint holds in the very moment in which its time ends',
-    rules: { isHintOver: (nowMs, untilMs) => nowMs > untilMs },
+    story: 'a repair hint holds in the very moment in which its time ends, and one that is given then takes its place',
+    rules: { isHintOver: (nowMs, untilMs) => nowMs > untilMs, addHints: renewing },
   },
   {
     name: 'second-hint-renews-the-first',
     clauses: ['R21'],
     story: 'a second hint for a partition takes the place of the first one, with its whole time',
-    rules: {
-      addHints: (hints, given) => [
-        ...hints.filter((hint) => !given.some(({ partitionId }) => partitionId === hint.partitionId)),
-        ...given,
-      ],
-    },
+    rules: { addHints: renewing },
   },
   {
     name: 'eight-slots',
