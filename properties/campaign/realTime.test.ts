@@ -34,6 +34,12 @@ test("a hint that goes during a cancellation may be the checker's doing, if it c
   expect(hasIntervened({ do: 'cancelRepair', table: 't1' }, one, { ...one, hints: [] })).toBe(false);
 });
 
+test('a hint whose time ends during a cancellation may have gone by itself', () => {
+  const one = seenAfter(create('t1'), hint);
+  const later = { ...one, hints: [], nowMs: one.nowMs + profiles['documented-3.4'].hintLifetimeMs };
+  expect(hasIntervened({ do: 'cancelRepair', table: 't1' }, one, later)).toBe(true);
+});
+
 test('a property that cannot judge a command because more has happened says so', () => {
   const judge = newJudge(properties, profiles['documented-3.4']);
   const one = seenAfter(create('t1'), hint);

@@ -48,12 +48,16 @@ function losesHints(command: Command, before: Observation, after: Observation): 
     case 'dropTable':
       return false;
     case 'cancelRepair':
-      return lost > 0 && mayDropHint('other', command, after);
+      return lost > 0 && (mayDropHint('other', command, after) || hasExpired(before, after));
     case 'repairTable':
       return lost > 0 || (isListedInPart(command, before, after) && mayDropHint('named', command, after));
     default:
       return lost > 0;
   }
+}
+
+function hasExpired(before: Observation, after: Observation): boolean {
+  return before.hints.some(({ RemainingTimeMs }) => RemainingTimeMs <= after.nowMs - before.nowMs);
 }
 
 function isListedInPart(command: OnPartitions<'repairTable'>, before: Observation, after: Observation): boolean {

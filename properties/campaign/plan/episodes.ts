@@ -14,7 +14,7 @@ import type { Cast } from './script.ts';
 import { type Script, type Stage, stagesOf } from './situation.ts';
 import { successiveSnapshots } from './snapshots.ts';
 import { statements } from './statements.ts';
-import { deadBackend, hangingClones } from './timeouts.ts';
+import { deadBackend, deadDestination, hangingClones } from './timeouts.ts';
 
 /** Writes an episode for the cluster that is there. */
 export type Author = (cast: Cast, topology: Topology) => Script;
@@ -48,7 +48,8 @@ export type Groups = readonly (readonly Author[])[];
 
 /** The episodes of the plan for this kind of cluster. No MUST depends on the `last` ones, which give way to those that one depends on. */
 export function planFor({ sharedData }: Topology): { readonly first: Groups; readonly last: Groups } {
-  if (sharedData === undefined) return { first: forTablets, last: [[laggingSurplus], [twoLaggingReplicas]] };
+  if (sharedData === undefined)
+    return { first: forTablets, last: [[laggingSurplus], [twoLaggingReplicas], [deadDestination]] };
   return { first: [[({ misses }, topology) => successiveSnapshots(topology, misses)]], last: [] };
 }
 

@@ -122,22 +122,26 @@ export function earlyHints({ all, profile }: Cast): Script {
   return ['t1', 't2', 't3', 't4'].flatMap(hinted);
 }
 
-/** A release drops a hint within a round of the checker unless its tablets wait for a task, so they are given several times. */
-export function withdrawnHints(): Script {
+/**
+ * A release drops a hint within a round of the checker unless one of its tablets is unhealthy and has no task. So the only replicas of
+ * these tablets are bad: nobody can repair them, and a hint that is gone was withdrawn.
+ */
+export function withdrawnHints({ all }: Cast): Script {
   const partitions = ['p1', 'p2'];
-  const both = (name: string): Script => [
-    { do: 'createTable', table: name, replicationNum: 2, partitions, buckets: 1 },
-    { do: 'repairTable', table: name, partitions: ['p1'] },
-    expecting(hints('a second hint for the same table', 'CK-9'), {
-      do: 'repairTable',
-      table: name,
-      partitions: ['p2'],
-    }),
+  const hint = (partition: string): Command => ({ do: 'repairTable', table: 't1', partitions: [partition] });
+  const spoil = (partition: string): Command[] =>
+    all.map((backend) => ({ do: 'setReplicaStatus', table: 't1', partition, bucket: 0, backend, status: 'bad' }));
+  return [
+    { do: 'createTable', table: 't1', replicationNum: 1, partitions, buckets: 1 },
+    ...partitions.flatMap(spoil),
+    // A replica that is set bad may bring a hint with it.
+    { do: 'cancelRepair', table: 't1' },
+    expecting(hints('a hint for one of two partitions', 'CK-9'), hint('p1')),
+    expecting(hints('a second hint for the same table', 'CK-9'), hint('p2')),
     expecting(
       hints('a hint is withdrawn', 'CK-7', (before) => before.hints.length > 0),
-      { do: 'cancelRepair', table: name, partitions: ['p1'] },
-      { do: 'cancelRepair', table: name },
+      { do: 'cancelRepair', table: 't1', partitions: ['p1'] },
+      { do: 'cancelRepair', table: 't1' },
     ),
   ];
-  return ['t1', 't2', 't3'].flatMap(both);
 }

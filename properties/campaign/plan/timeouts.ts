@@ -9,6 +9,7 @@ import {
   noBalance,
   replicate,
   rounds,
+  STATISTICS_MS,
   setting,
   startMs,
   table,
@@ -83,6 +84,27 @@ export function deadBackend(cast: Cast): Script {
       ...untilRest(neglectMs(profile), profile),
     ),
     expecting(timeouts('the backend comes back', 'CK-13'), { do: 'restartBackend', backend: one }),
+    wait(deathMs(profile)),
+  ];
+}
+
+/** A table is made while a backend is dead, which is then the emptiest. When the statistics know of that, the table needs more replicas. */
+export function deadDestination(cast: Cast): Script {
+  const { one, all, profile } = cast;
+  return [
+    ...ifAble(cast, noBalance),
+    { do: 'crashBackend', backend: one },
+    wait(deathMs(profile)),
+    table('t1', 1, 4 * all.length),
+    wait(STATISTICS_MS + 2 * profile.schedulerIntervalMs),
+    expecting(
+      timeouts('new replicas are needed while the emptiest backend is dead', 'SC-11', hasDead),
+      replicate('t1', 2),
+      { do: 'repairTable', table: 't1' },
+      wait(startMs(profile)),
+      ...rounds(2, profile),
+    ),
+    { do: 'restartBackend', backend: one },
     wait(deathMs(profile)),
   ];
 }
