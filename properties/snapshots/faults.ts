@@ -191,10 +191,15 @@ const mayLoseOld = excuses<[SharedDataStep]>({
   'this release may be handing over': isHandingOver,
 });
 
-/** A job has failed, and none has finished that could replace the live snapshot. */
+/** A system may let a job wait for the store instead of giving it up. */
+function isHeldUp({ story, after, beforeMs, afterMs }: SharedDataStep): boolean {
+  return story.storeBroken && afterMs > beforeMs && after.jobs.some(Jobs.isUnfinished);
+}
+
+/** A job has failed or is held up, and none has finished that could replace the live snapshot. */
 function hasOnlyFailed(step: SharedDataStep, live: ClusterSnapshotJobRow): boolean {
   return (
-    Jobs.turned(step, 'ERROR').length > 0 &&
+    (Jobs.turned(step, 'ERROR').length > 0 || isHeldUp(step)) &&
     Jobs.turned(step, 'FINISHED').length === 0 &&
     step.after.jobs.every((row) => row.STATE !== 'FINISHED' || row.JOB_ID === live.JOB_ID)
   );
@@ -207,10 +212,12 @@ function judgeFailedUpload(step: SharedDataStep, say: Say): void {
   if (mayLoseOld(say, step)) return;
   say.exercised();
   const now = Jobs.named(after, live.SNAPSHOT_NAME);
+  const when =
+    Jobs.turned(step, 'ERROR').length > 0 ? 'after another job has failed' : 'while another job waits for the store';
   if (now?.STATE !== 'FINISHED')
-    say.violated('old snapshot lost', `${Jobs.describe(live)} is ${now?.STATE ?? 'gone'} after another job has failed`);
+    say.violated('old snapshot lost', `${Jobs.describe(live)} is ${now?.STATE ?? 'gone'} ${when}`);
   else if (Jobs.listed(after, live.SNAPSHOT_NAME) === undefined)
-    say.violated('old snapshot not listed', `${Jobs.describe(live)} is not listed after another job has failed`);
+    say.violated('old snapshot not listed', `${Jobs.describe(live)} is not listed ${when}`);
 }
 
 /** Whether a release may have ended the old snapshot for a new one that it has not recorded yet. */

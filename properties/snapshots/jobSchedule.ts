@@ -147,6 +147,7 @@ function lastOf(step: SharedDataStep): ClusterSnapshotJobRow | undefined {
 const mayCountFromElsewhere = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
   'the last job is from before ON': ({ story }, last) => story.olderJobs.has(last.SNAPSHOT_NAME),
   'the clock was set': ({ story }, last) => Clock.isMisdated(story, last),
+  'a failed job may be repeated sooner': ({ after }, last) => Jobs.withId(after, last.JOB_ID)?.STATE === 'ERROR',
   'the last job is not shown any more': ({ before }, last) => Jobs.withId(before, last.JOB_ID) === undefined,
 });
 

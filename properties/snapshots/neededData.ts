@@ -89,9 +89,10 @@ function judgeTable(step: SharedDataStep, say: Say, name: string, capture: Captu
     );
 }
 
-function isInAll(moments: readonly Moment[], { path }: SharedTableView): boolean {
+/** Several tables may have the same path. */
+function isInAll(moments: readonly Moment[], { name, path }: SharedTableView): boolean {
   return moments.every(({ catalog }) =>
-    catalog.tables.some((other) => other.path === path && other.loads !== undefined),
+    catalog.tables.some((other) => other.name === name && other.path === path && other.loads !== undefined),
   );
 }
 
@@ -101,7 +102,10 @@ function hasLostAll({ before, after }: SharedDataStep, moments: readonly Moment[
   return needed.every((key) => !after.bucket.data.has(key)) && needed.some((key) => before.bucket.data.has(key));
 }
 
-/** An empty table may have no objects of its own: none at all, or only those of loads that were not visible or that a restore undid. */
+/**
+ * An empty table may have no objects of its own: none at all, or only those of loads that were not visible, that a restore undid,
+ * or that went into another table with the same path.
+ */
 function mayNeedNothing(
   { generation, hadLoadJobs }: SharedDataStep['story'],
   moments: readonly Moment[],
@@ -109,7 +113,7 @@ function mayNeedNothing(
 ): boolean {
   const [first] = moments;
   if (first === undefined || table.loads?.length !== 0) return false;
-  const hadLoads = generation > 0 || hadLoadJobs || first.committed.size + first.possible.size > 0;
+  const hadLoads = generation > 0 || hadLoadJobs || first.hadLoads === true;
   return hadLoads || objectsOf([first], table).length === 0;
 }
 

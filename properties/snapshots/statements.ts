@@ -40,14 +40,25 @@ export const statementProperties: readonly SharedDataProperty[] = [
   },
 ];
 
-const mayFail = excuses<[SharedDataStep]>(faultyStore);
+const mayBeRefused = excuses<[SharedDataStep]>({
+  ...faultyStore,
+  'the object may lie elsewhere than the drop says': ({ command, outcome, before }) =>
+    command.do === 'dropObject' && outcome.kind === 'refused' && !isSurelyThere(before.catalog, command.object),
+});
+
+/** Scenarios are drawn on the reference, where an object may lie elsewhere. The catalog shows the place of tables alone. */
+function isSurelyThere(catalog: CatalogView, object: ClusterObject): boolean {
+  if (object.kind === 'table') return tableNamed(catalog, object.name)?.database === object.database;
+  if (object.kind === 'loadJob') return catalog.tables.every(({ name }) => name === object.table);
+  return !('database' in object) || catalog.databases.every((name) => name === object.database);
+}
 
 function judgeStatement(step: SharedDataStep, say: Say): void {
   const { command, outcome } = step;
   if (hasNoAnswer(say, step)) return;
   if (outcome.kind === 'refused' && outcome.message.trim() === '')
     say.violated('no reason', `${command.do} was refused without a word`);
-  if (!isPermitted(step) || mayFail(say, step)) return;
+  if (!isPermitted(step) || mayBeRefused(say, step)) return;
   say.exercised();
   if (outcome.kind === 'refused')
     say.violated(`${command.do} refused`, `nothing forbids ${JSON.stringify(command)}, but: ${outcome.message}`);

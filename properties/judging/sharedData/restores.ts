@@ -37,11 +37,22 @@ export function sourceOf(step: SharedDataStep, { source, volumes }: Restore): So
   return isNewestInDoubt(step, folders) ? undefined : { folders, volume: { name: volume, location } };
 }
 
-/** Once the clock was set back, the snapshot with the latest name need not be the one that was made last. Either may be meant. */
-function isNewestInDoubt({ story, profile }: SharedDataStep, folders: readonly SnapshotFolderView[]): boolean {
+/** Once the clock was set back, the latest name, the latest time and the last job may be of different snapshots. Each may be meant. */
+function isNewestInDoubt({ before, story, profile }: SharedDataStep, folders: readonly SnapshotFolderView[]): boolean {
   if (story.clockBackMs === 0 || profile.restoredFromMeta === 'firstListed') return false;
-  const places = byName(folders.filter(Folders.isRestorable)).map(({ name }) => story.numbered.lastIndexOf(name));
-  return places.some((place) => place > (places.at(-1) ?? place));
+  const names = byName(folders.filter(Folders.isRestorable)).map(({ name }) => name);
+  const rows = names.map((name) => Jobs.named(before, name));
+  return [
+    names.map((name) => story.numbered.lastIndexOf(name)),
+    rows.map((row) => row?.CREATED_TIME ?? undefined),
+    rows.map((row) => row?.FINISHED_TIME ?? undefined),
+  ].some(isLastOvertaken);
+}
+
+/** Whether another number reaches the last one, as far as both are known. */
+function isLastOvertaken(numbers: readonly (number | undefined)[]): boolean {
+  const last = numbers.at(-1);
+  return last !== undefined && numbers.slice(0, -1).some((other) => other !== undefined && other >= last);
 }
 
 /** Where a snapshot lies: on the volume to which its job wrote, wherever that is now. */
@@ -136,7 +147,7 @@ export function endedIn(step: SharedDataStep): Restoration | undefined {
 /** What a snapshot that was captured at this moment would hold. */
 export function momentOf(
   { catalog, computeNodes, jobs, bucket }: SharedDataView,
-  { automation, committed, possible }: Story,
+  { automation, committed, possible, written }: Story,
 ): Moment {
   return {
     catalog,
@@ -145,6 +156,7 @@ export function momentOf(
     automation,
     committed: new Map(committed),
     possible: new Set(possible),
+    ...(written.size > 0 ? { hadLoads: true } : {}),
     data: bucket.data,
   };
 }

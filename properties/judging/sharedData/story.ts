@@ -26,6 +26,8 @@ export interface Moment {
   readonly committed: ReadonlyMap<string, string>;
   /** Loads of which it was not known whether they were committed. */
   readonly possible: ReadonlySet<string>;
+  /** Whether a client had written into any table; absent until then. */
+  readonly hadLoads?: true;
   /** Fingerprints of the data objects by key. */
   readonly data: ReadonlyMap<string, string>;
 }

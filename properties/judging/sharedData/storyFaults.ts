@@ -27,11 +27,22 @@ function filesAtRest(folders: SharedDataStep['after']['bucket']['folders']): num
 function enterOthers(story: Story, step: SharedDataStep): void {
   const { command } = step;
   if (command.do === 'damageSnapshot') enterDamage(story, step);
+  if (command.do === 'createObject' && command.object.kind === 'table') enterNewTable(story, step, command.object.name);
   if (command.do === 'vacuum' && command.full) story.fullyVacuumed = true;
   if (command.do === 'holdPublish') story.publishHeld = command.on;
   if (command.do === 'stepClock') {
     story.clockSteps += 1;
     story.clockBackMs += Math.max(0, -command.seconds * 1000);
+  }
+}
+
+/** Where a new table has the name and the path of a dropped one, nothing tells which of them a committed load waits for. */
+function enterNewTable(story: Story, { after }: SharedDataStep, name: string): void {
+  const table = after.catalog.tables.find((other) => other.name === name);
+  for (const [load, path] of story.committed) {
+    if (path !== table?.path || story.written.get(load) !== name) continue;
+    story.committed.delete(load);
+    story.possible.add(load);
   }
 }
 

@@ -198,7 +198,7 @@ function watchCommitted(): Watcher<SharedDataStep> {
       const ended = restoreToJudge(step, say);
       const isBlocked = ended === undefined || blocked.has(restoration.generation) || mayBlockLoads(step, ended);
       if (isBlocked) blocked.add(story.generation + Number(command.do === 'restore'));
-      for (const [load, path] of ended === undefined ? [] : certain(ended))
+      for (const [load, path] of ended === undefined ? [] : certain(step, ended))
         if (ended !== undefined && !mayNeverPublish(say, step, ended, isBlocked)) waiting.set(load, path);
     }
     if (restoration !== undefined || !canPublish(step)) sinceMs = afterMs;
@@ -222,7 +222,7 @@ function canPublish(step: SharedDataStep): boolean {
 /** Judges the loads that have become visible or are overdue, and forgets them. */
 function judgeWaiting(step: SharedDataStep, say: Say, waiting: Map<string, string>, waitedMs: number): void {
   for (const [load, path] of waiting) {
-    const table = tableAt(step.after.catalog, path);
+    const table = tableOf(step, step.after.catalog, load, path);
     const isMissing = table?.loads?.includes(load) === false;
     if (isMissing && waitedMs <= jobBoundMs(step)) continue;
     waiting.delete(load);
@@ -242,17 +242,23 @@ function mayBlockLoads(step: SharedDataStep, ended: Ended): boolean {
   return step.story.hadLoadJobs || ended.moments.some(({ committed, possible }) => committed.size + possible.size > 0);
 }
 
-function certain({ moments }: Ended): readonly (readonly [load: string, path: string])[] {
+function certain(step: SharedDataStep, { moments }: Ended): readonly (readonly [load: string, path: string])[] {
   const [first, ...others] = moments;
   if (first === undefined) return [];
   return [...first.committed].filter(([load, path]) =>
     [first, ...others].every(({ committed, catalog }) => {
-      const table = tableAt(catalog, path);
+      const table = tableOf(step, catalog, load, path);
       return table !== undefined && (committed.has(load) || table.loads?.includes(load) === true);
     }),
   );
 }
 
-function tableAt({ tables }: CatalogView, path: string): SharedTableView | undefined {
-  return tables.find((table) => table.path === path);
+/** The table into which a load went. Several tables may have the same path. */
+function tableOf(
+  { story }: SharedDataStep,
+  { tables }: CatalogView,
+  load: string,
+  path: string,
+): SharedTableView | undefined {
+  return tables.find((table) => table.path === path && table.name === story.written.get(load));
 }

@@ -1,5 +1,5 @@
 import { memoized } from '../../../model/memo.ts';
-import type { Restore } from '../../../model/snapshot/commands.ts';
+import type { Restore, RestoredVolume } from '../../../model/snapshot/commands.ts';
 import type { VolumeView } from '../../../model/views/sharedData.ts';
 import {
   convention,
@@ -94,13 +94,11 @@ function judgeVolumes(step: SharedDataStep, say: Say): void {
   say.exercised();
   const { volumes: is, tables } = step.after.catalog;
   const wanted = ended.moments.map(({ catalog }) =>
-    catalog.volumes.map((volume) => movedVolume(volume, ended.volumes)),
+    [...catalog.volumes, ...madeByFile(is, catalog.volumes, ended.volumes)].map((volume) =>
+      movedVolume(volume, ended.volumes),
+    ),
   );
-  // The file should name only volumes of the original cluster. Whether another one is made is left open.
-  const isKnown = ({ name }: VolumeView): boolean =>
-    !ended.volumes.some((listed) => listed.name === name) ||
-    ended.moments.some(({ catalog }) => catalog.volumes.some((captured) => captured.name === name));
-  if (!wanted.some((volumes) => sorted(volumes) === sorted(is.filter(isKnown).map(shownVolume))))
+  if (!wanted.some((volumes) => sorted(volumes) === sorted(is.map(shownVolume))))
     say.violated(
       'other volumes',
       `the volumes are ${said(is.map(shownVolume))}, but should be ${said(wanted[0] ?? [])}`,
@@ -113,7 +111,18 @@ function judgeVolumes(step: SharedDataStep, say: Say): void {
   }
 }
 
-function movedVolume(volume: VolumeView, listed: Parameters<typeof movedBy>[0]): string {
+/** The file should name only volumes of the original cluster. Another one need not be made, but if it is, it lies where the file says. */
+function madeByFile(
+  is: readonly VolumeView[],
+  captured: readonly VolumeView[],
+  listed: readonly RestoredVolume[],
+): readonly VolumeView[] {
+  return is.filter(
+    ({ name }) => listed.some((other) => other.name === name) && !captured.some((other) => other.name === name),
+  );
+}
+
+function movedVolume(volume: VolumeView, listed: readonly RestoredVolume[]): string {
   const to = movedBy(listed, [volume]).get(volume.name)?.to;
   return shownVolume(to === undefined ? volume : { ...volume, location: to });
 }

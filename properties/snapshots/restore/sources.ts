@@ -102,7 +102,9 @@ function judgeMeta(step: SharedDataStep, say: Say, concerns: (command: Restore) 
 function judgeChoice(step: SharedDataStep, say: Say): void {
   const { command, after } = step;
   const ended = command.do === 'restore' && command.source.from === 'meta' ? knownRestore(step) : undefined;
-  if (ended !== undefined && (Jobs.named(after, ended.source) ?? Jobs.listed(after, ended.source)) === undefined)
+  if (ended === undefined) return;
+  say.exercised();
+  if ((Jobs.named(after, ended.source) ?? Jobs.listed(after, ended.source)) === undefined)
     say.violated('older snapshot restored', `${ended.source} is the newest complete one, but another was restored`);
 }
 
