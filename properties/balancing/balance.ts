@@ -17,6 +17,7 @@ import {
   newMoves,
   offers,
   partitionsIn,
+  precedesStatistics,
   shareOf,
 } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
@@ -115,6 +116,9 @@ function isEven(step: Step, say: Say, task: TaskRow): boolean {
 
 const hasStaleClasses = excuses<[Step, TaskRow]>({
   'the statistics of the move were not seen': (step, task) => !isFresh(step, task),
+  // A release makes statistics too seldom for both looks to miss those of a fresh move.
+  'the statistics may be younger than the move': (step, task) =>
+    step.isRunning !== true && precedesStatistics(step, task),
 });
 
 /** Interpretation 14: with only classes MID nothing moves. */

@@ -77,11 +77,28 @@ export function isFresh(step: Step, { Create }: TaskRow): boolean {
   return isShort(step) || !after.ended.some(({ Finished }) => (Finished ?? 0) >= sinceMs);
 }
 
-/** Statistics may be made more often than they must. Then the last ones show what tasks have done since the move was picked. */
-export function precedesStatistics({ before, after }: Step, { Create }: TaskRow): boolean {
-  const hasChangedLoad = ({ State, Finished }: TaskRow): boolean =>
-    State === 'FINISHED' && (Finished ?? 0) > (Create ?? 0);
-  return after.ended.some(hasChangedLoad) && !isDeepStrictEqual(before.load, after.load);
+/**
+ * Statistics may be made more often than they must. Then the last ones show what tasks have done since the move was picked. They
+ * are the same as before the step only if that has undone the work of earlier tasks.
+ */
+export function precedesStatistics(step: Step, { Create }: TaskRow): boolean {
+  const { before, after } = step;
+  const pickedMs = Create ?? 0;
+  const endsMs = after.ended.filter(({ State }) => State === 'FINISHED').map(({ Finished }) => Finished ?? 0);
+  const isCountedSince = (task: TaskRow): boolean => (task.LstSched ?? -1) >= pickedMs && isCopyCounted(step, task);
+  const hasNews = endsMs.some((endMs) => endMs > pickedMs) || [...after.running, ...after.ended].some(isCountedSince);
+  return hasNews && (endsMs.some((endMs) => endMs <= pickedMs) || !isDeepStrictEqual(before.load, after.load));
+}
+
+/**
+ * Whether the last statistics give the destination more replicas than it had before the step. A copy may count from its start.
+ * On a running cluster the replicas of other users count as well, so the numbers do not tell.
+ */
+function isCopyCounted({ before, after, isRunning }: Step, { DestBe }: TaskRow): boolean {
+  if (isRunning === true) return false;
+  const rows = concatMap(mediums, (medium) => after.load[medium]).filter(({ BeId }) => BeId === DestBe);
+  const held = Tablets.countOn(Cluster.allTablets(before), DestBe);
+  return rows.reduce((sum, { ReplicaNum }) => sum + ReplicaNum, 0) > held;
 }
 
 /** Whether the balancer goes by the documented load score, and not by the use of disks and then numbers of replicas. */

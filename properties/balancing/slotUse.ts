@@ -43,7 +43,7 @@ export const slotUseProperties: readonly Property[] = [
     title: 'a source whose path is busy is passed over for another one',
     clauses: ['R29'],
     occasions: ['stallClones'],
-    basis: convention('TabletSchedCtx', 'every healthy replica is tried as the source'),
+    basis: convention('TabletSchedCtx', 'every healthy replica is tried as the source, in every round'),
     only: ['advance'],
     judge: (step, say) => {
       for (const waiting of Slots.waitedFor(step, say))

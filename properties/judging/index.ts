@@ -67,4 +67,4 @@ export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
 
-export { Twins } from './twins.ts';
+export { mayHaveSuccessor, Twins } from './twins.ts';

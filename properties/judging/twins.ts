@@ -1,7 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { declines } from './excuses.ts';
+import { declines, excuses } from './excuses.ts';
 import type { Say } from './property.ts';
 import { TaskMap } from './taskMap.ts';
 import { allIn } from './tasks.ts';
@@ -24,6 +24,14 @@ export class Twins {
     return declines(say, this.#known.get(task) && 'a tablet got two tasks in one moment');
   }
 }
+
+/**
+ * A system that acts on events can end a task in the moment in which it made it, and make the next one in the same. So a later row
+ * with the tablet and the time of creation of such a task need not show it once more.
+ */
+export const mayHaveSuccessor = excuses<[ended: TaskRow]>({
+  'a task ended in the moment of its creation': ({ Create, Finished }) => Create !== null && Finished === Create,
+});
 
 const twinsAmong = memoizedLatest((tasks: readonly TaskRow[]): readonly TaskRow[] => {
   const latest = new TaskMap<TaskRow>();

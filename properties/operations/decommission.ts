@@ -180,7 +180,8 @@ function judgeLeaving(step: Step, say: Say): void {
   if (!mayHaveLeftByItself) return;
   for (const backend of before.backends.filter(({ id }) => Cluster.backendWithId(after, id) === undefined)) {
     say.exercised();
-    if (!backend.decommissioned) {
+    const isAsked = command.do === 'decommissionBackend' && command.backend === backend.name;
+    if (!backend.decommissioned && !isAsked) {
       say.violated('left unasked', `${backend.name} has left the cluster although nobody has decommissioned it`);
     }
     const tablet = Cluster.allTablets(after).find((each) => Tablets.rowOn(each, backend.id) !== undefined);

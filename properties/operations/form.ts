@@ -13,7 +13,17 @@ import {
   tasksView,
 } from '../../model/views/replication.ts';
 import { columnsIn } from '../../model/views/view.ts';
-import { Cluster, convention, implied, type Property, type Say, type Step, stated, Tasks } from '../judging/index.ts';
+import {
+  Cluster,
+  convention,
+  implied,
+  mayHaveSuccessor,
+  type Property,
+  type Say,
+  type Step,
+  stated,
+  Tasks,
+} from '../judging/index.ts';
 import { askedTablets, isSame, resultsOf } from './results.ts';
 import { twinsIn } from './twins.ts';
 import { documentedStatuses } from './unknown.ts';
@@ -201,7 +211,7 @@ function judgePartition({ before, after }: Step, say: Say): void {
   const waiting = running.length === 0 ? undefined : new Set(pending.map(({ TabletId }) => TabletId));
   const both = running.find(({ TabletId }) => waiting?.has(TabletId));
   if (both !== undefined) say.violated('waits and runs', `a task of tablet ${both.TabletId} waits and one runs`);
-  const undead = ended.find((task) => isOpenStill(task, { before, after }));
+  const undead = ended.find((task) => isOpenStill(task, { before, after }) && !mayHaveSuccessor(say, task));
   if (undead !== undefined)
     say.violated('ended and open', `the task of tablet ${undead.TabletId} is in the history and waits or runs`);
   const early = ended.find(({ State }) => State === 'PENDING' || State === 'RUNNING');

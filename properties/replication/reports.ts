@@ -1,7 +1,9 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
+import type { TaskRow } from '../../model/views/replication.ts';
 import {
   implied,
+  mayHaveSuccessor,
   type Property,
   type Say,
   type Step,
@@ -32,14 +34,15 @@ export const reportProperties: readonly Property[] = [
 
 /** Tasks that have ended, and the replicas that there were of each tablet whose clone may be reported once more. */
 function watchReports(): Watcher {
-  let ended = taskMapsByType<true>();
+  let ended = taskMapsByType<TaskRow>();
   const twins = new Twins();
   return (step, say) => {
     const { after, command, ledger } = step;
     if (command.do === 'changeLeader') ended = taskMapsByType();
     if (!Tasks.areUnchanged(step)) twins.note(after);
     for (const task of after.ended) {
-      if (ended(task.Type).put(task, true) === true && !twins.excuse(say, task))
+      const earlier = ended(task.Type).put(task, task);
+      if (earlier !== undefined && !twins.excuse(say, task) && !mayHaveSuccessor(say, earlier))
         say.violated('ended twice', `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`);
     }
     const mayRepeatReports = ledger.repeatReports.size > 0 && command.do === 'advance';

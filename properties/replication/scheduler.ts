@@ -9,6 +9,7 @@ import {
   excuses,
   implied,
   Limits,
+  mayHaveSuccessor,
   type Property,
   repairWatcher,
   type Say,
@@ -231,23 +232,23 @@ function judgeTaskLists(step: Step, say: Say): void {
     );
 }
 
-/** The last state in which each task was seen. */
+/** The last row in which each task was seen. */
 function watchTaskStates(): Watcher {
-  let states = taskMapsByType<string>();
+  let rows = taskMapsByType<TaskRow>();
   const hasNews = Tasks.newsDetector();
   const twins = new Twins();
   return ({ command, after }, say) => {
     // Tasks are in the memory of the leader alone, so a new one begins without them.
     const isAnew = command.do === 'changeLeader';
-    if (isAnew) states = taskMapsByType();
+    if (isAnew) rows = taskMapsByType();
     if (!hasNews(after) && !isAnew) return;
     twins.note(after);
     for (const tasks of [after.ended, after.pending, after.running]) {
       for (const task of tasks) {
         if (twins.excuse(say, task)) continue;
-        const was = states(task.Type).put(task, task.State);
-        if (was !== task.State) judgeNewState(say, task, was);
-        else if (isEnded(was) && after.ended.includes(task)) revived(say, task, was);
+        const was = rows(task.Type).put(task, task);
+        if (was !== undefined && isEnded(was.State)) judgeRevival(say, task, was);
+        else if (was?.State !== task.State) judgeNewState(say, task, was?.State);
       }
     }
   };
@@ -255,7 +256,6 @@ function watchTaskStates(): Watcher {
 
 function judgeNewState(say: Say, task: TaskRow, was: string | undefined): void {
   say.exercised();
-  if (was !== undefined && isEnded(was)) revived(say, task, was);
   if (was === 'RUNNING' && task.State === 'PENDING')
     say.violated('back to waiting', `the task of tablet ${task.TabletId} ran and waits again`);
 }
@@ -264,8 +264,13 @@ function isEnded(state: string): boolean {
   return state !== 'PENDING' && state !== 'RUNNING';
 }
 
-function revived(say: Say, task: TaskRow, was: string): void {
-  say.violated('ended task revived', `the task of tablet ${task.TabletId} had ended ${was} and is ${task.State} now`);
+function judgeRevival(say: Say, task: TaskRow, was: TaskRow): void {
+  if (mayHaveSuccessor(say, was)) return;
+  say.exercised();
+  say.violated(
+    'ended task revived',
+    `the task of tablet ${task.TabletId} had ended ${was.State} and is ${task.State} now`,
+  );
 }
 
 const lacksTimeout = excuses<[TaskRow]>({ 'the task shows no timeout': ({ Timeout }) => Timeout < 0 });

@@ -34,7 +34,7 @@ export const startProperties: readonly Property[] = [
           (task) => Tasks.urgency(task.DynmPrio) > Math.max(...started.map(({ DynmPrio }) => Tasks.urgency(DynmPrio))),
         );
         if (!isMoreUrgent) return undefined;
-        return mayBeBackingOff(waiting.task, started[0]) ? 'urgent task put off' : 'less urgent first';
+        return mayBeBackingOff(step, waiting.task, started[0]) ? 'urgent task put off' : 'less urgent first';
       }),
   },
   {
@@ -78,10 +78,15 @@ function hadExtraRound({ before, profile }: Step, { task, was }: Slots.WaitingRe
   return task.FailedSched - was.FailedSched > rounds;
 }
 
-/** Whether the task was tried in vain, and left alone when the rival started. Nothing says how soon it is to be tried again. */
-function mayBeBackingOff(task: TaskRow, rival: TaskRow): boolean {
-  const hasFailed = task.FailedSched > 0 || task.LstSched !== null;
-  return hasFailed && visitedMs(task) < (rival.LstSched ?? 0);
+/**
+ * Whether the task may have been pausing after a failure when the rival started. Nothing says how soon it is to be tried again.
+ * Only its last visit is shown, so a later one proves nothing. The times of a running cluster are too coarse to ask for the same moment.
+ */
+function mayBeBackingOff({ isRunning }: Step, task: TaskRow, rival: TaskRow): boolean {
+  // A task that was never tried may pause for the failed one before it, and say so.
+  const hasFailed = task.FailedSched > 0 || task.LstSched !== null || task.ErrMsg !== '';
+  const laterByMs = visitedMs(task) - (rival.LstSched ?? 0);
+  return hasFailed && (isRunning === true ? laterByMs < 0 : laterByMs !== 0);
 }
 
 function visitedMs({ LstVisit }: TaskRow): number {
