@@ -72,6 +72,11 @@ export function isStoreUsable({ command, story }: SharedDataStep): boolean {
   return !story.storeBroken && !(command.do === 'breakStore' && command.on);
 }
 
+/** Whether a job waits for a broken store. A system may try again for ever, so that none of its jobs fails. */
+export function isHeldUp({ story, after, beforeMs, afterMs }: SharedDataStep): boolean {
+  return story.storeBroken && afterMs > beforeMs && after.jobs.some(Jobs.isUnfinished);
+}
+
 /** Whether no deletion can have failed in the step. */
 export function canDelete(step: SharedDataStep): boolean {
   const { command, story } = step;

@@ -10,7 +10,7 @@ import {
   type SharedDataProperty,
   type SharedDataStep,
 } from '../judging/index.ts';
-import { isGivenUp, isStoreSound, leaderAnswers, staysOn } from './conditions.ts';
+import { isGivenUp, isHeldUp, isStoreSound, leaderAnswers, staysOn } from './conditions.ts';
 import { faultyStore, poisoned, unsettled } from './excuses.ts';
 import { failedUploads, watchLeftovers } from './leftovers.ts';
 
@@ -121,9 +121,9 @@ function judgeSame(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow, k
   }
 }
 
-/** Whether a job fails in the step, or what a failed one has left is being removed. */
+/** Whether a job fails or is held up in the step, or what a failed one has left is being removed. */
 function hasFailedAttempt(step: SharedDataStep): boolean {
-  if (Jobs.turned(step, 'ERROR').length > 0) return true;
+  if (Jobs.turned(step, 'ERROR').length > 0 || isHeldUp(step)) return true;
   return shrunk(step).some((folder) => Jobs.named(step.after, folder.name)?.STATE === 'ERROR');
 }
 
@@ -190,11 +190,6 @@ const mayLoseOld = excuses<[SharedDataStep]>({
   ...poisoned,
   'this release may be handing over': isHandingOver,
 });
-
-/** A system may let a job wait for the store instead of giving it up. */
-function isHeldUp({ story, after, beforeMs, afterMs }: SharedDataStep): boolean {
-  return story.storeBroken && afterMs > beforeMs && after.jobs.some(Jobs.isUnfinished);
-}
 
 /** A job has failed or is held up, and none has finished that could replace the live snapshot. */
 function hasOnlyFailed(step: SharedDataStep, live: ClusterSnapshotJobRow): boolean {

@@ -10,7 +10,7 @@ import {
   type SharedDataStep,
   type Watcher,
 } from '../judging/index.ts';
-import { firstRoundMs, isGivenUp, jobBoundMs, leaderAnswers, staysOn, supersedes } from './conditions.ts';
+import { firstRoundMs, isGivenUp, isHeldUp, jobBoundMs, leaderAnswers, staysOn, supersedes } from './conditions.ts';
 import { mayLackObjects, poisoned, unsettled } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -195,21 +195,23 @@ const mayChangeOthers = excuses<[SharedDataStep]>({
 
 function judgeFailed(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
-  const failed = staysOn(step) && leaderAnswers(step) ? Jobs.turned(step, 'ERROR') : [];
-  if (failed.length === 0 || mayEndJobs(say, step)) return;
+  if (!staysOn(step) || !leaderAnswers(step)) return;
+  const failed = Jobs.turned(step, 'ERROR');
+  if ((failed.length === 0 && !isHeldUp(step)) || mayEndJobs(say, step)) return;
   say.exercised();
   if (mayChangeOthers(say, step)) return;
+  const when = failed.length > 0 ? 'when another job failed' : 'while another job waited for the store';
   for (const was of before.jobs) {
-    const is = Jobs.named(after, was.SNAPSHOT_NAME);
+    const is = Jobs.withId(after, was.JOB_ID);
     if (is !== undefined && is.STATE !== was.STATE && !failed.includes(is) && !goesItsWay(step, was, is))
-      say.violated('failure changed another job', `${Jobs.describe(was)} went to ${is.STATE} when another job failed`);
+      say.violated('failure changed another job', `${Jobs.describe(was)} went to ${is.STATE} ${when}`);
   }
 }
 
 /** Whether the change would have come without the failure: progress of a job beside it, or the clean-up of what had ended. */
 function goesItsWay(step: SharedDataStep, was: ClusterSnapshotJobRow, is: ClusterSnapshotJobRow): boolean {
   if (was.STATE === 'FINISHED') return isGivenUp(step, was);
-  return Jobs.isUnfinished(was) ? Jobs.isUnfinished(is) : is.STATE === 'DELETED';
+  return Jobs.isUnfinished(was) ? !Jobs.hasFinished(is) : is.STATE === 'DELETED';
 }
 
 /** Whether a hand-over was under way, or came and went, in the step. */
