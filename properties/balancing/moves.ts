@@ -86,7 +86,8 @@ export function precedesStatistics(step: Step, { Create }: TaskRow): boolean {
   const pickedMs = Create ?? 0;
   const endsMs = after.ended.filter(({ State }) => State === 'FINISHED').map(({ Finished }) => Finished ?? 0);
   const isCountedSince = (task: TaskRow): boolean => (task.LstSched ?? -1) >= pickedMs && isCopyCounted(step, task);
-  const hasNews = endsMs.some((endMs) => endMs > pickedMs) || [...after.running, ...after.ended].some(isCountedSince);
+  if ([...after.running, ...after.ended].some(isCountedSince)) return true;
+  const hasNews = endsMs.some((endMs) => endMs > pickedMs);
   return hasNews && (endsMs.some((endMs) => endMs <= pickedMs) || !isDeepStrictEqual(before.load, after.load));
 }
 

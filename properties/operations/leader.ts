@@ -1,4 +1,4 @@
-import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
@@ -45,7 +45,7 @@ function judgeKept(step: Step, say: Say): void {
   const event = step.command.do === 'changeLeader' ? 'the leader changed' : 'a backend was restarted';
   const changes = {
     table: changedTable(step),
-    backend: changedBackend(step),
+    backend: changedBackend(step, say),
     replica: changedReplica(step, say),
     slots: changedSlots(step),
   };
@@ -61,9 +61,15 @@ function changedTable({ before, after }: Step): string | undefined {
   return table && became(`the table ${table.name}`, definition(before, table.name), definition(after, table.name));
 }
 
-function changedBackend({ before, after }: Step): string | undefined {
+/** Whether it has taken a finished replica with it shows in the replicas. */
+const mayHaveLeft = excuses<[after: Observation, BackendView]>({
+  'a decommissioned backend has left': (after, { id, decommissioned }) =>
+    decommissioned && Cluster.backendWithId(after, id) === undefined,
+});
+
+function changedBackend({ before, after }: Step, say: Say): string | undefined {
   const backend = [...before.backends, ...after.backends].find(
-    ({ id }) => standing(before, id) !== standing(after, id),
+    (each) => standing(before, each.id) !== standing(after, each.id) && !mayHaveLeft(say, after, each),
   );
   return backend && became(backend.name, standing(before, backend.id), standing(after, backend.id));
 }
