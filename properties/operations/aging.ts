@@ -11,6 +11,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
+import { mayGiveHint } from './hinted.ts';
 import { earlierRowOf } from './twins.ts';
 
 /**
@@ -92,7 +93,9 @@ function judgeTask(step: Step, say: Say, task: TaskRow, was: Waiting | undefined
   const rank = Tasks.urgency(task.DynmPrio);
   const now = { original: task.OrigPrio, rank, sinceMs: after.nowMs };
   // With another original priority the time that a task has waited counts from now on.
-  if (was === undefined || was.original !== task.OrigPrio || command.do === 'repairTable') return now;
+  if (was === undefined || was.original !== task.OrigPrio) return now;
+  // What a hint does to a priority is not the work of waiting.
+  if (command.do === 'repairTable' || (mayGiveHint(step) && rank > was.rank)) return now;
   const steps = Math.ceil((after.nowMs - before.nowMs) / profile.priorityAgingMs);
   if (rank - was.rank > Math.max(1, steps))
     say.violated(

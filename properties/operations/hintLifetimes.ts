@@ -1,6 +1,6 @@
 import type { HintRow } from '../../model/views/replication.ts';
 import { excuses, Limits, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
-import { isListed, namedIn, needsRepair, newHints } from './hinted.ts';
+import { isListed, mayGiveHint, namedIn, needsRepair, newHints } from './hinted.ts';
 import { watchLateUrgency } from './newTasks.ts';
 
 /** Nobody reads the views of a running system for longer than this before a verdict. */
@@ -48,7 +48,7 @@ function hintsAfter(step: Step, known: ReadonlyMap<string, Hint>): Map<string, H
 function hintOf(step: Step, row: HintRow, known: Hint | undefined): Hint {
   const { command, after, isRunning } = step;
   // These commands may renew a hint, or replace one that ended a moment before.
-  const givesHint = command.do === 'repairTable' || command.do === 'setReplicaStatus';
+  const givesHint = mayGiveHint(step);
   const isRough = isRunning === true && givesHint;
   const untilMs = after.nowMs + row.RemainingTimeMs;
   if (known === undefined)

@@ -9,6 +9,11 @@ export function isListed(observation: Observation, row: HintRow): boolean {
   return observation.hints.some((other) => Tasks.hintedPartition(other) === Tasks.hintedPartition(row));
 }
 
+/** Whether the command may give a hint: a replica that is set bad may bring one with it. */
+export function mayGiveHint({ command }: Step): boolean {
+  return command.do === 'repairTable' || command.do === 'setReplicaStatus';
+}
+
 /** The hints that this step has brought. */
 export function newHints({ before, after }: Step): HintRow[] {
   return after.hints.filter((row) => !isListed(before, row));
