@@ -210,10 +210,21 @@ function judgeLeaving(step: Step, say: Say): void {
     const after = loading.after[nth];
     for (const row of tablet.replicas) {
       const wasWritten = step.command.do === 'load' || wroteTo(row.ReplicaId);
-      if (row.State === 'DECOMMISSION' && wasWritten && after !== undefined) judgeStored(step, say, tablet, after, row);
+      const isJudged = row.State === 'DECOMMISSION' && wasWritten && after !== undefined;
+      if (isJudged && !mayPublishLater(say, step, loading.after, row)) judgeStored(step, say, tablet, after, row);
     }
   });
 }
+
+/**
+ * A frontend does not wait for more replicas than a tablet is to have. A backend publishes a load as a whole, so one that shows it in
+ * any replica was in time.
+ */
+const mayPublishLater = excuses<[step: Step, loaded: readonly TabletView[], row: ReplicaStatusRow]>({
+  'its backend may not have published the load yet': ({ isRunning }, loaded, { BackendId }) =>
+    isRunning === true &&
+    !loaded.some((tablet) => Tablets.completeRows(tablet).some((other) => other.BackendId === BackendId)),
+});
 
 const mayMissLoad = excuses<[step: Step, tablet: TabletView, row: ReplicaStatusRow, backend: string]>({
   'the replica could not store the load': (step, _tablet, _row, name) =>

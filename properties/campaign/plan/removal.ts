@@ -66,11 +66,11 @@ export function laggingSurplus(cast: Cast): Script {
 }
 
 /** A table is told to keep fewer replicas, and is loaded all the while. A replica is about to go for one round of the scheduler only. */
-export function surplusReplicas({ profile }: Cast): Script {
+export function surplusReplicas({ all, profile }: Cast): Script {
   const loads = (first: number) =>
     times(4, (nth) => [load(`l${first + nth}`, 't1'), wait(profile.schedulerIntervalMs)]);
   return [
-    table('t1', 3, 2),
+    table('t1', 3, all.length),
     replicate('t1', 1),
     expecting(
       [
