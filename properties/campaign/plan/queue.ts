@@ -128,20 +128,44 @@ export function earlyHints({ all, profile }: Cast): Script {
  */
 export function withdrawnHints({ all }: Cast): Script {
   const partitions = ['p1', 'p2'];
-  const hint = (partition: string): Command => ({ do: 'repairTable', table: 't1', partitions: [partition] });
-  const spoil = (partition: string): Command[] =>
-    all.map((backend) => ({ do: 'setReplicaStatus', table: 't1', partition, bucket: 0, backend, status: 'bad' }));
+  const create = (name: string): Command => ({
+    do: 'createTable',
+    table: name,
+    replicationNum: 1,
+    partitions,
+    buckets: 1,
+  });
+  const spoil = (name: string): Command[] =>
+    partitions.flatMap((partition) =>
+      all.map(
+        (backend): Command => ({ do: 'setReplicaStatus', table: name, partition, bucket: 0, backend, status: 'bad' }),
+      ),
+    );
+  const cancel = (name: string): Command => ({ do: 'cancelRepair', table: name });
   return [
-    { do: 'createTable', table: 't1', replicationNum: 1, partitions, buckets: 1 },
-    ...partitions.flatMap(spoil),
+    create('t1'),
+    repair('t1'),
+    ...spoil('t1'),
+    expecting(hints('the hints of a table are withdrawn', 'CK-7', hadHints), cancel('t1')),
+    create('t2'),
+    ...spoil('t2'),
     // A replica that is set bad may bring a hint with it.
-    { do: 'cancelRepair', table: 't1' },
-    expecting(hints('a hint for one of two partitions', 'CK-9'), hint('p1')),
-    expecting(hints('a second hint for the same table', 'CK-9'), hint('p2')),
-    expecting(
-      hints('a hint is withdrawn', 'CK-7', (before) => before.hints.length > 0),
-      { do: 'cancelRepair', table: 't1', partitions: ['p1'] },
-      { do: 'cancelRepair', table: 't1' },
-    ),
+    cancel('t2'),
+    { do: 'repairTable', table: 't2', partitions: ['p1'] },
+    expecting(hints('a second hint for the same table', 'CK-9'), {
+      do: 'repairTable',
+      table: 't2',
+      partitions: ['p2'],
+    }),
+    expecting(hints('one of two hints is withdrawn', 'CK-7', hadHints), {
+      do: 'cancelRepair',
+      table: 't2',
+      partitions: ['p1'],
+    }),
+    cancel('t2'),
   ];
+}
+
+function hadHints(before: Observation): boolean {
+  return before.hints.length > 0;
 }

@@ -106,5 +106,8 @@ export function deadDestination(cast: Cast): Script {
     ),
     { do: 'restartBackend', backend: one },
     wait(deathMs(profile)),
+    // Until the backend has stored a load again, no refusal of a later scenario can be judged.
+    table('t2', all.length, 1),
+    load('l1', 't2'),
   ];
 }
