@@ -9,9 +9,10 @@ const historyNames = ['max_historical_automated_cluster_snapshot_jobs'];
 
 /** Enters which jobs there have been, and whether a snapshot must be available from now on. */
 export function enterSnapshots(story: Story, step: SharedDataStep): void {
-  const { command, after, profile } = step;
+  const { command, outcome, after, profile } = step;
   story.historyLimit ??= profile.jobHistoryLimit;
-  if (command.do === 'setConfig' && historyNames.includes(command.name)) story.historyLimit = Number(command.value);
+  if (command.do === 'setConfig' && outcome.kind === 'done' && historyNames.includes(command.name))
+    story.historyLimit = Number(command.value);
   if (!after.isUp) return;
   if (!Jobs.doIdsGrow(step)) story.haveIdsFallen = true;
   const fresh = freshJobs(story, step).map((row) => row.SNAPSHOT_NAME);
