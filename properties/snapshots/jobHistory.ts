@@ -1,5 +1,13 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { convention, implied, Jobs, type Say, type SharedDataProperty, type SharedDataStep } from '../judging/index.ts';
+import {
+  convention,
+  excuses,
+  implied,
+  Jobs,
+  type Say,
+  type SharedDataProperty,
+  type SharedDataStep,
+} from '../judging/index.ts';
 import { isGivenUp, isPoisoned, leaderAnswers, supersedes } from './conditions.ts';
 import { isUnsettled } from './excuses.ts';
 
@@ -34,6 +42,11 @@ export const historyProperties: readonly SharedDataProperty[] = [
   },
 ];
 
+const isOrderUnknown = excuses<[SharedDataStep]>({
+  'neither ids nor times nor first sight tell which job is older': (step) =>
+    step.story.missedJobs && step.story.clockBackMs > 0 && !Jobs.doIdsGrow(step),
+});
+
 function judgeHistory(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
   if (!leaderAnswers(step) || before.jobs === after.jobs) return;
@@ -47,7 +60,7 @@ function judgeHistory(step: SharedDataStep, say: Say): void {
         Jobs.isTerminal(other) && Jobs.isNewer(step, row, other) && Jobs.withId(after, other.JOB_ID) !== undefined,
     );
     // A failed job may be kept longer than a younger one, as long as its folder is in the bucket.
-    if (kept !== undefined && kept.STATE === 'DELETED')
+    if (kept?.STATE === 'DELETED' && !isOrderUnknown(say, step))
       say.violated(
         'younger row given up',
         `the row of ${Jobs.describe(row)} is gone, but that of ${Jobs.describe(kept)} is not`,

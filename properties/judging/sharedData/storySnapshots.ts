@@ -57,8 +57,10 @@ function freshJobs(story: Story, step: SharedDataStep): readonly ClusterSnapshot
 }
 
 /** A restored cluster may use a name of a job that it has never heard of, when the clock was set back. */
-function enterNewName(story: Story, { before }: SharedDataStep, name: string): void {
-  story.numbered.push(name);
+function enterNewName(story: Story, { command, before }: SharedDataStep, name: string): void {
+  // A restore may bring back a job that came and went unseen. It is older than the restored snapshot.
+  if (story.missedJobs && command.do === 'restore') story.numbered.unshift(name);
+  else story.numbered.push(name);
   story.finished.delete(name);
   story.damaged.delete(name);
   story.unkept.delete(name);
