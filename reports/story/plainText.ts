@@ -24,7 +24,7 @@ export function storyLines(story: Story): Labelled[] {
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],
     docs: quotations
       .slice(0, basis?.sentences?.length ?? 1)
-      .map(({ clause, english }) => `${clause}, translated from the documentation of StarRocks 3.4: "${english}"`),
+      .map(({ clause, english }) => `${clause}, translated from the documentation of StarRocks: "${english}"`),
     asked: questions.map(({ law, given }) => `${law}: ${cellsText(given)}`),
     steps: stepLines(story),
     rows: course === undefined ? [] : story.proof.slice(0, ROWS_SHOWN).map(proofText),
