@@ -28,7 +28,9 @@ export function sourceOf(step: SharedDataStep, { source, volumes }: Restore): So
   const serviceId = story.services.get(name);
   const listed = volumes?.find((other) => other.name === volume)?.location;
   if (isLost && listed === undefined) return undefined;
-  const location = listed ?? locationIn(before, volume) ?? place.location;
+  // Nothing says where to look for another volume that is gone and is not listed.
+  const location = listed ?? (volume === place.volume ? place.location : locationIn(before, volume));
+  if (location === undefined) return undefined;
   if (serviceId === undefined && source.from === 'meta') return undefined;
   const there = before.bucket.folders.filter(
     (folder) => Folders.locationOf(before, folder) === Folders.normalised(location) && folder.serviceId === serviceId,
