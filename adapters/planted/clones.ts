@@ -76,8 +76,9 @@ function replaceReplica(draft: Draft, tablet: Tablet, replica: Replica): void {
   putTablet(draft, tabletWith(tablet, { replicas: [...others, replica] }));
 }
 
-/** Removes a replica that a clone has just made redundant, unless a load writes to it. */
+/** Removes a replica that a clone has just made redundant, unless a load writes to it or a copy of its tablet was lost. */
 function trim(draft: Draft, ordinal: number): void {
+  if (draft.state.lost.some((placement) => placement.ordinal === ordinal)) return;
   const tablet = tabletAt(draft, ordinal);
   const home = tablet && homeOf(draft.state, tablet);
   if (tablet === undefined || home === undefined || diagnosisOf(draft, tablet)?.status !== 'REDUNDANT') return;
