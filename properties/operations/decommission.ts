@@ -197,6 +197,7 @@ function judgeLeaving(step: Step, say: Say): void {
 /** Only what the client has configured is known: the documents do not name a default. */
 function watchEmptied(): Watcher {
   let quietSinceMs = 0;
+  const emptiedMs = new Map<string, number>();
   return (step, say) => {
     const { command, ledger, before, after } = step;
     if (!Faults.isQuiet(command) || !Faults.areNone(ledger)) quietSinceMs = after.nowMs;
@@ -206,15 +207,27 @@ function watchEmptied(): Watcher {
     for (const backend of before.backends.filter(({ decommissioned }) => decommissioned)) {
       const isGone = Cluster.backendWithId(after, backend.id) === undefined;
       if (!isGone && !isEmpty(after, backend.id)) continue;
-      if (isGone || isOver) judgeEnd(say, backend.name, isGone, configured === 'true');
+      if (!isEmpty(before, backend.id)) emptiedMs.set(backend.id, lastEndMs(step));
+      if (isGone || (isOver && !isJustEmptied(say, step, emptiedMs.get(backend.id) ?? 0)))
+        judgeEnd(say, backend.name, isGone, configured === 'true');
       else if (!Faults.areNone(ledger)) say.skipped?.('a fault is in force');
     }
   };
 }
 
-function isEmpty(after: Observation, id: string): boolean {
-  const { foreignReplicas = 0 } = Cluster.backendWithId(after, id) ?? {};
-  return foreignReplicas === 0 && Tablets.countOn(Cluster.allTablets(after), id) === 0;
+function lastEndMs({ before, after }: Step): number {
+  return after.ended.reduce((latestMs, { Finished }) => Math.max(latestMs, Finished ?? 0), before.nowMs);
+}
+
+/** A short queue can make the moves take all the time that the cluster has to settle. */
+const isJustEmptied = excuses<[Step, emptiedMs: number]>({
+  'the last replica has only just gone': ({ after, profile }, emptiedMs) =>
+    after.nowMs - emptiedMs <= 2 * profile.checkerIntervalMs + profile.heartbeatIntervalMs,
+});
+
+function isEmpty(seen: Observation, id: string): boolean {
+  const { foreignReplicas = 0 } = Cluster.backendWithId(seen, id) ?? {};
+  return foreignReplicas === 0 && Tablets.countOn(Cluster.allTablets(seen), id) === 0;
 }
 
 function judgeEnd(say: Say, name: string, isGone: boolean, mustGo: boolean): void {
