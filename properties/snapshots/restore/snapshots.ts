@@ -214,9 +214,9 @@ function judgeUnused(step: SharedDataStep, say: Say): void {
   }
 }
 
-/** An upload goes on where it began, and what a failed one has left is removed there, even if the volume is dropped meanwhile. */
+/** An upload or a deletion goes on where it began, and what a failed one has left is removed there, even if the volume is dropped meanwhile. */
 function unfinishedIn({ jobs }: SharedDataStep['before']): readonly string[] {
-  return jobs.filter(({ STATE }) => STATE === 'UPLOADING' || STATE === 'ERROR').map((row) => row.SNAPSHOT_NAME);
+  return jobs.filter(({ STATE }) => ['UPLOADING', 'EXPIRED', 'ERROR'].includes(STATE)).map((row) => row.SNAPSHOT_NAME);
 }
 
 function foldersAt(view: SharedDataStep['after'], location: string, except: readonly string[] = []): string {
