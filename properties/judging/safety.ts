@@ -5,7 +5,7 @@ const foundations: readonly Suite[] = ['replication', 'snapshot'];
 
 /** What else never may happen to data or tasks, although it takes a whole run to see, or belongs to another suite. */
 const alsoSafety: ReadonlySet<string> = new Set([
-  ...['CK-3', 'SC-6', 'SC-11', 'CL-3', 'CL-4', 'CL-8', 'CL-11', 'CL-12', 'CL-13', 'SC-29', 'DU-3'],
+  ...['CK-3', 'SC-2', 'SC-6', 'SC-11', 'CL-3', 'CL-4', 'CL-8', 'CL-11', 'CL-12', 'CL-13', 'SC-29', 'DU-3'],
   ...['CK-13', 'DC-4', 'SC-22', 'LB-8', 'LB-14'],
 ]);
 

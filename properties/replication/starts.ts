@@ -1,3 +1,4 @@
+import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   convention,
@@ -9,6 +10,7 @@ import {
   type Step,
   Tablets,
   Tasks,
+  type Watcher,
 } from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
@@ -17,8 +19,7 @@ const described = { level: 'must', suite: 'replication', needs: ['advance'] } as
 export const startProperties: readonly Property[] = [
   {
     ...described,
-    form: 'step',
-    of: 'all',
+    form: 'eventually',
     id: 'SC-2',
     title: 'of two tasks that could start the more urgent one is started first',
     clauses: ['R09'],
@@ -27,15 +28,13 @@ export const startProperties: readonly Property[] = [
     basisOfKinds: {
       'urgent task put off': convention('TabletScheduler', 'a task that has failed is tried again in the next round'),
     },
-    only: ['advance'],
-    judge: (step, say) =>
-      judgeRivals(step, say, (waiting, started) => {
-        const isMoreUrgent = [waiting.task, waiting.was].every(
-          (task) => Tasks.urgency(task.DynmPrio) > Math.max(...started.map(({ DynmPrio }) => Tasks.urgency(DynmPrio))),
-        );
-        if (!isMoreUrgent) return undefined;
-        return mayBeBackingOff(step, waiting.task, started[0]) ? 'urgent task put off' : 'less urgent first';
-      }),
+    start: (): Watcher => {
+      const setBack = new Set<string>();
+      return (step, say) => {
+        if (step.command.do === 'advance') judgeUrgency(step, say, setBack);
+        followSetbacks(setBack, step.after);
+      };
+    },
   },
   {
     ...described,
@@ -58,6 +57,29 @@ export const startProperties: readonly Property[] = [
 
 /** A task that was started while another one waited: as it runs, and as it waited. */
 type Rival = readonly [is: TaskRow, was: TaskRow];
+
+/** @param setBack ids of the tablets whose latest task has ended without success. */
+function judgeUrgency(step: Step, say: Say, setBack: ReadonlySet<string>): void {
+  judgeRivals(step, say, ({ task, was }, started) => {
+    const highest = Math.max(...started.map(({ DynmPrio }) => Tasks.urgency(DynmPrio)));
+    if ([task, was].some(({ DynmPrio }) => Tasks.urgency(DynmPrio) <= highest)) return undefined;
+    const hasFailed = showsFailure(task) || setBack.has(task.TabletId);
+    return hasFailed && mayHavePaused(step, task, started[0]) ? 'urgent task put off' : 'less urgent first';
+  });
+}
+
+/** The history has no promised order, so a failure counts unless a task of the tablet has finished later. */
+function followSetbacks(setBack: Set<string>, seen: Observation): void {
+  for (const { TabletId, State } of seen.ended) if (State === 'FINISHED') setBack.delete(TabletId);
+  for (const { TabletId, State, Finished } of seen.ended) {
+    const makesGood = (task: TaskRow): boolean => task.State === 'FINISHED' && (task.Finished ?? 0) > (Finished ?? 0);
+    if (State !== 'FINISHED' && !Tasks.endedFor(seen, TabletId).some(makesGood)) setBack.add(TabletId);
+  }
+}
+
+function showsFailure({ FailedSched, LstSched, ErrMsg }: TaskRow): boolean {
+  return FailedSched > 0 || LstSched !== null || ErrMsg !== '';
+}
 
 /** After the first round of the step it is unknown which task was visited when. */
 const mayHaveSwapped = excuses<[Step, Slots.WaitingRepair, Rival]>({
@@ -82,11 +104,9 @@ function hadExtraRound({ before, profile }: Step, { task, was }: Slots.WaitingRe
  * Whether the task may have been pausing after a failure when the rival started. Nothing says how soon it is to be tried again.
  * Only its last visit is shown, so a later one proves nothing. The times of a running cluster are too coarse to ask for the same moment.
  */
-function mayBeBackingOff({ isRunning }: Step, task: TaskRow, rival: TaskRow): boolean {
-  // A task that was never tried may pause for the failed one before it, and say so.
-  const hasFailed = task.FailedSched > 0 || task.LstSched !== null || task.ErrMsg !== '';
+function mayHavePaused({ isRunning }: Step, task: TaskRow, rival: TaskRow): boolean {
   const laterByMs = visitedMs(task) - (rival.LstSched ?? 0);
-  return hasFailed && (isRunning === true ? laterByMs < 0 : laterByMs !== 0);
+  return isRunning === true ? laterByMs < 0 : laterByMs !== 0;
 }
 
 function visitedMs({ LstVisit }: TaskRow): number {
