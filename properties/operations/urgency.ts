@@ -215,17 +215,20 @@ function isFull({ ledger, profile }: Step, { pending, running }: Observation): b
   return Math.max(pending.length, running.length) > Limits.queue(ledger, profile);
 }
 
-/** Of the repairs that wait, all but the newest were waiting when that was queued. Moves that became repairs do not count. */
+/** Whether a task has not come among the waiting repairs in another way: as a move that became one, or back from a failed clone. */
+function hasWaitedAsRepair({ before }: Step, task: TaskRow): boolean {
+  const was = Tasks.sameIn(before.pending, task);
+  return task.Type === 'REPAIR' && was?.Type !== 'BALANCE' && task.FailedRunning === (was?.FailedRunning ?? 0);
+}
+
+/** Of the repairs that have only waited, all but the newest were waiting when that was queued. */
 function judgeLimit(step: Step, say: Say): void {
-  const { before, after } = step;
+  const { after } = step;
   const limit = Limits.queue(step.ledger, step.profile);
   const mayOverflow = limit < after.tablets.size && !Tasks.areUnchanged(step);
   if (!mayOverflow) return;
   const born = new Set(newTasks(step).map(Tasks.identity));
-  const moves = new Set(before.pending.filter((task) => task.Type === 'BALANCE').map(Tasks.identity));
-  const waiting = after.pending.filter(
-    (task) => task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH' && !moves.has(Tasks.identity(task)),
-  );
+  const waiting = after.pending.filter((task) => task.DynmPrio !== 'VERY_HIGH' && hasWaitedAsRepair(step, task));
   if (!waiting.some((task) => born.has(Tasks.identity(task)))) return;
   say.exercised();
   if (waiting.length > limit + 1)
