@@ -110,19 +110,23 @@ function endedFor(step: Step, tablet: TabletView): readonly TaskRow[] {
 }
 
 /** Why a replica that was repaired in place may be gone all the same. */
-const mayHaveGone = excuses<[Step, TabletView, TaskRow]>({
-  'replicas came or went meanwhile': (step, after) =>
-    endedFor(step, after).some((task) => Tasks.removesReplica(task) || Tasks.addsReplica(task)),
+const mayHaveGone = excuses<[Step, TabletView, ReplicaStatusRow]>({
+  'the replica was bad': (_, __, was) => Tablets.isBad(was),
+  // A task may remove a replica as it begins, to make room for its own.
+  'replicas came or went meanwhile': (step, { tabletId }) =>
+    Tasks.allIn(step.after).some(
+      (task) => task.TabletId === tabletId && (Tasks.removesReplica(task) || Tasks.addsReplica(task)),
+    ),
   // A repair may remove a redundant replica before it is finished, and that may be the one that has just caught up.
-  'the replica was redundant': (_, after, { DestBe }) =>
-    Tablets.rowOn(after, DestBe) === undefined && after.replicas.length >= after.replicationNum,
+  'the replica was redundant': (_, after, { BackendId }) =>
+    Tablets.rowOn(after, BackendId) === undefined && after.replicas.length >= after.replicationNum,
 });
 
 function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletView): void {
   for (const task of endedFor(step, after)) {
     const isInPlace = task.Status === 'VERSION_INCOMPLETE' && Tasks.isFinishedClone(task);
     const was = isInPlace ? Tablets.rowOn(before, task.DestBe) : undefined;
-    if (was === undefined || mayHaveGone(say, step, after, task)) continue;
+    if (was === undefined || mayHaveGone(say, step, after, was)) continue;
     say.exercised();
     const is = Tablets.rowOn(after, task.DestBe);
     if (is?.ReplicaId !== was.ReplicaId) {
