@@ -61,10 +61,11 @@ export * as Folders from './sharedData/folders.ts';
 export * as Jobs from './sharedData/jobs.ts';
 export * as Restores from './sharedData/restores.ts';
 export { type Capture, type Moment, newStory, type Restoration, type Story } from './sharedData/story.ts';
+export { hasOneLeader } from './sharedData/storyFaults.ts';
 export { mayTakeNeededData } from './sharedData/storyRestore.ts';
+export { holdsData } from './sharedData/volumeData.ts';
 export * as Slots from './slots.ts';
 export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
-
 export { mayHaveSuccessor, Twins } from './twins.ts';

@@ -1,6 +1,6 @@
 import { countOf } from '../../model/lists.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { convention, Folders, Jobs, Restores, type SharedDataStep } from '../judging/index.ts';
+import { convention, Folders, hasOneLeader, Jobs, Restores, type SharedDataStep } from '../judging/index.ts';
 
 const SLACK_MS = 5_000;
 
@@ -20,9 +20,9 @@ export function deletionBoundMs(step: SharedDataStep): number {
   return (1 + story.armedDeletes) * ((profile.deleteRetryMs ?? 0) + 2 * jobBoundMs(step));
 }
 
-/** Whether there has been time enough to delete what was given up at this moment, and since the store last failed. */
+/** Whether there has been time enough to delete what was given up at this moment, and since deletions were last held up. */
 export function isDeletionOverdue(step: SharedDataStep, sinceMs: number): boolean {
-  return isStoreUsable(step) && step.afterMs - Math.max(sinceMs, step.story.troubleMs) > deletionBoundMs(step);
+  return canWork(step) && step.afterMs - Math.max(sinceMs, step.story.troubleMs) > deletionBoundMs(step);
 }
 
 /** Whether a snapshot is still listed, or has a folder. */
@@ -70,6 +70,11 @@ export function followsConfiguration({ profile, story: { automation } }: SharedD
 /** Whether the store works throughout the step. */
 export function isStoreUsable({ command, story }: SharedDataStep): boolean {
   return !story.storeBroken && !(command.do === 'breakStore' && command.on);
+}
+
+/** Whether the step counts towards the time that a deletion may take. */
+export function canWork(step: SharedDataStep): boolean {
+  return hasOneLeader(step) && isSeen(step) && isStoreUsable(step);
 }
 
 /** Whether a job waits for a broken store. A system may try again for ever, so that none of its jobs fails. */

@@ -2,6 +2,7 @@ import type { RestoredVolume } from '../../model/snapshot/commands.ts';
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
   convention,
+  holdsData,
   type Moment,
   mayTakeNeededData,
   type Restoration,
@@ -10,7 +11,7 @@ import {
   type SharedDataStep,
 } from '../judging/index.ts';
 import { isStoreSound } from './conditions.ts';
-import { type Comparing, type Difference, differencesOf, movedBy } from './differences.ts';
+import { type Comparing, type Difference, differencesOf } from './differences.ts';
 
 /** The documentation lets a job capture the cluster at any moment until its folder is whole. */
 export const earlyCapture = convention(
@@ -83,8 +84,6 @@ export function comparing(step: SharedDataStep, ended: Ended): Comparing {
 
 /** Whether the volume of a table stays where it is, or was copied as a whole to where it is now. */
 function isThere({ story }: SharedDataStep, { volumes, source, moments }: Ended, table: SharedTableView): boolean {
-  const move = movedBy(volumes, moments[0]?.catalog.volumes ?? []).get(table.volume);
-  if (move === undefined || move.from === move.to) return true;
-  const copy = story.copies.get(move.to);
-  return copy?.volume === table.volume && copy.snapshots.has(source);
+  const listed = volumes.findLast(({ name }) => name === table.volume);
+  return listed === undefined || holdsData(story, { volume: listed.name, location: listed.location }, source, moments);
 }

@@ -26,6 +26,11 @@ function litter(...whole: readonly number[]): Patch {
   return { bucket: { folders: [...whole.map((nth) => folder(nth)), folder(2, {}, 'VERSION')] } };
 }
 
+/** Longer than a deletion may take, but not under one leader. */
+function underTwoLeaders(jobs: string): readonly Move[] {
+  return [wait(120, jobs), act({ do: 'changeLeader' }, jobs), wait(120, jobs)];
+}
+
 function startedAt(nth: number, seconds: number, state: ClusterSnapshotJobRow['STATE']): ClusterSnapshotJobRow {
   return { ...jobRow(nth, state), CREATED_TIME: seconds * 1000 };
 }
@@ -46,6 +51,16 @@ const freedoms: readonly (readonly [about: string, ids: readonly string[], moves
       wait(10, '1:FINISHED', later),
       restored({}, '1:FINISHED', later),
     ],
+  ],
+  [
+    'a new leader begins the pause before a deletion anew',
+    ['SN-4', 'SN-5'],
+    [...finished, wait(100, '1:EXPIRED 2:FINISHED'), ...underTwoLeaders('1:EXPIRED 2:FINISHED')],
+  ],
+  [
+    'a new leader begins the pause before the purge anew',
+    ['SN-8'],
+    [...finished, off('1:EXPIRED'), ...underTwoLeaders('1:EXPIRED'), wait(1, '1:DELETED')],
   ],
   [
     'a snapshot is one file',

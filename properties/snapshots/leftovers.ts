@@ -1,8 +1,17 @@
 import { memoizedLatest } from '../../model/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { convention, excuses, Folders, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
-import { canDelete, deletionBoundMs, isPoisoned, isSeenThroughout, isStoreUsable, jobBoundMs } from './conditions.ts';
+import {
+  convention,
+  excuses,
+  Folders,
+  hasOneLeader,
+  Jobs,
+  type Say,
+  type SharedDataStep,
+  type Watcher,
+} from '../judging/index.ts';
+import { canDelete, canWork, deletionBoundMs, isPoisoned, isSeen, jobBoundMs } from './conditions.ts';
 import { brokenStore, poisoned, unsettled } from './excuses.ts';
 
 /** A folder that nobody needs any more. */
@@ -46,7 +55,7 @@ export function kindOfLeftover({ story }: SharedDataStep, { name }: SnapshotFold
 export function watchLeftovers({ kind, message, concerns }: LeftoverPromise): Watcher<SharedDataStep> {
   const leftovers = new Map<string, Leftover>();
   return (step, say) => {
-    if (!isSeenThroughout(step) || !isStoreUsable(step)) {
+    if (!canWork(step)) {
       if ([...leftovers.values()].some((leftover) => concerns(step, leftover))) cannotDelete(say, step);
       restart(step, leftovers);
       return;
@@ -73,7 +82,7 @@ export function watchLeftovers({ kind, message, concerns }: LeftoverPromise): Wa
 const cannotDelete = excuses<[SharedDataStep]>({
   ...unsettled,
   ...brokenStore,
-  'the leader was away': (step) => !isSeenThroughout(step),
+  'the leader was away': (step) => !hasOneLeader(step) || !isSeen(step),
 });
 
 /** A release without retries deletes in the next clean-up alone, and what fails then waits for the one after it. */

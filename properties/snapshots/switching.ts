@@ -14,11 +14,10 @@ import {
 } from '../judging/index.ts';
 import {
   canDelete,
+  canWork,
   deletionBoundMs,
   isDeletionOverdue,
-  isSeenThroughout,
   isStillThere,
-  isStoreUsable,
   jobBoundMs,
   jobsAreMarked,
   leaderAnswers,
@@ -128,7 +127,7 @@ function watchOff(): Watcher<SharedDataStep> {
       return;
     }
     quiet ??= { sinceMs: beforeMs, hadTrouble: false };
-    if (!isSeenThroughout(step) || !isStoreUsable(step)) quiet.sinceMs = afterMs;
+    if (!canWork(step)) quiet.sinceMs = afterMs;
     if (!canDelete(step)) quiet.hadTrouble = true;
     if (!mayOutliveOff(say, step)) judgeOff(step, say, quiet);
   };

@@ -84,7 +84,7 @@ export interface Story {
   armed: number;
   /** Those of them that a deletion may meet. */
   armedDeletes: number;
-  /** When the store was last broken or told to fail, in milliseconds of the target's clock. */
+  /** When deletions were last held up, by the store or by the loss of the leader, in milliseconds of the target's clock. */
   troubleMs: number;
   automation: Automation;
   /** When it was switched on last, by a statement or by a restore. */

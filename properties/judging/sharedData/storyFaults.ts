@@ -1,7 +1,8 @@
 import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
-import type { Story } from './story.ts';
+import type { Place, Story } from './story.ts';
+import { holdsData, locationIn } from './volumeData.ts';
 
 /** Enters what the kit did to the store, the clock, volumes and folders, and which loads are on their way. */
 export function enterFaults(story: Story, step: SharedDataStep): void {
@@ -12,10 +13,16 @@ export function enterFaults(story: Story, step: SharedDataStep): void {
     }
   }
   enterStore(story, step);
+  if (!hasOneLeader(step)) story.troubleMs = step.afterMs;
   enterVolumes(story, step);
   enterLoads(story, step);
   if (step.outcome.kind !== 'refused') enterOthers(story, step);
   story.mostFiles = Math.max(story.mostFiles, filesAtRest(step.after.bucket.folders));
+}
+
+/** Whether the same FE leads throughout the step. Nothing is deleted without one, and a new one begins its pauses anew. */
+export function hasOneLeader({ before, after, command, outcome }: SharedDataStep): boolean {
+  return before.isUp && after.isUp && (command.do !== 'changeLeader' || outcome.kind === 'refused');
 }
 
 /** Two snapshots lie side by side during a hand-over. Only a lucky look sees that, so the second one does not count. */
@@ -105,13 +112,16 @@ function enterVolumes(story: Story, step: SharedDataStep): void {
   for (const key of after.bucket.folders.map((folder) => Folders.identity(after, folder))) {
     if (!known.has(key)) story.foreign.add(key);
   }
-  if (command.do !== 'copyVolume' || outcome.kind !== 'done') return;
-  const live = after.jobs.filter((row) => Jobs.isLive(step, row)).map((row) => row.SNAPSHOT_NAME);
+  if (command.do === 'copyVolume' && outcome.kind === 'done') enterCopy(story, step, command);
+}
+
+/** A copy is no more complete than its original, which a restore may have put where nobody had copied it. */
+function enterCopy(story: Story, step: SharedDataStep, { volume, location }: Place): void {
+  const original = { volume, location: locationIn(step.before.catalog, volume) ?? '' };
+  const live = step.after.jobs.filter((row) => Jobs.isLive(step, row)).map((row) => row.SNAPSHOT_NAME);
   const isComplete = story.automation.state === 'on' && !story.storeBroken && story.armed === 0;
-  story.copies.set(Folders.normalised(command.location), {
-    volume: command.volume,
-    snapshots: new Set(isComplete ? live : []),
-  });
+  const held = live.filter((name) => isComplete && holdsData(story, original, name, story.captures.get(name)?.moments));
+  story.copies.set(Folders.normalised(location), { volume, snapshots: new Set(held) });
 }
 
 function enterLoads(story: Story, { command, outcome, after }: SharedDataStep): void {
