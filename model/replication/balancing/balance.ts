@@ -29,6 +29,8 @@ export function refreshStatistics(draft: Draft): void {
   if (!rules.areStale(state.nowMs - state.statistics.madeMs, state.config.statisticsIntervalMs)) return;
   if (!hasLoadNews(state)) return;
   makeStatistics(draft);
+  // Where replicas go by rank, a removal may have waited for scores that single one out.
+  if (state.config.replicaBy === 'rank' && state.pending.some(isRemoval)) draft.changes += 1;
   queueMoves(draft);
   rememberInputs(draft);
 }
@@ -47,6 +49,10 @@ export function queueMoves(draft: Draft): void {
   const most = planted.mostMoves(state.config.maxBalancingTablets);
   const moves = state.config.balanceBy === 'loadScore' ? movesByScore(draft, most) : movesByDiskAndTablet(draft, most);
   for (const move of moves) enqueueMove(draft, move.tablet, move);
+}
+
+function isRemoval({ status }: Task): boolean {
+  return status === 'REDUNDANT' || status === 'FORCE_REDUNDANT';
 }
 
 function isMove({ type }: Task): boolean {
