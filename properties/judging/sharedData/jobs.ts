@@ -53,12 +53,19 @@ export const byId = memoized((rows: Rows): Rows => rows.toSorted((one, other) =>
  */
 export const doIdsGrow = memoizedLatest(({ before, after, story, command }: SharedDataStep): boolean => {
   if (story.haveIdsFallen === true) return false;
-  if (before.jobs === after.jobs || command.do === 'restore' || story.unsettled) return true;
+  if (before.jobs === after.jobs) return true;
+  const isRestoring = story.unsettled && (!before.isUp || story.restoration?.isOver === false);
+  // Which jobs are new nobody can tell then, but times order them all, unless the clock was set back.
+  if (command.do === 'restore' || isRestoring) return story.clockBackMs > 0 || areByTime(byId(after.jobs));
   const fresh = byId(after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
   const [first, greatest] = [fresh[0], byId(before.jobs).at(-1)];
   if (first !== undefined && greatest !== undefined && compareIds(first.JOB_ID, greatest.JOB_ID) < 0) return false;
-  return fresh.every((row, nth) => compareTimes(fresh[nth - 1] ?? row, row) <= 0);
+  return areByTime(fresh);
 });
+
+function areByTime(rows: Rows): boolean {
+  return rows.every((row, nth) => compareTimes(rows[nth - 1] ?? row, row) <= 0);
+}
 
 /** A name holds the time more exactly than the view shows it. */
 function compareTimes(one: ClusterSnapshotJobRow, other: ClusterSnapshotJobRow): number {
