@@ -2,8 +2,11 @@ import { documentedReasons, type RedundancyReason } from '../../model/replicatio
 import { referenceRules as reference } from '../../model/replication/rules.ts';
 import type { SoundVariant } from './variant.ts';
 
-/** Where replicas go by rank, the last reason must single out one of those that nothing is wrong with. */
-const reasons: readonly RedundancyReason[] = [...documentedReasons, 'high load'];
+/**
+ * Where replicas go by rank, some reason must single out one of those that nothing is wrong with. No load is high where all scores
+ * are 0, so the last place is there once more, for any replica.
+ */
+const reasons: readonly RedundancyReason[] = [...documentedReasons, 'high load', 'high load'];
 
 /** The order in which redundant replicas go, with two of the reasons in each other's place. */
 function orderWith(one: RedundancyReason, other: RedundancyReason): readonly RedundancyReason[] {
@@ -116,6 +119,9 @@ export const replicationVariants: readonly SoundVariant[] = [
     clauses: ['R10', 'R11'],
     story: 'of several replicas that will do the one that ranks first is copied from, repaired or removed',
     profile: { replicaBy: 'rank', redundancyReasons: reasons },
+    rules: {
+      redundancyRank: (replica, order) => Math.min(reference.redundancyRank(replica, order), reasons.length - 1),
+    },
   },
   {
     name: 'outdated-replica-copied-in-place',
