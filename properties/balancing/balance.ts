@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { countOf } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { Cluster, convention, excuses, Limits, type Property, type Say, type Step, stated } from '../judging/index.ts';
@@ -6,6 +7,7 @@ import { gapProperties } from './gaps.ts';
 import { loadLaws } from './loadLaws.ts';
 import type { Ends } from './moves.ts';
 import {
+  bytesOfOne,
   countedOn,
   describeMove,
   endsOf,
@@ -75,7 +77,7 @@ export const balanceProperties: readonly Property[] = [
     only: ['advance'],
     judge: (step, say) => {
       const kind = 'too few replicas to move one';
-      if (goesByScore(step)) judgeMoves(step, say, kind, (_, ends) => ends.every(isByCount), hasTooFew);
+      if (goesByScore(step)) judgeMoves(step, say, kind, isByCountAlone(step, say), hasTooFew);
       judgeCounts(step, say);
     },
   },
@@ -187,6 +189,23 @@ function fillsUp({ source, destination }: Ends): string | undefined {
 function isByCount({ source, destination }: Ends): boolean {
   return shareOf(source) <= shareOf(destination) && shareOf(destination) < 0.5;
 }
+
+/** Which moves nothing but the numbers of replicas in the statistics can explain. */
+function isByCountAlone(step: Step, say: Say): (task: TaskRow, ends: readonly Ends[]) => boolean {
+  return (task, ends) => ends.every(isByCount) && !mayFollowOthers(say, step, task, ends);
+}
+
+/** A balancer may reckon with the moves that it has just picked. */
+const mayFollowOthers = excuses<[Step, TaskRow, readonly Ends[]]>({
+  'a move that was due has widened the gap': (step, { SrcBe, DestBe }) =>
+    newMoves(step)
+      .filter((other) => other.DestBe === SrcBe || other.SrcBe === DestBe)
+      .some((other) => endsOf(step, other).some((ends) => !isByCount(ends) || hasTooFew(ends) === undefined)),
+  'the moves may fill the destination beyond half': (step, { DestBe }, ends) => {
+    const bytes = countOf(newMoves(step), (other) => other.DestBe === DestBe) * bytesOfOne(step, step.after);
+    return ends.some(({ destination }) => destination.UsedCapacity + bytes >= destination.Capacity / 2);
+  },
+});
 
 function hasTooFew({ source, destination }: Ends): string | undefined {
   if (source.ReplicaNum - destination.ReplicaNum >= 2) return undefined;

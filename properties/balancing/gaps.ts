@@ -19,7 +19,17 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { MINUTE_MS } from './counts.ts';
-import { countedOn, goesByScore, mediums, movesAllowed, movesIn, offers, partitionsIn, shareOf } from './moves.ts';
+import {
+  bytesOfOne,
+  countedOn,
+  goesByScore,
+  mediums,
+  movesAllowed,
+  movesIn,
+  offers,
+  partitionsIn,
+  shareOf,
+} from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
@@ -158,11 +168,6 @@ function hasHighAndLow(step: Step, seen: Observation, medium: Medium, rows: read
     if (left < grown || source.ReplicaNum - destination.ReplicaNum < 2) return false;
     return Cluster.allTablets(seen).some((tablet) => isMovable(seen, tablet, medium, source.BeId, destination.BeId));
   });
-}
-
-/** No replica takes more. */
-function bytesOfOne({ ledger }: Step, seen: Observation): number {
-  return Limits.mostBytes(ledger, seen) / Math.max(1, seen.tablets.size);
 }
 
 /** By numbers: a partition of which each of the fullest backends can give something to each of the emptiest ones. */

@@ -147,6 +147,11 @@ export function mediumOf({ before, after }: Step, tablet: TabletView): Medium | 
   return (Cluster.table(after, tablet.table) ?? Cluster.table(before, tablet.table))?.medium;
 }
 
+/** No replica takes more. */
+export function bytesOfOne({ ledger }: Step, seen: Observation): number {
+  return Limits.mostBytes(ledger, seen) / Math.max(1, seen.tablets.size);
+}
+
 /** The used part of a backend's capacity of one medium; none of nothing is 0. */
 export function shareOf({ UsedCapacity, Capacity }: LoadRow): number {
   return Capacity > 0 ? UsedCapacity / Capacity : 0;
