@@ -158,3 +158,13 @@ export function startedIn({ before, after, isRunning }: Step): TaskRow[] {
     isRunning === true && (task.LstSched ?? 0) + 1_000 > before.nowMs && sameIn(before.running, task) === undefined;
   return after.running.filter((task) => (task.LstSched ?? 0) > before.nowMs || isNew(task));
 }
+
+/** Whether a clone has failed in the step whose ends no row shows any more, because its task went back into the queue. */
+export function hasHiddenClone({ before, after }: Step): boolean {
+  return allIn(after).some((task) => {
+    if (task.FailedRunning === 0) return false;
+    const failures = task.FailedRunning - (sameIn(openIn(before), task)?.FailedRunning ?? 0);
+    const endsWithFailure = after.ended.includes(task) && task.State !== 'FINISHED' && hasEnds(task);
+    return failures > (endsWithFailure ? 1 : 0);
+  });
+}

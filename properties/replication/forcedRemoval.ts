@@ -39,7 +39,10 @@ function reducedByForce({ before, after }: Step, { Status, State, TabletId }: Ta
     : undefined;
 }
 
-const isUntraceable = excuses<[Step, TaskRow]>({ 'the tablet had another task meanwhile': hadEarlierTask });
+const isUntraceable = excuses<[Step, TaskRow]>({
+  'the tablet had another task meanwhile': hadEarlierTask,
+  'a failed clone may have taken the slots of any backend': Tasks.hasHiddenClone,
+});
 
 /** What another task has done meanwhile nobody can tell. */
 function hadEarlierTask({ before, after }: Step, task: TaskRow): boolean {

@@ -175,7 +175,9 @@ function placesOf({ before }: Step, rows: readonly ReplicaStatusRow[], { visible
 }
 
 /** A release makes another copy rather than wait for a slot. */
-function mayHaveBeenBusy({ before, after }: Step, { BackendId, TabletId }: ReplicaStatusRow): boolean {
+function mayHaveBeenBusy(step: Step, { BackendId, TabletId }: ReplicaStatusRow): boolean {
+  const { before, after } = step;
+  if (Tasks.hasHiddenClone(step)) return true;
   const clones = [...before.running, ...after.running, ...after.ended].filter(
     (task) => task.TabletId !== TabletId && (task.SrcBe === BackendId || task.DestBe === BackendId),
   );

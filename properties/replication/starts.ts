@@ -158,5 +158,5 @@ function hadSlot(step: Step, { is }: Slots.Change, atMs: number | null): boolean
       (task) => `${Tasks.identity(task)} ${task.LstSched}`,
     ),
   );
-  return clones.size < is.TotalSlots;
+  return clones.size < is.TotalSlots && !Tasks.hasHiddenClone(step);
 }
