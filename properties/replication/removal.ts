@@ -115,6 +115,11 @@ function judgeOrder(step: Step, say: Say, before: TabletView, after: TabletView)
 const mayHaveChosenOtherwise = excuses<[step: Step, before: TabletView, after: TabletView, chosen: ReplicaStatusRow]>({
   'a replica was removed by force meanwhile': ({ after }, { tabletId }) =>
     Tasks.endedFor(after, tabletId).some(({ Status }) => Status === 'FORCE_REDUNDANT'),
+  'a repair may have removed the replica to make room': ({ after }, _before, _after, { TabletId, BackendId }) =>
+    Tasks.allIn(after).some(
+      (task) =>
+        task.TabletId === TabletId && Tasks.addsReplica(task) && (task.DestBe === BackendId || !Tasks.hasEnds(task)),
+    ),
   'a load became visible meanwhile': (_, before, after) => before.visibleVersion !== after.visibleVersion,
   'the backends have changed meanwhile': ({ before, after }) => !Cluster.hasSameBackends(before, after),
   'a loss may be unnoticed': (step, before, _, { BackendId }) =>
