@@ -3,18 +3,19 @@ import { isComplete } from '../decisions/versions.ts';
 import { backendById, type Draft } from '../draft.ts';
 import type { Replica, Tablet } from '../state.ts';
 
-/**
- * The replicas of which any may be repaired where it is (R07): they lag, are not bad, and their backends answer, even
- * decommissioned ones. Releases single one out before they look at slots.
- */
-export function laggingReplicas({ state }: Draft, tablet: Tablet, visibleVersion: number): readonly Replica[] {
+/** The replicas of which any may be repaired where it is (R07). Releases single one out before they look at slots. */
+export function laggingReplicas(draft: Draft, tablet: Tablet, visibleVersion: number): readonly Replica[] {
+  const lagging = allLagging(draft, tablet, visibleVersion);
+  return draft.state.config.replicaBy === 'any' ? lagging : singledOut(lagging, draft.state.nowMs);
+}
+
+/** The replicas that lag, are not bad, and whose backends answer, even decommissioned ones. */
+export function allLagging({ state }: Draft, tablet: Tablet, visibleVersion: number): readonly Replica[] {
   const lagging = tablet.replicas.filter(
     (replica) =>
       !replica.bad && backendById(state, replica.backendId)?.alive === true && !isComplete(replica, visibleVersion),
   );
-  return state.config.replicaBy === 'any'
-    ? keptOf(lagging, (replica) => replica.state !== 'CLONE')
-    : singledOut(lagging, state.nowMs);
+  return state.config.replicaBy === 'any' ? keptOf(lagging, (replica) => replica.state !== 'CLONE') : lagging;
 }
 
 /**

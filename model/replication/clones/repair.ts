@@ -12,7 +12,7 @@ import { unreachable } from '../../exhaustive.ts';
 import { keptOf } from '../../lists.ts';
 import { taskWith } from '../change.ts';
 import { destinationsFor, endOf } from '../choices/destinations.ts';
-import { laggingReplicas } from '../choices/lagging.ts';
+import { allLagging, laggingReplicas } from '../choices/lagging.ts';
 import { makesRoom } from '../choices/redundant.ts';
 import { healthyReplicas, sourcesFor } from '../choices/sources.ts';
 import { removesReplica } from '../decisions/health.ts';
@@ -134,7 +134,7 @@ function repairWithoutDestination(
 
 /** A replica has to leave its backend. If a replica that stays lags, that one catches up first (interpretation 9). */
 function relocate(draft: Draft, task: Task, tablet: Tablet, partition: Partition): void {
-  const isWaitedFor = laggingReplicas(draft, tablet, task.visibleVersion).some(
+  const isWaitedFor = allLagging(draft, tablet, task.visibleVersion).some(
     ({ backendId }) => backendById(draft.state, backendId)?.decommissioned === false,
   );
   if (isWaitedFor && draft.planted.catchesUpFirst()) repairInPlace(draft, task, tablet);
