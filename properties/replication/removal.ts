@@ -179,6 +179,9 @@ function isWritingTo(
 
 const mayGoUnderLoad = excuses<[Step, TabletView, ReplicaStatusRow, LoadInFlight]>({
   'the replica may be lost': (step, tablet, row) => !isPresent(step, tablet, row),
+  // Such a one is as good as lost, and may make room at once under a task whose status has changed since.
+  'the replica may be too far behind': (step, tablet, row) =>
+    !Tablets.isComplete(row, tablet.visibleVersion) && Faults.mayLackMerged(step, tablet, row),
   'the load may have ended with its leader': (_step, _tablet, _row, { sawLeaderChange }) => sawLeaderChange === true,
 });
 
