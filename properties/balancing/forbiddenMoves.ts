@@ -108,11 +108,8 @@ function staysHalfEmpty(
 }
 
 function alwaysHadSlot(step: Step, { id }: BackendView, { pathHash }: DiskView): boolean {
-  const { before, after, command } = step;
-  const path = after.slots.find((row) => row.BeId === id && row.PathHash === pathHash);
-  if (path === undefined || command.do !== 'advance') return false;
-  const tasks = [...before.running, ...after.running, ...after.ended];
-  return Slots.takersOf(path, tasks, step).length < path.TotalSlots;
+  const path = step.after.slots.find((row) => row.BeId === id && row.PathHash === pathHash);
+  return path !== undefined && step.command.do === 'advance' && Slots.wasNeverFull(step, path);
 }
 
 function judgeMove(step: Step, say: Say, task: TaskRow): void {

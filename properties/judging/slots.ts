@@ -39,6 +39,14 @@ export function takersOf(path: SlotsRow, tasks: readonly TaskRow[], { profile }:
   return tasks.filter((task) => areUsedBy(task, path) && areListedFor(profile, task));
 }
 
+/** Whether so few clones can have used the path in the step that it had a free slot at every moment. */
+export function wasNeverFull(step: Step, path: SlotsRow): boolean {
+  const { before, after } = step;
+  const takers = takersOf(path, [...before.running, ...after.running, ...after.ended], step);
+  const clones = new Set(takers.map((task) => `${Tasks.identity(task)} ${task.LstSched}`));
+  return clones.size < path.TotalSlots && !Tasks.hasHiddenClone(step);
+}
+
 /** How it is called when moves take slots that are listed, although the documents give them slots of their own (R31). */
 export const takenByMoves = 'taken by moves';
 

@@ -151,12 +151,5 @@ function mayHaveStarted({ before, isRunning }: Step, { LstSched, State }: TaskRo
 
 /** Whether the path had a free slot at that moment: it has one now, or could not be full at any moment of the step. */
 function hadSlot(step: Step, { is }: Slots.Change, atMs: number | null): boolean {
-  const { before, after } = step;
-  if (atMs === after.nowMs) return is.AvailSlots > 0;
-  const clones = new Set(
-    Slots.takersOf(is, [...before.running, ...after.running, ...after.ended], step).map(
-      (task) => `${Tasks.identity(task)} ${task.LstSched}`,
-    ),
-  );
-  return clones.size < is.TotalSlots && !Tasks.hasHiddenClone(step);
+  return atMs === step.after.nowMs ? is.AvailSlots > 0 : Slots.wasNeverFull(step, is);
 }
