@@ -13,6 +13,7 @@ import { memoizedByValue } from '../../memo.ts';
 import type { Medium } from '../../scenario.ts';
 import { endOf } from '../choices/destinations.ts';
 import { type BackendLoad, type MediumLoad, mediums } from '../decisions/clusterLoad.ts';
+import { removesReplica } from '../decisions/health.ts';
 import type { LoadAverages } from '../decisions/loadScore.ts';
 import { backendById, type Draft, pick } from '../draft.ts';
 import { hasLoadNews, rememberInputs } from '../shortcuts/loadNews.ts';
@@ -30,7 +31,8 @@ export function refreshStatistics(draft: Draft): void {
   if (!hasLoadNews(state)) return;
   makeStatistics(draft);
   // Where replicas go by rank, a removal may have waited for scores that single one out.
-  if (state.config.replicaBy === 'rank' && state.pending.some(isRemoval)) draft.changes += 1;
+  if (state.config.replicaBy === 'rank' && state.pending.some(({ status }) => removesReplica(status)))
+    draft.changes += 1;
   queueMoves(draft);
   rememberInputs(draft);
 }
@@ -49,10 +51,6 @@ export function queueMoves(draft: Draft): void {
   const most = planted.mostMoves(state.config.maxBalancingTablets);
   const moves = state.config.balanceBy === 'loadScore' ? movesByScore(draft, most) : movesByDiskAndTablet(draft, most);
   for (const move of moves) enqueueMove(draft, move.tablet, move);
-}
-
-function isRemoval({ status }: Task): boolean {
-  return status === 'REDUNDANT' || status === 'FORCE_REDUNDANT';
 }
 
 function isMove({ type }: Task): boolean {

@@ -5,6 +5,7 @@ import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 import type { Automation, Capture, Moment, Place, Restoration, Story } from './story.ts';
 import { unknownAutomation } from './story.ts';
+import { locationIn } from './volumeData.ts';
 
 /** Where a restore looks. */
 export interface Source {
@@ -29,7 +30,7 @@ export function sourceOf(step: SharedDataStep, { source, volumes }: Restore): So
   const listed = volumes?.find((other) => other.name === volume)?.location;
   if (isLost && listed === undefined) return undefined;
   // Nothing says where to look for another volume that is gone and is not listed.
-  const location = listed ?? (volume === place.volume ? place.location : locationIn(before, volume));
+  const location = listed ?? (volume === place.volume ? place.location : locationIn(before.catalog, volume));
   if (location === undefined) return undefined;
   if (serviceId === undefined && source.from === 'meta') return undefined;
   const there = before.bucket.folders.filter(
@@ -61,11 +62,7 @@ function isLastOvertaken(numbers: readonly (number | undefined)[]): boolean {
 function placeOf({ before, story }: SharedDataStep, name: string): Place | undefined {
   const place = story.places.get(name);
   if (place === undefined) return undefined;
-  return { volume: place.volume, location: locationIn(before, place.volume) ?? place.location };
-}
-
-function locationIn({ catalog }: SharedDataView, volume: string): string | undefined {
-  return catalog.volumes.find(({ name }) => name === volume)?.location;
+  return { volume: place.volume, location: locationIn(before.catalog, place.volume) ?? place.location };
 }
 
 function lastWithFolder(step: SharedDataStep): string | undefined {
