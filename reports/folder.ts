@@ -4,6 +4,7 @@ import type { CampaignResult } from '../properties/campaign/index.ts';
 import { counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';
+import { logNames, noteEarlierLogs, ownLogs } from './logs.ts';
 import { reportMarkdown } from './markdown.ts';
 import { type NamedTarget, namedByAdapter } from './namedTarget.ts';
 import { type Report, reportOf } from './report.ts';
@@ -76,7 +77,8 @@ export function writeFindings(findings: Findings, more: FolderContent, recording
   const counterexamples = counterexamplesOf(findings);
   const earlier = earlierFindings(folder, counterexamples, complete);
   const files = new Map([...summaryFiles(findings, earlier.count), ...counterexamples, ...more]);
-  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, linked, kept: earlier.files });
+  const kept = new Map([...earlier.files, ...ownLogs(folder)]);
+  replaceFolder(folder, files, { mayReplace: isReportFile, durable: complete, linked, kept });
   return reportOf(result, complete);
 }
 
@@ -89,9 +91,10 @@ export function writeFindings(findings: Findings, more: FolderContent, recording
 export function expectReportFolder(folder: string): void {
   expectReplaceable(folder, isReportFile);
   beginRun(folder);
+  noteEarlierLogs(folder);
 }
 
 /** Whether a file of that path within a folder belongs to a report, and may be replaced by the next one. */
 function isReportFile(path: string): boolean {
-  return ownFiles.some((pattern) => pattern.test(path));
+  return logNames.includes(path) || ownFiles.some((pattern) => pattern.test(path));
 }

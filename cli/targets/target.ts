@@ -17,6 +17,15 @@ export interface OpenTarget {
   readonly recording?: Recording;
   /** What `doctor` looks at beside what every target has in common. */
   readonly checks?: readonly Check[];
+  /** The log of the system, where the kit can read it. */
+  readonly log?: {
+    /** Name of the file beside the report. */
+    readonly file: string;
+    /** Exceptions that the system has logged between two moments of `Date.now()`: a few lines each, the oldest first. */
+    exceptionsBetween(fromMs: number, toMs: number): readonly string[];
+  };
+  /** What the kit's own side of the target could not do so far, one sentence each; never a finding. */
+  readonly remarks?: () => readonly string[];
   close(): Promise<void>;
 }
 

@@ -1,0 +1,28 @@
+import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { expectReportFolder, writeReport } from './folder.ts';
+import { logNames } from './logs.ts';
+import { planted } from './testing/planted.ts';
+
+test.each(logNames)('%s grows while reports are written, and goes with the report of its run', async (name) => {
+  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-logs-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const out = join(folder, 'out');
+  const result = await planted('lagging-replica-read');
+  expectReportFolder(out);
+  mkdirSync(out);
+  const log = openSync(join(out, name), 'w');
+  for (const isComplete of [false, true]) {
+    writeSync(log, 'before ');
+    writeReport(out, result, isComplete);
+  }
+  writeSync(log, 'after');
+  closeSync(log);
+  expect(readFileSync(join(out, name), 'utf8')).toBe('before before after');
+
+  expectReportFolder(out);
+  writeReport(out, result, true);
+  expect(readdirSync(out)).not.toContain(name);
+});

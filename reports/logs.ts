@@ -1,0 +1,31 @@
+import { lstatSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+/** The files that a target may write into the folder of the report, from the moment it opens until it closes. */
+export const logNames: readonly string[] = ['frontend.log', 'backends.log'];
+
+/** How each log looked when a run of this process began, by its path. */
+const atStart = new Map<string, string | undefined>();
+
+/** Says that a new run will write this report: a log that stays as it is now belongs to an earlier one. */
+export function noteEarlierLogs(report: string): void {
+  for (const path of logNames.map((name) => resolve(report, name))) atStart.set(path, stampOf(path));
+}
+
+/** The logs that this run has written: their names within the report, and where they lie. */
+export function ownLogs(report: string): ReadonlyMap<string, string> {
+  const isOwn = (path: string): boolean => ![undefined, atStart.get(path)].includes(stampOf(path));
+  return new Map(
+    logNames.map((name) => [name, join(resolve(report), name)] as const).filter(([, path]) => isOwn(path)),
+  );
+}
+
+function stampOf(path: string): string | undefined {
+  try {
+    const { ino, size, mtimeMs } = lstatSync(path);
+    return `${ino} ${size} ${mtimeMs}`;
+  } catch {
+    // What is wrong with the folder is said when the report is written.
+    return undefined;
+  }
+}
