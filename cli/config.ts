@@ -24,6 +24,7 @@ export interface Config {
   readonly jobs?: number;
   /** Seconds, or a text such as `5m`. */
   readonly time?: number | string;
+  readonly bail?: boolean;
   readonly out?: string;
   readonly history?: boolean;
   readonly quiet?: boolean;

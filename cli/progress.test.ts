@@ -1,5 +1,5 @@
-import { describe, expect, test } from 'vitest';
-import { progressLine } from './progress.ts';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { announced, progressLine } from './progress.ts';
 
 describe('progress', () => {
   test('is silent in a pipe', () => {
@@ -8,6 +8,16 @@ describe('progress', () => {
     line.show('1/2');
     line.clear();
     expect(written).toEqual([]);
+  });
+
+  test('names work that takes long, even in a pipe', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const written: string[] = [];
+    const pipe = { write: (text: string) => written.push(text) };
+    await announced(pipe, 'quick', () => vi.advanceTimersByTimeAsync(2_000));
+    await announced(pipe, 'slow', () => vi.advanceTimersByTimeAsync(40_000));
+    expect(written).toEqual(['slow, for 3 s now\n', 'slow, for 30 s now\n']);
   });
 
   test('is one line on a terminal, not too often, and goes away', () => {

@@ -42,6 +42,28 @@ export function progressLine(terminal: Terminal, now: () => number = Date.now): 
   };
 }
 
+/** In a pipe, work is named when it has taken so many seconds, and again at this distance. */
+const inPipe = { firstSeconds: 3, everySeconds: 30 };
+
+/** Does a piece of work, and says that it goes on: on a terminal in the progress line, elsewhere in a line whenever it takes long. */
+export async function announced<T>(terminal: Terminal, text: string, work: () => Promise<T>): Promise<T> {
+  const line = progressLine(terminal);
+  let seconds = 0;
+  line.show(text);
+  const timer = setInterval(() => {
+    seconds += 1;
+    const going = `${plain(text)}, for ${seconds} s now`;
+    if (terminal.isTTY === true) line.show(going);
+    else if (seconds === inPipe.firstSeconds || seconds % inPipe.everySeconds === 0) terminal.write(`${going}\n`);
+  }, 1_000);
+  try {
+    return await work();
+  } finally {
+    clearInterval(timer);
+    line.clear();
+  }
+}
+
 /**
  * How far a campaign has come, in words.
  *

@@ -46,10 +46,11 @@ function formsOf(secret: string): readonly string[] {
 
 /** A result in which nothing that the target said holds a secret: a system may repeat what it was told. */
 export function withoutSecrets(result: CampaignResult, redact: Redact): CampaignResult {
-  const { interrupted, setAside } = result;
+  const { interrupted, setAside, remarks } = result;
   return {
     ...result,
     target: redact(result.target),
+    ...(remarks === undefined ? {} : { remarks: remarks.map(redact) }),
     properties: result.properties.map((property) => propertyWithout(property, redact)),
     ...(setAside === undefined ? {} : { setAside: setAside.map((each) => counterexampleWithout(each, redact)) }),
     counterexamples: result.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),

@@ -18,6 +18,11 @@ export function wrapped(text: string, indent = 2): string {
   return wrapAnsi(text, COLUMNS - indent, { hard: true }).replaceAll('\n', `\n${' '.repeat(indent)}`);
 }
 
+/** The runner of GitHub Actions would take such text of a target for a command. */
+export function inert(text: string): string {
+  return text.replace(/^( *:):/gm, '$1 :').replaceAll('##[', '## [');
+}
+
 /** A command in 80 columns, continued with backslashes so that it can still be pasted. No word is broken. */
 export function wrappedCommand(command: string): string {
   const lines: string[] = [];

@@ -75,6 +75,11 @@ export function newCauses({ causes }: Findings): readonly Cause<FiledStory>[] {
   return causes.filter(([{ counterexample }]) => counterexample.tolerated !== true);
 }
 
+/** The causes that are. */
+export function knownCauses({ causes }: Findings): readonly Cause<FiledStory>[] {
+  return causes.filter(([{ counterexample }]) => counterexample.tolerated === true);
+}
+
 function commandsFor(
   path: string,
   worst: string | undefined,

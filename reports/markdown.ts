@@ -1,43 +1,49 @@
 import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
 import { noteLines, skippedText } from './basis.ts';
 import { deviationsMarkdown } from './deviations.ts';
-import type { FiledStory, Findings } from './findings.ts';
+import { extentLines, remarkLines } from './extent.ts';
+import { type FiledStory, type Findings, knownCauses, newCauses } from './findings.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
 import { situationsMarkdown } from './situations.ts';
-import { type Cause, causeText } from './story/causes.ts';
+import { type Cause, causeText, representativeOf } from './story/causes.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
 import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
 
 /**
- * `report.md`: the verdict, the findings by cause, and every property. Whatever came from the target shows as plain text.
+ * `report.md`: the verdict, the findings by cause, and every property; what is known comes last. Whatever came from the target shows as plain text.
  *
  * @param earlier how many counterexamples of earlier runs are kept in the same folder.
  */
 export function reportMarkdown(findings: Findings, earlier: number): string {
-  const { result, complete, causes } = findings;
+  const { result, complete } = findings;
   return [
     `# ${markdown(verdictLine(result))}`,
     `${markdown(scopeLine(result))}.`,
     `${markdown(issueLine(findings))}.`,
+    ...extentLines(result).map((line) => `This run: ${markdown(line)}.`),
+    ...(result.log === undefined
+      ? []
+      : [`The log of the system is [${markdown(result.log)}](${encodeURIComponent(result.log)}).`]),
     ...(complete ? [] : ['This run has not ended: it goes on, or it was killed.']),
     ...interruption(result),
     ...sessionLines(result).map((line) => markdown(line)),
-    ...causes.flatMap(causeBlocks),
-    ...noteBlocks(result),
+    ...newCauses(findings).flatMap(causeBlocks),
+    ...listBlocks('Notes', noteLines(result)),
+    ...listBlocks('Remarks', remarkLines(result)),
     ...situationsMarkdown(result),
     '## Properties',
     propertyTable(result),
     ...deviationsMarkdown(result),
+    ...knownCauses(findings).flatMap(causeBlocks),
     ...earlierRuns(earlier),
     '',
   ].join('\n\n');
 }
 
-function noteBlocks(result: CampaignResult): readonly string[] {
-  const lines = noteLines(result).map((line) => `- ${markdown(line)}`);
-  return lines.length === 0 ? [] : ['## Notes', lines.join('\n')];
+function listBlocks(heading: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [`## ${heading}`, lines.map((line) => `- ${markdown(line)}`).join('\n')];
 }
 
 function earlierRuns(count: number): readonly string[] {
@@ -85,7 +91,7 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
   return [
     `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}: ${markdown(causeText(cause))}`,
     `### ${link(clearest)}`,
-    ...storyBlocks(clearest),
+    ...storyBlocks(representativeOf(cause)),
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0
       ? []

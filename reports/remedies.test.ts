@@ -31,16 +31,6 @@ test('a certificate that is withheld for what the target cannot do says what to 
   ]);
 });
 
-test('the few MUSTs among many vacuous properties are named', () => {
-  const result = lacking('memory', [], { verdict: 'vacuous' });
-  const shoulds = result.properties.flatMap((each) =>
-    Array.from({ length: 9 }, () => ({ ...each, id: 'X', level: 'should' }) as const),
-  );
-  expect(remediesOf({ ...result, properties: [...shoulds, ...result.properties] })).toEqual([
-    expect.stringMatching(/: WQ-16$/),
-  ]);
-});
-
 test('what stands in nobody’s way needs no remedy', () => {
   expect(remediesOf(lacking('memory', ['laws'], { tolerated: true }))).toEqual([]);
   expect(remediesOf(lacking('memory', ['laws'], { level: 'should' }))).toEqual([]);

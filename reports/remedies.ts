@@ -12,28 +12,17 @@ const means: Readonly<Partial<Record<Capability, string>>> = {
   restore: 'a program for restore in --faults',
 };
 
-/** A certificate only counts vacuous properties when there are more than a few. Up to so many MUSTs among them are named here. */
-const FEW = 3;
-const NAMED = 8;
-
 /** What to change when the certificate is withheld although nothing has failed. */
 export function remediesOf({ verdict, properties, target }: CampaignResult): readonly string[] {
   if (verdict !== 'unknown') return [];
   const open = properties.filter(({ level, tolerated }) => level === 'must' && tolerated !== true);
-  const vacuous = open.filter((each) => each.verdict === 'vacuous').map(({ id }) => id);
   const lacking = [...new Set(open.flatMap(({ unable = [] }) => unable))];
   const isCluster = /^(mysql|containers):/.test(target);
   const enabling = isCluster ? meansFor(lacking) : [];
-  const isHidden = vacuous.length > 0 && vacuous.length <= NAMED && isAmongMany(properties);
   return [
-    ...(isHidden ? [`the vacuous properties that withhold the certificate are: ${vacuous.join(', ')}`] : []),
     ...(enabling.length === 0 ? [] : [`to judge more, use: ${enabling.join('; ')}`]),
     ...(lacking.length === 0 ? [] : [`to certify the rest, ${excuseFor(lacking, isCluster)}`]),
   ];
-}
-
-function isAmongMany(properties: CampaignResult['properties']): boolean {
-  return properties.filter(({ verdict }) => verdict === 'vacuous').length > FEW;
 }
 
 function meansFor(lacking: readonly Capability[]): readonly string[] {

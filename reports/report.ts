@@ -28,6 +28,8 @@ export interface ReportedCounterexample {
   readonly repetition?: Counterexample['repetition'];
   /** The file that replays it, within the report's folder. */
   readonly path: string;
+  /** What the system's log had of exceptions when it first showed, a few lines each. */
+  readonly exceptions?: readonly string[];
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
 }
@@ -36,7 +38,7 @@ export interface ReportedCounterexample {
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
  * names or secrets, so that the same seed gives the same bytes.
  */
-export interface Report {
+export interface Report extends Pick<CampaignResult, 'bailed' | 'leftOut' | 'remarks' | 'log'> {
   readonly kind: 'tabletproof-report';
   readonly version: 1;
   readonly verdict: CampaignResult['verdict'];
@@ -67,6 +69,7 @@ export interface Report {
 export function reportOf(result: CampaignResult, complete: boolean): Report {
   const folders = foldersOf(result.counterexamples);
   const { verdict, target, profile, seed, runs, commands, interrupted, deviations } = result;
+  const { bailed, leftOut, remarks, log } = result;
   return {
     kind: 'tabletproof-report',
     version: 1,
@@ -87,6 +90,10 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(deviations === undefined ? {} : { deviations: reportedDeviations(deviations) }),
     ...(result.session === undefined ? {} : { session: result.session }),
     ...(result.situations === undefined ? {} : { situations: result.situations }),
+    ...(bailed === undefined ? {} : { bailed }),
+    ...(leftOut === undefined ? {} : { leftOut }),
+    ...(remarks === undefined ? {} : { remarks: remarks.map((remark) => clip(remark, MESSAGE_LENGTH)) }),
+    ...(log === undefined ? {} : { log }),
   };
 }
 
@@ -146,7 +153,7 @@ function reportedDeviations({ known, notJudged, outdated }: JudgedDeviations): J
 
 function reportedCounterexample(counterexample: Counterexample, folder: string): ReportedCounterexample {
   const { property, clauses, kind, message, evidence, foundCommands, foundRun, shrinkExecutions } = counterexample;
-  const { repetition, basis } = counterexample;
+  const { repetition, basis, exceptions } = counterexample;
   return {
     property,
     clauses,
@@ -158,6 +165,7 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     foundRun,
     shrinkExecutions,
     ...(repetition === undefined ? {} : { repetition }),
+    ...(exceptions === undefined ? {} : { exceptions }),
     path: `${folder}/${replayFileOf(counterexample)}`,
     ...(counterexample.tolerated === undefined ? {} : { tolerated: counterexample.tolerated }),
   };

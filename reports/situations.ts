@@ -1,5 +1,13 @@
 import type { CampaignResult, SituationResult } from '../properties/campaign/index.ts';
-import { markdown, markdownTable } from './text.ts';
+import { counted, markdown, markdownTable } from './text.ts';
+
+/** How many situations of the plan a run has reached; nothing for a target without a plan. */
+export function reachedText({ situations = [] }: Pick<CampaignResult, 'situations'>): readonly string[] {
+  if (situations.length === 0) return [];
+  const reached = situations.filter(({ reason }) => reason === undefined).length;
+  const part = reached === situations.length ? 'all' : `only ${reached} of`;
+  return [`put to the test in ${part} ${counted(situations.length, 'situation')}`];
+}
 
 /** Which core promises were put to the test on a running cluster, and why the others were not. */
 export function situationLines({ situations = [] }: Pick<CampaignResult, 'situations'>): readonly string[] {

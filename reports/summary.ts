@@ -40,8 +40,17 @@ export function issueLine({ result, date }: Pick<Findings, 'result' | 'date'>): 
 
 /** What was judged in one sentence: target, profile, seed and how much was run. */
 export function scopeLine(result: Omit<CampaignResult, 'properties' | 'counterexamples' | 'verdict'>): string {
-  const { target, profile, seed, runs, commands } = result;
-  return `${target}, profile ${profile}, seed ${seed}, ${counted(runs, 'run')}, ${counted(commands, 'command')}`;
+  return `${result.target}, ${effortLine(result)}`;
+}
+
+/** The same without the target. */
+export function effortLine({
+  profile,
+  seed,
+  runs,
+  commands,
+}: Pick<CampaignResult, 'profile' | 'seed' | 'runs' | 'commands'>): string {
+  return `profile ${profile}, seed ${seed}, ${counted(runs, 'run')}, ${counted(commands, 'command')}`;
 }
 
 function tally(properties: readonly PropertyResult[]): string {
@@ -58,10 +67,14 @@ function tally(properties: readonly PropertyResult[]): string {
 
 /** What went wrong with the run itself, in sentences that may quote the target. */
 export function warningsOf({
+  verdict,
+  bailed,
   interrupted,
   deviations,
-}: Pick<CampaignResult, 'interrupted' | 'deviations'>): readonly string[] {
+}: Pick<CampaignResult, 'verdict' | 'bailed' | 'interrupted' | 'deviations'>): readonly string[] {
+  const withdrawn = 'the finding that ended the search was withdrawn: for a verdict, run again without --bail';
   return [
+    ...(bailed && verdict === 'unknown' ? [withdrawn] : []),
     ...(interrupted === undefined ? [] : [`the target broke off: ${interrupted.message}`]),
     ...(deviations?.outdated ?? []).map((sentence) => `known deviations out of date: ${sentence}`),
   ];

@@ -1,11 +1,13 @@
 import type { CampaignOptions, CampaignResult, Finding, Progress } from '../../properties/campaign/index.ts';
-import { isTolerated, runCampaign } from '../../properties/campaign/index.ts';
+import { isUnexcused, runCampaign } from '../../properties/campaign/index.ts';
 import { interimResult, type Standing, withCounterexample } from '../../reports/interim.ts';
 import { type ProgressLine, progressText } from '../progress.ts';
+import type { Sightings } from './sightings.ts';
 
 /** What happens while a campaign runs. */
 export interface Watching {
   readonly progress: ProgressLine;
+  readonly sightings: Sightings;
   /** Called with what is known whenever a counterexample was found or became shorter, before the campaign goes on. */
   readonly onFinding: (result: CampaignResult) => void;
   /** Called when all scenarios were judged, before each failure that is tried again, and told which one. */
@@ -17,7 +19,7 @@ export interface Watching {
 /** Runs a campaign, shows its progress, and tells every finding at once, so that a killed run keeps it. */
 export async function watchCampaign(
   options: CampaignOptions,
-  { progress, onFinding, onShrinking, judge = runCampaign }: Watching,
+  { progress, sightings, onFinding, onShrinking, judge = runCampaign }: Watching,
 ): Promise<CampaignResult> {
   let standing: Standing = { runs: 0, commands: 0, counterexamples: [] };
   const startMs = performance.now();
@@ -36,12 +38,13 @@ export async function watchCampaign(
     return await judge({
       ...options,
       onProgress: follow,
+      onFailure: sightings.onFailure,
       onCounterexample: (counterexample) => {
         standing = { ...standing, counterexamples: withCounterexample(standing.counterexamples, counterexample) };
         // What is known need not be saved from a run that is killed.
-        if (!isTolerated(options.known ?? [], counterexample)) {
-          onFinding(interimResult(options, standing));
-        }
+        if (!isUnexcused(options, counterexample)) return;
+        sightings.onUnexcused(counterexample);
+        onFinding(interimResult(options, standing));
       },
     });
   } finally {

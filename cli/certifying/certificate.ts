@@ -3,17 +3,18 @@ import type { CampaignResult, PropertyResult } from '../../properties/campaign/i
 import { noteLines } from '../../reports/basis.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
+import { extentPhrases, remarkLines } from '../../reports/extent.ts';
 import { type FiledStory, type Findings, newCauses } from '../../reports/findings.ts';
 import { remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
-import { type Cause, causeText } from '../../reports/story/causes.ts';
+import { type Cause, causeText, representativeOf } from '../../reports/story/causes.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
-import { issueLine, scopeLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
+import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
 import { alignedTable, type Column } from '../table.ts';
-import { type Colors, wrapped, wrappedCommand } from '../terminal.ts';
+import { type Colors, inert, wrapped, wrappedCommand } from '../terminal.ts';
 
 const columns: readonly Column[] = [
   { head: 'property' },
@@ -28,7 +29,7 @@ const columns: readonly Column[] = [
 const CAUSES_TOLD = 5;
 
 /** And so many properties are named that were not judged for one reason. */
-const IDS_NAMED = 3;
+const IDS_NAMED = 8;
 
 /** How much is printed. */
 export type Verbosity = { readonly verbose?: true; readonly quiet?: true };
@@ -42,60 +43,78 @@ export interface Printing extends Verbosity {
   readonly earlier: number;
 }
 
-/** A report for a terminal: what broke and how to see it again, what is open, the verdict. */
+/** A report for a terminal: what broke and how to see it again, or why there is no verdict; then the verdict. The rest is counted. */
 export function certificateText(findings: Findings, printing: Printing): string {
   const { result } = findings;
   const { colors, verbose, quiet } = printing;
   const paint = { conforms: colors.green, violates: colors.red, unknown: colors.yellow }[result.verdict];
-  const verdict = paint(colors.bold(wrapped(verdictLine(result))));
   if (quiet && !verbose)
     return inert(paint(colors.bold(plain(`${verdictLine(result)} on ${targetText(result.target)}`))));
-  const open = result.session === undefined ? openLines(result, verbose === true) : sessionOutcome(result);
   const notes = [
-    situationLines(result),
-    differenceLines(result, verbose === true),
-    open,
-    knownLines(result, verbose === true),
+    ...(verbose ? detailsOf(findings, printing) : [obstacleLines(result)]),
+    result.session === undefined ? [] : sessionOutcome(result),
     warningsOf(result).map((warning) => plain(warning)),
     remediesOf(result),
   ];
   const blocks = [
-    sessionLines(result, verbose)
-      .map((line) => wrapped(line))
-      .join('\n'),
+    paragraph(sessionLines(result, verbose)),
     ...newCauses(findings).map((cause, nth) =>
       failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors),
     ),
     verbose ? alignedTable(columns, result.properties.map(cells)) : '',
-    ...notes.map((lines) => lines.map((line) => wrapped(line)).join('\n')),
-    [
-      verdict,
-      ...[scopeLine(result), issueLine(findings)].map((line) => wrapped(plain(line))),
-      ...placeLines(findings, printing),
-    ].join('\n'),
+    ...notes.map(paragraph),
+    [paint(colors.bold(wrapped(verdictLine(result)))), ...closingLines(findings, printing)].join('\n'),
   ];
   return inert(blocks.filter((block) => block !== '').join('\n\n'));
 }
 
-/** The runner of GitHub Actions would take such text of a target for a command. */
-function inert(text: string): string {
-  return text.replace(/^( *:):/gm, '$1 :').replaceAll('##[', '## [');
+function paragraph(lines: readonly string[]): string {
+  return lines.map((line) => wrapped(line)).join('\n');
 }
 
-/** Many notes are only named, so that the verdict is not lost among them. */
-function differenceLines(result: CampaignResult, isVerbose: boolean): readonly string[] {
-  const lines = noteLines(result);
-  if (isVerbose || lines.length <= CAUSES_TOLD) return lines;
-  const ids = result.properties.filter(({ notes }) => notes !== undefined).map(({ id }) => id);
+/** All that a certificate only counts without `--verbose`. */
+function detailsOf({ result, out }: Findings, { earlier }: Printing): readonly (readonly string[])[] {
+  const kept = `found by earlier runs: ${counted(earlier, 'counterexample')} in ${join(out, earlierFolder)}`;
   return [
-    `the target differs from StarRocks in ${ids.join(', ')}: conventions that do not bind it. The report and --verbose say how`,
+    situationLines(result),
+    noteLines(result),
+    openLines(result, result.properties, true),
+    knownLines(result),
+    remarkLines(result),
+    earlier === 0 ? [] : [kept],
   ];
 }
 
-function placeLines({ out }: Findings, { page, earlier }: Printing): readonly string[] {
-  if (page === undefined) return [];
-  const kept = `found by earlier runs: ${counted(earlier, 'counterexample')} in ${join(out, earlierFolder)}`;
-  return [`report: ${join(out, page)}`, ...(earlier === 0 ? [] : [kept])];
+/** Why a run without a finding has no certificate: the MUSTs that are open, or else that nothing was judged. */
+function obstacleLines(result: CampaignResult): readonly string[] {
+  const { verdict, properties, bailed } = result;
+  if (verdict !== 'unknown') return [];
+  const musts = properties.filter(({ level }) => level === 'must');
+  // After a finding that was withdrawn, the property that says so matters, and not all that had no chance.
+  if (bailed)
+    return openLines(
+      result,
+      properties.filter((each) => each.verdict === 'unknown'),
+      false,
+    );
+  if (musts.some(isOpen) || warningsOf(result).length > 0) return openLines(result, musts, false);
+  const told = [...openLines(result, properties, false), ...knownLines(result), ...remarkLines(result)];
+  return result.session === undefined ? told : [];
+}
+
+/** The lines below the verdict. Names and paths are not broken, so that they can be copied. */
+function closingLines(findings: Findings, { page, earlier }: Printing): readonly string[] {
+  const { result, out } = findings;
+  const counts = [
+    ...extentPhrases(result),
+    ...(earlier === 0 ? [] : [`${counted(earlier, 'counterexample')} kept from earlier runs`]),
+  ];
+  return [
+    ...(counts.length === 0 ? [] : [wrapped(counts.join('; '))]),
+    wrapped(plain(effortLine(result))),
+    plain(issueLine(findings)),
+    ...(page === undefined ? [] : [`report: ${join(out, page)}`]),
+  ];
 }
 
 function cells(property: PropertyResult): readonly string[] {
@@ -103,23 +122,20 @@ function cells(property: PropertyResult): readonly string[] {
   return [id, level, toldVerdict(property), String(exercised), clauses.join(','), title];
 }
 
-/** What is known and was seen, what was not, and what is not judged. A release has many habits that no short run shows. */
-function knownLines({ deviations, runs }: CampaignResult, isVerbose: boolean): readonly string[] {
+/** What is known and was seen, what was not, and what is not judged. */
+function knownLines({ deviations, runs }: CampaignResult): readonly string[] {
   if (deviations === undefined) return [];
-  const { known, notJudged } = deviations;
-  const told = known.filter(({ seen, habit }) => isVerbose || seen || habit === undefined);
   return [
-    ...told.map((each) => {
+    ...deviations.known.map((each) => {
       const { property, kinds, reason, link } = each;
       const described = link === undefined ? '' : ` [${link}]`;
       return plain(`${property} (${kinds.join(', ')}) is known, ${sightOf(each, runs)}: ${reason}${described}`);
     }),
     ...byReason(
-      notJudged.map(({ property: id, unable, reason }) => ({
+      deviations.notJudged.map(({ property: id, unable, reason }) => ({
         id,
-        why: plain(`not judged, the target cannot do ${isVerbose ? unable.join(', ') : 'what is needed'}: ${reason}`),
+        why: plain(`not judged, the target cannot do ${unable.join(', ')}: ${reason}`),
       })),
-      isVerbose,
     ),
   ];
 }
@@ -129,9 +145,14 @@ function isOpen({ verdict, tolerated }: PropertyResult): boolean {
   return verdict === 'vacuous' || verdict === 'unknown';
 }
 
-/** What is open because the target broke off is told by the line that says so. */
-function openLines({ properties, interrupted }: CampaignResult, isVerbose: boolean): readonly string[] {
-  const open = properties.filter(
+/** What is open because the target broke off is told by the line that says so, and a session has words of its own. */
+function openLines(
+  { interrupted, session }: CampaignResult,
+  among: readonly PropertyResult[],
+  isVerbose: boolean,
+): readonly string[] {
+  if (session !== undefined) return [];
+  const open = among.filter(
     (each) => isOpen(each) && (each.reason === undefined || each.reason !== interrupted?.message),
   );
   const lacking = [...new Set(open.flatMap(({ unable }) => unable ?? []))];
@@ -166,12 +187,10 @@ function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): 
     .slice(inFull)
     .map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);
   const line = ([label, text]: Labelled): string => `  ${colors.dim(label.padEnd(9))} ${wrapped(text, 12)}`;
-  const told = cause
-    .slice(0, inFull)
-    .flatMap((story) => [
-      `\n  ${colors.bold(wrapped(plain(headingOf(story))))}`,
-      ...storyLines(story).map(line),
-      ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
-    ]);
+  const told = (inFull === 1 ? [representativeOf(cause)] : cause.slice(0, inFull)).flatMap((story) => [
+    `\n  ${colors.bold(wrapped(plain(headingOf(story))))}`,
+    ...storyLines(story).map(line),
+    ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
+  ]);
   return [`${colors.red(colors.bold('FAIL'))} ${head}`, ...told, ...others.map(line)].join('\n');
 }

@@ -24,7 +24,14 @@ describe('the main branch judged by the documents', () => {
   const main = ['--target', 'memory:starrocks-main', '--suite', 'snapshot'];
 
   test('conforms with the deviations that are shipped, and says so', { tags: 'long' }, async () => {
-    const { code, out, report } = await certify([...main, '--runs', '20', '--deviations', 'starrocks-main']);
+    const { code, out, report } = await certify([
+      ...main,
+      '--runs',
+      '20',
+      '--deviations',
+      'starrocks-main',
+      '--verbose',
+    ]);
     expect(out).toMatch(/\nconforms with \d+ known deviations: \d+ pass, \d+ known\n/);
     expect(out).toMatch(
       /(^|\n)SN-3 \(nothing listed\) is known, seen \(cause suspected from the source\): the old snapshot expires .* \[docs\/.*#hand-over\]\n/,

@@ -20,6 +20,7 @@ import type { Verbosity } from './certificate.ts';
 import { type DeviationOptions, draftingFor, type Knowledge, knownToDraft, writeFound } from './deviations.ts';
 import { printSoFar } from './publish.ts';
 import type { Recorder } from './recorder.ts';
+import { sightingsOn } from './sightings.ts';
 import { throttled } from './throttle.ts';
 import { timeBudget } from './timeBudget.ts';
 
@@ -29,7 +30,7 @@ export type JudgeOptions = ProfileOptions &
   Only &
   OutputOptions &
   Verbosity &
-  DrawOptions & { readonly time?: number; readonly out: string; readonly history?: boolean };
+  DrawOptions & { readonly time?: number; readonly out: string; readonly history?: boolean; readonly bail?: true };
 
 /** What is known before the campaign begins. */
 export interface Circumstances {
@@ -50,10 +51,17 @@ export async function judge(
 ): Promise<CampaignResult> {
   const { stderr } = io;
   const target = recorder === undefined ? opened : recorded(opened, options, recorder);
+  const progress = options.quiet ? silent : progressLine(stderr);
+  const sightings = sightingsOn(target, startMs, (text) => {
+    progress.clear();
+    if (!options.quiet) stderr.write(`${text}\n`);
+  });
+  const showable = (result: CampaignResult): CampaignResult =>
+    sightings.withLog(withoutSecrets(withRemarks(result, target), target.redact));
   let soFar: CampaignResult | undefined;
   let saved: CampaignResult | undefined;
   const save = (result: CampaignResult): void => {
-    soFar = knowledge.judge(withoutSecrets(result, target.redact), false);
+    soFar = knowledge.judge(showable(result), false);
     recorder?.flush();
     writeReport(options.out, soFar, false, recorder?.path, named);
     saved = soFar;
@@ -71,7 +79,8 @@ export async function judge(
   });
   try {
     const watching = {
-      progress: options.quiet ? silent : progressLine(stderr),
+      progress,
+      sightings,
       onFinding: saving.call,
       onShrinking: (finding: Finding | undefined) => recorder?.startShrinking(finding),
       judge: division.run,
@@ -87,7 +96,7 @@ export async function judge(
     const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
     const result = await watchCampaign({ ...campaign, earlier }, watching);
     recorder?.end();
-    const shown = withoutSecrets(result, target.redact);
+    const shown = showable(result);
     writeFound(shown, options, io, drafting);
     return knowledge.judge(shown, !division.isPart);
   } catch (error) {
@@ -98,6 +107,11 @@ export async function judge(
     saving.cancel();
     calm();
   }
+}
+
+function withRemarks(result: CampaignResult, target: OpenTarget): CampaignResult {
+  const remarks = target.remarks?.() ?? [];
+  return remarks.length === 0 ? result : { ...result, remarks };
 }
 
 function keptText(saved: CampaignResult | undefined, out: string): string {
@@ -137,5 +151,6 @@ function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget, startMs
     length: options.length,
     ...timeBudget(options.time, performance.now() - startMs, !adapter.capabilities.has('virtualTime')),
     shrinkExecutions: options.shrink,
+    bail: options.bail,
   };
 }

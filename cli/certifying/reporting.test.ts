@@ -91,8 +91,26 @@ describe('the terminal', () => {
   });
 
   test('counts what was not judged, and names it with --verbose', async () => {
-    expect((await certify()).out).toMatch(/^\d+ properties are vacuous: /m);
+    const { out: text } = await certify();
+    expect(text).toMatch(/^violates: .*\d+ vacuous/m);
+    expect(text).not.toContain('are vacuous');
     expect((await certify(['--verbose'])).out).toMatch(/^[A-Z]+-\d+, [A-Z]+-\d+, /m);
+  });
+
+  test('tells a finding when it is found, unless it is to be quiet', async () => {
+    expect((await certify()).err).toMatch(/^found after \d+ s: DU-1: acknowledged load is gone\n {2}\S.*\n/);
+    expect((await certify(['--quiet'])).err).toBe('');
+  });
+
+  test.each(['1', '3'])('--bail ends the search of %s threads', { tags: 'long' }, async (jobs) => {
+    const many = ['--bail', '--no-history', '--jobs', jobs, '--runs', '5000', '--length', '100', '--format', 'json'];
+    const { code, out: text } = await certify(many);
+    expect([code, JSON.parse(text).bailed]).toEqual([1, true]);
+    expect(JSON.parse(text).runs).toBeLessThan(1_000);
+  });
+
+  test.each(['--shard=1/2', '--write-deviations=known.yaml'])('--bail does not go with %s', async (option) => {
+    expect(await certify(['--bail', option])).toMatchObject({ code: 64, err: expect.stringContaining('whole search') });
   });
 
   test('--property and --clause choose what is judged', async () => {
@@ -141,10 +159,10 @@ test('inside GitHub Actions there are annotations, a summary, JUnit and SARIF, u
   tags: 'long',
 }, async () => {
   const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(folder, 'summary') };
-  expect((await certify([], env)).err).toMatch(/^::error file=/);
+  expect((await certify([], env)).err).toMatch(/^::error file=/m);
   expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toContain('--target memory:lagging-replica-read');
   expect(readdirSync(out)).toEqual(expect.arrayContaining(['junit.xml', 'report.sarif', 'report.html']));
-  expect((await certify(['--reporter', 'badge', '--reporter', 'itf'], env)).err).toBe('');
+  expect((await certify(['--reporter', 'badge', '--reporter', 'itf'], env)).err).not.toContain('::error');
   expect(readdirSync(out)).toEqual(['badge.svg', 'counterexamples', 'report.json', 'report.md']);
 });
 

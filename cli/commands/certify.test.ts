@@ -61,7 +61,7 @@ describe('certify', () => {
       out,
     ]);
     const document = JSON.parse(text);
-    expect([code, err]).toEqual([1, '']);
+    expect([code, err]).toEqual([1, expect.stringMatching(/^(found after .*\n {2}.*\n)+$/)]);
     expect(document).toMatchObject({
       verdict: 'violates',
       target: faulty,

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
-import { drawableSuites } from '../../properties/campaign/index.ts';
+import { type CampaignResult, drawableSuites } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
+import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { withConfigFile } from '../certifying/configFile.ts';
@@ -18,6 +19,7 @@ import { printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import type { Context } from '../context.ts';
+import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { termsOf } from '../fleet/terms.ts';
@@ -48,6 +50,7 @@ export function withCertifyOptions(command: Command): Command {
   withDeviations(withDivision(withTime(withSelection(withDrawing(withProfile(withTarget(command)))))));
   withConfigFile(command)
     .option('--list', 'say what would be judged on this target, and why the rest would not; run no scenario')
+    .option('--bail', 'end the search at the first finding that no known deviation excuses')
     .option('--no-history', 'do not try the findings of earlier runs first');
   return withReporting(command);
 }
@@ -57,6 +60,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   const spec = parseTarget(given.target, context.env);
   expectReportFolder(given.out);
   expectWritable(given);
+  expectWholeSearch(given);
   const deviations = givenDeviations(given);
   const promised = promisedBy(deviations, given, isGiven('profile'));
   const recorder = spec.isRecorded ? startRecorder(given.out) : undefined;
@@ -67,14 +71,16 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   try {
     const target = await openTarget(spec, promised.profile, given.allowDestructive === true, wishes);
     try {
+      const isChosen = isGiven('suite') || given.only !== undefined;
+      const suite = isChosen ? given.suite : possibleSuites(given.suite, target);
+      const left = leftOutOf(given.suite, suite, target);
       const options = {
         ...promised,
-        ...(isGiven('suite') || given.only !== undefined
-          ? {}
-          : { suite: possibleSuites(given.suite, target, context) }),
+        suite,
         ...(isGiven('runs') || !fillsItsTime(given, target) ? {} : { runs: UNLIMITED_RUNS }),
       };
       if (given.list) {
+        for (const line of remarkLines(left)) note(line);
         printListing(target, options, given.format, context);
         return exits.conforms;
       }
@@ -85,7 +91,8 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       );
       const named = namedTarget(spec, target, options);
       const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
-      const result = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
+      const judged = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
+      const result = { ...judged, ...left };
       const told = {
         evidence: evidenceOf(result, target, recorder, context),
         inForce: target.adapter.inForce ?? options.profile,
@@ -99,24 +106,33 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   }
 }
 
-/** Nobody has said which suites: what the target cannot have is left out, and said. */
-function possibleSuites(
-  suites: readonly Suite[],
-  { adapter, recording }: OpenTarget,
-  { stderr }: Context,
-): readonly Suite[] {
+/** What these two write is taken for the result of a whole search later. */
+function expectWholeSearch({ bail, shard, writeDeviations }: CertifyOptions): void {
+  if (bail !== true || (shard === undefined && writeDeviations === undefined)) return;
+  const option = shard === undefined ? '--write-deviations' : '--shard';
+  throw new UsageError(`${option} needs the whole search: leave out --bail`);
+}
+
+/** Nobody has said which suites: what the target cannot have is left out. */
+function possibleSuites(suites: readonly Suite[], { adapter, recording }: OpenTarget): readonly Suite[] {
   if (recording !== undefined) return recording.form === 'campaign' ? recording.head.suites : suites;
-  const possible = drawableSuites(suites, adapter.capabilities);
-  const left = suites.filter((suite) => !possible.includes(suite));
-  if (left.length > 0) {
-    const why =
-      adapter.topology === undefined
-        ? 'the target has no cluster with shared data. Over MySQL that needs a bucket which both the target and this program can reach: ' +
-          'set TABLETPROOF_S3_ENDPOINT and TABLETPROOF_S3_BUCKET, or choose other suites with --suite'
-        : 'this running system does not allow what they test; restores need a program for them in --faults';
-    stderr.write(`not judged: ${left.join(', ')}; ${why}\n`);
-  }
-  return possible;
+  return drawableSuites(suites, adapter.capabilities);
+}
+
+function leftOutOf(
+  wanted: readonly Suite[],
+  possible: readonly Suite[],
+  { adapter, recording }: OpenTarget,
+): Pick<CampaignResult, 'leftOut'> {
+  const suites = wanted.filter((suite) => !possible.includes(suite));
+  if (suites.length === 0) return {};
+  if (recording !== undefined) return { leftOut: { suites, reason: 'the recorded run did not have them' } };
+  const reason =
+    adapter.topology === undefined
+      ? 'the target has no cluster with shared data. Over MySQL that needs a bucket which both the target and this program can reach: ' +
+        'set TABLETPROOF_S3_ENDPOINT and TABLETPROOF_S3_BUCKET, or choose other suites with --suite'
+      : 'this running system does not allow what they test; restores need a program for them in --faults';
+  return { leftOut: { suites, reason } };
 }
 
 /** The target as a failure is shown on it again. A recording cannot be asked again. */

@@ -57,7 +57,7 @@ test('what a release does otherwise than documented is a violation, and none by 
   const unlisted = await certify(...short, '--profile', 'documented-3.4');
   expect(unlisted.out).toContain('SQL-11: wrong number of rows');
   expect(unlisted.code).toBe(exits.violates);
-  const listed = await certify(...short, '--deviations', 'starrocks-main');
+  const listed = await certify(...short, '--deviations', 'starrocks-main', '--verbose');
   expect(listed.out).toContain('SQL-11 (wrong number of rows) is known, seen');
   // So short a run leaves much open, but finds no violation.
   expect(listed.code).toBe(exits.unknown);

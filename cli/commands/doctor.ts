@@ -6,7 +6,7 @@ import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile, withTarget } from '../options.ts';
-import { progressLine } from '../progress.ts';
+import { announced } from '../progress.ts';
 import { PASSWORD_VARIABLE } from '../secrets.ts';
 import { alignedTable } from '../table.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
@@ -33,7 +33,9 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
   let target: OpenTarget;
   try {
     const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven };
-    target = await openTarget(spec, options.profile, options.allowDestructive === true, wishes);
+    target = await announced(context.stderr, `opening ${spec.name}`, () =>
+      openTarget(spec, options.profile, options.allowDestructive === true, wishes),
+    );
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;
     // A target that answers, but cannot be judged like this, says itself what is missing.
@@ -55,17 +57,11 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
 const CONNECTION = 'connection';
 
 async function runAll(checks: readonly Check[], { redact }: OpenTarget, { stderr }: Context): Promise<readonly Line[]> {
-  const progress = progressLine(stderr);
   const lines: Line[] = [];
-  try {
-    for (const [nth, { name, needs, run }] of checks.entries()) {
-      if (isFailed(lines, needs)) continue;
-      progress.show(`${nth + 1}/${checks.length} ${name}`);
-      const finding = await findingOf(run);
-      lines.push({ check: name, ...finding, found: redact(finding.found) });
-    }
-  } finally {
-    progress.clear();
+  for (const [nth, { name, needs, run }] of checks.entries()) {
+    if (isFailed(lines, needs)) continue;
+    const finding = await announced(stderr, `trying ${nth + 1}/${checks.length}: ${name}`, () => findingOf(run));
+    lines.push({ check: name, ...finding, found: redact(finding.found) });
   }
   return [...lines, ...notTried(checks, lines)];
 }

@@ -122,7 +122,7 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
       await campaign('work', name);
     }
     await tabletproof(['certify', ...drawn, '--shrink', '0', ...terms, ...out('single')]);
-    expect((await campaign('report', 'told', ...out('told'))).out).toContain('is known, seen');
+    expect((await campaign('report', 'told', '--verbose', ...out('told'))).out).toContain('is known, seen');
     expect(reportIn('told')).toBe(reportIn('single'));
     expect(await campaign('report', 'untold', ...list, ...out('untold'))).toMatchObject({
       code: 64,

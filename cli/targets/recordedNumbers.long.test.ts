@@ -14,6 +14,7 @@ test('a recording of a tuned cluster keeps its numbers when a list of deviations
     target,
     '--deviations',
     'starrocks-main',
+    '--verbose',
     '--out',
     join(folder, 'report'),
   ]);

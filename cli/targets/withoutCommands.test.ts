@@ -39,6 +39,7 @@ test('what is left out forbids no certificate, and is named in it', { tags: 'lon
     'query,readReplica',
     '--runs',
     '60',
+    '--verbose',
     '--jobs',
     '1',
     '--out',

@@ -1,3 +1,4 @@
+import { bailing, briefIfBailed } from './bail.ts';
 import { addEarlier, tryEarlier } from './earlier.ts';
 import { interruption } from './execute.ts';
 import { type Jobs, jobsOf, judgedOf } from './jobs.ts';
@@ -17,23 +18,23 @@ import { work } from './work.ts';
  * shrunk. A property that fails keeps its first failure of each kind, and the others go on being judged.
  */
 export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
-  const options = tellingAccusations(given);
-  const { reference, resumed } = options;
   const gathered = nothingGathered();
+  const options = bailing(tellingAccusations(given), gathered);
+  const { reference, resumed } = options;
   const tried = new Set<string>();
   const underway = { options, judged: judgedOf(options), gathered, tried, endMs: endAfter(options.timeLimitMs) };
   if (resumed !== undefined) receive(underway, resumed.tally);
-  const earlier = await tryEarlier(options, underway.endMs);
+  const earlier = await tryEarlier(options, underway.endMs, gathered);
   const jobs = jobsOf(options);
   // Where time passes by itself, each scenario depends on all before it, and so they are not cut into jobs.
   await workThrough(underway, reference === undefined ? jobs : { ...jobs, count: jobs.laws });
   const search = reference !== undefined && jobs.count > jobs.laws ? new LiveSearch(underway, reference) : undefined;
-  // A finding does not end the search: what shrinking leaves of the time goes to more scenarios.
+  // Without `bail` a finding does not end the search: what shrinking leaves of the time goes to more scenarios.
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
     addEarlier(gathered, earlier);
     putInOrder(gathered);
-    await shrinkFindings(options, underway.judged, gathered, shrinkingEnd(underway), tried);
+    await shrinkFindings(options, underway.judged, gathered, briefIfBailed(gathered, shrinkingEnd(underway)), tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
   const situations = search?.situations ?? [];
   return { ...resultOf(options, gathered), ...(situations.length === 0 ? {} : { situations }) };
@@ -56,6 +57,7 @@ async function workThrough(underway: Underway, jobs: Jobs): Promise<void> {
     }
   }
   const take = async (number: number): Promise<void> => {
+    if (gathered.bailed) return;
     const job = inTime(jobs.at(number), lawsEndMs);
     if (pool === undefined) await work(underway, job);
     else receive(underway, await pool.run(job, scenariosEnd(underway)));

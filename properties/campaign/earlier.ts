@@ -16,14 +16,14 @@ import type { CampaignOptions } from './types.ts';
 const MOST_IN_REAL_TIME = 10;
 
 /** Tries what earlier runs have found, in at most a third of the time, and tells at once what still fails. Such a failure is of run 0. */
-export async function tryEarlier(options: CampaignOptions, endMs: EndMs): Promise<Gathered> {
+export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaign: Gathered): Promise<Gathered> {
   const again = nothingGathered();
   const untilMs = fairEnd(endMs, 3);
   again.interrupted = await interruption(async () => {
     for (const each of options.earlier ?? [])
       if ('calls' in each) await askAgain(options, each.property, each.calls, again);
     for (const scenario of scenariosOf(options))
-      if (!isOver(untilMs)) await runAgain(options, scenario, again, untilMs);
+      if (!isOver(untilMs) && !campaign.bailed) await runAgain(options, scenario, again, untilMs);
   });
   return again;
 }

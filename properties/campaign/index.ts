@@ -1,5 +1,6 @@
 /** What others may use of this folder; the rest is private. */
 export { checked } from './accusations.ts';
+export { isUnexcused } from './bail.ts';
 export { runCampaign } from './campaign.ts';
 export { changesBetween } from './changes/changes.ts';
 export { coverageFirst } from './coverageFirst.ts';

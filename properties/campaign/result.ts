@@ -25,6 +25,8 @@ export interface Gathered {
   runs: number;
   commands: number;
   interrupted: Interruption | undefined;
+  /** A finding has ended the search. */
+  bailed?: true;
 }
 
 /** Nothing gathered yet. */
@@ -42,7 +44,7 @@ export function resultOf(options: Campaign, gathered: Gathered): CampaignResult 
     propertyResult(options, { ...gathered, counterexamples }, setAside, each),
   );
   return {
-    verdict: overall(properties),
+    verdict: overall(properties, gathered),
     target: options.adapter.target,
     profile: options.profile.name,
     seed: options.seed,
@@ -52,6 +54,7 @@ export function resultOf(options: Campaign, gathered: Gathered): CampaignResult 
     counterexamples,
     ...(setAside.length === 0 ? {} : { setAside }),
     ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
+    ...(gathered.bailed ? { bailed: true } : {}),
   };
 }
 
@@ -133,6 +136,7 @@ function verdictOf(
     return { verdict: 'unknown', reason: `the target can do none of: ${occasions.join(', ')}`, unable: occasions };
   }
   if (exercised > 0) return { verdict: 'pass' };
+  if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to judge' };
   const [usual] = mostFrequentFirst(gathered, property.id);
   const reason =
     usual === undefined
@@ -141,9 +145,9 @@ function verdictOf(
   return { verdict: 'vacuous', reason };
 }
 
-/** A MUST that stayed vacuous or unknown forbids a certificate, and so does a campaign in which nothing has passed. */
-function overall(properties: readonly PropertyResult[]): CampaignResult['verdict'] {
+/** A MUST that stayed vacuous or unknown forbids a certificate, and so does a campaign that was cut short, or in which nothing has passed. */
+function overall(properties: readonly PropertyResult[], { bailed }: Gathered): CampaignResult['verdict'] {
   if (properties.some((property) => property.verdict === 'fail')) return 'violates';
   const open = properties.some((property) => property.level === 'must' && property.verdict !== 'pass');
-  return open || !properties.some((property) => property.verdict === 'pass') ? 'unknown' : 'conforms';
+  return open || bailed || !properties.some((property) => property.verdict === 'pass') ? 'unknown' : 'conforms';
 }

@@ -39,8 +39,13 @@ export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
   return endMs - (options.reportMs?.(gathered.found.size) ?? 0);
 }
 
-/** When scenarios must end: what has failed needs time to be run again and shortened, unless it is known. */
+/** When scenarios must end; long ago once a finding has ended the search. */
 export function scenariosEnd(underway: Underway): EndMs {
+  return underway.gathered.bailed ? 0 : endByTime(underway);
+}
+
+/** What has failed needs time to be run again and shortened, unless it is known. */
+function endByTime(underway: Underway): EndMs {
   const { options, gathered, tried } = underway;
   const endMs = shrinkingEnd(underway);
   const isWaiting = (found: Found): boolean => isNew(options, found) && tried?.has(findingKey(found.failure)) !== true;
@@ -67,9 +72,11 @@ export async function judgeScenario(
   const judge = judgeOf(underway.options, underway.judged);
   const steps: Answered[] = [];
   const note = notingIn(steps);
+  const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, scenario, run);
   const onStep: OnStep = (command, outcome, before, after) => {
     follow?.(judge, before, after);
-    return note(command, outcome, before, after);
+    note(command, outcome, before, after);
+    return watch?.();
   };
   try {
     if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
@@ -80,6 +87,22 @@ export async function judgeScenario(
   }
   gather(underway, scenario, run, judge, steps);
   return judge;
+}
+
+/** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends there. */
+function watching({ options, gathered }: Underway, judge: Judge, scenario: Scenario, run: number) {
+  const told = new Set<string>();
+  return (): 'stop' | undefined => {
+    const fresh = judge.failures
+      .map((failure) => ({ failure, scenario, run }))
+      .filter((found) => !told.has(findingKey(found.failure)) && isNew(options, found));
+    for (const { failure } of fresh) {
+      told.add(findingKey(failure));
+      options.onFailure?.(failure);
+    }
+    if (options.bail !== true) return undefined;
+    return gathered.bailed || fresh.some((found) => isNew(options, asChecked(options, found))) ? 'stop' : undefined;
+  };
 }
 
 function gather(underway: Underway, scenario: Scenario, run: number, judge: Judge, steps: readonly Answered[]): void {
@@ -93,7 +116,7 @@ function gather(underway: Underway, scenario: Scenario, run: number, judge: Judg
   const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
   for (const failure of judge.failures) {
     const met = { failure, scenario, run, ...worst };
-    const found = isOver(scenariosEnd(underway)) ? met : asChecked(options, met);
+    const found = isOver(endByTime(underway)) ? met : asChecked(options, met);
     keep(options, gathered, found);
     addFound(gathered, found);
   }

@@ -96,7 +96,8 @@ async function shrinkOne(
     return { counterexamples: [unshrunk(found, judged)], found: [] };
   if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
   const waiting = all.slice(done).filter((other) => isNew(options, other));
-  const untilMs = fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
+  // Shared among several, the little time after a search that was cut short would not do to run any of them again.
+  const untilMs = gathered.bailed ? endMs : fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
   if (pool !== undefined && gathered.interrupted === undefined) return pool.run({ do: 'shrink', found }, untilMs);
   return { counterexamples: [await shrunk(options, judged, gathered, found, untilMs)], found: [] };
 }

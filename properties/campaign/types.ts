@@ -44,7 +44,11 @@ export interface CampaignOptions {
   readonly conventions?: boolean | undefined;
   /** What earlier runs have found; it is tried before anything is drawn. */
   readonly earlier?: readonly EarlierCase[];
+  /** The first finding that no known deviation excuses ends the search, and is shrunk only briefly. */
+  readonly bail?: boolean | undefined;
   readonly onProgress?: (progress: Progress) => void;
+  /** Where time passes by itself: called at the step that shows a failure, before its scenario has ended and it is checked. */
+  readonly onFailure?: (finding: Finding) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
   readonly onCounterexample?: (counterexample: Counterexample) => void;
   /** With false, the first runs are drawn like all others instead of being chosen by what they exercise, which takes seconds. */
@@ -187,6 +191,8 @@ export interface Counterexample {
   readonly repetition?: Repetition;
   /** The facts of each way in which it has shown; only where the campaign was given known deviations. */
   readonly circumstances?: readonly Facts[];
+  /** What the system's log had of exceptions when it first showed, a few lines each. */
+  readonly exceptions?: readonly string[];
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
 }
@@ -290,4 +296,12 @@ export interface CampaignResult {
   readonly deviations?: JudgedDeviations;
   /** How much of a recorded session was read and judged; absent for other targets. */
   readonly session?: SessionAccount;
+  /** A finding has ended the search, as `bail` asks. Such a run never conforms. */
+  readonly bailed?: true;
+  /** The suites that nobody has asked for by name and the target cannot have. */
+  readonly leftOut?: { readonly suites: readonly Suite[]; readonly reason: string };
+  /** What the kit's own side of the target could not do; never a finding. */
+  readonly remarks?: readonly string[];
+  /** The file beside the report that has the log of the system. */
+  readonly log?: string;
 }

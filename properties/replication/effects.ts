@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Command, CreateTable } from '../../model/scenario.ts';
-import { Cluster, implied, type Property, type Say, type Step } from '../judging/index.ts';
+import { Cluster, implied, type Property, type Say, type Step, stated } from '../judging/index.ts';
 import { basisOfRefusals, judgePermitted } from '../operations/index.ts';
 
 /** Everything else in this suite is judged on tables and backends as they are shown, so these must be as the client asked (R01, R04). */
@@ -13,7 +13,14 @@ export const effectProperties: readonly Property[] = [
       'Overview',
       'tables and backends are what statements make them, so one that is accepted has its effect',
     ),
-    basisOfKinds: basisOfRefusals,
+    basisOfKinds: {
+      ...basisOfRefusals,
+      'alterWriteQuorum without effect': stated(
+        'Write quorum',
+        'ALTER TABLE gives an existing table a write_quorum',
+        'R04',
+      ),
+    },
     level: 'should',
     suite: 'replication',
     needs: [],

@@ -33,7 +33,10 @@ export const quorumValueProperties: readonly TabletProperty[] = [
     id: 'WQ-19',
     title: 'the write quorum of a partition follows from its own number of replicas',
     clauses: ['R03', 'R04'],
-    basis: convention('the page ALTER TABLE', 'a partition can have a replication_num of its own'),
+    basis: convention(
+      'the page ALTER TABLE',
+      'the write quorum is counted among the replicas of a partition, which may have its own number of them',
+    ),
     form: 'outcome',
     on: ['alterReplicationNum', 'load', 'commitLoad'],
     judge: (step, say) =>

@@ -1,5 +1,6 @@
+import { extentLines } from '../extent.ts';
 import { type Findings, newCauses } from '../findings.ts';
-import { causeText } from '../story/causes.ts';
+import { causeText, representativeOf } from '../story/causes.ts';
 import { commandBlocks, headingOf, storyBlocks } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
 import { scopeLine, verdictLine, warningsOf } from '../summary.ts';
@@ -47,13 +48,13 @@ export function jobSummary(findings: Findings): string {
     .flatMap((cause) => [
       `### ${markdown(causeText(cause))}`,
       `Violated: ${markdown(cause.map(headingOf).join('; '))}`,
-      ...storyBlocks(cause[0]).filter(({ length }) => length <= BLOCK_LENGTH),
+      ...storyBlocks(representativeOf(cause)).filter(({ length }) => length <= BLOCK_LENGTH),
       ...commandBlocks(cause[0]),
     ]);
   return [
     `## tabletproof: ${markdown(verdictLine(result))}`,
     `Target: ${markdown(scopeLine(result))}.`,
-    ...warningsOf(result).map(markdown),
+    ...[...extentLines(result), ...warningsOf(result)].map(markdown),
     ...told,
     ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),
     '',

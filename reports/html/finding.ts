@@ -24,7 +24,7 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const topic = topicOf(story);
   const isAboutScores = topic.proving.some(([subject]) => subject === 'score');
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${quotations(story.quotations)}${questionTables(story.questions)}
+    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${quotations(story.quotations)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
     ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}
@@ -44,6 +44,11 @@ function quotations(all: readonly Quotation[]): Content {
     more.length > 0 && folded(`Also ${more.map(({ clause }) => clause).join(', ')}`, more.map(quotation)),
     all.length > 0 && html`<p class="soft">${CREDIT}</p>`,
   ];
+}
+
+function logged({ counterexample: { exceptions = [] } }: FiledStory): Content {
+  const blocks = exceptions.map((exception) => html`<pre>${exception}</pre>`);
+  return blocks.length > 0 && html`<h4>Logged by the system when it first showed</h4>${blocks}`;
 }
 
 function parting(course: Course, topic: Topic): Content {

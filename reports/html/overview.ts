@@ -1,6 +1,6 @@
 import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
 import { clauses } from '../../properties/clauses.ts';
-import { noteLines, skippedText } from '../basis.ts';
+import { skippedText } from '../basis.ts';
 import { sightOf } from '../deviations.ts';
 import type { Findings } from '../findings.ts';
 import { toldVerdict } from '../summary.ts';
@@ -91,8 +91,7 @@ export function deviationOverview({ deviations, runs }: CampaignResult): Content
   return html`<h2>Known deviations</h2>${table('Known deviations', ['Property', 'Kind', 'Why it is tolerated', 'In this run'], rows)}`;
 }
 
-/** Where the target differs from StarRocks without breaking a promise. */
-export function noteOverview(result: CampaignResult): Content {
-  const lines = noteLines(result);
-  return lines.length > 0 && html`<h2>Notes</h2><ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>`;
+/** A section that is a list of lines; nothing without any. */
+export function listOverview(heading: string, lines: readonly string[]): Content {
+  return lines.length > 0 && html`<h2>${heading}</h2><ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>`;
 }

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import type { FiledStory, Findings } from '../findings.ts';
+import { noteLines } from '../basis.ts';
+import { extentLines, remarkLines } from '../extent.ts';
+import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
 import { sessionLines } from '../session.ts';
 import { situationLines } from '../situations.ts';
 import { type Cause, causeText } from '../story/causes.ts';
@@ -9,12 +11,12 @@ import { lengthOf } from '../story/story.ts';
 import { issueLine, scopeLine, verdictLine, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
 import { anchorOf, findingBody } from './finding.ts';
-import { html, type Markup } from './markup.ts';
-import { clauseOverview, deviationOverview, noteOverview, propertyOverview } from './overview.ts';
+import { type Content, html, type Markup } from './markup.ts';
+import { clauseOverview, deviationOverview, listOverview, propertyOverview } from './overview.ts';
 import { script } from './script.ts';
 import { styleSheet } from './styleSheet.ts';
 
-/** So many causes are open at first, and so many findings need no script. The rest is unpacked when it is opened. */
+/** So many new causes are open at first, and so many findings need no script. The rest is unpacked when it is opened. */
 const OPEN = 10;
 const UNPACKED = 25;
 
@@ -27,22 +29,31 @@ export function reportPage(findings: Findings): string {
   return html`<!doctype html><html lang="en"><head><meta charset="utf-8">
     <meta http-equiv="Content-Security-Policy" content="${policy}"><meta name="viewport" content="width=device-width, initial-scale=1">
     <title>${result.verdict}: ${plain(result.target)} · tabletproof</title><style>${{ markup: styleSheet }}</style></head>
-    <body><header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}</p>
-    ${[...sessionLines(result), ...situationLines(result), ...warningsOf(result)].map((warning) => html`<p>${warning}</p>`)}</header>
-    <main>${clauseOverview(findings)}${findings.causes.length > 0 && findingList(findings)}${noteOverview(result)}${deviationOverview(result)}${propertyOverview(result)}</main>
+    <body><header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
+    ${[...sessionLines(result), ...extentLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
+    <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
+    ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Situations', situationLines(result))}
+    ${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. Quotations are from the documentation of StarRocks; the translations are the kit's.</p></footer>
     <script>${{ markup: script }}</script></body></html>
     `.markup;
 }
 
-function findingList(findings: Findings): Markup {
-  const open = findings.causes.slice(0, OPEN).map(([clearest]) => clearest);
+function logLink(file: string | undefined): Content {
+  return file !== undefined && html`. The log of the system is <a href="${encodeURIComponent(file)}">${file}</a>`;
+}
+
+function findingList(title: string, causes: readonly Cause<FiledStory>[], findings: Findings): Content {
+  if (causes.length === 0) return false;
+  const open = newCauses(findings)
+    .slice(0, OPEN)
+    .map(([clearest]) => clearest);
   const unpacked = new Set([...new Set([...open, ...findings.causes.flat()])].slice(0, UNPACKED));
   const finding = (story: FiledStory): Markup => {
     const body = findingBody(story, findings);
     return html`<details class="finding" id="${anchorOf(story)}" ${open.includes(story) && 'open'}>${summary(story)}${unpacked.has(story) ? body : packed(body, story)}</details>`;
   };
-  return html`<h2>Findings</h2>${findings.causes.map((cause) => html`<section>${heading(cause)}${cause.map(finding)}</section>`)}`;
+  return html`<h2>${title}</h2>${causes.map((cause) => html`<section>${heading(cause)}${cause.map(finding)}</section>`)}`;
 }
 
 function heading(cause: Cause): Markup {

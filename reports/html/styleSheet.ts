@@ -23,8 +23,8 @@ h3 { margin: 22px 0 8px; font-size: 1.05rem; }
 h4 { margin: 16px 0 4px; }
 p { margin: 4px 0; }
 a { color: var(--link); }
-code, svg { font-family: ui-monospace, "DejaVu Sans Mono", Consolas, monospace; }
-code { font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere; }
+code, pre, svg { font-family: ui-monospace, "DejaVu Sans Mono", Consolas, monospace; }
+code, pre { font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere; }
 summary { padding: 3px 0; cursor: pointer; }
 :focus-visible { outline: 2px solid var(--link); outline-offset: 1px; }
 .soft, small, figcaption { color: var(--soft); font-size: 13px; }
@@ -34,7 +34,7 @@ summary { padding: 3px 0; cursor: pointer; }
 .claim > b { display: block; color: var(--edge); font-size: 13px; }
 .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0 12px; }
 .finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }
-blockquote { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }
+blockquote, pre { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }
 blockquote p { margin: 0; }
 figure { margin: 12px 0; }
 .steps { margin: 4px 0; padding-left: 3.2em; }

@@ -5,6 +5,7 @@ import type { Findings } from '../findings.ts';
 import { listingBlocks, ROWS_TOLD } from '../listing.ts';
 import { narrate } from '../narrate.ts';
 import { timeText } from '../story/events.ts';
+import { exceptionBlocks } from '../story/markdown.ts';
 import { mentions } from '../story/names.ts';
 import { CREDIT } from '../story/quotations.ts';
 import { differsFromStart, originText, type Story } from '../story/story.ts';
@@ -52,6 +53,7 @@ function bugReport(story: Story, seen: Witness, session: Session): string {
     '## Real behavior',
     `Seen: ${markdown(story.seen)}.`,
     ...provingAnswers(story, exchanges).flatMap((answer) => answerBlocks(answer, story)),
+    ...exceptionBlocks(story),
     '## How often',
     `${originText(counterexample)}${counterexample.repetition === undefined ? ' It was not run again.' : ''}`,
     '## Release and configuration',

@@ -10,6 +10,9 @@ export type Cause<Told extends Story = Story> = readonly [Told, ...Told[]];
 /** In a longer scenario unrelated bugs may meet by chance. */
 const SHORT = 12;
 
+/** A cause is told with no more exceptions than two findings can have. */
+const MOST_EXCEPTIONS = 6;
+
 /** Groups findings by their probable cause. Known deviations come last, and never hide a new finding among them. */
 export function causesOf<Told extends Story>(stories: readonly Told[]): Cause<Told>[] {
   const sorted = stories.toSorted(byClarity);
@@ -23,6 +26,16 @@ export function causeText(cause: Cause): string {
   return cause.length === 1
     ? clearest.seen
     : `${counted(cause.length, 'finding')}, probably one cause: ${guess(clearest)}`;
+}
+
+/** The finding that is told for a whole cause. It may have shown late, so it takes the exceptions of those that are only named. */
+export function representativeOf<Told extends Story>(cause: Cause<Told>): Told {
+  const [clearest] = cause;
+  const exceptions = [...new Set(cause.flatMap(({ counterexample }) => counterexample.exceptions ?? []))];
+  return {
+    ...clearest,
+    counterexample: { ...clearest.counterexample, exceptions: exceptions.slice(0, MOST_EXCEPTIONS) },
+  };
 }
 
 /** Only where every moment was seen is the first difference likely to be the cause. */

@@ -28,6 +28,7 @@ export function traceMarkdown(story: Story): string {
   return [
     `# ${markdown(headingOf(story))}`,
     ...claimBlocks(story),
+    ...exceptionBlocks(story),
     ...proofBlocks(story),
     '## On the target',
     originText(counterexample),
@@ -43,6 +44,7 @@ export function storyBlocks(story: Story): string[] {
   const { evidence, worst } = story.counterexample;
   return [
     ...claimBlocks(story),
+    ...exceptionBlocks(story),
     ...proofBlocks(story),
     originText(story.counterexample),
     ...traceBlocks(evidence, { ...markdownStyle, changes: 10 }),
@@ -62,6 +64,12 @@ export function claimBlocks({ expected, seen, quotations, counterexample: { basi
     ),
     ...(quotations.length === 0 ? [] : [CREDIT]),
   ];
+}
+
+/** What the system has logged shortly before a finding. */
+export function exceptionBlocks({ counterexample: { exceptions = [] } }: Story): string[] {
+  const blocks = exceptions.map((exception) => codeBlock('text', exception.split('\n')));
+  return blocks.length === 0 ? [] : ['Logged by the system when it first showed:', ...blocks];
 }
 
 /** The commands of a finding as a block for a shell. */

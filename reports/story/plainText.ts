@@ -10,6 +10,7 @@ import { harmText, notShrunk, type Story, topicOf } from './story.ts';
 
 const STEPS_SHOWN = 12;
 const ROWS_SHOWN = 6;
+const LOG_LINES_SHOWN = 3;
 
 /** A line of text and what it is about; the label is empty where it continues the line before. */
 export type Labelled = readonly [label: string, text: string];
@@ -17,7 +18,7 @@ export type Labelled = readonly [label: string, text: string];
 /** A finding in a few lines that can be printed anywhere. */
 export function storyLines(story: Story): Labelled[] {
   const { course, counterexample, quotations, questions } = story;
-  const { worst, repetition, basis } = counterexample;
+  const { worst, repetition, basis, exceptions = [] } = counterexample;
   const parts: Record<string, readonly string[]> = {
     expected: [story.expected],
     seen: [story.seen],
@@ -32,6 +33,7 @@ export function storyLines(story: Story): Labelled[] {
       course === undefined
         ? story.proof.filter(differs).map(differenceText)
         : [partingText(course, topicOf(story)) ?? []].flat(),
+    logged: exceptions.flatMap((exception) => exception.split('\n').slice(0, LOG_LINES_SHOWN)),
     worst: worst === undefined ? [] : [harmText(worst.harm)],
     again: repetition === undefined ? [] : [`in ${repetition.failures} of ${counted(repetition.runs, 'more run')}`],
   };

@@ -38,6 +38,12 @@ const timeout = scenario(
   { do: 'advance', seconds: 20 },
 );
 
+test('a write quorum that was altered in vain breaks the promise about the write quorum', () => {
+  const effects = properties.find(({ id }) => id === 'DDL-1') ?? expect.unreachable();
+  const cited = quotationsFor(effects.clauses, basisOf(effects, 'alterWriteQuorum without effect'));
+  expect(cited.map(({ clause }) => clause)).toEqual(['R04']);
+});
+
 test('every clause has a quotation', () => {
   expect(quotationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.length);
 });

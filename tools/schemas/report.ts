@@ -115,6 +115,12 @@ const counterexample = named(
           closed({ runs: between(0, 1_000_000), failures: between(0, 1_000_000) }),
         ),
       ),
+      exceptions: optional(
+        described(
+          "What the system's log had of exceptions when it first showed, a few lines each.",
+          listOf(message, 100),
+        ),
+      ),
       path: described(
         'Where it can be replayed from, within the report.',
         matching('^counterexamples/[A-Za-z0-9._-]+/(fixture|law)\\.json$'),
@@ -241,6 +247,17 @@ const report = described(
     session: optional(session),
     interrupted: optional(interrupted),
     deviations: optional(deviations),
+    bailed: optional(described('A finding has ended the search, as --bail asks.', exactly(true))),
+    leftOut: optional(
+      described(
+        'The suites that the target cannot have, and why.',
+        closed<NonNullable<Report['leftOut']>>({ suites: listOf(word, 64), reason: message }),
+      ),
+    ),
+    remarks: optional(
+      described("What the kit's own side of the target could not do; never a finding.", listOf(message)),
+    ),
+    log: optional(described('The file beside the report that has the log of the system.', text(255))),
   }),
 );
 

@@ -31,7 +31,13 @@ export function tolerate(result: CampaignResult, deviations: Deviations, circums
   const counterexamples = result.counterexamples.map((each) => markedIfKnown(each, known));
   const properties = result.properties.map((each) => tolerated(each, counterexamples, deviations.unable));
   const judged = judgedDeviations({ ...result, properties }, deviations, circumstances);
-  return { ...result, verdict: overall(properties, judged), properties, counterexamples, deviations: judged };
+  return {
+    ...result,
+    verdict: overall({ ...result, properties }, judged),
+    properties,
+    counterexamples,
+    deviations: judged,
+  };
 }
 
 function markedIfKnown(counterexample: Counterexample, known: readonly KnownDeviation[]): Counterexample {
@@ -82,13 +88,14 @@ function judgedDeviations(
 
 /**
  * Scenarios in real time are many and short, so they count toward `withinRuns` by their commands. Whether they meet a habit of a release
- * depends on the cluster and its faults, so none is expected there.
+ * depends on the cluster and its faults, so none is expected there. A search that was cut short refutes nothing.
  */
 function fullRuns(
   { habit }: KnownDeviation,
-  { runs, commands }: CampaignResult,
+  { runs, commands, bailed }: CampaignResult,
   capabilities: ReadonlySet<Capability>,
 ): number {
+  if (bailed) return 0;
   if (capabilities.has('virtualTime')) return runs;
   return habit === undefined ? Math.min(runs, Math.ceil(commands / campaignDefaults.length)) : 0;
 }
@@ -119,10 +126,10 @@ function kindsOf(property: string, { counterexamples }: CampaignResult): readonl
 }
 
 /** Something must have been judged and found right: a list that excuses everything is no certificate. */
-function overall(properties: readonly PropertyResult[], { outdated }: JudgedDeviations): CampaignResult['verdict'] {
+function overall({ properties, bailed }: CampaignResult, { outdated }: JudgedDeviations): CampaignResult['verdict'] {
   const counting = properties.filter(({ tolerated }) => tolerated !== true);
   if (counting.some(({ verdict }) => verdict === 'fail')) return 'violates';
   const isOpen = counting.some(({ level, verdict }) => level === 'must' && verdict !== 'pass');
   const isJudged = counting.some(({ level, verdict }) => level === 'must' && verdict === 'pass');
-  return isOpen || !isJudged || outdated.length > 0 ? 'unknown' : 'conforms';
+  return isOpen || bailed || !isJudged || outdated.length > 0 ? 'unknown' : 'conforms';
 }

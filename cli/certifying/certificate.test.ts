@@ -1,0 +1,77 @@
+import colors from 'picocolors';
+import { expect, test } from 'vitest';
+import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
+import { convention } from '../../properties/judging/index.ts';
+import { findingsOf } from '../../reports/findings.ts';
+import { certificateText, type Verbosity } from './certificate.ts';
+
+function some(count: number, prefix: string, more: Partial<PropertyResult>): readonly PropertyResult[] {
+  const usual = {
+    title: '',
+    clauses: [],
+    level: 'should',
+    suite: 'replication',
+    exercised: 1,
+    verdict: 'pass',
+  } as const;
+  return Array.from({ length: count }, (_, nth) => ({ ...usual, id: `${prefix}-${nth + 1}`, ...more }));
+}
+
+/** A green run with everything that one can have. */
+const green: CampaignResult = {
+  ...{ verdict: 'conforms', profile: 'documented-3.4', seed: 1_000_000, runs: 1_000, commands: 100_000 },
+  target: 'frontend:/home/somebody/src/starrocks/output/fe',
+  properties: [
+    ...some(100, 'OK', { level: 'must' }),
+    ...some(20, 'IDLE', { verdict: 'vacuous', reason: 'it never came about' }),
+    ...some(10, 'KNOWN', { verdict: 'fail', tolerated: true }),
+    ...some(40, 'LEFT', { verdict: 'unknown', tolerated: true }),
+    ...some(2, 'NOTE', { notes: [{ kind: 'other', message: 'so', basis: convention('Class', 'it is so') }] }),
+  ],
+  counterexamples: [],
+  deviations: {
+    known: [{ property: 'KNOWN-1', kinds: ['late'], reason: 'a habit', seen: true }],
+    notJudged: [{ property: 'LEFT-1', unable: ['laws'], reason: 'it runs' }],
+    outdated: [],
+  },
+  situations: [undefined, 'too late'].map((reason) => ({
+    subject: 'clone slots',
+    ...{ situation: 'busy', properties: [] },
+    ...(reason === undefined ? {} : { reason }),
+  })),
+  leftOut: { suites: ['snapshot', 'restore'], reason: 'no bucket' },
+  remarks: ['a plan was refused'],
+};
+
+function printed(result: CampaignResult, verbosity: Verbosity = {}): string {
+  const findings = findingsOf(result, { out: 'report', named: undefined, complete: true, date: new Date(0) });
+  return certificateText(findings, {
+    ...verbosity,
+    colors: colors.createColors(false),
+    page: 'report.html',
+    earlier: 12,
+  });
+}
+
+test('a green certificate has at most seven lines, and counts what --verbose lists', () => {
+  const lines = printed(green).split('\n');
+  expect(lines.length).toBeLessThanOrEqual(7);
+  expect(lines.filter(({ length }) => length > 100)).toEqual([]);
+  expect(lines.join(' ')).toMatch(
+    /^conforms with 1 known deviation and 2 notes: .* only 1 of 2 situations; not judged: snapshot, restore; 1\s+remark; 12/,
+  );
+  for (const detail of ['IDLE-20 are', 'a habit', 'it runs', 'NOTE-2 (other)', 'too late', 'no bucket', 'a plan was'])
+    expect([printed(green).includes(detail), printed(green, { verbose: true }).includes(detail)]).toEqual([
+      false,
+      true,
+    ]);
+});
+
+test('an unknown one says what stands in the way, and no more', () => {
+  const open = some(5, 'MUST', { level: 'must', verdict: 'vacuous', reason: 'never' });
+  expect(printed({ ...green, verdict: 'unknown', properties: [...green.properties, ...open] })).toMatch(
+    /^MUST-1, MUST-2, MUST-3, MUST-4, MUST-5 are vacuous: never\n\nunknown: /,
+  );
+  expect(printed({ ...green, verdict: 'unknown', properties: [] })).toContain('no bucket');
+  expect(printed({ ...green, verdict: 'unknown', bailed: true })).toMatch(/^the finding .* was withdrawn/);
+});

@@ -1,0 +1,69 @@
+import { type CampaignResult, type Counterexample, type Finding, findingKey } from '../../properties/campaign/index.ts';
+import { plain, showable } from '../../reports/text.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import { inert } from '../terminal.ts';
+
+/** Exceptions count from so long before a failure, until a little after it: a log may lag. */
+const BEFORE_MS = 20_000;
+const AFTER_MS = 1_000;
+
+/** So much of a log stays with a finding. */
+const kept = { exceptions: 3, lines: 8, lineLength: 300 };
+
+/** So much of a message is told at once. */
+const SEEN_LENGTH = 200;
+
+/** What is done at the moment of a finding, which the end of the run is too late for. */
+export interface Sightings {
+  /** A step has shown a failure; its scenario may go on for long. */
+  onFailure(finding: Finding): void;
+  /** A finding counts against the target. Only the first of its property and kind has an effect. */
+  onUnexcused(counterexample: Counterexample): void;
+  /** The result with the name of the log, and each finding with what was logged when it first showed. */
+  withLog(result: CampaignResult): CampaignResult;
+}
+
+/**
+ * Follows the findings of one run.
+ *
+ * @param startMs when the command began, as `performance.now()` counts.
+ * @param tell prints a text that holds no secret.
+ */
+export function sightingsOn(
+  { log, redact }: Pick<OpenTarget, 'log' | 'redact'>,
+  startMs: number,
+  tell: (text: string) => void,
+): Sightings {
+  const shownAtMs = new Map<string, number>();
+  const logged = new Map<string, readonly string[]>();
+  const exceptionsAt = (atMs: number): readonly string[] =>
+    (log?.exceptionsBetween(atMs - BEFORE_MS, atMs + AFTER_MS) ?? [])
+      .slice(-kept.exceptions)
+      .map((text) => shortened(redact(text)));
+  const withExceptions = (counterexample: Counterexample): Counterexample => {
+    const exceptions = logged.get(findingKey(counterexample)) ?? [];
+    return exceptions.length === 0 ? counterexample : { ...counterexample, exceptions };
+  };
+  return {
+    onFailure: (finding) => void shownAtMs.set(findingKey(finding), Date.now()),
+    onUnexcused: (counterexample) => {
+      const key = findingKey(counterexample);
+      if (logged.has(key)) return;
+      logged.set(key, exceptionsAt(shownAtMs.get(key) ?? Date.now()));
+      const seconds = Math.round((performance.now() - startMs) / 1000);
+      tell(inert(`found after ${seconds} s: ${plain(key)}\n  ${plain(redact(counterexample.message), SEEN_LENGTH)}`));
+    },
+    withLog: (result) =>
+      log === undefined
+        ? result
+        : { ...result, log: log.file, counterexamples: result.counterexamples.map(withExceptions) },
+  };
+}
+
+function shortened(exception: string): string {
+  const lines = exception.split('\n').filter((line) => showable(line).trim() !== '');
+  return lines
+    .slice(0, kept.lines)
+    .map((line) => plain(line, kept.lineLength))
+    .join('\n');
+}

@@ -1,0 +1,30 @@
+import { isTolerated } from './deviations/deviation.ts';
+import { accuses } from './notes.ts';
+import type { Gathered } from './result.ts';
+import { type EndMs, endAfter } from './timeLimit.ts';
+import type { CampaignOptions, Counterexample } from './types.ts';
+
+/** So long the findings that have ended a search may be run again and shortened, all together. */
+const SHRINKING_MS = 30_000;
+
+/** Whether a counterexample is held against the target, and no known deviation excuses it. */
+export function isUnexcused(options: CampaignOptions, counterexample: Counterexample): boolean {
+  const { property, kind, circumstances } = counterexample;
+  if (!accuses(options, counterexample) || isTolerated(options.known ?? [], counterexample)) return false;
+  return circumstances !== undefined || options.isKnown?.(property, kind) !== true;
+}
+
+/** The same campaign. With `bail`, its first unexcused finding marks what is gathered as cut short, whoever has met it. */
+export function bailing(options: CampaignOptions, gathered: Gathered): CampaignOptions {
+  if (options.bail !== true) return options;
+  const onCounterexample = (counterexample: Counterexample): void => {
+    if (isUnexcused(options, counterexample)) gathered.bailed = true;
+    options.onCounterexample?.(counterexample);
+  };
+  return { ...options, onCounterexample };
+}
+
+/** When shrinking that begins now must end. */
+export function briefIfBailed({ bailed }: Gathered, endMs: EndMs): EndMs {
+  return bailed ? Math.min(endMs, endAfter(SHRINKING_MS)) : endMs;
+}

@@ -1,0 +1,30 @@
+import type { CampaignResult } from '../properties/campaign/index.ts';
+import { reachedText } from './situations.ts';
+import { counted, plain } from './text.ts';
+
+type Extent = Pick<CampaignResult, 'situations' | 'leftOut' | 'remarks' | 'bailed'>;
+
+/** How far a run went, in short phrases that stand beside its verdict; none when there is nothing to add to that. */
+export function extentPhrases(result: Extent): readonly string[] {
+  const { bailed, leftOut, remarks = [] } = result;
+  return [
+    ...(bailed ? ['ended early by --bail'] : []),
+    ...reachedText(result),
+    ...(leftOut === undefined ? [] : [`not judged: ${leftOut.suites.join(', ')}`]),
+    ...(remarks.length === 0 ? [] : [counted(remarks.length, 'remark')]),
+  ];
+}
+
+/** The same as one line, or none. */
+export function extentLines(result: Extent): readonly string[] {
+  const phrases = extentPhrases(result);
+  return phrases.length === 0 ? [] : [phrases.join('; ')];
+}
+
+/** Why suites were left out, and what the kit's own side of the target could not do. */
+export function remarkLines({ leftOut, remarks = [] }: Extent): readonly string[] {
+  return [
+    ...(leftOut === undefined ? [] : [`not judged: ${leftOut.suites.join(', ')}; ${leftOut.reason}`]),
+    ...remarks.map((remark) => `remark: ${plain(remark)}`),
+  ];
+}
