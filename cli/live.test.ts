@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -57,6 +57,5 @@ test('a certificate says what the system is and leaves it as it was', async () =
   expect(err).toContain('with 2 backends; judged by documented-3.4 as configured');
   expect(err).toContain('nobody else has tables there');
   expect(await stateOf()).toEqual(before);
-  expect(readdirSync(join(folder, 'tabletproof'))).toEqual([]);
   await client.close();
 });

@@ -34,7 +34,7 @@ export const starrocks: ClusterDefinition = {
   frontend: {
     image: 'starrocks/fe-ubuntu:{version}',
     // A release looks for broken tablets every 20 seconds, and nobody can change that while it runs.
-    command: nodeWith('fe', ['tablet_sched_checker_interval_seconds = 1']),
+    command: nodeWith('fe', ['tablet_sched_checker_interval_seconds = 1', 'tablet_collect_interval_seconds = 2']),
     environment: { TZ: 'UTC' },
     memoryGiB: 3,
     queryPort: 9030,
@@ -42,7 +42,7 @@ export const starrocks: ClusterDefinition = {
   backends: {
     count: 4,
     image: 'starrocks/be-ubuntu:{version}',
-    // With frequent reports the delay between full clones can be short and still safe.
+    // With frequent reports the delay between full clones can be short and still safe. From 3.5 on the FE's interval counts.
     command: nodeWith('be', [littleMemory, 'report_tablet_interval_seconds = 2']),
     environment: { TZ: 'UTC' },
     memoryGiB: 2,

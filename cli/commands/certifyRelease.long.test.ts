@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { RunningServer } from '../../adapters/server/serve.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
+import { faultyTarget } from '../../adapters/testing/targets.ts';
 import { exits } from '../exits.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { tabletproof } from '../testing/judging.ts';
@@ -64,22 +65,48 @@ test('what a release does otherwise than documented is a violation, and none by 
   expect(await config()).toEqual(before);
 });
 
-test(
-  'the configuration is what it was after the next run, when the kit was killed',
-  async () => {
-    const before = await config();
-    const args = [builtProgram, ...certifying('--profile', 'starrocks-main')];
-    const env = { ...process.env, XDG_STATE_HOME: folder };
-    const kit = spawn(process.execPath, args, { cwd: root, env, stdio: 'ignore' });
-    const ended = new Promise((resolve) => kit.once('exit', resolve));
-    await expect.poll(config, { timeout: START_MS, interval: 100 }).not.toEqual(before);
-    kit.kill('SIGKILL');
-    await ended;
+const ofBackends = async () =>
+  (await client.query('SELECT NAME, VALUE FROM information_schema.be_configs WHERE VALUE != `DEFAULT`')).rows;
+
+/** Begins a run whose writes fail by SQL, and kills it while a backend refuses loads. Its state folder is gone afterwards. */
+async function killWhileWritesFail(): Promise<void> {
+  const state = mkdtempSync(join(folder, 'state-'));
+  let isFailing = false;
+  const way = await faultyTarget(server, (sql) => {
+    if (isFailing) return 'hang';
+    isFailing = sql.startsWith("UPDATE information_schema.be_configs SET VALUE = '0'");
+    return 'pass';
+  });
+  const args = ['certify', '--target', `mysql://root@${way.host}:${way.port}/`, '--allow-destructive', '--tune'];
+  const env = { ...process.env, XDG_STATE_HOME: state };
+  const kit = spawn(process.execPath, [builtProgram, ...args], { cwd: state, env, stdio: 'ignore' });
+  const ended = new Promise((resolve) => kit.once('exit', resolve));
+  const isRefusing = async () => (await ofBackends()).some(([name]) => name === 'tablet_max_versions');
+  await vi.waitUntil(isRefusing, START_MS).finally(() => kit.kill('SIGKILL'));
+  await ended;
+  await way.close();
+  rmSync(state, { recursive: true });
+}
+
+test.each([['certify', '--suite', 'operations', '--runs', '1', '--length', '1', '--shrink', '0'], ['doctor']])(
+  'after a kill and the loss of the state folder, %s puts every setting back and says so',
+  async (...command) => {
+    const [before, databases] = [await config(), await client.column('SHOW DATABASES')];
+    await killWhileWritesFail();
     expect(await config()).not.toEqual(before);
-    await certify('--suite', 'operations', '--runs', '1', '--length', '1', '--shrink', '0');
-    expect(await config()).toEqual(before);
+    const target = ['--target', `mysql://root@${server.host}:${server.port}/`, '--allow-destructive'];
+    const out = command[0] === 'certify' ? ['--out', join(folder, 'report')] : [];
+    const { err } = await tabletproof([...command, ...target, ...out], { XDG_STATE_HOME: folder });
+    expect(err).toMatch(/put back what a killed run had changed: tablet_max_versions of backend \d+ from 0 to 1000, /);
+    expect(err).toContain('tablet_sched_repair_delay_factor_second from 1 to 60');
+    expect(err).toContain('nobody else has tables there');
+    expect([await config(), await ofBackends(), await client.column('SHOW DATABASES')]).toEqual([
+      before,
+      [],
+      databases,
+    ]);
   },
-  60_000 + START_MS,
+  120_000 + START_MS,
 );
 
 test('a run that was killed goes on with what it had found', { timeout: 300_000 }, async () => {

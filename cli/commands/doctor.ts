@@ -32,7 +32,8 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
   const spec = parseTarget(options.target, context.env);
   let target: OpenTarget;
   try {
-    const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven };
+    const tell = (line: string): void => void context.stderr.write(`${line}\n`);
+    const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven, tell };
     target = await announced(context.stderr, `opening ${spec.name}`, () =>
       openTarget(spec, options.profile, options.allowDestructive === true, wishes),
     );

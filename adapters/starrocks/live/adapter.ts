@@ -1,7 +1,7 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { type AsyncAdapter, TargetError } from '../../adapter.ts';
-import { createPool, type Pool } from '../connection/pool.ts';
+import { createPool, type Pool, withWire } from '../connection/pool.ts';
 import { sharedViews } from '../connection/sharedViews.ts';
 import { nameOfTarget, type Target } from '../connection/target.ts';
 import type { OnAnswer, Wire } from '../connection/wire.ts';
@@ -9,24 +9,25 @@ import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import { capabilitiesFor } from './capabilities.ts';
 import { type Discovery, discover, isAloneOn, isSharedOn } from './discovery.ts';
 import type { FaultInjector } from './faultInjector.ts';
-import { BackendSettings } from './faults/backendSettings.ts';
 import { readyFaults } from './faults/readyFaults.ts';
 import { leaderConnections } from './frontends.ts';
 import { awaitHealth } from './health.ts';
-import { newHomes, removeLeftovers } from './homes.ts';
+import { newHomes } from './homes.ts';
 import { newLeftovers } from './leftovers.ts';
 import type { ManifestPlace } from './manifest.ts';
-import { leftoversText, placeText } from './message.ts';
+import { placeText } from './message.ts';
 import { newOpenSessions, type OpenSessions } from './openSessions.ts';
+import { type Presence, showPresence } from './presence.ts';
 import { profileOfRelease } from './profileInForce.ts';
-import { forgetRuns, killedRuns, noteRun } from './runs.ts';
 import { openLiveSession } from './session.ts';
 import { expectNoSnapshots } from './sharedData/ownCatalog.ts';
 import { canSeeRecycleBin } from './sharedData/recycleBin.ts';
 import { openLiveSharedSession } from './sharedData/session.ts';
 import type { Site } from './site.ts';
 import { readClock } from './targetClock.ts';
-import { restoreTuned, type Tuned, tune } from './tune.ts';
+import { tune } from './tune.ts';
+import { Journal } from './undo/journal.ts';
+import { clearUpKilledRuns } from './undo/killedRuns.ts';
 
 /** How a running StarRocks is treated. */
 export interface LiveOptions {
@@ -37,13 +38,16 @@ export interface LiveOptions {
   /** Commands that will never be given, so that such faults are not tried either. */
   readonly without?: readonly CommandKind[];
   /**
-   * Whether scenarios may change the configuration, which is put back after each; only where nobody else has tables. With a memory, the
-   * faults that StarRocks offers by SQL are used there too.
+   * Whether scenarios may change the configuration, which is put back after each; only where nobody else has tables. With a memory or tuning,
+   * the faults that StarRocks offers by SQL are used there too.
    */
   readonly mayConfigure?: boolean;
-  /** Whether the target waits less long while the run lasts, so that a repair takes seconds; needs a memory. */
+  /** Whether the target waits less long while the run lasts, so that a repair takes seconds. What it changes is noted in the cluster. */
   readonly isTuned?: boolean;
-  /** A folder of the user where it is remembered what must be put back, also after a kill. */
+  /**
+   * The user's state folder, where version 0.1.0 kept what must be put back. With it, as with tuning, every change is noted in the
+   * cluster, so that any later run puts it back after a kill.
+   */
   readonly memoryFolder?: string;
   /** Where a cluster with shared data keeps it, as the kit reaches it; such a cluster is judged by it. */
   readonly bucket?: TargetBucket;
@@ -82,68 +86,58 @@ async function adapterFor(pool: Pool, target: Target, options: LiveOptions): Pro
 }
 
 async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOptions): Promise<AsyncAdapter> {
-  const { tell = () => {} } = options;
-  // Faults of a run that was killed would make a healthy cluster look broken.
-  if (options.faults !== undefined) await healed(wire, options.faults);
+  const { faults, isTuned = false, tell = () => {} } = options;
   const memory = memoryOf(target, options);
-  if (memory !== undefined) for (const line of await restoreTuned(wire, memory)) tell(line);
-  await restoreBackends(wire, memory);
   const clock = await readClock(wire);
-  const killed = killedRuns(memory);
-  const leftovers = leftoversText(await removeLeftovers(wire, clock() / 1000, killed));
-  forgetRuns(memory, killed);
-  if (leftovers !== '') tell(leftovers);
+  // What a killed run has left would make a healthy cluster look broken.
+  const changer = await clearUpKilledRuns({ pool, clock, memory, tell }, () => healed(wire, faults));
+  if (isTuned && changer !== undefined)
+    throw new TargetError('unable', `${changer} has changed the configuration and is alive; wait for its end`);
   const isAlone = await isAloneOn(wire);
   // Before anything is tuned: with a shorter interval somebody's snapshot would be replaced at once.
   if (await isSharedOn(wire)) await expectSnapshotsFree(wire, isAlone, options);
-  const tuned =
-    options.isTuned === true && memory !== undefined
-      ? await tune(wire, profileOfRelease(''), memory, isAlone)
-      : undefined;
+  const homes = newHomes(clock() / 1000);
+  const journal = isTuned || memory !== undefined ? new Journal(homes.run) : undefined;
+  const run = { pool, clock, homes, journal, tell };
+  let presence: Presence | undefined;
   try {
-    const site = { ...(await siteOn(wire, { pool, clock, memory }, options)), tuned };
+    if (journal !== undefined) {
+      await homes.sign(wire, clock() / 1000);
+      presence = await showPresence(leaderConnections(target), homes.run);
+    }
+    const tuned = isTuned && journal !== undefined ? await tune(wire, journal, isAlone) : undefined;
+    const site = { ...(await siteOn(wire, run, options)), tuned };
     for (const line of placeText(nameOfTarget(target), site.discovery, site.capabilities)) tell(line);
     const sessions = newOpenSessions();
-    return adapterOn(site, nameOfTarget(target), sessions, () => leave(site, sessions, tuned, tell));
+    return adapterOn(site, nameOfTarget(target), sessions, () => leave(site, presence, sessions));
   } catch (error) {
-    if (wire.isOpen()) await tuned?.restore(wire);
-    if (wire.isOpen()) await restoreBackends(wire, memory);
+    if (journal !== undefined) await leave({ ...run, faults: undefined }, presence);
     throw error;
   }
 }
 
-async function restoreBackends(wire: Wire, memory: ManifestPlace | undefined): Promise<void> {
-  if (memory !== undefined) await new BackendSettings(memory).restore(wire);
-}
-
 /** The frontend needs some heartbeats to notice that a backend is back. */
-async function healed(wire: Wire, faults: FaultInjector): Promise<void> {
+async function healed(wire: Wire, faults: FaultInjector | undefined): Promise<void> {
+  if (faults === undefined) return;
   await faults.heal();
   if (!(await isSharedOn(wire))) await awaitHealth(wire, profileOfRelease(''));
 }
 
-function memoryOf({ host, port }: Target, { memoryFolder, isTuned }: LiveOptions): ManifestPlace | undefined {
-  if (memoryFolder !== undefined) return { folder: memoryFolder, target: `${host}:${port}` };
-  if (isTuned !== true) return undefined;
-  throw new TargetError(
-    'unable',
-    'what is tuned must be remembered somewhere until it is put back; say in which folder',
-  );
+function memoryOf({ host, port }: Target, { memoryFolder }: LiveOptions): ManifestPlace | undefined {
+  return memoryFolder === undefined ? undefined : { folder: memoryFolder, target: `${host}:${port}` };
 }
 
 async function siteOn(
   wire: Wire,
-  { pool, clock, memory }: Pick<Site, 'pool' | 'clock' | 'memory'>,
+  { pool, clock, homes, journal }: Pick<Site, 'pool' | 'clock' | 'homes' | 'journal'>,
   { profile: given, faults: programs, without = [], mayConfigure, isTuned, bucket, tell = () => {} }: LiveOptions,
 ): Promise<Site & { readonly discovery: Discovery }> {
   const discovery = await discover(wire, given);
   const isAlone = discovery.strangers.length === 0;
   const isShared = discovery.topology.sharedData !== undefined;
   const { hasObservers, profile } = discovery;
-  const homes = newHomes(clock() / 1000);
-  noteRun(memory, homes.prefix);
   const mayChange = mayConfigure === true || isTuned === true;
-  const settings = isAlone && mayChange && memory !== undefined ? new BackendSettings(memory) : undefined;
+  const settings = isAlone && mayChange ? journal : undefined;
   const faults = isShared
     ? programs
     : await readyFaults({ programs, settings, without }, { pool, homes, profile, tell });
@@ -152,7 +146,7 @@ async function siteOn(
   const capabilities = capabilitiesFor(permissions);
   const known = bucket === undefined ? {} : { bucket };
   const common = { leftovers: newLeftovers(profile.slotsPerPath, tell), shareViews: sharedViews(), tell };
-  return { pool, clock, homes, faults, profile, capabilities, memory, isAlone, discovery, ...common, ...known };
+  return { pool, clock, homes, faults, profile, capabilities, journal, isAlone, discovery, ...common, ...known };
 }
 
 /** What is told of snapshots can only be judged where they are the kit's alone, and by the bucket. */
@@ -211,28 +205,23 @@ function adapterOn(
 
 /** Removes what the run has made; what is left is told, because the verdict stands whatever becomes of it. */
 async function leave(
-  { pool, homes, faults, memory }: Site,
-  sessions: OpenSessions,
-  tuned: Tuned | undefined,
-  tell: (line: string) => void,
+  { pool, homes, faults, journal, tell }: Pick<Site, 'pool' | 'homes' | 'faults' | 'journal' | 'tell'>,
+  presence: Presence | undefined,
+  sessions?: OpenSessions,
 ): Promise<void> {
   const tellWhy = (error: unknown): void => {
     if (!(error instanceof TargetError)) throw error;
     tell(`databases named ${homes.prefix}... or changed settings may be left on the target: ${error.message}`);
   };
   try {
+    await journal?.allowWrites(pool);
     // A backend that does not come back must not keep the configuration from being put back.
     await faults?.heal().catch(tellWhy);
-    await sessions.end().catch(tellWhy);
-    const wire = await pool.take();
-    for (const line of (await tuned?.restore(wire)) ?? []) tell(line);
-    await homes.clear(wire);
-    forgetRuns(memory, [homes.prefix]);
-    await restoreBackends(wire, memory);
-    pool.give(wire);
-  } catch (error) {
-    tellWhy(error);
+    await sessions?.end().catch(tellWhy);
+    for (const line of (await journal?.restore(pool)) ?? []) tell(line);
+    await withWire(pool, homes.clear).catch(tellWhy);
   } finally {
+    presence?.end();
     pool.close();
   }
 }

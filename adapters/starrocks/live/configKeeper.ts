@@ -1,10 +1,9 @@
 import type { Command } from '../../../model/scenario.ts';
-import { mustDo } from '../connection/ask.ts';
 import type { Wire } from '../connection/wire.ts';
 import { cell, rows } from '../sharedData/catalog.ts';
-import { doubleQuoted, quotedText } from '../statements/quoting.ts';
-import type { ManifestPlace } from './manifest.ts';
-import { noteSetting } from './tune.ts';
+import { quotedText } from '../statements/quoting.ts';
+import type { Site } from './site.ts';
+import { put } from './undo/items.ts';
 
 type SetConfig = Extract<Command, { do: 'setConfig' }>;
 
@@ -13,56 +12,55 @@ export class ConfigKeeper {
   readonly #before = new Map<string, string>();
   /** What the scenario has made of them. */
   readonly #now = new Map<string, string>();
-  readonly #memory: ManifestPlace | undefined;
+  readonly #site: Pick<Site, 'journal' | 'tell'>;
 
-  /** @param memory where it is remembered as well, so that the next run can put back what a killed one has left */
-  constructor(memory: ManifestPlace | undefined) {
-    this.#memory = memory;
+  /** @param site with a journal, the next run can put back what a killed one has left */
+  constructor(site: Pick<Site, 'journal' | 'tell'>) {
+    this.#site = site;
   }
 
   /** Remembers an item as it is before it is set; an unknown one cannot be set either. */
   async remember(wire: Wire, { name: item, value }: SetConfig): Promise<void> {
-    for (const row of await rows(wire, showStatement(item))) {
-      const [name, present] = [cell(row, 'Key'), cell(row, 'Value')];
+    for (const [name, present] of await shown(wire, item)) {
       if (!this.#before.has(name)) this.#before.set(name, present);
-      this.#note(name, present, value);
+      await this.#note(wire, name, value);
     }
   }
 
   /** Remembers what has become of an item, which may be another value than the one that was asked for. */
   async confirm(wire: Wire, { name: item }: SetConfig): Promise<void> {
-    for (const row of await rows(wire, showStatement(item))) {
-      this.#note(cell(row, 'Key'), cell(row, 'Value'), cell(row, 'Value'));
-      this.#now.set(cell(row, 'Key'), cell(row, 'Value'));
+    for (const [name, present] of await shown(wire, item)) {
+      this.#now.set(name, present);
+      if (await this.#note(wire, name, present)) continue;
+      this.#site.tell(`a scenario has changed ${name}, which no later run would put back if this one were killed now`);
     }
   }
 
   /** Sets everything once more: a frontend that was started anew has forgotten it. */
   async again(wire: Wire): Promise<void> {
-    for (const [item, value] of this.#now) await put(wire, item, value);
+    for (const [name, value] of this.#now) await put(wire, { name }, value);
   }
 
-  /** Puts everything back. */
+  /** Puts everything back, each item whatever becomes of the others. */
   async restore(wire: Wire): Promise<void> {
-    for (const [item, value] of this.#before) {
-      // A scenario may have set what was there before the run, so that nothing is remembered of the item.
-      for (const row of await rows(wire, showStatement(item))) this.#note(item, cell(row, 'Value'), value);
-      await put(wire, item, value);
-      this.#note(item, value, value);
-      this.#before.delete(item);
+    const failures: unknown[] = [];
+    for (const [name, value] of this.#before) {
+      await put(wire, { name }, value).then(
+        () => this.#before.delete(name),
+        (error: unknown) => failures.push(error),
+      );
     }
     this.#now.clear();
+    if (failures.length > 0) throw failures[0];
   }
 
-  #note(name: string, present: string, next: string): void {
-    if (this.#memory !== undefined) noteSetting(this.#memory, name, present, next);
+  async #note(wire: Wire, name: string, next: string): Promise<boolean> {
+    return (await this.#site.journal?.note(wire, { name }, this.#before.get(name) ?? next, next)) ?? true;
   }
 }
 
-function put(wire: Wire, item: string, value: string): Promise<void> {
-  return mustDo(wire, `ADMIN SET FRONTEND CONFIG (${doubleQuoted(item)} = ${doubleQuoted(value)})`);
-}
-
-function showStatement(item: string): string {
-  return `ADMIN SHOW FRONTEND CONFIG LIKE ${quotedText(item)}`;
+/** Names and values; an item may be asked for by its older name. */
+async function shown(wire: Wire, item: string): Promise<readonly (readonly [string, string])[]> {
+  const found = await rows(wire, `ADMIN SHOW FRONTEND CONFIG LIKE ${quotedText(item)}`);
+  return found.map((row) => [cell(row, 'Key'), cell(row, 'Value')]);
 }

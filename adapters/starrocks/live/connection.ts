@@ -18,7 +18,7 @@ export class LiveConnection {
   #beside: Wire[] = [];
 
   constructor(site: Site, wire: Wire) {
-    this.config = new ConfigKeeper(site.memory);
+    this.config = new ConfigKeeper(site);
     this.#site = site;
     this.#wire = wire;
   }

@@ -2,7 +2,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningServer } from '../../server/serve.ts';
 import { startServer } from '../../testing/servers.ts';
 import { openWire, type Wire } from '../connection/wire.ts';
-import { newHomes, removeLeftovers, runOf } from './homes.ts';
+import { databasesOf, newHomes, removeLeftovers, runOf } from './homes.ts';
+import { livingRuns } from './presence.ts';
 
 const nowSeconds = 1_800_000_000;
 const deadSeconds = 600;
@@ -33,13 +34,18 @@ async function beginRun(
   return { homes, home };
 }
 
+async function removeDead(killed: readonly string[] = []) {
+  const names = await databasesOf(wire);
+  return removeLeftovers(wire, names, await livingRuns(wire, names, nowSeconds, killed));
+}
+
 test('a run removes what killed runs have left, and nothing of the living or of others', async () => {
   for (const name of ['tabletproof_notes', 'tabletproof_1', 'shop']) await wire.ask(`CREATE DATABASE ${name}`);
   const killed = await beginRun(nowSeconds - 2 * deadSeconds);
   const living = await beginRun(nowSeconds - 2 * deadSeconds);
   await living.homes.sign(wire, nowSeconds - deadSeconds / 2);
   const before = await databases();
-  const { removed, kept } = await removeLeftovers(wire, nowSeconds);
+  const { removed, kept } = await removeDead();
   expect(kept).toEqual([]);
   expect(removed).toHaveLength(2);
   expect(removed).toContain(killed.home);
@@ -52,7 +58,7 @@ test('a run removes what killed runs have left, and nothing of the living or of 
 
 test('what a run has left that is known to be killed goes at once', async () => {
   const [killed, living] = [await beginRun(nowSeconds), await beginRun(nowSeconds)];
-  await removeLeftovers(wire, nowSeconds, [killed.homes.prefix]);
+  await removeDead([killed.homes.prefix]);
   expect(await databases()).not.toContain(killed.home);
   expect(await databases()).toContain(living.home);
 });

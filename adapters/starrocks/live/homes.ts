@@ -15,6 +15,8 @@ const DEAD_SECONDS = 600;
 
 /** The databases of one run: one for each scenario, and one whose name says when the run was last alive. */
 export interface Homes {
+  /** The id of the run. */
+  readonly run: string;
   /** Begins the name of everything that is the run's. */
   readonly prefix: string;
   /** The name of a database in which faults are tried. It takes no number from the scenarios. */
@@ -33,11 +35,13 @@ export interface Homes {
  */
 export function newHomes(nowSeconds: number): Homes {
   const start = Math.floor(nowSeconds).toString(36).padStart(START_LENGTH, '0');
-  const prefix = `${PREFIX}${start}${randomBytes(3).toString('hex')}_`;
+  const run = `${start}${randomBytes(3).toString('hex')}`;
+  const prefix = prefixOf(run);
   let made = 0;
   let probed = 0;
   let signed: { readonly name: string; readonly seconds: number } | undefined;
   return {
+    run,
     prefix,
     probe: () => {
       probed += 1;
@@ -51,45 +55,57 @@ export function newHomes(nowSeconds: number): Homes {
       const before = signed;
       if (before !== undefined && seconds - before.seconds < SIGN_SECONDS) return;
       signed = { name: `${prefix}alive_${Math.floor(seconds)}`, seconds };
-      await mustDo(wire, `CREATE DATABASE IF NOT EXISTS ${quoted(signed.name)}`);
-      if (before !== undefined && before.name !== signed.name) await drop(wire, before.name);
+      await createDatabase(wire, signed.name);
+      if (before !== undefined && before.name !== signed.name) await dropDatabase(wire, before.name);
     },
     clear: async (wire) => {
       const own = (await databasesOf(wire)).filter((name) => name.startsWith(prefix));
       // What says that the run is alive goes last.
       for (const name of own.sort((left, right) => Number(isSign(left)) - Number(isSign(right))))
-        await drop(wire, name);
+        await dropDatabase(wire, name);
     },
   };
 }
 
 /**
- * Removes what runs have left that were killed: they have given no sign for ten minutes.
- * @param killed the prefixes of runs that are known to be over, however recent their last sign is
+ * The runs that have databases, and whether each has given a sign in the last ten minutes.
+ * @param names all databases
+ */
+export function signedRuns(names: readonly string[], nowSeconds: number): ReadonlyMap<string, boolean> {
+  const runs = new Map<string, boolean>();
+  for (const name of names) {
+    const [, run = '', number = ''] = ownName.exec(name) ?? [];
+    const seconds = isSign(name) ? Number(number) : Number.parseInt(run.slice(0, START_LENGTH), 36);
+    if (run !== '') runs.set(run, runs.get(run) === true || nowSeconds - seconds < DEAD_SECONDS);
+  }
+  return runs;
+}
+
+/**
+ * Removes what runs have left that were killed.
+ * @param names all databases
+ * @param living the ids of the runs that are left alone
  * @returns the databases that were removed, and those that could not be
  */
 export async function removeLeftovers(
   wire: Wire,
-  nowSeconds: number,
-  killed: readonly string[] = [],
+  names: readonly string[],
+  living: ReadonlySet<string>,
 ): Promise<{ readonly removed: readonly string[]; readonly kept: readonly string[] }> {
-  const names = await databasesOf(wire);
-  const lastSigns = new Map<string, number>();
-  for (const name of names) {
-    const [, run = '', number = ''] = ownName.exec(name) ?? [];
-    const seconds = isSign(name) ? Number(number) : Number.parseInt(run.slice(0, START_LENGTH), 36);
-    if (run !== '') lastSigns.set(run, Math.max(lastSigns.get(run) ?? 0, seconds));
-  }
   const removed: string[] = [];
   const kept: string[] = [];
   for (const name of names) {
-    const lastSign = lastSigns.get(ownName.exec(name)?.[1] ?? '');
-    if (lastSign === undefined) continue;
-    if (nowSeconds - lastSign < DEAD_SECONDS && !killed.includes(`${PREFIX}${runOf(name)}_`)) continue;
+    const run = runOf(name);
+    if (run === undefined || living.has(run)) continue;
     const answer = await wire.ask(dropStatement(name));
     (answer.kind === 'error' ? kept : removed).push(name);
   }
   return { removed, kept };
+}
+
+/** Begins the names of the databases of the run with this id. */
+export function prefixOf(run: string): string {
+  return `${PREFIX}${run}_`;
 }
 
 /** The run of the kit that a database belongs to; undefined for those of others. */
@@ -101,11 +117,18 @@ function isSign(name: string): boolean {
   return name.includes('_alive_');
 }
 
-function databasesOf(wire: Wire): Promise<string[]> {
+/** The names of all databases. */
+export function databasesOf(wire: Wire): Promise<string[]> {
   return askTexts(wire, 'SHOW DATABASES');
 }
 
-function drop(wire: Wire, name: string): Promise<void> {
+/** Makes a database, unless it is there. */
+export function createDatabase(wire: Wire, name: string): Promise<void> {
+  return mustDo(wire, `CREATE DATABASE IF NOT EXISTS ${quoted(name)}`);
+}
+
+/** Drops a database for good, if it is there. */
+export function dropDatabase(wire: Wire, name: string): Promise<void> {
   return mustDo(wire, dropStatement(name));
 }
 

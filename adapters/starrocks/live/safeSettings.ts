@@ -7,6 +7,15 @@ export type Limits = Readonly<Record<string, number>>;
 const CHECKER = 'tablet_sched_checker_interval_seconds';
 const FULL_CLONE_DELAY = 'tablet_sched_consecutive_full_clone_delay_sec';
 
+/** An item of backends: a tablet takes no load while it has more versions than this, and every tablet has one. */
+export const MAX_VERSIONS = 'tablet_max_versions';
+/** An item of backends: how often they report their tablets, in seconds, to a frontend that does not ask for that itself. */
+export const REPORTS = 'report_tablet_interval_seconds';
+/** How often the frontend asks for those reports. One that has this item tells its backends to send none by themselves. */
+export const COLLECTS = 'tablet_collect_interval_seconds';
+/** The frontend learns of a lost replica by reports, and a tuned run has no minutes to wait for them. */
+export const REPORT_SECONDS = 2;
+
 /** These only make a repair that is due begin sooner, as ADMIN REPAIR TABLE does. Heartbeats stay: a busy machine would look dead. */
 const besideOthers: Limits = {
   [CHECKER]: 2,
@@ -14,10 +23,13 @@ const besideOthers: Limits = {
   tablet_sched_repair_delay_factor_second: 1,
 };
 
-/** These would replace other people's snapshots, copy their tablets whenever a backend restarts, or cut their clones short. */
+/** These would replace other people's snapshots, copy their tablets whenever a backend restarts, or cut their clones and reports short. */
 const whenAlone: Limits = {
   ...besideOthers,
   automated_cluster_snapshot_interval_seconds: 30,
+  [COLLECTS]: REPORT_SECONDS,
+  // Backends are asked one after the other, and one that hangs holds up the rest for twice this time.
+  tablet_collect_timeout_seconds: 3,
   tablet_sched_be_down_tolerate_time_s: 12,
   tablet_sched_min_clone_task_timeout_sec: 20,
 };
@@ -36,15 +48,26 @@ export function guardsData(item: string): boolean {
   return guardsOfData.has(item.toLowerCase());
 }
 
+/** Whether tuning ever lowers this item of the frontend. */
+export function isShortened(item: string): boolean {
+  return item === FULL_CLONE_DELAY || Object.hasOwn(whenAlone, item);
+}
+
 /**
- * What may be shortened on this target.
- * @param config as it is before anything is tuned
+ * What may be shortened without a look at the target.
  * @param isAlone whether nobody else has tables there
  */
-export async function limitsOn(wire: Wire, config: ReadonlyMap<string, string>, isAlone: boolean): Promise<Limits> {
-  if (!isAlone) return besideOthers;
+export function limitsFor(isAlone: boolean): Limits {
+  return isAlone ? whenAlone : besideOthers;
+}
+
+/**
+ * How short the delay between full clones may be where nobody else has tables.
+ * @param config as it is in force
+ */
+export async function fullCloneLimits(wire: Wire, config: ReadonlyMap<string, string>): Promise<Limits> {
   const delay = config.get('run_mode') === 'shared_data' ? undefined : await safeFullCloneDelay(wire, config);
-  return delay === undefined ? whenAlone : { ...whenAlone, [FULL_CLONE_DELAY]: delay };
+  return delay === undefined ? {} : { [FULL_CLONE_DELAY]: delay };
 }
 
 /**
@@ -56,6 +79,6 @@ async function safeFullCloneDelay(wire: Wire, config: ReadonlyMap<string, string
   const delayFor = (gapMs: number): number => Math.ceil(2 * (checkerSeconds + gapMs / 1000));
   // Measuring takes seconds, which are saved where the delay is as short as it could get.
   if (!(Number(config.get(FULL_CLONE_DELAY)) > delayFor(1000))) return undefined;
-  const gapMs = await reportGapMs(wire);
+  const gapMs = await reportGapMs(wire, 1000 * Number(config.get(COLLECTS) ?? Number.POSITIVE_INFINITY));
   return gapMs === undefined ? undefined : delayFor(gapMs);
 }

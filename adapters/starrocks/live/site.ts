@@ -6,9 +6,9 @@ import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import type { FaultInjector } from './faultInjector.ts';
 import type { Homes } from './homes.ts';
 import type { Leftovers } from './leftovers.ts';
-import type { ManifestPlace } from './manifest.ts';
 import type { TargetClock } from './targetClock.ts';
 import type { Tuned } from './tune.ts';
+import type { Journal } from './undo/journal.ts';
 
 /** What the scenarios of a run on one system have in common. */
 export interface Site {
@@ -21,8 +21,8 @@ export interface Site {
   readonly profile: Profile;
   /** What scenarios may do there; a command that is not among it is not sent. */
   readonly capabilities: ReadonlySet<Capability>;
-  /** Where it is remembered what must be put back after a kill; nothing is when undefined. */
-  readonly memory: ManifestPlace | undefined;
+  /** Notes in the cluster what must be put back after a kill; nothing is when undefined. */
+  readonly journal: Journal | undefined;
   /** Where a cluster with shared data keeps it. */
   readonly bucket?: TargetBucket;
   /** Nobody else has tables there. */

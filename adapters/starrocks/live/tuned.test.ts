@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -38,21 +38,7 @@ test('a tuned target has its configuration back, whatever scenarios have set', a
   expect((await config()).get(slots)).toBe(before.get(slots));
   await adapter.close();
   expect(await config()).toEqual(before);
-  expect(readdirSync(folder)).toEqual([]);
-});
-
-test('what a scenario has set before a kill is put back by the next run', async () => {
-  const before = await config();
-  const killed = await adapterThere();
-  const session = await killed.open(killed.topology ?? expect.fail('no topology'));
-  await session.apply({ do: 'setConfig', name: slots, value: '3' }, []);
-  // Nothing is closed, as after a kill; the next run of this very process may put back what it has left itself.
-  const next = await adapterThere();
-  expect((await config()).get(slots)).toBe(before.get(slots));
-  await next.close();
-  expect(await config()).toEqual(before);
-  await session.close();
-  await killed.close();
+  expect((await client.column('SHOW DATABASES')).filter((name) => name?.startsWith('tabletproof_'))).toEqual([]);
 });
 
 test('no scenario sets an item that guards data', async () => {

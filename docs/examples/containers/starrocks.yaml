@@ -8,6 +8,7 @@ frontend:
     - flags=; sed -i -E 's/-Xmx[0-9]+[mg]/-Xmx2g/' /opt/starrocks/fe/conf/fe.conf; if [ -f /opt/starrocks/fe/conf/next_restore.yaml ]; then mv /opt/starrocks/fe/conf/next_restore.yaml /opt/starrocks/fe/conf/cluster_snapshot.yaml; flags=--cluster_snapshot; fi; printf "\n%s" "$@" "" >>/opt/starrocks/fe/conf/fe.conf; exec /opt/starrocks/fe/bin/start_fe.sh $flags --logconsole
     - fe
     - tablet_sched_checker_interval_seconds = 1
+    - tablet_collect_interval_seconds = 2
   environment:
     TZ: UTC
   memoryGiB: 3

@@ -2,7 +2,7 @@ import type { CommandKind } from '../../../../model/scenario.ts';
 import { withWire } from '../../connection/pool.ts';
 import type { FaultInjector } from '../faultInjector.ts';
 import type { Site } from '../site.ts';
-import type { BackendSettings } from './backendSettings.ts';
+import type { Journal } from '../undo/journal.ts';
 import { faultyBackends } from './backends.ts';
 import { ConfirmedFaults } from './confirmedFaults.ts';
 import { type Probe, unaffectedBy, withProbe } from './probe.ts';
@@ -16,7 +16,7 @@ export interface Means {
   /** The user's. */
   readonly programs: FaultInjector | undefined;
   /** Present where faults may be made by SQL. */
-  readonly settings: BackendSettings | undefined;
+  readonly settings: Journal | undefined;
   /** Commands that the user wants left out. */
   readonly without: readonly CommandKind[];
 }
@@ -46,11 +46,7 @@ async function confirming(programs: FaultInjector, without: Means['without'], pl
 }
 
 /** Those of the faults that work by SQL here; the user is told why the others do not. */
-async function biting(
-  wanted: readonly SqlFault[],
-  settings: BackendSettings,
-  place: Place,
-): Promise<readonly SqlFault[]> {
+async function biting(wanted: readonly SqlFault[], settings: Journal, place: Place): Promise<readonly SqlFault[]> {
   const outOfReach = await withWire(place.pool, whyOutOfReach);
   const unusable =
     outOfReach === undefined ? await withProbe(place, (probe) => tryBySql(probe, wanted, settings)) : undefined;

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
@@ -66,7 +66,7 @@ test('writes fail, replicas are compacted and lost without any program, and noth
   const bad = async () => at((await session.observe()).tablets, 0)?.replicas.filter(({ IsBad }) => IsBad === 'true');
   await expect.poll(bad, { timeout: 10_000 }).toHaveLength(1);
   await opened.pop()?.close();
-  expect([await changed(), readdirSync(memoryFolder)]).toEqual([[], []]);
+  expect(await changed()).toEqual([]);
 });
 
 test('a program takes precedence, and writes go on failing after a restart', async () => {
@@ -84,13 +84,30 @@ test('a program takes precedence, and writes go on failing after a restart', asy
   expect(await load('l2')).toBe('loaded');
 });
 
-test('the next run ends what a killed one has left, even without --tune', async () => {
-  const { does } = await scenarioOn((await connected()).adapter);
-  await does({ do: 'failWrites', backend: 'b2', on: true });
-  expect(await changed()).toContainEqual(['tablet_max_versions', '0']);
-  // Nothing is closed, as after a kill.
-  expect((await connected({ isTuned: false })).kinds).toEqual([]);
-  expect(await changed()).toEqual([]);
+test('a crash waits until the frontend has given up a lost replica, which the restart would bring back', async () => {
+  const crashes = { ...controlPortFaults(server), commands: new Set(['crashBackend', 'restartBackend'] as const) };
+  const { session, does } = await scenarioOn((await connected({ faults: crashes })).adapter);
+  await session.prepare?.({ do: 'loseReplica', ...replica });
+  await does({ do: 'loseReplica', ...replica });
+  await session.prepare?.({ do: 'crashBackend', backend: 'b2' });
+  expect(at((await session.observe()).tablets, 0)?.replicas.filter(({ IsBad }) => IsBad === 'true')).toHaveLength(1);
+});
+
+test('where the frontend asks for reports, its interval is shortened and none of a backend', async () => {
+  const sent: string[] = [];
+  let seconds = '60';
+  const target = await faultyTarget(server, (sql) => {
+    sent.push(sql);
+    if (!sql.includes('tablet_collect_interval_seconds')) return 'pass';
+    seconds = /= "(\d+)"/.exec(sql)?.[1] ?? seconds;
+    return rows(['Key', 'Value'], [['tablet_collect_interval_seconds', seconds]]);
+  });
+  opened.push(target);
+  expect((await connected({}, target)).kinds).toContain('loseReplica');
+  expect(seconds).toBe('2');
+  await opened.pop()?.close();
+  expect(seconds).toBe('60');
+  expect(sent.filter((sql) => sql.includes('report_tablet_interval_seconds'))).toEqual([]);
 });
 
 test('none is made beside the tables of others, or when it is left out', async () => {
@@ -112,7 +129,12 @@ test.each<[RegExp, Interception, readonly string[], string]>([
     [],
     'no failWrites, loseReplica, compact by SQL: the backends do not show their configuration',
   ],
-  [/^UPDATE/, denied, ['compact'], 'no failWrites by SQL: the target refused what the kit needs (5203: Access denied)'],
+  [
+    /^UPDATE/,
+    denied,
+    ['loseReplica', 'compact'],
+    'no failWrites by SQL: the target refused what the kit needs (5203: Access denied)',
+  ],
   [
     /^ADMIN EXECUTE/,
     rows(['result'], [['OK']]),

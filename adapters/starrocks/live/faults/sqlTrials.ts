@@ -1,17 +1,19 @@
 import { TargetError } from '../../../adapter.ts';
 import type { Wire } from '../../connection/wire.ts';
 import { cell, rows } from '../../sharedData/catalog.ts';
-import { type BackendSettings, settingOf } from './backendSettings.ts';
+import { MAX_VERSIONS, REPORT_SECONDS } from '../safeSettings.ts';
+import { settingOf } from '../undo/items.ts';
+import type { Journal } from '../undo/journal.ts';
 import { faultyBackends } from './backends.ts';
 import { type Holder, type Probe, unaffectedBy } from './probe.ts';
 import { runScript } from './scripts.ts';
-import { MAX_VERSIONS, REPORT_SECONDS, REPORTS, type SqlFault, turnWrites } from './sqlFaults.ts';
+import { reportsOf, type SqlFault, turnWrites } from './sqlFaults.ts';
 
 /** Real backends tell an item of their configuration in milliseconds. */
 const ANSWER_MS = 2_000;
 
 /** Why a fault cannot be used; undefined when it bites. */
-type Trial = (probe: Probe, settings: BackendSettings) => Promise<string | undefined>;
+type Trial = (probe: Probe, settings: Journal) => Promise<string | undefined>;
 
 const trials: Readonly<Record<SqlFault, Trial>> = {
   failWrites: async (probe, settings) => {
@@ -28,8 +30,12 @@ const trials: Readonly<Record<SqlFault, Trial>> = {
   loseReplica: async ({ wire, holders: [holder] }, settings) => {
     if (holder === undefined || (await rowsetsOn(wire, holder)) === 0) return 'be_tablets does not list the tablet';
     // Without quicker reports the frontend would be blamed for a loss that nobody has told it of.
-    await settings.set(wire, { backendId: holder.id, name: REPORTS }, String(REPORT_SECONDS));
-    await settings.reset(wire, { backendId: holder.id, name: REPORTS });
+    const reports = await reportsOf(wire, holder.id);
+    if (Number.isNaN(reports.seconds)) return 'nothing says how often tablets are reported';
+    if (reports.seconds > REPORT_SECONDS) {
+      await settings.set(wire, reports.item, String(REPORT_SECONDS));
+      await settings.reset(wire, reports.item);
+    }
     const why = await runScript(wire, 'loseReplica', holder);
     return why ?? ((await rowsetsOn(wire, holder)) === 0 ? undefined : 'the backend still has the tablet');
   },
@@ -42,7 +48,7 @@ const trials: Readonly<Record<SqlFault, Trial>> = {
 export async function tryBySql(
   probe: Probe,
   kinds: readonly SqlFault[],
-  settings: BackendSettings,
+  settings: Journal,
 ): Promise<ReadonlyMap<SqlFault, string>> {
   const unusable = new Map<SqlFault, string>();
   for (const kind of (['failWrites', 'compact', 'loseReplica'] as const).filter((each) => kinds.includes(each))) {

@@ -225,6 +225,7 @@ class LiveSharedSession implements AsyncSession {
   async #goOnWith(wire: Wire): Promise<void> {
     const { site, connection } = this.#scene;
     connection.replace(wire);
+    await site.journal?.renew(wire);
     await site.tuned?.again(wire);
     await connection.config.again(wire);
   }
