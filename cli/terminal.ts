@@ -13,8 +13,9 @@ export function colorsOf({ stdout, env: { FORCE_COLOR, NO_COLOR, TERM } }: Io): 
   return colors.createColors(stdout.isTTY === true && !NO_COLOR && TERM !== 'dumb');
 }
 
-/** Text in 80 columns, all lines but the first set in by `indent`. The first line has as much room as the others. */
+/** Text in 80 columns, all lines but the first set in by `indent`. The first line has as much room as the others. A link by itself stays whole. */
 export function wrapped(text: string, indent = 2): string {
+  if (/^https:\S+$/.test(text)) return text;
   return wrapAnsi(text, COLUMNS - indent, { hard: true }).replaceAll('\n', `\n${' '.repeat(indent)}`);
 }
 

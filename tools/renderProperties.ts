@@ -3,7 +3,7 @@ import { clauses } from '../properties/clauses.ts';
 import type { Basis, Property } from '../properties/judging/index.ts';
 import { unchecked } from '../properties/unchecked.ts';
 import { basisText } from '../reports/basis.ts';
-import { CREDIT, quotationsOf } from '../reports/story/quotations.ts';
+import { citationsOf } from '../reports/story/citations.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
 import { codes, page } from './page.ts';
 
@@ -13,7 +13,7 @@ that the property can be judged. If it cannot, the property is **unknown**, neve
 lists the clauses.
 
 Each demand has a basis. The table gives it in our own words, with the section of the documentation. What is stated links to
-the very [sentences](#sentences).
+the heading under which it stands.
 
 | basis | means | a system that fails |
 | --- | --- | --- |
@@ -42,12 +42,14 @@ export function renderProperties(): string {
     markdownTable(['property', 'level', 'form', 'clauses', 'promise', 'basis', 'needs'], properties.map(row)),
     '## By clause',
     markdownTable(
-      ['clause', 'promise', 'properties'],
-      judged.map(({ id, promise }) => [id, markdown(promise), speakersFor(id)]),
+      ['clause', 'promise', 'made under', 'properties'],
+      citationsOf(judged.map(({ id }) => id)).map(({ clause, promise, heading, url }) => [
+        clause,
+        markdown(promise),
+        `[${heading}](${url})`,
+        speakersFor(clause),
+      ]),
     ),
-    '## Sentences',
-    `${CREDIT} \`…\` marks what is left out.`,
-    ...statedSentences().flatMap(sentenceBlocks),
     '## Not judged',
     'What systems could get wrong, too, but what no target can be judged by.',
     markdownTable(
@@ -64,20 +66,8 @@ function row({ id, level, form, clauses: own, title, needs, basis, basisOfKinds 
 }
 
 function basisCell(basis: Basis): string {
-  const links = (basis.sentences ?? []).map((name) => `[${name}](#${name.toLowerCase()})`);
+  const links = citationsOf(basis.sentences ?? [], basis.source).map(({ clause, url }) => `[${clause}](${url})`);
   return markdown(basisText(basis)) + (links.length === 0 ? '' : ` (${links.join(', ')})`);
-}
-
-function statedSentences(): readonly string[] {
-  const bases = properties.flatMap(({ basis, basisOfKinds = {} }) => [basis, ...Object.values(basisOfKinds)]);
-  return [...new Set(bases.flatMap((basis) => basis?.sentences ?? []))].sort();
-}
-
-function sentenceBlocks(name: string): readonly string[] {
-  return quotationsOf([name]).flatMap(({ english, original, url }) => [
-    `### ${name}`,
-    `> ${markdown(english)}\n>\n> ${markdown(original)} ([page](${url}))`,
-  ]);
 }
 
 function speakersFor(clause: string): string {

@@ -62,7 +62,10 @@ describe('the terminal', () => {
     const { out: text } = await certify();
     expect(text).toMatch(/^FAIL /);
     expect(text).not.toContain('exercised');
-    expect(text.split('\n').filter((line) => line.length > 80 && !line.includes(out))).toEqual([]);
+    expect(text).toMatch(/^ +https:\S+\/Replica\/#[a-z-]+$/m);
+    expect(
+      text.split('\n').filter((line) => line.length > 80 && !line.includes(out) && !line.includes('https://')),
+    ).toEqual([]);
     expect((await certify(['--quiet'])).out).toMatch(/^violates: .* on memory:lagging-replica-read\n$/);
   });
 

@@ -41,7 +41,7 @@ export const gapProperties: readonly Property[] = [
     title: 'where the load is clearly uneven something is moved',
     clauses: ['R23', 'R25', 'R27'],
     basis: declarable(
-      stated('Replica balancing', 'tablets are balanced across backends automatically', 'R23-automatic'),
+      stated('Replica balancing', 'tablets are balanced across backends automatically', 'R23'),
       'scheduler_interval_ms',
     ),
     level: 'should',

@@ -27,7 +27,6 @@ export const historyProperties: readonly Property[] = [
       stated(
         'Check tablet scheduling tasks',
         'a task has one of six states, and those that are over are in the history',
-        'R28-states',
         'R28',
       ),
       'task_history_length',

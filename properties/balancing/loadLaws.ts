@@ -147,7 +147,6 @@ export const loadLaws: readonly Property[] = [
       'BE load',
       'capacityCoefficient is 0.5 below 50 %, 1 above 75 %, and twice the use less 0.5 between',
       'R26',
-      'R26-line',
     ),
     level: 'must',
     questions: (profile) => shares.map((share) => [coefficientOf(share, profile)]),
@@ -165,7 +164,6 @@ export const loadLaws: readonly Property[] = [
       'BE load',
       'the two coefficients sum to one, and that of the capacity rises with the use of disks',
       'R26',
-      'R26-line',
     ),
     level: 'must',
     questions: (profile) =>

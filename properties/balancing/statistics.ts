@@ -56,12 +56,7 @@ export const loadStatistics: readonly Property[] = [
     id: 'LB-20',
     title: 'the coefficients that are shown sum to 1 and follow the documented curve',
     clauses: ['R26'],
-    basis: stated(
-      'BE load',
-      'the two coefficients sum to one, and that of the capacity follows a given line',
-      'R26',
-      'R26-line',
-    ),
+    basis: stated('BE load', 'the two coefficients sum to one, and that of the capacity follows a given line', 'R26'),
     level: 'must',
     form: 'eventually',
     start: watchCoefficients,

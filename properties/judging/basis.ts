@@ -8,7 +8,7 @@ export interface Basis {
   readonly source: string;
   /** What the sentences say, in our own words; the argument that leads from it to the demand, or what StarRocks does. */
   readonly text: string;
-  /** Of what is stated, the names of the very sentences: a clause such as `R03`, or a further one such as `R03-values`. */
+  /** Of what is stated, the clauses whose sentences state it, such as `R03`. */
   readonly sentences?: readonly string[];
   /** The numbers by which the demand is measured, under the names by which a program can declare its own. */
   readonly declarable?: readonly string[];
@@ -47,7 +47,7 @@ export type Section =
  * Sentences of the documentation demand it.
  *
  * @param gist what they say, in our own words.
- * @param sentences their names in `reports/story/`: `quotations.ts`, `sentences.ts` or `laterSentences.ts`.
+ * @param sentences the clauses to which they belong.
  */
 export function stated(source: Section, gist: string, ...sentences: readonly string[]): Basis {
   return { is: 'stated', source, text: gist, sentences };

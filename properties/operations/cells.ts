@@ -27,7 +27,7 @@ export const cellProperties: readonly Property[] = [
     basis: stated(
       'Check tablet scheduling tasks',
       'SrcBe and SrcPath are the source, DestBe and DestPath the destination',
-      'R28-ends',
+      'R28',
     ),
     form: 'eventually',
     start: watchEnds,

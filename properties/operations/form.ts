@@ -54,7 +54,7 @@ export const formProperties: readonly Property[] = [
       'each statement is shown with the columns of its answer',
       'R18',
       'R19',
-      'R20-names',
+      'R20',
     ),
     needs: [],
     isAboutAnswers: true,

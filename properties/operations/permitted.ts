@@ -56,7 +56,7 @@ export const basisOfRefusals: Readonly<Record<string, Basis>> = {
   'createTable refused': stated(
     'Overview',
     'a table is created with its replication_num, given as many backends',
-    'R01-create',
+    'R01',
   ),
   'alterWriteQuorum refused': stated('Write quorum', 'ALTER TABLE gives an existing table a write_quorum', 'R04'),
   'beginLoad refused': stated(

@@ -24,7 +24,6 @@ export const statisticProperties: readonly TabletProperty[] = [
       'Check replica status',
       "'/statistic' counts tables, tablets, replicas and unhealthy tablets by database and in total",
       'R15',
-      'R15-inconsistent',
     ),
     judge: (step, say) => {
       const [result] = resultsOf(step);

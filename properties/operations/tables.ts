@@ -30,7 +30,6 @@ export const tabletProperties: readonly Property[] = [
     basis: stated(
       'Check replica status',
       'the answer names database, table and partition, and DetailCmd shows all replicas',
-      'R20-names',
       'R20',
     ),
     needs: ['showTablet'],

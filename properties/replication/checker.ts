@@ -42,7 +42,7 @@ export const checkerProperties: readonly Property[] = [
         'Automatic replica repair',
         'the checker looks at all tablets in each interval, and queues a task for what needs repair',
         'R06',
-        'R09-queue',
+        'R09',
       ),
       'tablet_sched_checker_interval_seconds',
       'tablet_sched_be_down_tolerate_time_s',

@@ -30,7 +30,7 @@ export const cloneProperties: readonly Property[] = [
     basis: stated(
       'Automatic replica repair',
       'a lagging replica gets an incremental clone on the backend that stores it',
-      'R07-place',
+      'R07',
     ),
     form: 'step',
     of: 'tablet',
@@ -52,11 +52,7 @@ export const cloneProperties: readonly Property[] = [
     title: 'a replica whose missing versions were compacted away is repaired all the same',
     clauses: ['R07', 'R08', 'R14'],
     basis: whileRepairing(
-      stated(
-        'Automatic replica repair',
-        'a replica that lags too far for an incremental clone gets a full one',
-        'R08-when',
-      ),
+      stated('Automatic replica repair', 'a replica that lags too far for an incremental clone gets a full one', 'R08'),
     ),
     form: 'eventually',
     needs: ['advance', 'compact'],

@@ -189,7 +189,7 @@ export const healthProperties: readonly Property[] = [
       'liveness ignored': stated(
         'Automatic replica repair',
         'the replicas of a backend without heartbeats are lost',
-        'R08-when',
+        'R08',
       ),
     },
     questions: ({ backendDownToleranceMs }) =>

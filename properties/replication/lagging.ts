@@ -28,8 +28,8 @@ export const laggingProperties: readonly Property[] = [
     basis: stated(
       'Automatic replica repair',
       'A replica whose version is behind is repaired by an incremental clone on its own backend. A full clone is for one that is lost, or too far behind for that.',
-      'R07-place',
-      'R08-when',
+      'R07',
+      'R08',
     ),
     form: 'eventually',
     start: () => watchFirstRepairs(judgeKindOfClone),

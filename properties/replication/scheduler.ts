@@ -126,7 +126,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-14',
     title: 'a clone runs between two different backends, or between two disks when it only moves a replica',
     clauses: ['R10'],
-    basis: stated('Overview', 'a failed replica is cloned from another backend', 'R01-clone'),
+    basis: stated('Overview', 'a failed replica is cloned from another backend', 'R01'),
     form: 'always',
     of: 'tasks',
     judge: (step, say) => {

@@ -89,7 +89,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-13',
     title: 'a load with fewer writable replicas than the quorum fails and names the tablet or the backend',
     clauses: ['R03', 'R13'],
-    basis: stated('Write quorum', 'a load fails when fewer replicas than the quorum report success', 'R03-values'),
+    basis: stated('Write quorum', 'a load fails when fewer replicas than the quorum report success', 'R03'),
     basisOfKinds: {
       'tablet not named': convention('OlapTableSink', 'the error of a load names the tablet or the backend'),
     },
@@ -112,7 +112,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-20',
     title: 'one failing replica of three does not fail a load under MAJORITY',
     clauses: ['R03', 'R13'],
-    basis: stated('Write quorum', 'under MAJORITY a load succeeds when most replicas report success', 'R03-values'),
+    basis: stated('Write quorum', 'under MAJORITY a load succeeds when most replicas report success', 'R03'),
     form: 'outcome',
     on: ['load'],
     judge: judgeSingleFailure,

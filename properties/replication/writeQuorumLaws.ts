@@ -26,11 +26,7 @@ export const writeQuorumLaws: readonly TabletProperty[] = [
     id: 'WQ-1',
     title: 'the quorum of N replicas is more than half for MAJORITY, 1 for ONE, N for ALL',
     clauses: ['R03'],
-    basis: stated(
-      'Write quorum',
-      'MAJORITY asks for most replicas, ONE for any one of them, ALL for every one',
-      'R03-values',
-    ),
+    basis: stated('Write quorum', 'MAJORITY asks for most replicas, ONE for any one of them, ALL for every one', 'R03'),
     form: 'law',
     questions: () => quorumQuestions,
     judge: (calls, answers) => {

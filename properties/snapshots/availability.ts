@@ -81,7 +81,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-4',
     title: 'once a newer snapshot is finished the older one does not stay so',
     clauses: ['S06', 'S08'],
-    basis: stated('Cluster Snapshot', 'older snapshots are dropped right after the latest is made', 'S06'),
+    basis: stated('Cluster Snapshot', 'a new snapshot replaces the older ones at once', 'S06'),
     basisOfKinds: { 'superseded job not marked': jobsAreMarked },
     needs: ['advance'],
     form: 'eventually',
@@ -108,11 +108,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-6',
     title: 'the view lists the newest finished snapshot while ON, and none that is deleted, failed or unfinished',
     clauses: ['S06', 'S08'],
-    basis: stated(
-      'View cluster snapshot',
-      'the view shows the latest snapshot, and those that are yet to be dropped',
-      'S08',
-    ),
+    basis: stated('View cluster snapshot', 'the view lists every snapshot that has not been removed', 'S08'),
     basisOfKinds: {
       'listed without a job': convention('ClusterSnapshotMgr', 'the row of a job stays as long as its snapshot does'),
     },

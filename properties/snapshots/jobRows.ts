@@ -75,7 +75,7 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     id: 'SJ-4',
     title: 'a job has a finish time once it has finished, and keeps it on every FE',
     clauses: ['S09'],
-    basis: stated('View cluster snapshot job', 'finished_time is the time at which the job was finished', 'S09-times'),
+    basis: stated('View cluster snapshot job', 'finished_time says when the job ended', 'S09'),
     form: 'eventually',
     start: watchFinishTimes,
   },
@@ -96,7 +96,7 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
     id: 'SJ-6',
     title: 'a failed job says why, and no other one has an error message',
     clauses: ['S09'],
-    basis: stated('View cluster snapshot job', 'error_message has the error of the job, if there is one', 'S09-error'),
+    basis: stated('View cluster snapshot job', 'error_message says why a job has failed', 'S09'),
     basisOfKinds: {
       'reason without a failure': convention('ClusterSnapshotJob', 'only a job that ends as ERROR gets a message'),
     },

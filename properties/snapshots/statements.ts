@@ -22,11 +22,7 @@ export const statementProperties: readonly SharedDataProperty[] = [
     id: 'RF-6',
     title: 'with shared data, too, a statement that the documents allow is carried out, and a refusal says why',
     clauses: ['S02', 'S03', 'S07', 'S10'],
-    basis: stated(
-      'Automated cluster snapshot',
-      'snapshots are switched on and off by these statements',
-      'S02-statements',
-    ),
+    basis: stated('Automated cluster snapshot', 'snapshots are switched on and off by these statements', 'S02'),
     basisOfKinds: {
       'no reason': convention('ErrorReport', 'every error has a message'),
     },

@@ -35,7 +35,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     id: 'SN-8',
     title: 'after OFF no snapshot is left, neither in the views nor in the bucket',
     clauses: ['S07'],
-    basis: stated('Automated cluster snapshot', 'after OFF the system purges the old snapshots', 'S07'),
+    basis: stated('Automated cluster snapshot', 'OFF removes the old snapshots', 'S07'),
     basisOfKinds: { 'job not marked after OFF': jobsAreMarked, ...failedUploads },
     needs: ['advance'],
     form: 'eventually',

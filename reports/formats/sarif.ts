@@ -3,9 +3,9 @@ import { pathToFileURL } from 'node:url';
 import { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } from 'node-sarif-builder';
 import { jsonText } from '../../fixtures/write.ts';
 import type { FiledStory, Findings } from '../findings.ts';
+import { type Citation, citationsOf } from '../story/citations.ts';
 import { headingOf } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
-import { CREDIT, type Quotation, quotationsOf } from '../story/quotations.ts';
 import { plain } from '../text.ts';
 import { fromRoot, locationOf } from './location.ts';
 
@@ -27,26 +27,24 @@ export function sarifJson(findings: Findings, root: string, version: string): st
       ...(known.length === 0 ? {} : { toolExecutionNotifications: known.map(notificationOf) }),
     },
   ];
-  // A finding may rest on the sentence of a clause that is not its property's.
-  const quoted = stories.flatMap(({ quotations }) => quotations.map(({ clause }) => clause));
-  for (const quotation of quotationsOf(
-    [...new Set([...properties.flatMap(({ clauses }) => clauses), ...quoted])].sort(),
-  ))
-    run.addRule(ruleOf(quotation));
+  // A finding may rest on a clause that is not its property's.
+  const cited = stories.flatMap(({ citations }) => citations.map(({ clause }) => clause));
+  for (const citation of citationsOf([...new Set([...properties.flatMap(({ clauses }) => clauses), ...cited])].sort()))
+    run.addRule(ruleOf(citation));
   for (const story of stories.filter((each) => !known.includes(each))) run.addResult(resultOf(story, findings, root));
   const log = new SarifBuilder();
   log.addRun(run);
   return jsonText(log.buildSarifOutput());
 }
 
-function ruleOf({ clause, promise, english, original, url }: Quotation): SarifRuleBuilder {
+function ruleOf({ clause, promise, heading, url }: Citation): SarifRuleBuilder {
   const builder = new SarifRuleBuilder().initSimple({
     ruleId: clause,
     shortDescriptionText: promise,
-    fullDescriptionText: literal(english),
+    fullDescriptionText: literal(promise),
     helpUri: url,
   });
-  builder.rule.help = { text: literal(`${english}\n${original}\n${CREDIT}`) };
+  builder.rule.help = { text: literal(`The documentation of StarRocks promises this under "${heading}": ${url}`) };
   return builder;
 }
 
@@ -54,7 +52,7 @@ function resultOf(story: FiledStory, findings: Findings, root: string): SarifRes
   const { property, kind, clauses } = story.counterexample;
   const builder = new SarifResultBuilder().initSimple({
     level: 'error',
-    ruleId: story.quotations[0]?.clause ?? quotationsOf(clauses)[0]?.clause ?? property,
+    ruleId: story.citations[0]?.clause ?? citationsOf(clauses)[0]?.clause ?? property,
     messageText: literal(`${plain(headingOf(story))}.\n${storyText(story)}`),
     fileUri: uriOf(locationOf(story, findings, root)),
     startLine: 1,

@@ -1,8 +1,8 @@
 import { basisSentence } from '../basis.ts';
 import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
+import type { Citation } from '../story/citations.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { partingCaveat, partingText } from '../story/parting.ts';
-import { CREDIT, type Quotation } from '../story/quotations.ts';
 import type { Topic } from '../story/relevance.ts';
 import { harmText, originText, topicOf } from '../story/story.ts';
 import { type Content, folded, html, type Markup, table } from './markup.ts';
@@ -24,7 +24,7 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const topic = topicOf(story);
   const isAboutScores = topic.proving.some(([subject]) => subject === 'score');
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${quotations(story.quotations)}${logged(story)}${questionTables(story.questions)}
+    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
     ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}
@@ -32,17 +32,16 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
     <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)}</p>${commands.map(command)}</div>`;
 }
 
-function quotation({ clause, english, original, language, url }: Quotation): Markup {
-  return html`<blockquote><p><a href="${url}">${clause}</a> ${english}</p><p class="soft" lang="${language}">${original}</p></blockquote>`;
+function citation({ clause, promise, heading, url }: Citation): Markup {
+  return html`<p class="promise">${clause}: ${promise} (<a href="${url}">${heading}</a>)</p>`;
 }
 
 /** The two nearest are shown; some properties cite seven clauses. */
-function quotations(all: readonly Quotation[]): Content {
+function citations(all: readonly Citation[]): Content {
   const more = all.slice(2);
   return [
-    all.slice(0, 2).map(quotation),
-    more.length > 0 && folded(`Also ${more.map(({ clause }) => clause).join(', ')}`, more.map(quotation)),
-    all.length > 0 && html`<p class="soft">${CREDIT}</p>`,
+    all.slice(0, 2).map(citation),
+    more.length > 0 && folded(`Also ${more.map(({ clause }) => clause).join(', ')}`, more.map(citation)),
   ];
 }
 

@@ -34,7 +34,7 @@ export function reportPage(findings: Findings): string {
     <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Situations', situationLines(result))}
     ${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
-    <footer class="soft"><p>Made by tabletproof. Quotations are from the documentation of StarRocks; the translations are the kit's.</p></footer>
+    <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>
     <script>${{ markup: script }}</script></body></html>
     `.markup;
 }

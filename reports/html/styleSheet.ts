@@ -34,8 +34,7 @@ summary { padding: 3px 0; cursor: pointer; }
 .claim > b { display: block; color: var(--edge); font-size: 13px; }
 .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0 12px; }
 .finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }
-blockquote, pre { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }
-blockquote p { margin: 0; }
+.promise, pre { margin: 8px 0; padding-left: 12px; border-left: 4px solid var(--rule); font-size: 14px; }
 figure { margin: 12px 0; }
 .steps { margin: 4px 0; padding-left: 3.2em; }
 .step ul { margin: 2px 0 8px; padding-left: 18px; font-size: 13px; }
@@ -85,7 +84,7 @@ a:hover .head { stroke: var(--link); stroke-width: 2; }
 }
 @media print {
   body { padding: 0; font-size: 12px; print-color-adjust: exact; }
-  table, blockquote, .soft, small, code { font-size: 11px; }
+  table, .promise, .soft, small, code { font-size: 11px; }
   button { display: none; }
   .wide { min-width: 0; }
   .listing td, .listing th { white-space: normal; overflow-wrap: anywhere; }

@@ -5,9 +5,8 @@ import type { Findings } from '../findings.ts';
 import { listingBlocks, ROWS_TOLD } from '../listing.ts';
 import { narrate } from '../narrate.ts';
 import { timeText } from '../story/events.ts';
-import { exceptionBlocks } from '../story/markdown.ts';
+import { citationMarkdown, exceptionBlocks } from '../story/markdown.ts';
 import { mentions } from '../story/names.ts';
-import { CREDIT } from '../story/quotations.ts';
 import { differsFromStart, originText, type Story } from '../story/story.ts';
 import { codeBlock, counted, markdown, markdownTable, plain } from '../text.ts';
 import { columnsOf, type Exchange, type Session } from './sessions.ts';
@@ -30,7 +29,7 @@ const statements: Partial<Record<Subject | 'answer', RegExp>> = {
 
 /** `bug-report.md`: a finding on a real cluster, for people who do not have the kit. */
 function bugReport(story: Story, seen: Witness, session: Session): string {
-  const { counterexample, quotations } = story;
+  const { counterexample, citations } = story;
   const exchanges = session.exchanges.slice(0, seen.scenario.commands.length + 1);
   return [
     `# ${markdown(`${counterexample.kind}: ${story.seen}`)}`,
@@ -46,10 +45,7 @@ function bugReport(story: Story, seen: Witness, session: Session): string {
     ...idBlocks(story, seen),
     '## Expected behavior',
     `Promised: ${markdown(story.expected)}.`,
-    ...quotations.map(
-      ({ english, original, url }) => `> ${markdown(english)}\n>\n> ${markdown(original)} ([documentation](${url}))`,
-    ),
-    ...(quotations.length === 0 ? [] : [CREDIT]),
+    ...citations.map(citationMarkdown),
     '## Real behavior',
     `Seen: ${markdown(story.seen)}.`,
     ...provingAnswers(story, exchanges).flatMap((answer) => answerBlocks(answer, story)),

@@ -4,11 +4,11 @@ import type { FiledStory } from '../findings.ts';
 import { markdownStyle } from '../style.ts';
 import { codeBlock, counted, markdown, markdownTable } from '../text.ts';
 import { traceBlocks } from '../trace.ts';
+import type { Citation } from './citations.ts';
 import { type Cells, cellsText } from './comparison.ts';
 import { isCompared } from './course.ts';
 import { partingCaveat, partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
-import { CREDIT } from './quotations.ts';
 import { sidesOf } from './sides.ts';
 import { harmText, originText, type Story, topicOf } from './story.ts';
 
@@ -54,16 +54,18 @@ export function storyBlocks(story: Story): string[] {
   ];
 }
 
-/** Expected and seen, and what the documentation says. */
-export function claimBlocks({ expected, seen, quotations, counterexample: { basis } }: Story): string[] {
+/** Expected and seen, and what the documentation promises. */
+export function claimBlocks({ expected, seen, citations, counterexample: { basis } }: Story): string[] {
   return [
     markdownTable(['expected', 'seen'], [[markdown(expected), markdown(seen)]]),
     ...(basis === undefined ? [] : [markdown(basisSentence(basis))]),
-    ...quotations.map(
-      ({ clause, english, original, url }) => `> [${clause}](${url}): ${markdown(english)}\n>\n> ${markdown(original)}`,
-    ),
-    ...(quotations.length === 0 ? [] : [CREDIT]),
+    ...citations.map(citationMarkdown),
   ];
+}
+
+/** A promise, with the link to where it is made. */
+export function citationMarkdown({ clause, promise, heading, url }: Citation): string {
+  return `${clause}: ${markdown(promise)} ([${heading}](${url}))`;
 }
 
 /** What the system has logged shortly before a finding. */

@@ -17,15 +17,14 @@ export type Labelled = readonly [label: string, text: string];
 
 /** A finding in a few lines that can be printed anywhere. */
 export function storyLines(story: Story): Labelled[] {
-  const { course, counterexample, quotations, questions } = story;
+  const { course, counterexample, citations, questions } = story;
   const { worst, repetition, basis, exceptions = [] } = counterexample;
+  const cited = citations.slice(0, basis?.sentences?.length ?? 1);
   const parts: Record<string, readonly string[]> = {
     expected: [story.expected],
     seen: [story.seen],
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],
-    docs: quotations
-      .slice(0, basis?.sentences?.length ?? 1)
-      .map(({ clause, english }) => `${clause}, translated from the documentation of StarRocks: "${english}"`),
+    docs: [...cited.map(({ clause, promise }) => `${clause}: ${promise}`), ...new Set(cited.map(({ url }) => url))],
     asked: questions.map(({ law, given }) => `${law}: ${cellsText(given)}`),
     steps: stepLines(story),
     rows: course === undefined ? [] : story.proof.slice(0, ROWS_SHOWN).map(proofText),

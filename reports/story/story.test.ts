@@ -7,12 +7,11 @@ import { clauses } from '../../properties/clauses.ts';
 import { basisOf } from '../../properties/judging/index.ts';
 import { planted, told } from '../testing/planted.ts';
 import { causeText } from './causes.ts';
+import { citationsFor, citationsOf } from './citations.ts';
 import { courseOf } from './course.ts';
 import { questionsOf } from './laws.ts';
 import { naming } from './names.ts';
-import { quotationsFor, quotationsOf } from './quotations.ts';
 import { topicFor } from './relevance.ts';
-import { furtherSentences } from './sentences.ts';
 
 function scenario(replicationNum: number, ...rest: readonly Command[]): Scenario {
   const commands: Command[] = [
@@ -40,25 +39,46 @@ const timeout = scenario(
 
 test('a write quorum that was altered in vain breaks the promise about the write quorum', () => {
   const effects = properties.find(({ id }) => id === 'DDL-1') ?? expect.unreachable();
-  const cited = quotationsFor(effects.clauses, basisOf(effects, 'alterWriteQuorum without effect'));
+  const cited = citationsFor(effects.clauses, basisOf(effects, 'alterWriteQuorum without effect'));
   expect(cited.map(({ clause }) => clause)).toEqual(['R04']);
 });
 
-test('every clause has a quotation', () => {
-  expect(quotationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.length);
+test('every clause has a citation', () => {
+  expect(citationsOf(clauses.map(({ id }) => id))).toHaveLength(clauses.length);
 });
 
-test('whatever is stated quotes its sentences, and every further sentence is used', () => {
+test('whatever is stated names its clauses', () => {
   const stated = properties
     .flatMap(({ id, basis, basisOfKinds = {} }) =>
       [basis, ...Object.values(basisOfKinds)].map((each) => ({ id, ...each })),
     )
     .filter(({ is }) => is === 'stated');
-  const unquoted = stated.filter(
-    ({ sentences = [] }) => sentences.length === 0 || quotationsOf(sentences).length < sentences.length,
+  const uncited = stated.filter(
+    ({ sentences = [] }) => sentences.length === 0 || citationsOf(sentences).length < sentences.length,
   );
-  expect(unquoted).toEqual([]);
-  expect(stated.flatMap(({ sentences }) => sentences)).toEqual(expect.arrayContaining(Object.keys(furtherSentences)));
+  expect(uncited).toEqual([]);
+});
+
+test('whatever the documentation demands links to it', () => {
+  const unlinked = properties.filter(({ clauses: own, basis, basisOfKinds = {} }) =>
+    [basis, ...Object.values(basisOfKinds)].some(
+      (each) => each?.is !== 'convention' && citationsFor(own, each).length === 0,
+    ),
+  );
+  expect(unlinked.map(({ id }) => id)).toEqual([]);
+});
+
+test('a citation links to the heading of its basis, also as a stored report names it', () => {
+  const basis = {
+    is: 'stated',
+    source: 'Replica balancing',
+    text: '',
+    sentences: ['R01-create', 'R01', 'S06'],
+  } as const;
+  expect(citationsFor([], basis).map(({ clause, url }) => [clause, url.replace(/.*\/(?=\w+\/#)/, '')])).toEqual([
+    ['R01', 'Replica/#replica-balancing'],
+    ['S06', 'cluster_snapshot/#overview'],
+  ]);
 });
 
 test('a leaked slot is one cause, told at the second of the timeout', async () => {
@@ -135,12 +155,12 @@ test.each([
   expect(naming(aliases)(text)).toBe(named);
 });
 
-test('a finding quotes the sentence that it rests on, and a convention none', () => {
+test('a finding cites the clause that it rests on, and a convention none', () => {
   const refusals = properties.find(({ id }) => id === 'RF-3') ?? expect.fail('no RF-3');
-  const quoted = (kind: string): readonly string[] =>
-    quotationsFor(refusals.clauses, basisOf(refusals, kind)).map(({ clause }) => clause);
-  expect(quoted('setConfig refused')).toEqual(['R30']);
-  expect(quoted('alterWriteQuorum refused')).toEqual(['R04']);
-  expect(quoted('beginLoad refused')).toEqual(['R13']);
-  expect(quoted('older name refused')).toEqual([]);
+  const cited = (kind: string): readonly string[] =>
+    citationsFor(refusals.clauses, basisOf(refusals, kind)).map(({ clause }) => clause);
+  expect(cited('setConfig refused')).toEqual(['R30']);
+  expect(cited('alterWriteQuorum refused')).toEqual(['R04']);
+  expect(cited('beginLoad refused')).toEqual(['R13']);
+  expect(cited('older name refused')).toEqual([]);
 });

@@ -4,12 +4,12 @@ import type { Command } from '../../model/scenario.ts';
 import type { Counterexample, Harm, Witness } from '../../properties/campaign/index.ts';
 import { narrate } from '../narrate.ts';
 import { counted } from '../text.ts';
+import { type Citation, citationsFor } from './citations.ts';
 import { type Course, courseOf } from './course.ts';
 import { timeText } from './events.ts';
 import { type Question, questionsOf } from './laws.ts';
 import { naming } from './names.ts';
 import { type Proof, proofOf } from './proof.ts';
-import { type Quotation, quotationsFor } from './quotations.ts';
 import { type Topic, topicFor } from './relevance.ts';
 
 /** A finding as every report tells it. All texts may hold what a target has said. */
@@ -19,7 +19,7 @@ export interface Story {
   readonly expected: string;
   /** What happened instead, with names in the place of ids. */
   readonly seen: string;
-  readonly quotations: readonly Quotation[];
+  readonly citations: readonly Citation[];
   /** The few rows or answers that show it. */
   readonly proof: readonly Proof[];
   /** Only of a law. */
@@ -38,9 +38,9 @@ export interface Story {
  */
 export function storyOf(counterexample: Counterexample, expected: string, profile: Profile | undefined): Story {
   const { evidence, message, clauses, worst, kind, basis } = counterexample;
-  const quoted = quotationsFor(clauses, basis);
-  const quotations = basis?.sentences === undefined ? nearestFirst(quoted, `${expected} ${kind}`) : quoted;
-  const told = { counterexample, expected, quotations };
+  const cited = citationsFor(clauses, basis);
+  const citations = basis?.sentences === undefined ? nearestFirst(cited, `${expected} ${kind}`) : cited;
+  const told = { counterexample, expected, citations };
   if (evidence.form === 'law') {
     const questions = profile === undefined ? [] : questionsOf(evidence.calls, profile);
     // Many messages end with the question as JSON, which is shown in a better form.
@@ -69,10 +69,10 @@ function withNarrated(message: string, command: Command | undefined): string {
 }
 
 /** A property may cite several clauses: the one that shares most words with the finding comes first. */
-function nearestFirst(quotations: readonly Quotation[], text: string): readonly Quotation[] {
+function nearestFirst(citations: readonly Citation[], text: string): readonly Citation[] {
   const stems = text.match(/\b\w{4}/g) ?? [];
-  const shared = ({ promise }: Quotation): number => stems.filter((stem) => promise.includes(stem)).length;
-  return quotations.toSorted((left, right) => shared(right) - shared(left));
+  const shared = ({ promise }: Citation): number => stems.filter((stem) => promise.includes(stem)).length;
+  return citations.toSorted((left, right) => shared(right) - shared(left));
 }
 
 /** What rows are chosen by for a story. */

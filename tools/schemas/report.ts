@@ -48,9 +48,7 @@ const basis = named(
       ),
       source: described('The section of the documentation, or where StarRocks has the convention.', text(1_000)),
       text: described('What is stated, in the words of the kit; the argument; or what StarRocks does.', text(2_000)),
-      sentences: optional(
-        described('The sentences that state it, by their names in docs/properties.md.', listOf(text(200), 100)),
-      ),
+      sentences: optional(described('The clauses whose sentences state it.', listOf(text(200), 100))),
       declarable: optional(
         described('The numbers by which it is measured, as a program can declare them.', listOf(text(200), 100)),
       ),

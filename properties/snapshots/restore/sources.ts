@@ -27,7 +27,7 @@ export const restoreSourceProperties: readonly SharedDataProperty[] = [
     id: 'RS-4',
     title: 'a single snapshot is restored from the meta folder as by its own path, with or without slashes at the end',
     clauses: ['S13'],
-    basis: stated('Appendix', 'the path is that of a snapshot, or that of the folder meta', 'S13-paths'),
+    basis: stated('Appendix', 'the path is that of a snapshot, or that of the folder meta', 'S13'),
     judge: (step, say) => {
       const isAlone = foldersOf(step).length === 1;
       judgeMeta(step, say, (command) =>

@@ -79,7 +79,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-1',
     title: 'a good cluster_snapshot.yaml is accepted and read as it was written, however it is laid out',
     clauses: ['S13', 'S14', 'S15', 'S16'],
-    basis: stated('Appendix', 'the template gives the sections and keys of the file', 'S13-template', 'S16'),
+    basis: stated('Appendix', 'the template gives the sections and keys of the file', 'S13', 'S16'),
     level: 'must',
     questions: twins,
     judge: (said, calls) => {
@@ -177,7 +177,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-11',
     title: 'leaving out an optional section changes nothing about the others',
     clauses: ['S14', 'S15', 'S16'],
-    basis: stated('Appendix', 'the sections of nodes are optional', 'S14-optional'),
+    basis: stated('Appendix', 'the sections of nodes are optional', 'S14'),
     level: 'must',
     questions: partialFiles,
     judge: ([said], [call]) => mustSay(said, expectedOf(call)),
