@@ -1,4 +1,4 @@
-import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
+import type { CampaignResult, Note, PropertyResult } from '../properties/campaign/index.ts';
 import type { Basis } from '../properties/judging/index.ts';
 import { counted, plain } from './text.ts';
 
@@ -19,20 +19,33 @@ export function basisSentence(basis: Basis): string {
   return `This is ${[basisText(basis), ...declarableLines(basis)].join('; ')}.`;
 }
 
-/** One line for each way in which the target differs from StarRocks. */
-export function noteLines({ properties }: Pick<CampaignResult, 'properties'>): readonly string[] {
-  return properties.flatMap(({ id, notes = [] }) =>
-    notes.map(({ kind, message, basis }) => {
-      // The message of a law ends with its question, as JSON.
-      const seen = plain(message.replace(/: [[{].*$/s, ''), 160);
-      const parts = [
-        `${id} (${kind}) differs from StarRocks, where ${basis.text}`,
-        `seen: ${seen}`,
-        ...declarableLines(basis),
-      ];
-      return parts.join('; ');
-    }),
-  );
+/** A note, with the id of its property. */
+type OwnedNote = Note & { readonly id: string };
+
+function notesOf({ properties }: Pick<CampaignResult, 'properties'>): readonly OwnedNote[] {
+  const all = properties.flatMap(({ id, notes = [] }) => notes.map((note) => ({ ...note, id })));
+  return [...all.filter(({ isNew }) => isNew), ...all.filter(({ isNew }) => !isNew)];
+}
+
+/** One line for each way in which the target differs from StarRocks, the new ones first. */
+export function noteLines(result: Pick<CampaignResult, 'properties'>): readonly string[] {
+  return notesOf(result).map((note) => {
+    const { id, kind, basis, isNew } = note;
+    const differs = `${isNew ? 'new: ' : ''}${id} (${kind}) differs from StarRocks, where ${basis.text}`;
+    return [differs, `seen: ${seenOf(note)}`, ...declarableLines(basis)].join('; ');
+  });
+}
+
+/** One line about the notes that the run before did not have, which tells the first of them; none without any. */
+export function newNoteLines(result: Pick<CampaignResult, 'properties'>): readonly string[] {
+  const fresh = notesOf(result).filter(({ isNew }) => isNew);
+  const count = `${counted(fresh.length, 'new note')}${fresh.length > 1 ? ', the first' : ''}`;
+  return fresh.slice(0, 1).map((note) => `${count}: ${note.id} (${note.kind}): ${seenOf(note)}`);
+}
+
+/** The message of a law ends with its question, as JSON. */
+function seenOf({ message }: Note): string {
+  return plain(message.replace(/: [[{].*$/s, ''), 160);
 }
 
 /** How often a property declined to judge and why, to stand behind its promise; empty when it never did. */

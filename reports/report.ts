@@ -140,7 +140,7 @@ function reportedProperty(property: PropertyResult): PropertyResult {
     ...(skipped === undefined ? {} : { skipped }),
     ...(notes === undefined
       ? {}
-      : { notes: notes.map((note) => ({ ...note, message: clip(note.message, MESSAGE_LENGTH) })) }),
+      : { notes: notes.map(({ kind, message, basis }) => ({ kind, message: clip(message, MESSAGE_LENGTH), basis })) }),
     ...(unable === undefined ? {} : { unable }),
     ...(tolerated === undefined ? {} : { tolerated }),
   };

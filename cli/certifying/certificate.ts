@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
-import { noteLines } from '../../reports/basis.ts';
+import { newNoteLines, noteLines } from '../../reports/basis.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { extentPhrases, remarkLines } from '../../reports/extent.ts';
@@ -30,6 +30,9 @@ const CAUSES_TOLD = 5;
 
 /** And so many properties are named that were not judged for one reason. */
 const IDS_NAMED = 8;
+
+/** A new note is cut here, so that it stays one line. */
+const NOTE_LENGTH = 84;
 
 /** How much is printed. */
 export type Verbosity = { readonly verbose?: true; readonly quiet?: true };
@@ -111,6 +114,7 @@ function closingLines(findings: Findings, { page, earlier }: Printing): readonly
   ];
   return [
     ...(counts.length === 0 ? [] : [wrapped(counts.join('; '))]),
+    ...newNoteLines(result).map((line) => plain(line, NOTE_LENGTH)),
     wrapped(plain(effortLine(result))),
     plain(issueLine(findings)),
     ...(page === undefined ? [] : [`report: ${join(out, page)}`]),

@@ -6,6 +6,7 @@ import type { CampaignOptions, CampaignResult, Finding } from '../../properties/
 import { writeReport } from '../../reports/folder.ts';
 import { earlierCases } from '../../reports/history.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
+import { lastReport, withNewNotes } from '../../reports/newNotes.ts';
 import { counted, plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import type { Division } from '../fleet/division.ts';
@@ -94,11 +95,13 @@ export async function judge(
     const remembers = options.history !== false && options.writeDeviations === undefined;
     const judged = { target: target.redact(target.adapter.target), profile: campaign.profile.name, isKnown };
     const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
+    // The first finding replaces the report.
+    const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
     const result = await watchCampaign({ ...campaign, earlier }, watching);
     recorder?.end();
     const shown = showable(result);
     writeFound(shown, options, io, drafting);
-    return knowledge.judge(shown, !division.isPart);
+    return knowledge.judge(withNewNotes(shown, last), !division.isPart);
   } catch (error) {
     saving.flush();
     if (error instanceof OutputError) tellSoFar();

@@ -37,6 +37,13 @@ describe('history', () => {
     expect((await certify(['--target', 'memory:publish-advances-all'])).code).toBe(2);
   });
 
+  test('tells a note that the last run did not have, once', { tags: 'long' }, async () => {
+    const drawn = ['--runs', '20', '--length', '150'];
+    await certify([...drawn, '--runs', '1', '--length', '1']);
+    expect((await certify(drawn)).out).toMatch(/^1 new note: [A-Z]+-\d+ \(.+\): \w+/m);
+    expect((await certify(drawn)).out).not.toContain('new note');
+  });
+
   test('skips a broken file, and says so', async () => {
     writeFileSync(join(out, 'counterexamples', 'DU-1', 'fixture.json'), '{');
     expect(await certify()).toMatchObject({ code: 2, err: expect.stringMatching(/^not tried again: .*fixture\.json/) });

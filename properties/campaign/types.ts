@@ -161,6 +161,8 @@ export interface Note {
   readonly kind: string;
   readonly message: string;
   readonly basis: Basis;
+  /** The run before did not have it. */
+  readonly isNew?: true;
 }
 
 /** What broke, with the shortest scenario that shows it. */

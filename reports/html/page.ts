@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { noteLines } from '../basis.ts';
+import { newNoteLines, noteLines } from '../basis.ts';
 import { extentLines, remarkLines } from '../extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
 import { sessionLines } from '../session.ts';
@@ -30,7 +30,7 @@ export function reportPage(findings: Findings): string {
     <meta http-equiv="Content-Security-Policy" content="${policy}"><meta name="viewport" content="width=device-width, initial-scale=1">
     <title>${result.verdict}: ${plain(result.target)} · tabletproof</title><style>${{ markup: styleSheet }}</style></head>
     <body><header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
-    ${[...sessionLines(result), ...extentLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
+    ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Situations', situationLines(result))}
     ${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>

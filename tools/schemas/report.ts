@@ -56,7 +56,7 @@ const basis = named(
   ),
 );
 
-const note = closed<Note>({
+const note = closed<Omit<Note, 'isNew'>>({
   kind: described('The kind of divergence.', text(1_000)),
   message: described('What was seen first.', text(20_001)),
   basis,
