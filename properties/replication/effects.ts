@@ -15,6 +15,12 @@ export const effectProperties: readonly Property[] = [
     ),
     basisOfKinds: {
       ...basisOfRefusals,
+      'createTable without effect': stated(
+        'Overview',
+        'a table has the number of replicas and the write quorum that it was created with',
+        'R01',
+        'R04',
+      ),
       'alterWriteQuorum without effect': stated(
         'Write quorum',
         'ALTER TABLE gives an existing table a write_quorum',

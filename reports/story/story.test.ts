@@ -41,6 +41,8 @@ test('a write quorum that was altered in vain breaks the promise about the write
   const effects = properties.find(({ id }) => id === 'DDL-1') ?? expect.unreachable();
   const cited = citationsFor(effects.clauses, basisOf(effects, 'alterWriteQuorum without effect'));
   expect(cited.map(({ clause }) => clause)).toEqual(['R04']);
+  const created = citationsFor(effects.clauses, basisOf(effects, 'createTable without effect'));
+  expect(created.map(({ heading }) => heading)).toEqual(['Overview', 'Write quorum']);
 });
 
 test('every clause has a citation', () => {
