@@ -42,6 +42,8 @@ export const generatedPages: readonly GeneratedPage[] = [
   { path: 'fixtures/schemas/recording.schema.json', render: renderRecordingSchema },
   { path: 'fixtures/schemas/report.schema.json', render: renderReportSchema },
   { path: 'fixtures/schemas/scenario.schema.json', render: renderScenarioSchema },
+  { path: 'fixtures/schemas/stdio-answer.schema.json', render: renderStdioAnswerSchema },
+  // Users find it beside the other schemas, from where an adapter may not import.
   { path: 'adapters/stdio/stdio-answer.schema.json', render: renderStdioAnswerSchema },
   { path: 'tools/rooms.json', render: renderRooms },
 ];

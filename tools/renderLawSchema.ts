@@ -80,6 +80,27 @@ const parts: Fields = {
   }),
   Load: record({ usedShare: share, replicas: number }),
   LoadScore: record({ capacityCoefficient: number, replicaCoefficient: number, score: number }),
+  RestoreFile: record(
+    {},
+    {
+      clusterSnapshot: own('SnapshotSource'),
+      frontends: arrayOf(own('RestoreFrontend')),
+      computeNodes: told(
+        'Left out if those of the snapshot stay; empty if none does.',
+        arrayOf(own('RestoreComputeNode')),
+      ),
+      storageVolumes: arrayOf(own('RestoreVolume')),
+    },
+    'What an accepted file says. A section that it lacks is left out; lists have the order of the file.',
+  ),
+  SnapshotSource: record({ path: text, storageVolumeName: text }),
+  RestoreFrontend: record({ host: text, editLogPort: integer, type: oneOf(['follower', 'observer']) }),
+  RestoreComputeNode: record({ host: text, heartbeatServicePort: integer }),
+  RestoreVolume: record(
+    { name: text, type: told('Such as S3 or HDFS.', text), location: text, properties: arrayOf(own('VolumeProperty')) },
+    { comment: text },
+  ),
+  VolumeProperty: record({ key: text, value: text }),
 };
 
 /** For each law its arguments in their order, and its answer. */
@@ -105,10 +126,13 @@ const laws: Readonly<Record<LawName, readonly [Fields, Schema]>> = {
   loadScore: [{ backend: own('Load'), averages: own('Load'), highWater: share }, own('LoadScore')],
   classifyLoad: [{ score: number, average: number, threshold: number }, oneOf(['LOW', 'MID', 'HIGH'])],
   readRestoreFile: [
-    { text: told('A cluster_snapshot.yaml.', text), leaderHost: { anyOf: [text, { type: 'null' }] } },
+    {
+      text: told('A cluster_snapshot.yaml.', text),
+      leaderHost: told('The host of the leader, which reads the file.', { anyOf: [text, { type: 'null' }] }),
+    },
     record(
       { accepted: flag },
-      { file: told('What an accepted file says.', { type: 'object' }), reason: told('Why it is refused.', text) },
+      { file: own('RestoreFile'), reason: told('Why it is refused, in any words. A refusal needs one.', text) },
     ),
   ],
 };

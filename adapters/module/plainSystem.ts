@@ -2,6 +2,7 @@ import type { Flaw } from '../../model/flaw.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Topology } from '../../model/scenario.ts';
 import { type AsyncAdapter, type AsyncSession, type Capability, type LawCall, TargetError } from '../adapter.ts';
+import { capabilitiesOf } from '../stdio/capabilities.ts';
 import { type Checks, createChecks } from '../stdio/checks.ts';
 import { Observer } from '../stdio/observing.ts';
 import type { WireObservation, WireShown } from '../stdio/wireTypes.ts';
@@ -41,7 +42,7 @@ export function plainAdapter(system: PlainSystem<WireShown>, profile: Profile): 
     mode: 'async',
     target: system.name,
     profile: profile.name,
-    capabilities: new Set(system.capabilities),
+    capabilities: capabilitiesOf(system.capabilities),
     open: async (topology) => sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,

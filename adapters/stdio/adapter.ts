@@ -1,6 +1,7 @@
 import type { Profile } from '../../model/profile.ts';
 import type { Topology } from '../../model/scenario.ts';
-import type { AsyncAdapter, AsyncSession, Capability } from '../adapter.ts';
+import type { AsyncAdapter, AsyncSession } from '../adapter.ts';
+import { capabilitiesOf } from './capabilities.ts';
 import { createChecks } from './checks.ts';
 import { Conversation } from './conversation.ts';
 import { declared } from './declared.ts';
@@ -36,7 +37,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
   const conversation = new Conversation(program, checks);
   const hello = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
   const { name, capabilities, config } = await conversation.ask('hello', hello, timeoutMs);
-  const able: ReadonlySet<Capability> = new Set(capabilities);
+  const able = capabilitiesOf(capabilities);
   const connection = { program, conversation, timeoutMs, able, confirmed: new Set<string>() };
   return {
     mode: 'async',

@@ -1,8 +1,16 @@
 import type { WireSharedData } from '../../adapters/stdio/wireTypes.ts';
 import type { FrontendView, SnapshotFileView, SnapshotFolderView, VolumeView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../model/views/snapshot.ts';
-import { cell, cellId, MANY, SOME, signed, time } from './cells.ts';
-import { closed, count, described, flag, listOf, mapOf, named, oneOf, optional } from './typed.ts';
+import { cell, cellId, MANY, SOME, signed } from './cells.ts';
+import { closed, count, described, flag, listOf, mapOf, named, oneOf, optional, orNull } from './typed.ts';
+
+const clockTime = named(
+  'clockTime',
+  described(
+    'Milliseconds on the wall clock of the leader, negative if that was set back to before open; null while it has not come.',
+    orNull(signed),
+  ),
+);
 
 type Catalog = NonNullable<WireSharedData['catalog']>;
 
@@ -13,7 +21,7 @@ const snapshot = named(
     closed<ClusterSnapshotRow>({
       SNAPSHOT_NAME: cell,
       SNAPSHOT_TYPE: cell,
-      CREATED_TIME: time,
+      CREATED_TIME: clockTime,
       FE_JOURNAL_ID: count,
       STARMGR_JOURNAL_ID: count,
       PROPERTIES: cell,
@@ -30,8 +38,8 @@ const snapshotJob = named(
     closed<ClusterSnapshotJobRow>({
       SNAPSHOT_NAME: cell,
       JOB_ID: cellId,
-      CREATED_TIME: time,
-      FINISHED_TIME: time,
+      CREATED_TIME: clockTime,
+      FINISHED_TIME: clockTime,
       STATE: oneOf(['INITIALIZING', 'SNAPSHOTING', 'UPLOADING', 'FINISHED', 'EXPIRED', 'DELETED', 'ERROR']),
       DETAIL_INFO: cell,
       ERROR_MESSAGE: cell,

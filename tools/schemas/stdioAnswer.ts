@@ -98,8 +98,7 @@ type Answer<Name extends keyof Answers> = Answers[Name] & { readonly id: number 
 
 const id = described('The id of the request that is answered.', between(1, Number.MAX_SAFE_INTEGER));
 
-/** A program has no files that the kit could read. */
-const capability = someOf<Capability>(allCapabilities.filter((each) => each !== 'localFiles'));
+const capability = someOf<Capability>(allCapabilities);
 
 const hello = named(
   'hello',
@@ -116,7 +115,7 @@ const hello = named(
         ),
       ),
       capabilities: described(
-        'What it can do: commands that it takes; laws, when it answers pure decisions; choices, when it lets the scenario decide what the specification leaves open; virtualTime, when time passes only by advance; exclusive, when nobody but the kit uses it.',
+        'What it can do: commands that it takes; laws, when it answers pure decisions; choices, when it lets the scenario decide what the specification leaves open; virtualTime, when time passes only by advance; exclusive, when nobody but the kit uses it; localFiles, which follows from createObject.',
         listOf(capability, 200),
       ),
     }),
@@ -162,7 +161,7 @@ const answer = described(
   anyObjectOf([hello, done, applied, observed, decided, failed]),
 );
 
-/** `adapters/stdio/stdio-answer.schema.json`. */
+/** `stdio-answer.schema.json`. */
 export function renderStdioAnswerSchema(): string {
   return schemaFile('urn:tabletproof:schema:stdio-answer:1', 'Answer of a program', answer);
 }

@@ -1,10 +1,11 @@
 import * as fc from 'fast-check';
 import type { Written } from './edits.ts';
+import { templateKeys } from './template.ts';
 
 /** Where the file lies; no drawn host is this one. */
 export const leaderHost = 'leader.example.com';
 
-/** Part of every value of a property: no message may repeat it. */
+/** Part of every value of a property that could be a secret: no message may repeat it. */
 export const secret = 'hush-hush';
 
 const names = fc.stringMatching(/^[a-z][a-z0-9_]{0,11}$/);
@@ -41,9 +42,26 @@ const endings = fc.constantFrom('', ' tail', ': tail', ' #tail', '#', "'", '"', 
 const locations = fc
   .tuple(fc.boolean(), fc.stringMatching(/^[a-z][a-z0-9-]{2,11}$/), fc.array(names, { maxLength: 3 }), fc.boolean())
   .map(([isS3, bucket, folders, hasSlash]) => ({
-    type: isS3 ? 'S3' : 'HDFS',
+    type: isS3 ? ('S3' as const) : ('HDFS' as const),
     location: [isS3 ? `s3://${bucket}` : `hdfs://${bucket}:9000`, ...folders, ...(hasSlash ? [''] : [])].join('/'),
   }));
+
+const secrets = endings.map((ending) => `${secret}${ending}`);
+
+/** A reader may know which values these can have. */
+const fixedValues: Readonly<Record<string, string>> = {
+  'aws.s3.region': 'eu-west-1',
+  'aws.s3.endpoint': 'https://s3.example.com',
+  'hadoop.security.authentication': 'simple',
+};
+
+/** A volume as the template has it. */
+const templateVolumes = fc.tuple(names, locations, comments, secrets).map(([name, place, comment, value]) => ({
+  name,
+  ...place,
+  comment,
+  properties: templateKeys[place.type].map((key) => ({ key, value: fixedValues[key] ?? value })),
+}));
 
 /** Lists in which each entry has a name of its own. */
 function lists<T extends object>(
@@ -55,9 +73,9 @@ function lists<T extends object>(
 }
 
 /**
- * Documents that every reader must accept (restore.md#keys-of-the-file and its extra rules; YM-1).
+ * Documents whose meaning is plain (restore.md#keys-of-the-file and its extra rules; YM-1).
  *
- * @param isFull each section there, with at least two entries, and each volume with at least two properties; otherwise any
+ * @param isFull each section there, with at least two entries, and each volume as in the template; otherwise any
  * section may be absent, empty or filled, which are three different things.
  */
 export function documents(isFull: boolean): fc.Arbitrary<Written> {
@@ -66,12 +84,15 @@ export function documents(isFull: boolean): fc.Arbitrary<Written> {
     { host: hosts, edit_log_port: ports, type: types },
     { requiredKeys: ['host', 'edit_log_port'] },
   );
-  const property = fc.record({ key: keys, value: endings.map((ending) => `${secret}${ending}`) });
+  const property = fc.record({ key: keys, value: secrets });
   const details = fc.record(
-    { comment: comments, properties: lists(property, least, ({ key }) => key) },
+    { comment: comments, properties: lists(property, 0, ({ key }) => key) },
     { requiredKeys: ['properties'] },
   );
-  const volume = fc.tuple(names, locations, details).map(([name, location, rest]) => ({ name, ...location, ...rest }));
+  const anyVolumes = fc.tuple(names, locations, details).map(([name, place, rest]) => ({ name, ...place, ...rest }));
+  const volume: fc.Arbitrary<{ readonly name: string; readonly location: string }> = isFull
+    ? templateVolumes
+    : anyVolumes;
   const sections = fc.record({
     cluster_snapshot: fc.tuple(fc.nat(), snapshots, isFull ? fc.constant('') : fc.constantFrom('', '/', '//')),
     frontends: lists(frontend, least, ({ host }) => host),

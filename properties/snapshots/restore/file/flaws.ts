@@ -94,8 +94,8 @@ export const flaws: readonly Flaw[] = [
     ...wrong(section, anything, ['fe2', { host: 'a', port: 1 }]),
     ...wrong(section, { property: 'YM-8', isOfForm: false }, [repeated]),
   ]),
-  ...wrong('frontends/*/type', demandedBy('YM-4'), ['leader', 'observers', '', 1]),
-  ...wrong('frontends/*/type', anything, [null]),
+  ...wrong('frontends/*/type', demandedBy('YM-4'), ['leader', 'observers', 1]),
+  ...wrong('frontends/*/type', anything, ['', null]),
   ...['name', 'type', 'location', 'properties'].flatMap((key) =>
     wrong(`${volume}/${key}`, anything, [undefined, null]),
   ),

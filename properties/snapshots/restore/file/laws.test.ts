@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { answerRestoreFile } from '../../../../adapters/clusterSnapshotFile/read.ts';
 import { restoreFileMutants } from '../../../../adapters/mutants/clusterSnapshotFile.ts';
 import { type Profile, profiles } from '../../../../model/profile.ts';
+import type { RestoreFileAnswer } from '../../../../model/snapshot/restoreFile/file.ts';
 import { type RestoreFileRules, referenceRestoreFileRules } from '../../../../model/snapshot/restoreFile/rules.ts';
 import type { LawProperty } from '../../../judging/index.ts';
 import { restoreFileLaws } from './laws.ts';
@@ -67,6 +68,10 @@ describe('what the documents leave open is no alarm', () => {
       'quoted ports are refused',
       { portOf: (port) => (typeof port === 'number' ? referenceRestoreFileRules.portOf(port) : undefined) },
     ],
+    [
+      'a type that is left empty is the default',
+      { frontendType: (written) => referenceRestoreFileRules.frontendType(written || undefined) },
+    ],
     ['types are compared letter by letter', { frontendType: exactType }],
     [
       'only texts are properties',
@@ -77,6 +82,48 @@ describe('what the documents leave open is no alarm', () => {
     ],
   ])('%s', { tags: 'long' }, (_, lenient) => {
     expect(noticedBy({ ...referenceRestoreFileRules, ...lenient }, all, 15)).toEqual([]);
+  });
+
+  type File = Extract<RestoreFileAnswer, { accepted: true }>['file'];
+  const refused = { accepted: false, reason: 'not like the template' } as const;
+
+  /** The laws of the documentation that object to a reader which makes this of what the reference accepts. */
+  function objectingTo(reader: (file: File, text: string) => RestoreFileAnswer): readonly string[] {
+    const isAlarmed = (law: LawProperty): boolean =>
+      fc.sample(law.questions(documented), 60).some((calls) => {
+        const answers = calls.map(({ args: [text, leader] }) => {
+          const answer = answerRestoreFile(String(text), { leaderHost: String(leader), profile: documented });
+          return answer.accepted ? reader(answer.file, String(text)) : answer;
+        });
+        return law.judge(calls, answers, documented) !== undefined;
+      });
+    return restoreFileLaws.filter((law) => law.basis?.is !== 'convention' && isAlarmed(law)).map(({ id }) => id);
+  }
+
+  test('a reader may refuse all that the template does not show', { tags: 'long' }, () => {
+    const isOdd = ({ type, comment, properties }: NonNullable<File['storageVolumes']>[number]): boolean =>
+      comment === undefined ||
+      properties.length < 2 ||
+      properties.some(({ key }) => key.startsWith('aws.') !== (type === 'S3'));
+    const strict = (file: File, text: string): RestoreFileAnswer =>
+      file.clusterSnapshot === undefined ||
+      /meta(\/image\/\w+)?\/+(?!\w)/.test(text) ||
+      file.frontends?.length === 0 ||
+      file.storageVolumes?.some(isOdd) === true
+        ? refused
+        : { accepted: true, file };
+    expect(objectingTo(strict)).toEqual([]);
+    expect(objectingTo(() => refused)).toEqual(['YM-1', 'YM-4', 'YM-7', 'YM-11', 'YM-13']);
+  });
+
+  test('a section of compute nodes without an entry may keep the old ones, or drop them', { tags: 'long' }, () => {
+    const reader =
+      (none: [] | undefined) =>
+      (file: File, text: string): RestoreFileAnswer => {
+        const isEmpty = text.includes('compute_nodes') && (file.computeNodes ?? []).length === 0;
+        return { accepted: true, file: isEmpty ? { ...file, computeNodes: none } : file };
+      };
+    expect([objectingTo(reader([])), objectingTo(reader(undefined))]).toEqual([[], []]);
   });
 
   test('a target may ignore the leader, forget empty lists, and refuse a file without content', () => {

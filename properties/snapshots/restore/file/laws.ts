@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { LawCall } from '../../../../adapters/adapter.ts';
 import { type Basis, convention, implied, type LawProperty, type Level, stated } from '../../../judging/index.ts';
 import { leaderHost } from './documents.ts';
-import { at, itemsOf } from './edits.ts';
+import { at, itemsOf, type Written } from './edits.ts';
 import { difference, effectOf, type Said, type Sections, saidIn, sectionsOf } from './meaning.ts';
 import {
   blankFiles,
@@ -16,6 +16,7 @@ import {
   twins,
   typeless,
 } from './questions.ts';
+import { isLikeTemplate } from './template.ts';
 
 interface Law {
   readonly id: string;
@@ -56,18 +57,28 @@ function refusal(id: string, level: Level, clauses: readonly string[], basis: Ba
   return law({ id, level, clauses, basis, title, questions: brokenFiles(id), judge });
 }
 
-/** A file must be accepted and say this. */
-function mustSay(said: Said | undefined, expected: Sections): string | undefined {
-  return said?.kind === 'accepted' ? difference(said.sections, expected) : 'a good file is refused';
+/** A file must be accepted, and say what the document does. */
+function mustSay(said: Said | undefined, document: Written): string | undefined {
+  return said?.kind === 'accepted' ? mayOnlySay(said, document) : 'a good file is refused';
 }
 
-/** A file may be refused, but if it is accepted it must say this. */
-function mayOnlySay(said: Said | undefined, expected: Sections): string | undefined {
-  return said?.kind === 'accepted' ? difference(said.sections, expected) : undefined;
+/** A file may be refused, but if it is accepted it must say what the document does. */
+function mayOnlySay(said: Said | undefined, document: Written): string | undefined {
+  if (said?.kind !== 'accepted') return undefined;
+  const differences = readingsOf(document).map((reading) => difference(said.sections, reading));
+  return differences.includes(undefined) ? undefined : differences[0];
 }
 
-function expectedOf(call: LawCall | undefined): Sections {
-  return sectionsOf(documentOf(call));
+/** A file says what the document does, and is accepted if the page shows that it is good. */
+function says(said: Said | undefined, document: Written): string | undefined {
+  return isLikeTemplate(document) ? mustSay(said, document) : mayOnlySay(said, document);
+}
+
+/** The page does not say whether a section of compute nodes without an entry keeps the old ones, or drops them. */
+function readingsOf(document: Written): readonly Sections[] {
+  const sections = sectionsOf(document);
+  const isOpen = document.compute_nodes !== undefined && itemsOf(document.compute_nodes).length === 0;
+  return isOpen ? [sections, { ...sections, computeNodes: [] }, { ...sections, computeNodes: undefined }] : [sections];
 }
 
 /**
@@ -83,8 +94,8 @@ export const restoreFileLaws: readonly LawProperty[] = [
     level: 'must',
     questions: twins,
     judge: (said, calls) => {
-      const expected = expectedOf(calls[1]);
-      return mustSay(said[0], expected) ?? mustSay(said[1], expected);
+      const document = documentOf(calls[1]);
+      return says(said[0], document) ?? says(said[1], document);
     },
   }),
   refusal(
@@ -111,7 +122,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     judge: (said, calls) => {
       const [broken, bare, typed] = said;
       if (broken !== undefined && broken.kind !== 'refused') return 'an unknown type is accepted';
-      return mustSay(bare, expectedOf(calls[1])) ?? mayOnlySay(typed, expectedOf(calls[2]));
+      return says(bare, documentOf(calls[1])) ?? mayOnlySay(typed, documentOf(calls[2]));
     },
   }),
   refusal(
@@ -125,7 +136,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     'YM-6',
     'should',
     ['S16'],
-    implied('Appendix', 'the template has properties as a list of keys and values, and no other form'),
+    convention('ClusterSnapshotConfig', 'properties as a mapping, or without a key or a value, are refused'),
     'properties of a volume that are not a list of entries with key and value are refused',
   ),
   law({
@@ -136,8 +147,8 @@ export const restoreFileLaws: readonly LawProperty[] = [
     level: 'should',
     questions: strayKeys,
     judge: (said, calls) => {
-      const expected = expectedOf(calls[0]);
-      return mustSay(said[0], expected) ?? mayOnlySay(said[1], expected);
+      const document = documentOf(calls[0]);
+      return says(said[0], document) ?? mayOnlySay(said[1], document);
     },
   }),
   refusal(
@@ -169,8 +180,8 @@ export const restoreFileLaws: readonly LawProperty[] = [
     level: 'should',
     questions: blankFiles,
     judge: ([styled, plain], calls) => {
-      const expected = expectedOf(calls.at(-1));
-      return mayOnlySay(styled, expected) ?? mayOnlySay(plain, expected);
+      const document = documentOf(calls.at(-1));
+      return mayOnlySay(styled, document) ?? mayOnlySay(plain, document);
     },
   }),
   law({
@@ -180,7 +191,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     basis: stated('Appendix', 'the sections of nodes are optional', 'S14'),
     level: 'must',
     questions: partialFiles,
-    judge: ([said], [call]) => mustSay(said, expectedOf(call)),
+    judge: ([said], [call]) => says(said, documentOf(call)),
   }),
   law({
     id: 'YM-12',
@@ -190,7 +201,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     level: 'should',
     questions: slashes,
     judge: ([slashed, wrong], [call]) => {
-      const differing = mustSay(slashed, expectedOf(call));
+      const differing = mustSay(slashed, documentOf(call));
       if (differing !== undefined) return differing;
       return wrong?.kind === 'accepted'
         ? `a path that is no snapshot is accepted as ${effectOf('clusterSnapshot', wrong.sections)}`
@@ -205,8 +216,8 @@ export const restoreFileLaws: readonly LawProperty[] = [
     level: 'should',
     questions: scalars,
     judge: ([quoted, bare], calls) => {
-      const expected = expectedOf(calls[0]);
-      return mustSay(quoted, expected) ?? mayOnlySay(bare, expected);
+      const document = documentOf(calls[0]);
+      return says(quoted, document) ?? mayOnlySay(bare, document);
     },
   }),
 ];

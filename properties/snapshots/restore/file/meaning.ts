@@ -32,10 +32,10 @@ export function sectionsOf({ cluster_snapshot, frontends, compute_nodes, storage
       path: source.cluster_snapshot_path,
       storageVolumeName: source.storage_volume_name,
     },
-    frontends: eachOf(frontends, ({ host, edit_log_port: editLogPort, type = 'follower' }) => ({
+    frontends: eachOf(frontends, ({ host, edit_log_port: editLogPort, type }) => ({
       host,
       editLogPort,
-      type,
+      type: type ?? 'follower',
     })),
     computeNodes: eachOf(compute_nodes, ({ host, heartbeat_service_port: heartbeatServicePort }) => ({
       host,

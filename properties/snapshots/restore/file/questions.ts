@@ -39,7 +39,7 @@ export function brokenFiles(property: string): Questions {
 
 /** A file in any style, and the same as plain JSON. */
 export const twins: Questions = fc
-  .tuple(documents(false), styles)
+  .tuple(fc.oneof(full, documents(false)), styles)
   .map(([document, style]) => [question(render(document, style)), plain(document)]);
 
 /** No frontend says its type; then the first says it in capitals or leaves it empty. */
