@@ -1,0 +1,65 @@
+import { Malformed, MOST_BYTES } from './fields.ts';
+
+/** The bytes end before the value does. On a socket the rest may still come. */
+export class CutOff extends Malformed {}
+
+/** Values lie at most so deep in each other. */
+const DEEPEST = 64;
+
+/** Reads bytes from the first to the last, and never beyond. */
+export class Cursor {
+  readonly #bytes: Buffer;
+  #at = 0;
+  #depth = 0;
+
+  constructor(bytes: Buffer) {
+    this.#bytes = bytes;
+  }
+
+  /** What has not been read. */
+  get rest(): Buffer {
+    return this.#bytes.subarray(this.#at);
+  }
+
+  /** Whether all has been read. */
+  get isAtEnd(): boolean {
+    return this.#at === this.#bytes.length;
+  }
+
+  /** The next bytes. */
+  take(count: number): Buffer {
+    const from = this.#pass(count);
+    return this.#bytes.subarray(from, this.#at);
+  }
+
+  /** The next byte. */
+  byte(): number {
+    return this.#bytes.readUInt8(this.#pass(1));
+  }
+
+  /** The next bytes as a number with a sign, the highest first. */
+  integer(width: 2 | 4): number {
+    return this.#bytes.readIntBE(this.#pass(width), width);
+  }
+
+  /** Makes sure that so many bytes follow, before anything is made that has so many parts. */
+  expect(count: number): number {
+    if (count < 0 || count > MOST_BYTES) throw new Malformed(`a length of ${count} is out of bounds`);
+    if (this.#at + count > this.#bytes.length) throw new CutOff('the message is cut off');
+    return count;
+  }
+
+  /** Reads a value that lies inside another one. */
+  nested<T>(read: () => T): T {
+    this.#depth += 1;
+    if (this.#depth > DEEPEST) throw new Malformed(`values are nested more than ${DEEPEST} deep`);
+    const value = read();
+    this.#depth -= 1;
+    return value;
+  }
+
+  #pass(count: number): number {
+    this.#at += this.expect(count);
+    return this.#at - count;
+  }
+}

@@ -1,0 +1,96 @@
+import type { Duplex } from 'node:stream';
+import type { Cursor } from './cursor.ts';
+import { Malformed, needed, optional } from './fields.ts';
+import { onMessages } from './stream.ts';
+import { encode, i32, struct, type ThriftType, text } from './thrift.ts';
+
+/** A method of a Thrift service. Those of StarRocks have one argument at most. */
+export interface ThriftMethod<Arguments, Result> {
+  readonly name: string;
+  readonly arguments: ThriftType<Arguments>;
+  readonly result: ThriftType<{ readonly result: Result }>;
+}
+
+/** A method with what carries it out. */
+export interface ThriftHandler {
+  readonly name: string;
+  /** Reads the arguments, and gives the bytes of the result. */
+  answer(cursor: Cursor): Buffer;
+}
+
+const kinds = { call: 1, reply: 2, exception: 3 } as const;
+/** The first two bytes of a message in the strict protocol. */
+const STRICT = 0x8001_0000 | 0;
+const UNKNOWN_METHOD = 1;
+
+const nothing = struct({});
+const exception = struct({ message: optional(1, text), type: optional(2, i32) });
+
+/** A method with one argument. */
+export function method<Argument, Result>(
+  name: string,
+  argument: ThriftType<Argument>,
+  result: ThriftType<Result>,
+): ThriftMethod<{ readonly argument: Argument }, Result> {
+  return { name, arguments: struct({ argument: needed(1, argument) }), result: struct({ result: needed(0, result) }) };
+}
+
+/** A method whose arguments, if it has any, say nothing that matters. */
+export function plainMethod<Result>(name: string, result: ThriftType<Result>): ThriftMethod<object, Result> {
+  return { name, arguments: nothing, result: struct({ result: needed(0, result) }) };
+}
+
+/** Lets a function carry out a method. */
+export function handler<Arguments, Result>(
+  { name, arguments: given, result }: ThriftMethod<Arguments, Result>,
+  carryOut: (given: Arguments) => Result,
+): ThriftHandler {
+  return { name, answer: (cursor) => encode(result, { result: carryOut(given.read(cursor)) }) };
+}
+
+/**
+ * Answers the calls on a connection. There are no frames: a message is complete when it parses.
+ * @param onUnknown told the name of a method that nothing carries out; the caller gets an exception
+ */
+export function serveThrift(
+  connection: Duplex,
+  handlers: readonly ThriftHandler[],
+  onUnknown: (name: string) => void,
+): void {
+  onMessages(connection, (cursor) => {
+    const { name, sequence } = readHead(cursor);
+    const known = handlers.find((each) => each.name === name);
+    if (known !== undefined) return void connection.write(message(kinds.reply, name, sequence, known.answer(cursor)));
+    nothing.read(cursor);
+    onUnknown(name);
+    const refusal = encode(exception, { message: `Invalid method name: '${name}'`, type: UNKNOWN_METHOD });
+    connection.write(message(kinds.exception, name, sequence, refusal));
+  });
+}
+
+/** Makes one call on a connection, and ends it. Rejects when it breaks, or the other side answers with an exception. */
+export function callThrift<Arguments, Result>(
+  connection: Duplex,
+  { name, arguments: type, result }: ThriftMethod<Arguments, Result>,
+  given: Arguments,
+): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    connection.on('error', reject).on('close', () => reject(new Error(`${name}: the connection was closed`)));
+    onMessages(connection, (cursor) => {
+      if (readHead(cursor).kind === kinds.reply) resolve(result.read(cursor).result);
+      else reject(new Error(`${name}: ${exception.read(cursor).message}`));
+      connection.end();
+    });
+    connection.write(message(kinds.call, name, 1, encode(type, given)));
+  });
+}
+
+function readHead(cursor: Cursor): { readonly kind: number; readonly name: string; readonly sequence: number } {
+  const first = i32.read(cursor);
+  if ((first & ~0xff) !== STRICT) throw new Malformed("this is not Thrift's strict binary protocol");
+  return { kind: first & 0xff, name: text.read(cursor), sequence: i32.read(cursor) };
+}
+
+function message(kind: number, name: string, sequence: number, body: Buffer): Buffer {
+  return Buffer.concat([encode(i32, STRICT | kind), encode(text, name), encode(i32, sequence), body]);
+}
