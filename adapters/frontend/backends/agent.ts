@@ -1,0 +1,136 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { newCopy } from '../../../model/replication/copies.ts';
+import { type CreateRequest, type Report, type Task, type TaskResult, taskTypes } from '../messages/agent.ts';
+import { ok, type Status, statusCodes } from '../messages/common.ts';
+import { clone, migrate } from './clone.ts';
+import type { Life } from './machine.ts';
+import { publish } from './publish.ts';
+import { given, NotOffered, Refusal, refusalOf } from './refusal.ts';
+import { Tablet } from './tablet.ts';
+
+/** A task that has ended. */
+export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonly status: Status };
+
+/** So often a backend tries to tell of a task, with this pause (agent/finish_task.cpp). */
+const telling = { tries: 3, pauseMs: 1_000 };
+/** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
+const MOST = 100_000;
+
+/** Carries out the tasks of the frontend (agent/agent_server.cpp, agent/agent_task.cpp). A crash ends it, and they are forgotten. */
+export class Agent {
+  readonly #life: Life;
+  readonly #tell: (finished: Finished) => Promise<unknown>;
+  /** The signatures of the tasks that run, by their types. */
+  readonly #running = new Map<number, Set<number>>();
+  #reportVersion: number;
+
+  /** @param tell calls the leader, and rejects when it cannot be reached */
+  constructor(life: Life, bootSeconds: number, tell: (finished: Finished) => Promise<unknown>) {
+    this.#life = life;
+    this.#tell = tell;
+    this.#reportVersion = bootSeconds * 10_000;
+  }
+
+  /** Rises with each new tablet and each publication, so that the frontend knows a report that is older (agent/task_worker_pool.cpp). */
+  get reportVersion(): number {
+    return this.#reportVersion;
+  }
+
+  /** The tasks that run. The frontend sends those again that it misses here. */
+  report(): Report {
+    return { tasks: new Map([...this.#running].map(([type, signatures]) => [type, [...signatures]])) };
+  }
+
+  /** Begins a task, unless one of that type and signature runs (agent/task_signatures_manager.cpp). */
+  submit(task: Task): void {
+    const signatures = this.#running.get(task.type) ?? new Set();
+    if (signatures.has(task.signature) || signatures.size >= MOST) return;
+    this.#running.set(task.type, signatures.add(task.signature));
+    void this.#finish(task).then(() => {
+      signatures.delete(task.signature);
+      if (signatures.size === 0) this.#running.delete(task.type);
+    });
+  }
+
+  async #finish(task: Task): Promise<void> {
+    const { type, signature } = task;
+    const ended = await this.#carryOut(task).then(
+      (result) => ({ ...result, status: ok }),
+      (error: unknown) => ({ status: this.#failure(task, refusalOf(error)) }),
+    );
+    const finished = { type, signature, ...ended };
+    await this.#tellPatiently(finished);
+    // As when the answer to the first call was lost.
+    if (type !== taskTypes.clone || !this.#life.machine.switches.has('repeatReports')) return;
+    await wait(telling.pauseMs);
+    await this.#tellPatiently(finished);
+  }
+
+  async #tellPatiently(finished: Finished): Promise<void> {
+    for (let tried = 0; tried < telling.tries && !this.#life.signal.aborted; tried += 1) {
+      try {
+        return void (await this.#tell(finished));
+      } catch {
+        await wait(telling.pauseMs);
+      }
+    }
+  }
+
+  #failure({ type, signature }: Task, refusal: Refusal): Status {
+    const { surroundings, machine, signal } = this.#life;
+    if (refusal instanceof NotOffered && !signal.aborted) surroundings.onNotOffered(refusal.what);
+    if (!signal.aborted) surroundings.log(`${machine.host} task ${type}/${signature} failed: ${refusal.message}`);
+    return { code: statusCodes.runtimeError, messages: [refusal.message] };
+  }
+
+  async #carryOut(task: Task): Promise<TaskResult> {
+    const life = this.#life;
+    switch (task.type) {
+      case taskTypes.create:
+        return this.#withNews(this.#create(given(task.create, 'a tablet to create')));
+      case taskTypes.publish:
+        return this.#withNews(await publish(life, given(task.publish, 'versions to publish')));
+      case taskTypes.clone:
+        return clone(life, given(task.clone, 'a tablet to clone'));
+      case taskTypes.migrate: {
+        const { tabletId, medium } = given(task.migrate, 'a tablet to migrate');
+        return migrate(life, tabletId, life.machine.storage.diskFor(medium));
+      }
+      case taskTypes.drop:
+        return this.#drop(given(task.drop, 'a tablet to drop').tabletId);
+      case taskTypes.clearTransaction:
+        return this.#clear(given(task.clearTransaction, 'a transaction to clear').transactionId);
+      default:
+        throw new NotOffered(`a task of type ${task.type}`);
+    }
+  }
+
+  #withNews(result: TaskResult): TaskResult {
+    this.#reportVersion += 1;
+    return { ...result, reportVersion: this.#reportVersion };
+  }
+
+  #create({ tabletId, partitionId, schema, version, medium }: CreateRequest): TaskResult {
+    const { storage } = this.#life.machine;
+    if (version !== 1) throw new NotOffered(`a tablet that begins with version ${version}`);
+    if (storage.tablets.size >= MOST) throw new NotOffered(`more than ${MOST} tablets`);
+    const identity = { tabletId, partitionId, schemaHash: schema.hash };
+    const tablet = storage.tablets.get(tabletId) ?? new Tablet(identity, storage.diskFor(medium), newCopy(0));
+    storage.tablets.set(tabletId, tablet);
+    return { tablets: [tablet.info()] };
+  }
+
+  /** storage/tablet_manager.cpp, drop_tablet */
+  #drop(tabletId: number): TaskResult {
+    const { tablets } = this.#life.machine.storage;
+    if (tablets.has(tabletId) && this.#running.get(taskTypes.clone)?.has(tabletId) === true)
+      throw new Refusal('DROP tablet skipped because CLONE task is in progress');
+    tablets.delete(tabletId);
+    return {};
+  }
+
+  #clear(transactionId: number): TaskResult {
+    for (const { pending } of this.#life.machine.storage.tablets.values()) pending.delete(transactionId);
+    return {};
+  }
+}

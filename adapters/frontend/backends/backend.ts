@@ -1,0 +1,156 @@
+import { setMaxListeners } from 'node:events';
+import type { Duplex } from 'node:stream';
+import * as Messages from '../messages/agent.ts';
+import { ok } from '../messages/common.ts';
+import { serveBrpc } from '../wire/brpc.ts';
+import type { Address } from '../wire/network.ts';
+import { handler, serveThrift, type ThriftHandler } from '../wire/thriftCalls.ts';
+import { Agent } from './agent.ts';
+import type { ById, Exchange } from './exchange.ts';
+import { Fragments } from './fragments.ts';
+import { callOn, type Life, type Machine, type Surroundings } from './machine.ts';
+import type { Storage } from './storage.ts';
+import { Switches } from './switches.ts';
+
+/** What a backend listens for, in the order in which it begins to. */
+const services = ['agent', 'brpc', 'http', 'heartbeat'] as const;
+type Service = (typeof services)[number];
+
+/** What these backends call their release. */
+export const BACKEND_VERSION = 'tabletproof';
+
+const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30, hasStorage: true };
+
+/** The process of a backend: its ports, heartbeats and reports (service/service_be/starrocks_be.cpp). */
+export class Backend implements Machine {
+  readonly host: string;
+  readonly switches = new Switches();
+  storage: Storage;
+  id: number | undefined;
+  /** They are free ones at first, and stay the same from then on. */
+  readonly ports: Record<Service, number> = { agent: 0, brpc: 0, http: 0, heartbeat: 0 };
+  readonly #surroundings: Surroundings;
+  readonly #exchanges: ById<Exchange>;
+  #process: { readonly life: Life; readonly agent: Agent; readonly end: AbortController } | undefined;
+  #leader: Messages.Leader | undefined;
+  #bootSeconds = 0;
+
+  constructor(host: string, storage: Storage, surroundings: Surroundings, exchanges: ById<Exchange>) {
+    this.host = host;
+    this.storage = storage;
+    this.#surroundings = surroundings;
+    this.#exchanges = exchanges;
+  }
+
+  get isUp(): boolean {
+    return this.#process !== undefined;
+  }
+
+  /** Where the frontend that has sent the last heartbeat takes calls. */
+  get leader(): Address | undefined {
+    return this.#leader?.address;
+  }
+
+  /** Starts the process, unless it runs. Rejects when a port cannot be had. */
+  async start(): Promise<void> {
+    if (this.isUp) return;
+    const end = new AbortController();
+    setMaxListeners(0, end.signal);
+    const life = this.#lifeUntil(end.signal);
+    // The frontend knows a restart by this number.
+    this.#bootSeconds = Math.max(this.#bootSeconds + 1, Math.floor(Date.now() / 1000));
+    const agent = new Agent(life, this.#bootSeconds, (task) =>
+      life.call(Messages.finishTask, { ...task, backend: this.#identity }),
+    );
+    this.#process = { life, agent, end };
+    const timer = setInterval(() => this.report(this.#leader?.pullsTablets !== true), this.#surroundings.reportMs);
+    end.signal.addEventListener('abort', () => clearInterval(timer));
+    const servers = this.#servers(agent, new Fragments(life, this.#exchanges));
+    for (const service of services) this.ports[service] = await this.#listen(service, servers[service], end.signal);
+  }
+
+  /** Ends the process at once, with its connections and tasks. */
+  crash(): void {
+    this.#process?.end.abort();
+    this.#process = undefined;
+    this.#leader = undefined;
+  }
+
+  /** Reports disks and tasks, and the tablets if it is told to, each in a call of its own (agent/task_worker_pool.cpp). */
+  report(withTablets: boolean): void {
+    if (this.#process === undefined || this.#leader === undefined) return;
+    const { life, agent } = this.#process;
+    const disks = new Map(this.storage.diskInfos().map((disk) => [disk.path, disk]));
+    for (const report of [{ disks }, agent.report(), ...(withTablets ? [this.#tablets(agent)] : [])]) {
+      // The next report makes up for one that is lost.
+      life.call(Messages.report, { ...report, backend: this.#identity }).catch(() => undefined);
+    }
+  }
+
+  get #identity() {
+    return { host: this.host, agentPort: this.ports.agent, httpPort: this.ports.http };
+  }
+
+  #lifeUntil(signal: AbortSignal): Life {
+    const { network } = this.#surroundings;
+    return {
+      machine: this,
+      surroundings: this.#surroundings,
+      signal,
+      call: async (method, argument, frontend = this.leader) => {
+        if (signal.aborted || frontend === undefined) throw new Error(`${method.name}: down, or without a leader`);
+        return callOn(network.connect(frontend, this.host), method, argument);
+      },
+    };
+  }
+
+  #listen(service: Service, serve: (connection: Duplex) => void, signal: AbortSignal): Promise<number> {
+    const tell = ({ message }: Error): void => this.#surroundings.log(`${this.host} port ${service}: ${message}`);
+    const at = { host: this.host, port: this.ports[service] };
+    return this.#surroundings.network.listen(at, (connection) => serve(connection.on('error', tell)), signal);
+  }
+
+  #servers(agent: Agent, fragments: Fragments): Record<Service, (connection: Duplex) => void> {
+    const thrift = (handlers: readonly ThriftHandler[]) => (connection: Duplex) =>
+      serveThrift(connection, handlers, (name) => this.#surroundings.onNotOffered(`the method ${name.slice(0, 64)}`));
+    return {
+      heartbeat: thrift([handler(Messages.heartbeat, ({ argument }) => this.#heartbeat(argument))]),
+      agent: thrift(this.#agentHandlers(agent)),
+      brpc: (connection) => serveBrpc(connection, (method, request) => fragments.answer(method, request)),
+      // A blocklisted backend is forgiven only when this port takes a connection, too (HostBlacklist.java).
+      http: (connection) => void connection.resume().end(),
+    };
+  }
+
+  /** service/service_be/backend_service.cpp */
+  #agentHandlers(agent: Agent): readonly ThriftHandler[] {
+    return [
+      handler(Messages.submitTasks, ({ argument: tasks }) => {
+        for (const task of tasks) agent.submit(task);
+        return { status: ok };
+      }),
+      handler(Messages.getTabletsInfo, () => ({ status: ok, ...this.#tablets(agent) })),
+      handler(Messages.getTabletStat, () => ({ sizes: new Map(this.#infos().map((info) => [info.tabletId, info])) })),
+    ];
+  }
+
+  /** agent/heartbeat_server.cpp. A backend makes its first reports as soon as it knows to whom. */
+  #heartbeat(leader: Messages.Leader) {
+    if (this.#leader === undefined) setTimeout(() => this.report(true), FIRST_REPORT_MS);
+    this.#leader = leader;
+    this.id = leader.backendId;
+    const machine = { ...this.#identity, ...hardware, brpcPort: this.ports.brpc, bootSeconds: this.#bootSeconds };
+    return { status: ok, machine };
+  }
+
+  #tablets({ reportVersion }: Agent) {
+    return { reportVersion, tablets: new Map(this.#infos().map((info) => [info.tabletId, { infos: [info] }])) };
+  }
+
+  #infos(): readonly Messages.TabletInfo[] {
+    return [...this.storage.tablets.values()].map((tablet) => tablet.info());
+  }
+}
+
+/** The frontend knows the ports by which a backend reports only when it has read the answer to its heartbeat. */
+const FIRST_REPORT_MS = 100;

@@ -1,0 +1,90 @@
+import type { Command, DiskSpec } from '../../../model/scenario.ts';
+import type { Address } from '../wire/network.ts';
+import { Backend } from './backend.ts';
+import { ById, type Exchange } from './exchange.ts';
+import { injectInto } from './faults.ts';
+import { callOn, type Surroundings } from './machine.ts';
+import { Refusal } from './refusal.ts';
+import { Storage } from './storage.ts';
+import { StreamLoads } from './streamLoads.ts';
+
+/** A frontend keeps two replicas of a tablet off one host, so each backend has an address of its own on the loopback. */
+const hosts = Array.from({ length: 250 }, (_, nth) => `127.0.0.${nth + 2}`);
+
+/** All backends that are played for one frontend. */
+export class Backends {
+  readonly loads: StreamLoads;
+  readonly #all = new Map<string, Backend>();
+  readonly #exchanges = new ById<Exchange>();
+  readonly #surroundings: Surroundings;
+  #started = 0;
+
+  constructor(surroundings: Omit<Surroundings, 'peers'>) {
+    this.#surroundings = { ...surroundings, peers: this.#all };
+    let leader: Address | undefined;
+    this.loads = new StreamLoads(this.#surroundings, async (method, argument) => {
+      leader = [...this.#all.values()].find((backend) => backend.leader !== undefined)?.leader ?? leader;
+      if (leader === undefined) throw new Error('no frontend has sent a heartbeat');
+      return callOn(surroundings.network.connect(leader, '127.0.0.1'), method, argument);
+    });
+  }
+
+  /**
+   * Starts an empty backend. Addresses are used in turn, because a frontend remembers something of those that have left.
+   * @returns where it answers heartbeats
+   */
+  async start(disks: readonly DiskSpec[]): Promise<Address> {
+    const inTurn = [...hosts.slice(this.#started % hosts.length), ...hosts];
+    const host = inTurn.find((each) => !this.#all.has(each));
+    if (host === undefined) throw new Refusal(`there are at most ${hosts.length} backends`);
+    this.#started += 1;
+    const backend = new Backend(host, new Storage(host, disks), this.#surroundings, this.#exchanges);
+    this.#all.set(host, backend);
+    await backend.start().catch((error: NodeJS.ErrnoException) => {
+      const cure = `give the loopback the addresses from ${hosts[0]} on, as Linux does`;
+      throw error.code === 'EADDRNOTAVAIL' ? new Refusal(`no backend can listen on ${host}: ${cure}`) : error;
+    });
+    return { host, port: backend.ports.heartbeat };
+  }
+
+  /** Ends all backends but these, for good. */
+  keepOnly(kept: readonly string[]): void {
+    for (const [host, backend] of this.#all) {
+      if (kept.includes(host)) continue;
+      backend.crash();
+      this.#all.delete(host);
+    }
+  }
+
+  /** Gives a backend these disks in place of its own, unless they are just so; what it holds is lost then. */
+  equip(host: string, disks: readonly DiskSpec[]): void {
+    const backend = this.#at(host);
+    const wanted = new Storage(host, disks);
+    if (JSON.stringify(wanted.disks) === JSON.stringify(backend.storage.disks)) return;
+    backend.storage = wanted;
+    backend.report(true);
+  }
+
+  /**
+   * Makes a fault, or ends one.
+   * @param tabletId of the tablet that it is about
+   * @throws Refusal when it cannot be made there
+   */
+  inject(command: Command, host: string, tabletId: number | undefined): Promise<void> {
+    return injectInto(this.#at(host), command, tabletId);
+  }
+
+  /** Starts the backends that have crashed, and switches all faults off. Disks stay as they are. */
+  async heal(): Promise<void> {
+    for (const backend of this.#all.values()) {
+      backend.switches.heal();
+      await backend.start();
+    }
+  }
+
+  #at(host: string): Backend {
+    const backend = this.#all.get(host);
+    if (backend === undefined) throw new Refusal(`no backend is played at ${host}`);
+    return backend;
+  }
+}

@@ -1,0 +1,90 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { blankCopy, cloned, hasSingly, missingVersions } from '../../../model/replication/copies.ts';
+import type { Copy } from '../../../model/replication/state.ts';
+import type { CloneRequest, TaskResult } from '../messages/agent.ts';
+import type { Life, Machine } from './machine.ts';
+import { given, Refusal } from './refusal.ts';
+import { type Disk, ROW_BYTES, Tablet } from './tablet.ts';
+
+/** Copies a tablet from another backend, or the versions that the local one lacks (storage/task/engine_clone_task.cpp). */
+export async function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
+  const { storage } = life.machine;
+  if (request.isLocal === true) return migrate(life, request.tabletId, storage.diskAt(request.pathHash));
+  const startMs = performance.now();
+  const version = request.version ?? 0;
+  const local = storage.tablets.get(request.tabletId);
+  const missing = local === undefined ? undefined : missingVersions(local.copy, bounded(version));
+  const formerBytes = local?.bytes ?? 0;
+  const tablet = local !== undefined && missing?.length === 0 ? local : await download(life, request, local, missing);
+  // _set_tablet_info
+  if (tablet.copy.version < version) throw new Refusal('new version less than committed version');
+  storage.tablets.set(request.tabletId, tablet);
+  return { tablets: [tablet.info()], copiedBytes: tablet.bytes - formerBytes, copyMs: msSince(startMs) };
+}
+
+/** Moves a tablet to another disk of its backend (storage/task/engine_storage_migration_task.cpp). */
+export async function migrate(life: Life, tabletId: number, disk: Disk): Promise<TaskResult> {
+  const startMs = performance.now();
+  movable(life.machine, tabletId, disk);
+  await copyFiles(life, life.machine);
+  const tablet = movable(life.machine, tabletId, disk);
+  tablet.disk = disk;
+  return { tablets: [tablet.info()], copiedBytes: tablet.bytes, copyMs: msSince(startMs) };
+}
+
+function movable({ storage }: Machine, tabletId: number, disk: Disk): Tablet {
+  const tablet = storage.tablets.get(tabletId);
+  if (tablet === undefined) throw new Refusal(`Not found tablet: ${tabletId}`);
+  if (tablet.disk === disk) return tablet;
+  if (tablet.pending.size > 0) throw new Refusal('could not migration because has unfinished txns.');
+  if (!storage.hasRoom(disk, tablet.bytes)) throw new Refusal(`No space left to migration. tablet_id: ${tabletId}`);
+  return tablet;
+}
+
+/** The snapshot is taken first, so what is loaded during the download is not in it (_do_clone, _clone_copy). */
+async function download(
+  life: Life,
+  { tabletId, sources, pathHash, medium }: CloneRequest,
+  local: Tablet | undefined,
+  missing: readonly number[] | undefined,
+): Promise<Tablet> {
+  const { storage } = life.machine;
+  const disk = local?.disk ?? (pathHash === undefined ? storage.diskFor(medium) : storage.diskAt(pathHash));
+  const { host } = given(sources[0], 'a source');
+  const source = life.surroundings.peers.get(host);
+  const original = source?.isUp === true ? source.storage.tablets.get(tabletId) : undefined;
+  const snapshot = original === undefined ? undefined : snapshotOf(original, missing);
+  if (source === undefined || original === undefined || snapshot === undefined)
+    throw new Refusal(`make snapshot failed. backend_ip: ${host}`);
+  await copyFiles(life, source);
+  const bytes = ROW_BYTES * snapshot.rowsets.flatMap(({ loads }) => loads).length;
+  if (!storage.hasRoom(disk, bytes)) throw new Refusal('Disk reach capacity limit');
+  const tablet = local ?? new Tablet(original.identity, disk, blankCopy(0));
+  tablet.copy = cloned(tablet.copy, snapshot, Number.POSITIVE_INFINITY);
+  return tablet;
+}
+
+/** Exactly the missing versions, or else all, unless there is a gap (storage/snapshot_manager.cpp, snapshot_incremental and snapshot_full). */
+function snapshotOf({ copy, newest }: Tablet, missing: readonly number[] | undefined): Copy | undefined {
+  if (missing !== undefined && hasSingly(copy, missing))
+    return { ...copy, version: 0, rowsets: copy.rowsets.filter(({ first }) => missing.includes(first)) };
+  return newest === copy.version ? copy : undefined;
+}
+
+async function copyFiles({ machine, surroundings, signal }: Life, source: Machine): Promise<void> {
+  await wait(surroundings.cloneMs, undefined, { signal });
+  await machine.switches.outwait('stallClones', signal);
+  if (!source.isUp || source.switches.has('failClones') || machine.switches.has('failClones'))
+    throw new Refusal(`download snapshot failed. backend_ip: ${source.host}`);
+}
+
+/** The missing versions are listed one by one, and no run comes near so many. */
+const MOST_VERSIONS = 100_000;
+
+function bounded(version: number): number {
+  return given(version <= MOST_VERSIONS ? version : undefined, `a version below ${MOST_VERSIONS}`);
+}
+
+function msSince(startMs: number): number {
+  return Math.round(performance.now() - startMs);
+}

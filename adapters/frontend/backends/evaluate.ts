@@ -1,0 +1,139 @@
+import { getPartitionsMeta } from '../messages/frontendService.ts';
+import {
+  EQUALS,
+  type Expression,
+  type Instance,
+  nodeTypes,
+  type PlanNode,
+  type Slot,
+  type Term,
+  termTypes,
+} from '../messages/plans.ts';
+import type { Life } from './machine.ts';
+import { given, NotOffered, Refusal } from './refusal.ts';
+import type { Row, Value } from './sink.ts';
+
+/** A row on its way through a plan: values by the ids of their slots. */
+export type Tuple = ReadonlyMap<number, Value>;
+
+/** What an instance of a fragment runs with. */
+export interface Running {
+  readonly life: Life;
+  readonly instance: Instance;
+  readonly slots: readonly Slot[];
+  /** What other instances send to this node. */
+  receive(nodeId: number): Promise<readonly Tuple[]>;
+}
+
+interface Tree<Node> {
+  readonly node: Node;
+  readonly children: readonly Tree<Node>[];
+}
+
+/** No plan or expression of the kit's statements is nearly as deep. */
+const DEEPEST = 64;
+
+/** The rows that a plan gives. */
+export function tuplesOf(nodes: readonly PlanNode[], running: Running): Promise<readonly Tuple[]> {
+  return tuplesBelow(treeOf(nodes.values()), running);
+}
+
+/** The value of an expression for a row. */
+export function evaluate({ terms }: Expression, tuple: Tuple): Value {
+  return valueOfTerm(treeOf(terms.values()), tuple);
+}
+
+/** Plans and expressions arrive as lists, each node before its children. */
+function treeOf<Node extends { readonly children: number }>(nodes: Iterator<Node, undefined>, depth = 0): Tree<Node> {
+  const node = given(depth < DEEPEST ? nodes.next().value : undefined, 'a whole tree');
+  const children: Tree<Node>[] = [];
+  while (children.length < node.children) children.push(treeOf(nodes, depth + 1));
+  return { node, children };
+}
+
+function valueOfTerm({ node, children }: Tree<Term>, tuple: Tuple): Value {
+  const operands = children.map((child) => valueOfTerm(child, tuple));
+  const [left = null, right = null] = operands;
+  switch (node.type) {
+    case termTypes.integer:
+      return given(node.integer, 'a number').value;
+    case termTypes.string:
+      return given(node.string, 'a text').value;
+    case termTypes.null:
+      return null;
+    case termTypes.slot:
+      return tuple.get(given(node.slot, 'a slot').id) ?? null;
+    case termTypes.cast:
+      return left;
+    case termTypes.comparison:
+      if (node.opcode !== EQUALS) throw new NotOffered(`a comparison of type ${node.opcode}`);
+      return left === null || right === null ? null : Number(left === right);
+    default:
+      throw new NotOffered(`an expression of type ${node.type}`);
+  }
+}
+
+async function tuplesBelow(tree: Tree<PlanNode>, running: Running): Promise<readonly Tuple[]> {
+  const { conditions = [], limit } = tree.node;
+  const tuples = (await produce(tree, running)).filter((tuple) =>
+    conditions.every((each) => evaluate(each, tuple) === 1),
+  );
+  return limit < 0 ? tuples : tuples.slice(0, limit);
+}
+
+async function produce({ node, children: [child] }: Tree<PlanNode>, running: Running): Promise<readonly Tuple[]> {
+  const slots = running.slots.filter(({ tuple }) => tuple === node.tuples[0]);
+  const tupleOf = (row: Row): Tuple =>
+    new Map(slots.map(({ id, column = '' }) => [id, row[column.toLowerCase()] ?? null]));
+  switch (node.type) {
+    case nodeTypes.emptySet:
+      return [];
+    case nodeTypes.olapScan:
+      return storedRows(node.id, running).map(tupleOf);
+    case nodeTypes.schemaScan:
+      return (await viewRows(given(node.view, 'a view'), running.life)).map(tupleOf);
+    case nodeTypes.exchange:
+      return running.receive(node.id);
+    case nodeTypes.union:
+      if (child !== undefined) throw new NotOffered('a union of queries');
+      return given(node.union, 'constants').constants.map((values) => constantTuple(slots, values));
+    case nodeTypes.project: {
+      const made = [...given(node.project, 'a projection').slots];
+      const tuples = await tuplesBelow(given(child, 'rows to project'), running);
+      return tuples.map((tuple) => new Map(made.map(([id, expression]) => [id, evaluate(expression, tuple)])));
+    }
+    default:
+      throw new NotOffered(`a plan with a node of type ${node.type}`);
+  }
+}
+
+function constantTuple(slots: readonly Slot[], values: readonly Expression[]): Tuple {
+  return new Map(slots.map(({ id }, nth) => [id, evaluate(given(values[nth], 'a value for each slot'), new Map())]));
+}
+
+/** exec/olap_scan_node.cpp, get_tablet and capture_tablet_rowsets */
+function storedRows(nodeId: number, { life, instance }: Running): readonly Row[] {
+  const ranges = [instance.ranges.get(nodeId) ?? [], ...(instance.rangesOfDrivers?.get(nodeId)?.values() ?? [])];
+  return ranges.flat().flatMap(({ range: { tablet: wanted } }) => {
+    if (wanted === undefined) return [];
+    const tablet = life.machine.storage.tablets.get(wanted.tabletId);
+    if (tablet === undefined) throw new Refusal(`failed to get tablet. tablet_id=${wanted.tabletId}`);
+    return tablet.rowsAt(Number(wanted.version)).map((row): Row => JSON.parse(row));
+  });
+}
+
+/** The frontend has a backend read this view, and the backend asks the frontend (exec/schema_scanner/schema_partitions_meta_scanner.cpp). */
+async function viewRows({ name, user }: NonNullable<PlanNode['view']>, life: Life): Promise<readonly Row[]> {
+  if (name !== 'partitions_meta') throw new NotOffered(`the view ${name.slice(0, 64)}`);
+  const rows: Row[] = [];
+  for (let offset = 0, last = -1; offset > last; ) {
+    const { partitions = [], nextOffset = 0 } = await life.call(getPartitionsMeta, { rights: { user }, offset });
+    for (const partition of partitions) rows.push(Object.fromEntries(Object.entries(partition).map(asCell)));
+    [last, offset] = [offset, nextOffset];
+  }
+  return rows;
+}
+
+function asCell([column, value]: readonly [string, Value | boolean | undefined]): readonly [string, Value] {
+  return [column, typeof value === 'boolean' ? Number(value) : (value ?? null)];
+}

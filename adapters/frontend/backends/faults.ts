@@ -1,0 +1,71 @@
+import type { Command, CommandKind, OnDisk } from '../../../model/scenario.ts';
+import type { Backend } from './backend.ts';
+import { Refusal } from './refusal.ts';
+import type { Disk, Tablet } from './tablet.ts';
+
+/** What can befall a backend that the kit plays. */
+export const faultKinds = [
+  'crashBackend',
+  'restartBackend',
+  'failWrites',
+  'failClones',
+  'stallClones',
+  'stallPublish',
+  'repeatReports',
+  'loseReplica',
+  'compact',
+  'failDisk',
+  'replaceDisk',
+  'fillDisk',
+] as const satisfies readonly CommandKind[];
+
+/**
+ * Makes one of {@link faultKinds}, or ends it.
+ * @throws Refusal when that cannot be done there, and nothing has happened
+ */
+export async function injectInto(backend: Backend, command: Command, tabletId: number | undefined): Promise<void> {
+  if ('on' in command && 'backend' in command) return backend.switches.turn(command.do, command.on);
+  if (backend.isUp === (command.do === 'restartBackend'))
+    throw new Refusal(backend.isUp ? 'the backend is not stopped' : 'the backend does not run');
+  switch (command.do) {
+    case 'crashBackend':
+      return backend.crash();
+    case 'restartBackend':
+      return backend.start();
+    case 'loseReplica':
+      return void backend.storage.tablets.delete(tabletOn(backend, tabletId).identity.tabletId);
+    case 'compact':
+      return tabletOn(backend, tabletId).compact();
+    case 'failDisk':
+      backend.storage.fail(diskOn(backend, command, true));
+      // storage/storage_engine.cpp, _start_disk_stat_monitor
+      return backend.report(true);
+    case 'replaceDisk':
+      Object.assign(diskOn(backend, command, false), { isOnline: true, usedBytes: 0 });
+      return backend.report(false);
+    case 'fillDisk':
+      fill(diskOn(backend, command, true), command.usedBytes);
+      return backend.report(false);
+    default:
+      throw new Refusal(`${command.do} is no fault of a backend`);
+  }
+}
+
+function tabletOn({ storage }: Backend, tabletId = 0): Tablet {
+  const tablet = storage.tablets.get(tabletId);
+  if (tablet === undefined) throw new Refusal('the backend has no such data');
+  return tablet;
+}
+
+function diskOn({ storage }: Backend, { disk: nth }: OnDisk<string>, isOnline: boolean): Disk {
+  const disk = storage.disks[nth];
+  if (disk === undefined) throw new Refusal(`the backend has no disk ${nth}`);
+  if (disk.isOnline !== isOnline) throw new Refusal(`disk ${nth} is ${isOnline ? 'broken' : 'not broken'}`);
+  return disk;
+}
+
+function fill(disk: Disk, usedBytes: number): void {
+  if (usedBytes < 0 || usedBytes > disk.totalBytes)
+    throw new Refusal(`the disk has ${disk.totalBytes} bytes, of which ${usedBytes} cannot be used`);
+  disk.usedBytes = usedBytes;
+}

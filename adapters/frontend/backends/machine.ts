@@ -1,0 +1,59 @@
+import type { Address, Network } from '../wire/network.ts';
+import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
+import type { Storage } from './storage.ts';
+import type { Switches } from './switches.ts';
+
+/** A backend as its own tasks and the other backends see it. */
+export interface Machine {
+  readonly host: string;
+  /** As the last heartbeat has told it. */
+  readonly id: number | undefined;
+  readonly isUp: boolean;
+  readonly storage: Storage;
+  readonly switches: Switches;
+}
+
+/** What all backends share. They hand each other rows and rowsets in memory. */
+export interface Surroundings {
+  readonly network: Network;
+  /** All backends, by their hosts. */
+  readonly peers: ReadonlyMap<string, Machine>;
+  /** How long a clone takes. */
+  readonly cloneMs: number;
+  /** How often a backend reports by itself. */
+  readonly reportMs: number;
+  log(line: string): void;
+  /** Told of each plan and task that was refused because the backends do not know it. */
+  onNotOffered(what: string): void;
+}
+
+/** One run of a backend's process, from its start to its crash. */
+export interface Life {
+  readonly machine: Machine;
+  readonly surroundings: Surroundings;
+  /** Comes with the crash. */
+  readonly signal: AbortSignal;
+  /** Calls the frontend at this address, or the leader. */
+  call<Argument, Result>(
+    method: ThriftMethod<{ readonly argument: Argument }, Result>,
+    argument: Argument,
+    frontend?: Address,
+  ): Promise<Result>;
+}
+
+/** No call of a backend waits longer (`txn_commit_rpc_timeout_ms`). */
+const CALL_MS = 60_000;
+
+/** Makes a call on a connection of its own, so that a restart of the frontend needs no care. */
+export async function callOn<Argument, Result>(
+  connection: ReturnType<Network['connect']>,
+  method: ThriftMethod<{ readonly argument: Argument }, Result>,
+  argument: Argument,
+): Promise<Result> {
+  const timer = setTimeout(() => connection.destroy(new Error(`${method.name}: no answer`)), CALL_MS);
+  try {
+    return await callThrift(connection, method, { argument });
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,24 @@
+import type { PublishRequest, TaskResult } from '../messages/agent.ts';
+import type { Life } from './machine.ts';
+
+/** Gives the rows of a transaction their versions, and tells those of all tablets of its partitions (agent/publish_version.cpp). */
+export async function publish(
+  { machine: { storage, switches }, signal }: Life,
+  { transactionId, partitions, isSynchronous }: PublishRequest,
+): Promise<TaskResult> {
+  await switches.outwait('stallPublish', signal);
+  const due = new Map(partitions.map(({ partitionId, version }) => [partitionId, version]));
+  const targets = [...storage.tablets].flatMap(([tabletId, tablet]) => {
+    const version = due.get(tablet.identity.partitionId);
+    return version === undefined ? [] : [{ tabletId, tablet, version }];
+  });
+  const published = targets.filter(({ tablet, version }) => tablet.publish(transactionId, version));
+  // A tablet that lags counts as failed only if the backend had nothing at all to publish.
+  const judged = isSynchronous === true && published.length === 0 ? targets : [];
+  const failed = judged.filter(({ tablet, version }) => tablet.copy.version < version);
+  return {
+    published,
+    versions: targets.map(({ tabletId, tablet }) => ({ tabletId, version: tablet.copy.version })),
+    failedTablets: failed.length > 0 ? failed.map(({ tabletId }) => tabletId) : undefined,
+  };
+}

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { quorums, type TableSink } from '../messages/plans.ts';
+import { holding, type TestMachine, threeMachines } from '../testing/machines.ts';
+import { write } from './sink.ts';
+
+const harms = {
+  sound: () => undefined,
+  down: (machine: TestMachine) => Object.assign(machine, { isUp: false }),
+  failing: ({ switches }: TestMachine) => switches.turn('failWrites', true),
+  lost: ({ storage }: TestMachine) => storage.tablets.clear(),
+};
+type Harm = keyof typeof harms;
+
+function sinkWith(quorum: (typeof quorums)[number]): TableSink {
+  return {
+    transactionId: 5,
+    replicationNum: 3,
+    schema: { slots: [{ id: 0, tuple: 0, column: 'k' }] },
+    layout: { bucketColumns: ['k'], partitions: [{ indexes: [{ tabletIds: [7] }] }] },
+    location: { tablets: [{ tabletId: 7, backendIds: [1, 2, 3] }] },
+    quorum: quorums.indexOf(quorum),
+    hasPrimaries: true,
+  };
+}
+
+test.each<[(typeof quorums)[number], Harm[], { stored: number[]; blocked: number[] }]>([
+  ['ALL', ['sound', 'sound', 'sound'], { stored: [1, 2, 3], blocked: [] }],
+  ['MAJORITY', ['sound', 'failing', 'sound'], { stored: [1, 3], blocked: [] }],
+  ['MAJORITY', ['sound', 'sound', 'down'], { stored: [1, 2], blocked: [3] }],
+  ['ONE', ['sound', 'lost', 'down'], { stored: [1], blocked: [3] }],
+  ['ALL', ['sound', 'lost', 'sound'], { stored: [], blocked: [] }],
+  ['MAJORITY', ['sound', 'failing', 'failing'], { stored: [], blocked: [] }],
+  ['MAJORITY', ['sound', 'down', 'down'], { stored: [], blocked: [2, 3] }],
+  ['ONE', ['failing', 'sound', 'sound'], { stored: [], blocked: [1] }],
+  ['ONE', ['lost', 'sound', 'sound'], { stored: [], blocked: [1] }],
+])('under %s, with replicas that are %j and the first as primary: %j', (quorum, states, expected) => {
+  const { machines, surroundings } = threeMachines();
+  const tablets = machines.map((machine) => holding(machine));
+  for (const [nth, machine] of machines.entries()) harms[states[nth] ?? 'sound'](machine);
+
+  const { stored, failed, refusal } = write(surroundings, sinkWith(quorum), [[4]]);
+
+  const blocked = failed.filter(({ tabletId }) => tabletId === -1).map(({ backendId }) => backendId);
+  expect({ stored: stored.map(({ backendId }) => backendId), blocked }).toEqual(expected);
+  expect(tablets.flatMap(({ pending }, nth) => (pending.has(5) ? [nth + 1] : []))).toEqual(expected.stored);
+  expect(refusal === undefined).toBe(expected.stored.length > 0);
+});

@@ -1,0 +1,89 @@
+import { crc32 } from 'node:zlib';
+import type { DiskSpec } from '../../../model/scenario.ts';
+import { type DiskInfo, media } from '../messages/agent.ts';
+import { Refusal } from './refusal.ts';
+import type { Disk, Tablet } from './tablet.ts';
+
+/** `storage_flood_stage_usage_percent` and `storage_flood_stage_left_capacity_bytes`: a disk beyond both takes nothing. */
+const flood = { share: 0.95, leftBytes: 100 * 2 ** 30 };
+/** `storage_high_usage_disk_protect_ratio`: a disk that is so much fuller than the average gets no new tablet. */
+const PROTECTED_SHARE = 0.1;
+
+/** The disks of a backend and the tablets on them (storage/storage_engine.cpp). They outlast a crash. */
+export class Storage {
+  readonly disks: readonly Disk[];
+  /** By their ids. */
+  readonly tablets = new Map<number, Tablet>();
+  #turn = 0;
+
+  /** @param host tells the hashes of its paths from those of other backends (storage/data_dir.cpp) */
+  constructor(host: string, disks: readonly DiskSpec[]) {
+    this.disks = disks.map(({ medium, totalBytes, usedBytes = 0 }, nth) => {
+      const path = `/data${nth + 1}`;
+      return { path, pathHash: crc32(host + path), medium, totalBytes, usedBytes, isOnline: true };
+    });
+  }
+
+  /** How its disks are reported (agent/task_worker_pool.cpp, ReportDiskStateTaskWorkerPool). */
+  diskInfos(): readonly DiskInfo[] {
+    return this.disks.map((disk) => ({
+      ...disk,
+      medium: media.indexOf(disk.medium),
+      dataBytes: this.#dataBytes(disk),
+      freeBytes: this.freeBytes(disk),
+    }));
+  }
+
+  /**
+   * The disk for a new tablet. A backend with one medium takes any; it draws lots where this takes turns (get_stores_for_create_tablet).
+   * @throws Refusal when there is none
+   */
+  diskFor(medium = 0): Disk {
+    const online = this.disks.filter(({ isOnline }) => isOnline);
+    const isAny = new Set(online.map((disk) => disk.medium)).size === 1;
+    const fit = online.filter((disk) => (isAny || disk.medium === media[medium]) && this.hasRoom(disk, 0));
+    const average = fit.reduce((sum, disk) => sum + this.#share(disk, 0), 0) / fit.length;
+    const preferred = fit.filter((disk) => this.#share(disk, 0) <= average + PROTECTED_SHARE);
+    this.#turn += 1;
+    const disk = preferred[this.#turn % preferred.length];
+    if (disk === undefined) throw new Refusal('there is no available disk that can be used to create tablet');
+    return disk;
+  }
+
+  /**
+   * The disk that the frontend has named (obtain_shard_path).
+   * @throws Refusal when there is none that works
+   */
+  diskAt(pathHash: number | undefined): Disk {
+    const disk = this.disks.find((each) => each.pathHash === pathHash && each.isOnline);
+    if (disk === undefined) throw new Refusal(`Fail to get store. path_hash: ${pathHash}`);
+    return disk;
+  }
+
+  /** Whether a disk takes so many bytes (storage/data_dir.cpp, capacity_limit_reached). */
+  hasRoom(disk: Disk, bytes: number): boolean {
+    const isFull = this.#share(disk, bytes) >= flood.share && this.freeBytes(disk) - bytes <= flood.leftBytes;
+    return disk.isOnline && !isFull;
+  }
+
+  /** A disk breaks, and the backend goes on without its tablets, as with `max_percentage_of_error_disk = 100` (_start_disk_stat_monitor). */
+  fail(disk: Disk): void {
+    disk.isOnline = false;
+    for (const [id, tablet] of this.tablets) if (tablet.disk === disk) this.tablets.delete(id);
+  }
+
+  #share(disk: Disk, bytes: number): number {
+    return (disk.totalBytes - this.freeBytes(disk) + bytes) / disk.totalBytes;
+  }
+
+  /** What is left on a disk. */
+  freeBytes(disk: Disk): number {
+    return Math.max(0, disk.totalBytes - disk.usedBytes - this.#dataBytes(disk));
+  }
+
+  #dataBytes(disk: Disk): number {
+    let bytes = 0;
+    for (const tablet of this.tablets.values()) if (tablet.disk === disk) bytes += tablet.bytes;
+    return bytes;
+  }
+}

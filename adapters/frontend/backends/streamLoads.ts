@@ -1,0 +1,93 @@
+import { randomBytes } from 'node:crypto';
+import type { Outcome } from '../../../model/scenario.ts';
+import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
+import { type Status, statusCodes } from '../messages/common.ts';
+import { loadTxnBegin, loadTxnCommit, loadTxnRollback, streamLoadPut } from '../messages/frontendService.ts';
+import type { Life, Surroundings } from './machine.ts';
+import { given } from './refusal.ts';
+import { type Written, write } from './sink.ts';
+
+/** Who loads. */
+export interface Login {
+  readonly user: string;
+  readonly password: string;
+}
+
+interface Transaction extends Login, Written, Pick<TwoStepLoad, 'database' | 'table'> {
+  readonly transactionId: number;
+}
+
+/** The rows come as a stream of CSV. */
+const input = { fileType: 2, format: 0 };
+/** The frontend waits for the publication for three quarters of this. */
+const COMMIT_MS = 4_000;
+
+/**
+ * Loads that are written in one step and committed in a later one, by the calls that a backend makes for a stream load
+ * (runtime/stream_load/stream_load_executor.cpp). They are made as by a backend without replicas, which no fault reaches.
+ */
+export class StreamLoads {
+  readonly #surroundings: Surroundings;
+  readonly #call: Life['call'];
+  /** By database and label. */
+  readonly #open = new Map<string, Transaction>();
+
+  constructor(surroundings: Surroundings, call: Life['call']) {
+    this.#surroundings = surroundings;
+    this.#call = call;
+  }
+
+  /** Plans a load and writes its rows. */
+  async begin({ database, table, label, partitions, rows }: TwoStepLoad, login: Login): Promise<Outcome> {
+    const loadId = { hi: randomBytes(8).readBigInt64BE(), lo: randomBytes(8).readBigInt64BE() };
+    const loader = { ...login, database, table, loadId };
+    const begun = await this.#call(loadTxnBegin, { ...loader, label });
+    if (begun.status.code !== statusCodes.ok) return refused(begun.status);
+    const transaction = {
+      ...loader,
+      transactionId: given(begun.transactionId, 'a transaction'),
+      stored: [],
+      failed: [],
+    };
+    const { status, plan } = await this.#call(streamLoadPut, {
+      ...transaction,
+      ...input,
+      partitions: partitions.join(),
+    });
+    if (status.code !== statusCodes.ok) return this.#giveUp(transaction, refused(status));
+    const written = {
+      ...transaction,
+      ...write(this.#surroundings, given(plan?.fragment?.sink?.table, 'a sink'), rows),
+    };
+    if (written.refusal !== undefined)
+      return this.#giveUp(written, { kind: 'refused', message: written.refusal.message });
+    this.#open.set(`${database}.${label}`, written);
+    return { kind: 'done' };
+  }
+
+  /** Commits or aborts a load that was begun. */
+  async end(database: string, label: string, how: 'commitLoad' | 'abortLoad'): Promise<Outcome> {
+    const transaction = this.#open.get(`${database}.${label}`);
+    if (transaction === undefined) return { kind: 'refused', message: `no load '${label}' was begun` };
+    this.#open.delete(`${database}.${label}`);
+    if (how === 'commitLoad') return this.#commit(transaction);
+    const { status } = await this.#call(loadTxnRollback, { ...transaction, reason: 'the client aborts it' });
+    return status.code === statusCodes.ok ? { kind: 'done' } : refused(status);
+  }
+
+  async #commit(transaction: Transaction): Promise<Outcome> {
+    const { status } = await this.#call(loadTxnCommit, { ...transaction, waits: true, timeoutMs: COMMIT_MS });
+    if (status.code === statusCodes.ok) return { kind: 'loaded', status: 'VISIBLE' };
+    if (status.code === statusCodes.publishTimeout) return { kind: 'loaded', status: 'COMMITTED' };
+    return this.#giveUp(transaction, refused(status));
+  }
+
+  async #giveUp(transaction: Transaction, refusal: Extract<Outcome, { kind: 'refused' }>): Promise<Outcome> {
+    await this.#call(loadTxnRollback, { ...transaction, reason: refusal.message });
+    return refusal;
+  }
+}
+
+function refused({ code, messages = [] }: Status): Extract<Outcome, { kind: 'refused' }> {
+  return { kind: 'refused', message: messages.join('; ') || `the status is ${code}` };
+}
