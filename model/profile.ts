@@ -122,6 +122,7 @@ export type ProfileName =
   | 'starrocks-3.4'
   | 'starrocks-3.5'
   | 'starrocks-4.0'
+  | 'starrocks-4.1'
   | 'starrocks-main';
 
 /** The documents to the letter, where they are short as in `interpretations.md`. */
@@ -350,6 +351,7 @@ export const profiles: Readonly<Record<ProfileName, Profile>> = {
     handOver: 'showFirst',
     stampsFinishTwice: false,
   },
+  'starrocks-4.1': { ...starrocksMain, name: 'starrocks-4.1' },
   'starrocks-main': starrocksMain,
 };
 
@@ -360,6 +362,7 @@ export const profileNames: readonly ProfileName[] = [
   'starrocks-3.4',
   'starrocks-3.5',
   'starrocks-4.0',
+  'starrocks-4.1',
   'starrocks-main',
 ];
 

@@ -34,6 +34,7 @@ export function restoreFileForm(profile: ProfileName): RestoreFileForm {
     case 'starrocks-3.5':
       return { volumeTypes: ['S3', 'HDFS', 'AZBLOB', 'ADLS2', 'GS'], computeNodeExtras: [] };
     case 'starrocks-4.0':
+    case 'starrocks-4.1':
     case 'starrocks-main':
       return { volumeTypes: ['S3', 'HDFS', 'AZBLOB', 'ADLS2', 'GS'], computeNodeExtras: ['warehouse', 'cngroup'] };
     default:
