@@ -168,6 +168,8 @@ interface Described {
   readonly capabilities: ReadonlySet<Capability>;
   /** The cluster that is there, where none is made for a scenario; scenarios are drawn for exactly this one then. */
   readonly topology?: Topology;
+  /** It can also be given any other backends than those, which takes some seconds. */
+  readonly takesAnyTopology?: boolean;
   /** What it promises with the numbers that its configuration has in force, where it tells them; they count then. */
   readonly inForce?: Profile;
   /** What it is likely to do, whatever it promises: by this scenarios are chosen that show much, and nothing is judged. */
@@ -178,13 +180,14 @@ interface Described {
 
 export interface SyncAdapter extends Described {
   readonly mode: 'sync';
-  open(topology: Topology): SyncSession;
+  open(topology: Topology, commands?: readonly Command[]): SyncSession;
   law(call: LawCall): unknown;
 }
 
 export interface AsyncAdapter extends Described {
   readonly mode: 'async';
-  open(topology: Topology): Promise<AsyncSession>;
+  /** @param commands those that will be applied, where they are known: a target may spare what they do not need */
+  open(topology: Topology, commands?: readonly Command[]): Promise<AsyncSession>;
   law(call: LawCall): Promise<unknown>;
   close(): Promise<void>;
 }
@@ -328,6 +331,13 @@ export class TargetError extends Error {
 export class UnrestError extends TargetError {
   constructor(message: string) {
     super('timeout', message);
+  }
+}
+
+/** The target has ended for good, so that nobody need wait for it. */
+export class GoneError extends TargetError {
+  constructor(message: string) {
+    super('unable', message);
   }
 }
 

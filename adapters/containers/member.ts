@@ -71,7 +71,11 @@ function containerOf(definition: ContainerDefinition, start: MemberStart, addres
   return command === undefined ? container : container.withCommand([...command]);
 }
 
-async function launch(container: GenericContainer, name: string): Promise<StartedTestContainer> {
+/**
+ * Starts a container.
+ * @throws TargetError `unable` with what the engine said
+ */
+export async function launch(container: GenericContainer, name: string): Promise<StartedTestContainer> {
   try {
     return await container.start();
   } catch (error) {
@@ -123,7 +127,7 @@ function isLoopback(host: string): boolean {
 }
 
 /** Nothing is waited for here: a cluster works when its FE says so. */
-const noWait = {
+export const noWait = {
   waitUntilReady: async () => undefined,
   withStartupTimeout: () => noWait,
   isStartupTimeoutSet: () => true,

@@ -18,12 +18,13 @@ export function withUserCode(adapter: Adapter): Adapter {
 }
 
 /** What the adapter says of itself; read field by field, because it may be an object of a class. */
-function described({ target, profile, capabilities, topology, inForce, behaviour }: Adapter) {
+function described({ target, profile, capabilities, topology, takesAnyTopology, inForce, behaviour }: Adapter) {
   return {
     target,
     profile,
     capabilities,
     ...(topology === undefined ? {} : { topology }),
+    ...(takesAnyTopology === undefined ? {} : { takesAnyTopology }),
     ...(inForce === undefined ? {} : { inForce }),
     ...(behaviour === undefined ? {} : { behaviour }),
   };
@@ -49,7 +50,7 @@ function asyncAdapter(adapter: AsyncAdapter): AsyncAdapter {
   return {
     mode: 'async',
     ...described(adapter),
-    open: async (topology) => asyncSession(await awaited('open', () => adapter.open(topology))),
+    open: async (topology, commands) => asyncSession(await awaited('open', () => adapter.open(topology, commands))),
     law: (call) => awaited(`law ${call.law}`, () => adapter.law(call)),
     close: () => awaited('close', () => adapter.close()),
   };
@@ -61,6 +62,7 @@ function asyncSession(session: AsyncSession): AsyncSession {
     apply: async (command, choices) =>
       ended(await awaited(`apply ${command.do}`, () => session.apply(command, choices))),
     observe: async () => observed(await awaited('observe', () => session.observe())),
+    confirm: (findings) => awaited('confirm', async () => session.confirm?.(findings)),
     close: () => awaited('close', () => session.close()),
   };
 }

@@ -45,8 +45,8 @@ export class Names implements Places {
   }
 
   /** Remembers under which address a backend is being added. */
-  adding(name: string): void {
-    this.#added.set(this.backendAddress(name), name);
+  adding(name: string, address: string = this.backendAddress(name)): void {
+    this.#added.set(address, name);
   }
 
   /** The scenario's name of a backend. */
@@ -64,15 +64,21 @@ export class Names implements Places {
     return present?.BackendId ?? [...this.#backends].findLast(([, known]) => known === name)?.[0] ?? nothing;
   }
 
+  /** Whether the cluster has that backend now. */
+  hasBackend(name: string): boolean {
+    return this.presentBackendId(name) !== nothing;
+  }
+
   presentBackendId(name: string): string {
     return this.#look.backends.find(({ BackendId }) => this.#backends.get(BackendId) === name)?.BackendId ?? nothing;
   }
 
-  /** A backend that is not there gets the address that its number stands for, as the reference's topologies have it. */
+  /** A backend that is not there has the address under which it was added, or the one that its number stands for, as the reference's topologies have it. */
   backendAddress(name: string): string {
     const present = this.#look.backends.find(({ BackendId }) => this.#backends.get(BackendId) === name);
     if (present !== undefined) return `${present.IP}:${present.HeartbeatPort}`;
-    return `10.0.0.${/\d+$/.exec(name)?.[0] ?? 250}:${heartbeatPort}`;
+    const [added] = [...this.#added].findLast(([, known]) => known === name) ?? [];
+    return added ?? `10.0.0.${/\d+$/.exec(name)?.[0] ?? 250}:${heartbeatPort}`;
   }
 
   tabletId(ref: TabletRef): string {

@@ -182,6 +182,12 @@ describe('a target that', () => {
     expect(await session.apply(load, [])).toEqual({ kind: 'indefinite', message: 'reached its timeout' });
   });
 
+  test('ends a query at the timeout that the kit has set, which leaves it open whatever the number of the error is', async () => {
+    const message = "Query reached its timeout of 8 seconds, please increase the 'query_timeout' session variable";
+    const { session } = await sessionWith(/^SELECT p/, { kind: 'error', errno: 1064, sqlState: '42000', message });
+    expect(await session.apply({ do: 'query', table: 't1' }, [])).toEqual({ kind: 'indefinite', message });
+  });
+
   test.each([
     ['an ok packet without a status', /^INSERT/, { kind: 'ok', info: 'fine' }, 'its info is "'],
     ['an ok packet with nothing', /^INSERT/, { kind: 'ok' }, 'its info is nothing, expected'],

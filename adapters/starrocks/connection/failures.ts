@@ -60,7 +60,8 @@ export function lostWire(target: Target, sql: string, cause?: unknown): TargetEr
 /** No answer within the time limit. */
 export function slowAnswer(target: Target, sql: string, limitMs: number): TargetError {
   const what = `${placeOf(target)} did not answer ${excerptOf(sql)} within ${limitMs} ms`;
-  return new TargetError('timeout', `${what}; see whether it hangs, or add ?timeout=60s to the target`);
+  const cure = target.dial === undefined ? 'add ?timeout=60s to the target' : 'the machine is too busy';
+  return new TargetError('timeout', `${what}; see whether it hangs, or ${cure}`);
 }
 
 /**
@@ -77,8 +78,8 @@ export function refusedStatement(sql: string, errno: number, message: string): T
   return new TargetError('unable', `the target refused what the kit needs (${errno}: ${message}): ${excerptOf(sql)}`);
 }
 
-function placeOf({ host, port }: Target): string {
-  return `${host}:${port}`;
+function placeOf({ host, port, dial }: Target): string {
+  return dial === undefined ? `${host}:${port}` : host;
 }
 
 function excerptOf(sql: string): string {

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import { TargetError } from '../../adapter.ts';
 import { type Parameters, parametersOf } from './parameters.ts';
 
@@ -11,8 +12,12 @@ export interface Target extends Parameters {
   readonly timeoutMs: number;
   /** How long the login may take, when that is less. */
   readonly loginMs?: number;
+  /** How long the target may work on a load, when that is less. It waits so long for a publication that stalls. */
+  readonly loadSeconds?: number;
   /** How much longer a load may take. */
   readonly loadExtraMs?: number;
+  /** Opens a connection to a target that has no address. `host` is then what messages call it. */
+  readonly dial?: () => Socket;
   /** The parameters as they were written, with their `?`. */
   readonly query?: string;
 }

@@ -78,7 +78,7 @@ export async function openWire(target: Target): Promise<Wire> {
 
 function createLine(target: Target): Line {
   const security = securityOf(target);
-  const socket = openSocket({ host: target.host, port: target.port, noDelay: true });
+  const socket = target.dial?.() ?? openSocket({ host: target.host, port: target.port, noDelay: true });
   const connection = mysql.createConnection({
     stream: socket,
     ...security,

@@ -17,6 +17,7 @@ import { newLeftovers } from './leftovers.ts';
 import type { ManifestPlace } from './manifest.ts';
 import { placeText } from './message.ts';
 import { newOpenSessions, type OpenSessions } from './openSessions.ts';
+import type { Owner } from './owner.ts';
 import { type Presence, showPresence } from './presence.ts';
 import { profileOfRelease } from './profileInForce.ts';
 import { openLiveSession } from './session.ts';
@@ -35,6 +36,8 @@ export interface LiveOptions {
   readonly profile?: Profile;
   /** How faults come over it; without them none are drawn. */
   readonly faults?: FaultInjector;
+  /** Whoever runs all of its backends for the kit; scenarios then have the backends that they ask for. */
+  readonly owner?: Owner;
   /** Commands that will never be given, so that such faults are not tried either. */
   readonly without?: readonly CommandKind[];
   /**
@@ -130,7 +133,16 @@ function memoryOf({ host, port }: Target, { memoryFolder }: LiveOptions): Manife
 async function siteOn(
   wire: Wire,
   { pool, clock, homes, journal }: Pick<Site, 'pool' | 'clock' | 'homes' | 'journal'>,
-  { profile: given, faults: programs, without = [], mayConfigure, isTuned, bucket, tell = () => {} }: LiveOptions,
+  {
+    profile: given,
+    faults: programs,
+    owner,
+    without = [],
+    mayConfigure,
+    isTuned,
+    bucket,
+    tell = () => {},
+  }: LiveOptions,
 ): Promise<Site & { readonly discovery: Discovery }> {
   const discovery = await discover(wire, given);
   const isAlone = discovery.strangers.length === 0;
@@ -143,10 +155,10 @@ async function siteOn(
     : await readyFaults({ programs, settings, without }, { pool, homes, profile, tell });
   const seesRecycleBin = isShared && (await canSeeRecycleBin(wire));
   const permissions = { faults, isAlone, isShared, mayConfigure: mayChange, hasObservers, seesRecycleBin };
-  const capabilities = capabilitiesFor(permissions);
+  const capabilities = capabilitiesFor({ ...permissions, isOwned: owner !== undefined });
   const known = bucket === undefined ? {} : { bucket };
   const common = { leftovers: newLeftovers(profile.slotsPerPath, tell), shareViews: sharedViews(), tell };
-  return { pool, clock, homes, faults, profile, capabilities, journal, isAlone, discovery, ...common, ...known };
+  return { pool, clock, homes, faults, owner, profile, capabilities, journal, isAlone, discovery, ...common, ...known };
 }
 
 /** What is told of snapshots can only be judged where they are the kit's alone, and by the bucket. */
@@ -189,11 +201,12 @@ function adapterOn(
     // What becomes of replicas depends on moments that neither foresees; there what is promised has shown more.
     ...(discovery.topology.sharedData === undefined ? {} : { behaviour: discovery.behaviour }),
     topology: discovery.topology,
+    ...(site.owner === undefined ? {} : { takesAnyTopology: true }),
     capabilities,
-    open: async (wanted) =>
+    open: async (wanted, commands) =>
       sessions.follow(
         wanted.sharedData === undefined
-          ? await openLiveSession(site, wanted)
+          ? await openLiveSession(site, wanted, commands)
           : await openLiveSharedSession(site, wanted, bucketOf(site)),
       ),
     law: async ({ law }) => {

@@ -2,7 +2,13 @@ import type { CommandKind, Outcome } from '../../../model/scenario.ts';
 import type { Wire } from '../connection/wire.ts';
 
 /** Commands that the frontend hands on to backends. */
-const needBackends: ReadonlySet<CommandKind> = new Set<CommandKind>(['load', 'commitLoad', 'query', 'readReplica']);
+const needBackends: ReadonlySet<CommandKind> = new Set<CommandKind>([
+  'load',
+  'beginLoad',
+  'commitLoad',
+  'query',
+  'readReplica',
+]);
 
 /**
  * Ids of the backends that the frontend passes by because it could not reach them a moment ago, or because somebody has told it to. None where

@@ -1,6 +1,7 @@
 import type { CommandKind } from '../../../model/scenario.ts';
 import { type Capability, ownTableKinds } from '../../adapter.ts';
 import type { FaultInjector } from './faultInjector.ts';
+import { ownerKinds } from './owner.ts';
 
 /**
  * What harms nothing but tables of the kit's own. A load that is begun and committed later is not among it: in a transaction a
@@ -25,6 +26,8 @@ export const backendFaults: readonly CommandKind[] = [
 /** What a run may do to a system that is not the kit's. */
 export interface Permissions {
   readonly faults: FaultInjector | undefined;
+  /** The backends are the kit's own. */
+  readonly isOwned?: boolean;
   /** Nobody else has tables there. */
   readonly isAlone: boolean;
   /** It keeps its data in an object store. */
@@ -66,6 +69,7 @@ export function capabilitiesFor(permissions: Permissions): ReadonlySet<Capabilit
       ? (['alterSnapshotInterval'] as const)
       : []),
     ...[...(injector?.commands ?? [])].filter((kind) => isPossible(kind, permissions)),
+    ...(permissions.isOwned === true ? ownerKinds : []),
     ...(isAlone ? (['exclusive'] as const) : []),
     ...(isAlone && mayConfigure ? (['setConfig'] as const) : []),
   ]);

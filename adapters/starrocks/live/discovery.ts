@@ -6,6 +6,7 @@ import { TargetError } from '../../adapter.ts';
 import { compareIds } from '../../observing/look.ts';
 import { askRows } from '../connection/ask.ts';
 import type { Wire } from '../connection/wire.ts';
+import { inOrderOfPaths } from '../views/diskOrder.ts';
 import { neededOfDisks } from '../views/needed.ts';
 import { createRowReader } from '../views/rowCache.ts';
 import { mediumNamed } from '../views/tableProperties.ts';
@@ -94,7 +95,7 @@ async function backendsOf(wire: Wire): Promise<readonly BackendSpec[]> {
 
 async function disksOf(wire: Wire, backendId: string): Promise<BackendSpec['disks']> {
   const sql = `SHOW PROC '/backends/${backendId}'`;
-  const rows = createRowReader(disksView, neededOfDisks)(sql, await askRows(wire, sql));
+  const rows = createRowReader(disksView, neededOfDisks)(sql, inOrderOfPaths(await askRows(wire, sql)));
   return rows.map(({ StorageMedium, TotalCapacity: totalBytes, AvailCapacity }) => ({
     medium: mediumNamed(StorageMedium) ?? 'HDD',
     totalBytes,

@@ -15,9 +15,13 @@ export interface Frontend {
 }
 
 /** How every connection begins: all times in one zone, and answers before the kit stops waiting for them. */
-function settings({ timeoutMs }: Target): readonly string[] {
+function settings({ timeoutMs, loadSeconds }: Target): readonly string[] {
   const seconds = Math.max(1, Math.floor(timeoutMs / 1000) - 2);
-  return [`SET time_zone = '+00:00'`, `SET query_timeout = ${seconds}`, `SET insert_timeout = ${seconds}`];
+  return [
+    `SET time_zone = '+00:00'`,
+    `SET query_timeout = ${seconds}`,
+    `SET insert_timeout = ${loadSeconds ?? seconds}`,
+  ];
 }
 
 /** After the first load of a partition a release waits for statistics: a second for their start, and 30 for their end. */

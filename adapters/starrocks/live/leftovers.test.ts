@@ -4,7 +4,7 @@ import { newLeftovers } from './leftovers.ts';
 const path = { BeId: '10002', PathHash: '7', AvgRate: '0' };
 const whole = { ...path, AvailSlots: 8, TotalSlots: 8 };
 
-const quiet = { slots: [whole], pending: [], running: [], scheduled: [] };
+const quiet = { slots: [whole], running: [] };
 
 test.each([
   ['a slot that is lost', { ...path, AvailSlots: 7, TotalSlots: 8 }],
@@ -26,14 +26,4 @@ test('a frontend that blocks a backend for good is waited for once, and that is 
   expect(leftovers.noteBlocked(['10001']).new).toEqual(['10001']);
   expect([leftovers.noteBlocked(['10001']).new, leftovers.noteBlocked(['10001']).new]).toEqual([[], []]);
   expect(told).toEqual([expect.stringContaining('blocks backend 10001')]);
-});
-
-test('ids that stay in the list of tablets with a task are named', () => {
-  const told: string[] = [];
-  const leftovers = newLeftovers(8, (line) => told.push(line));
-  leftovers.noteLook({ ...quiet, scheduled: ['10035'] }, 0);
-  leftovers.noteLook({ ...quiet, scheduled: ['10036'] }, 1);
-  expect(told).toEqual([]);
-  leftovers.noteLook({ ...quiet, scheduled: ['10036'] }, 2);
-  expect(told).toEqual([expect.stringContaining('all_tablets')]);
 });

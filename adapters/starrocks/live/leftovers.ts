@@ -7,16 +7,12 @@ const PATIENCE_MS = 60_000;
 /** What earlier scenarios have left on a running cluster, so that the next one is not blamed for it. */
 export interface Leftovers {
   /**
-   * Notes the paths whose slots are not as they should be although nothing is copied, and the tablets that are listed as having a task and
-   * have none.
+   * Notes the paths whose slots are not as they should be although nothing is copied.
    *
    * @param look what a scenario begins with.
    * @returns whether a path was in order then, or has come into order since.
    */
-  noteLook(
-    look: Pick<SqlLook, 'slots' | 'pending' | 'running' | 'scheduled'>,
-    nowMs: number,
-  ): (path: SlotsRow) => boolean;
+  noteLook(look: Pick<SqlLook, 'slots' | 'running'>, nowMs: number): (path: SlotsRow) => boolean;
   /** Notes which backends the frontend blocks; `new` are those that it did not block when the scenario before began. */
   noteBlocked(backends: readonly string[]): { readonly new: readonly string[] };
 }
@@ -31,7 +27,6 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
   const sinceMs = new Map<string, number>();
   const told = new Set<string>();
   let blocked: readonly string[] = [];
-  let idle: readonly string[] = [];
 
   /** Whether all slots are there and free, as they must be while nothing is copied. */
   const isSound = ({ AvailSlots, TotalSlots }: SlotsRow): boolean =>
@@ -43,13 +38,7 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
   }
 
   return {
-    noteLook: ({ slots, pending, running, scheduled }, nowMs) => {
-      const busy = new Set([...pending, ...running].map(({ TabletId }) => TabletId));
-      const idleNow = scheduled.filter((id) => !busy.has(id));
-      // A task may begin or end while the lists are read.
-      const [stuck] = idleNow.filter((id) => idle.includes(id));
-      idle = idleNow;
-      if (stuck !== undefined) tellOnce(IDLE_TEXT);
+    noteLook: ({ slots, running }, nowMs) => {
       // Running clones explain slots that are taken, but neither a wrong total nor what was wrong before.
       const isExplained = (path: SlotsRow): boolean =>
         running.length > 0 && path.TotalSlots === slotsPerPath && !sinceMs.has(keyOfPath(path));
@@ -77,10 +66,6 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
     },
   };
 }
-
-const IDLE_TEXT =
-  "left over: SHOW PROC '/cluster_balance/all_tablets' lists tablets that have no task, as after DROP DATABASE while they waited for one; " +
-  'the frontend never schedules such a tablet again';
 
 function slotsText({ PathHash, BeId, AvailSlots, TotalSlots }: SlotsRow, configured: number): string {
   const slots = `${AvailSlots} of ${TotalSlots} slots free while nothing is copied, and ${configured} are configured`;

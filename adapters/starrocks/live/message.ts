@@ -4,6 +4,7 @@ import type { Capability } from '../../adapter.ts';
 import { missingFaults } from './capabilities.ts';
 import type { Discovery } from './discovery.ts';
 import { runOf } from './homes.ts';
+import { versionText } from './profileInForce.ts';
 
 const RESTORES =
   'restores replace the whole cluster by its last snapshot, again and again: what anybody else changes there during the run is lost';
@@ -23,7 +24,7 @@ export function placeText(
   const others = strangers.map(({ database, tablets }) => `${database} (${tablets} tablets)`).join(', ');
   const isKilled = strangers.some(({ database }) => runOf(database) !== undefined);
   return [
-    `${target} is StarRocks ${version} with ${nodes}; judged by ${profile.name} as configured (${intervals})`,
+    `${target} is StarRocks ${versionText(version)} with ${nodes}; judged by ${profile.name} as configured (${intervals})`,
     others === '' ? 'nobody else has tables there' : `others have tables there, which are left alone: ${others}`,
     ...(isKilled ? ['what a killed run has left is removed ten minutes after its last sign'] : []),
     ...fullDisksText(topology, profile),

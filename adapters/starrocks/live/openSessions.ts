@@ -29,6 +29,7 @@ export function newOpenSessions(): OpenSessions {
           return outcome;
         },
         observe: () => session.observe(),
+        confirm: async (findings) => session.confirm?.(findings),
         close: async () => {
           if (open.delete(session)) await session.close();
         },

@@ -1,4 +1,4 @@
-import { TargetError } from '../../adapter.ts';
+import { GoneError, TargetError } from '../../adapter.ts';
 
 /** How long an FE may need until it answers again, after it broke off or lost the leadership. */
 const ABSENCE_MS = 60_000;
@@ -9,17 +9,26 @@ const LONGEST_PAUSE_MS = 1_000;
  * Does again what failed, until it works or the target was away for too long; then the last failure is thrown.
  * @param act what must only read, or may safely happen twice
  */
-export async function patiently<T>(act: () => Promise<T>, limitMs: number = ABSENCE_MS): Promise<T> {
+export async function patiently<T>(
+  act: () => Promise<T>,
+  limitMs: number = ABSENCE_MS,
+  longestPauseMs: number = LONGEST_PAUSE_MS,
+): Promise<T> {
   let failure: TargetError | undefined;
-  const done = await eventually(limitMs, async () => {
-    try {
-      return { value: await act() };
-    } catch (error) {
-      if (!(error instanceof TargetError)) throw error;
-      failure = error;
-      return undefined;
-    }
-  });
+  const done = await eventually(
+    limitMs,
+    async () => {
+      try {
+        return { value: await act() };
+      } catch (error) {
+        if (!(error instanceof TargetError) || error instanceof GoneError) throw error;
+        failure = error;
+        return undefined;
+      }
+    },
+    FIRST_PAUSE_MS,
+    longestPauseMs,
+  );
   if (done !== undefined) return done.value;
   throw failure;
 }

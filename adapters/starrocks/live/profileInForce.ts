@@ -17,12 +17,23 @@ export function profileInForce(profile: Profile, config: ConfigInForce): Profile
 }
 
 /**
- * The known profile that is nearest to a release. Only the reference says of itself that it behaves as documented.
- * @param version as SHOW FRONTENDS shows it, such as `3.4.2-c15ba7c`
+ * The profile that describes a release; undefined when none does. Only the reference says of itself that it behaves as documented.
+ * @param version as SHOW FRONTENDS shows it: `3.4.2-c15ba7c`, or for a build of a branch `branch-3.5-c15ba7c` and `main-c15ba7c`
  */
+export function releaseOf(version: string): ProfileName | undefined {
+  if (/^(?:[\d.]+-)?main\b/.test(version)) return 'starrocks-main';
+  const [, release] = /^(?:branch-)?((?:documented-)?\d+\.\d+)/.exec(version) ?? [];
+  return profileNames.find((name) => name.replace('starrocks-', '') === release);
+}
+
+/** The profile of a release, or that of the main branch when the version is unknown. */
 export function profileOfRelease(version: string): Profile {
-  const name = profileNames.find((each) => version.startsWith(each.replace('starrocks-', '')));
-  return asPatched(known(name ?? 'starrocks-main'), version);
+  return asPatched(known(releaseOf(version) ?? 'starrocks-main'), version);
+}
+
+/** A version as it is told to the user. */
+export function versionText(version: string): string {
+  return releaseOf(version) === undefined ? `${version} (an unknown version, taken for main)` : version;
 }
 
 /** The profile of a release as one of its patches is: up to 3.5.2 nobody tells what a move evens out. */
@@ -42,7 +53,7 @@ export function expectKnownRelease(version: string): void {
       'the leader has only just started and does not tell its release yet; try again soon',
     );
   }
-  const [, major, minor] = /^(\d+)\.(\d+)\./.exec(version) ?? [];
+  const [, major, minor] = /^(?:branch-)?(\d+)\.(\d+)/.exec(version) ?? [];
   const isOlder = major !== undefined && (Number(major) < 3 || (Number(major) === 3 && Number(minor) < 4));
   if (!isOlder) return;
   throw new TargetError('unable', `the target is StarRocks ${version}; releases before 3.4 are not judged`);

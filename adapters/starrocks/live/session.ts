@@ -11,6 +11,7 @@ import { Names } from '../names.ts';
 import { carryOut } from '../outcomes/carryOut.ts';
 import { isShow } from '../outcomes/outcomes.ts';
 import { quoted } from '../statements/quoting.ts';
+import { inOrderOfPaths } from '../views/diskOrder.ts';
 import { namedLook, type SqlLook } from '../views/look.ts';
 import { Reader } from '../views/reader.ts';
 import { blockedBackends, openIfBlocked } from './blocklist.ts';
@@ -18,6 +19,7 @@ import { LiveConnection } from './connection.ts';
 import { FaultRefused } from './faultInjector.ts';
 import { awaitHealth } from './health.ts';
 import type { Leftovers } from './leftovers.ts';
+import { OwnedCommands } from './ownedCommands.ts';
 import { OwnPart } from './ownPart.ts';
 import { eventually, patiently } from './patience.ts';
 import type { Site } from './site.ts';
@@ -43,20 +45,26 @@ const UNBLOCKED_MS = 20_000;
 /**
  * Begins a scenario in a database of its own, once the cluster is healthy.
  * @param topology the backends as the scenario names them; there may be more of them than it knows
+ * @param commands those that will be applied, where they are known
  * @throws TargetError when the cluster does not get healthy, or has fewer backends
  */
-export async function openLiveSession(site: Site, topology: Topology): Promise<AsyncSession> {
+export async function openLiveSession(
+  site: Site,
+  topology: Topology,
+  commands?: readonly Command[],
+): Promise<AsyncSession> {
   // Before any wait, so that databases are numbered like the runs of a recording even if several begin at once.
   const home = site.homes.next();
   const wire = await patiently(() => site.pool.take());
   try {
+    await site.owner?.shape(wire, topology, commands);
     await awaitHealth(wire, site.profile);
     await awaitUnblocked(wire, site.leftovers);
     if (site.isAlone) await expectNobodyElse(site.shareViews(wire), site.homes.prefix);
     await site.homes.sign(wire, site.clock() / 1000);
     await mustDo(wire, `CREATE DATABASE ${quoted(home)}`);
     const startMs = site.clock();
-    const reader = new Reader(home, async () => site.clock() - startMs);
+    const reader = new Reader(home, async () => site.clock() - startMs, inOrderOfPaths);
     const look = await firstLook(() => reader.glance(wire), site);
     const names = new Names(completed(topology, look.backends.length), look, home);
     const zoneMs = zoneOfMoments(look.backends, site.clock() - EPOCH_MS);
@@ -129,8 +137,11 @@ class LiveSession implements AsyncSession {
   readonly #names: Names;
   readonly #ownPart: OwnPart;
   readonly #connection: LiveConnection;
+  readonly #owned: OwnedCommands | undefined;
   /** Names of the backends whose processes the scenario has ended. */
   readonly #stopped = new Set<string>();
+  /** Ids of the replicas whose data the scenario has destroyed. */
+  readonly #lost = new Set<string>();
   #memory: Memory = newMemory();
   #backends: SqlLook['backends'] = [];
   readonly #looks = new SteadyLooks({
@@ -146,6 +157,7 @@ class LiveSession implements AsyncSession {
     this.#reader = reader;
     this.#names = names;
     this.#ownPart = ownPart;
+    this.#owned = site.owner && new OwnedCommands(site.owner, names);
   }
 
   async prepare(command: Command): Promise<void> {
@@ -177,6 +189,9 @@ class LiveSession implements AsyncSession {
     if (command.do === 'heal') return this.#heal();
     if (this.#site.faults?.commands.has(command.do) === true) return this.#inject(command);
     if (command.do === 'setConfig') return this.#connection.configure(command, () => this.#change(command));
+    // A frontend answers such a hint with no rows, or not at all.
+    if (command.do === 'readReplica' && !this.#names.hasReplica(command, command.backend))
+      return { kind: 'refused', message: `${command.backend} has no replica of that tablet` };
     return isReading ? patiently(() => this.#ask(command)) : this.#change(command);
   }
 
@@ -193,8 +208,13 @@ class LiveSession implements AsyncSession {
     return this.#memory.observation;
   }
 
+  async confirm(findings: readonly string[]): Promise<void> {
+    if (findings.length > 0) this.#owned?.expectNoLapse();
+  }
+
   async close(): Promise<void> {
     await this.#heal();
+    await this.#owned?.abortLoads();
     await this.#connection.leave((wire) => mustDo(wire, `DROP DATABASE IF EXISTS ${quoted(this.#names.home)} FORCE`));
   }
 
@@ -219,7 +239,7 @@ class LiveSession implements AsyncSession {
   /** Waits until nothing will change any more by itself, and at most so long. */
   async #letPass(seconds: number): Promise<Outcome> {
     const isRunning = (id: string): boolean => !this.#stopped.has(this.#names.nameOf(id));
-    // The balancer only acts on new statistics, so only a wait of that length is one for moves.
+    // The balancer only acts on new statistics, so only a wait of that length is one for moves. One of exactly that length ends with them.
     const movesUntilMs = seconds * 1000 < STATISTICS_MS ? 0 : performance.now() + STATISTICS_MS;
     let polls = 0;
     const rest = async (): Promise<'rest' | undefined> => {
@@ -227,7 +247,8 @@ class LiveSession implements AsyncSession {
       if (polls % HISTORY_EVERY === 0) await patiently(() => this.#readCostly());
       const look = await patiently(() => this.#look());
       const mayMove = performance.now() < movesUntilMs && isSkewed(look);
-      return isAtRest(look, isRunning) && !mayMove ? 'rest' : undefined;
+      const hasMoved = seconds * 1000 === STATISTICS_MS && look.running.some(({ Type }) => Type === 'BALANCE');
+      return hasMoved || (isAtRest(look, isRunning, this.#lost) && !mayMove) ? 'rest' : undefined;
     };
     await eventually(seconds * 1000, rest, POLL_MS);
     return { kind: 'done' };
@@ -254,6 +275,7 @@ class LiveSession implements AsyncSession {
       if (error instanceof FaultRefused) return { kind: 'refused', message: error.message };
       throw error;
     }
+    if (command.do === 'loseReplica') this.#lost.add(this.#names.replicaId(command, command.backend));
     if (command.do === 'crashBackend') this.#stopped.add(command.backend);
     if (command.do === 'restartBackend') this.#stopped.delete(command.backend);
     return { kind: 'done' };
@@ -272,7 +294,8 @@ class LiveSession implements AsyncSession {
 
   async #ask(command: Command): Promise<Outcome> {
     const wire = await this.#connection.open();
-    const outcome = await openIfBlocked(wire, command.do, await carryOut(wire, command, this.#names));
+    const ended = (await this.#owned?.carryOut(command)) ?? (await carryOut(wire, command, this.#names));
+    const outcome = await openIfBlocked(wire, command.do, ended);
     if (outcome.kind !== 'listed') return outcome;
     const { results } = outcome;
     const own = command.do === 'showProc' ? results.map((result) => this.#ownPart.ofResult(result)) : results;

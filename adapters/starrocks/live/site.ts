@@ -6,6 +6,7 @@ import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import type { FaultInjector } from './faultInjector.ts';
 import type { Homes } from './homes.ts';
 import type { Leftovers } from './leftovers.ts';
+import type { Owner } from './owner.ts';
 import type { TargetClock } from './targetClock.ts';
 import type { Tuned } from './tune.ts';
 import type { Journal } from './undo/journal.ts';
@@ -17,6 +18,8 @@ export interface Site {
   readonly clock: TargetClock;
   readonly homes: Homes;
   readonly faults: FaultInjector | undefined;
+  /** Present where the backends are the kit's own. */
+  readonly owner?: Owner | undefined;
   /** What the system promises, with the numbers that are in force. */
   readonly profile: Profile;
   /** What scenarios may do there; a command that is not among it is not sent. */

@@ -23,3 +23,13 @@ function lookWith(dead: number): Parameters<typeof isAtRest> {
 test('a cluster is not at rest while a replica lies on a dead backend, whatever its status says', () => {
   expect([0, 1].map((dead) => isAtRest(...lookWith(dead)))).toEqual([true, false]);
 });
+
+test('nor while a loss is unnoticed, or a backend is about to leave', () => {
+  const [look, isRunning] = lookWith(0);
+  const lost = look.tables[0]?.partitions[0]?.tablets[0]?.replicas[0]?.ReplicaId ?? '';
+  const backends = look.backends.map((backend) => ({ ...backend, SystemDecommissioned: true }));
+  expect([isAtRest(look, isRunning, new Set([lost])), isAtRest({ ...look, backends }, isRunning)]).toEqual([
+    false,
+    false,
+  ]);
+});

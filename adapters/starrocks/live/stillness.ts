@@ -41,21 +41,29 @@ type Work = Pick<SqlLook, 'pending' | 'running' | 'scheduled' | 'hints'>;
 
 /** What of a look tells whether the cluster is at rest. */
 interface Resting extends Work, Pick<SqlLook, 'tables'> {
-  readonly backends: readonly Pick<BackendRow, 'BackendId' | 'Alive'>[];
+  readonly backends: readonly (Pick<BackendRow, 'BackendId' | 'Alive'> &
+    Partial<Pick<BackendRow, 'SystemDecommissioned'>>)[];
 }
 
 /**
- * Whether nothing will change any more by itself: every backend is seen as it is, every tablet is healthy, no load waits
+ * Whether nothing will change any more by itself: every backend is seen as it is and stays, every tablet is healthy, no load waits
  * to become visible, no task and no repair hint is under way.
  * @param isRunning whether the process of a backend runs, by its id
+ * @param lost ids of the replicas whose data is gone, which the frontend has yet to notice
  */
-export function isAtRest(look: Resting, isRunning: (backendId: string) => boolean): boolean {
+export function isAtRest(
+  look: Resting,
+  isRunning: (backendId: string) => boolean,
+  lost: ReadonlySet<string> = new Set(),
+): boolean {
   const { backends, tables } = look;
   // The status of a replica is under test as well, and may hide that its backend is dead.
   const living = new Set(backends.filter(({ Alive }) => Alive).map(({ BackendId }) => BackendId));
   return (
     isIdle(look) &&
-    backends.every(({ BackendId, Alive }) => Alive === isRunning(BackendId)) &&
+    backends.every(
+      ({ BackendId, Alive, SystemDecommissioned }) => Alive === isRunning(BackendId) && !SystemDecommissioned,
+    ) &&
     tables.every(
       ({ altering, partitions }) =>
         !altering &&
@@ -64,7 +72,10 @@ export function isAtRest(look: Resting, isRunning: (backendId: string) => boolea
             ({ replicas, missing }) =>
               missing === 0 &&
               replicas.length === replicationNum &&
-              replicas.every((replica) => living.has(replica.BackendId) && isSound(replica, visibleVersion)),
+              replicas.every(
+                (replica) =>
+                  living.has(replica.BackendId) && !lost.has(replica.ReplicaId) && isSound(replica, visibleVersion),
+              ),
           ),
         ),
     )

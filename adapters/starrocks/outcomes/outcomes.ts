@@ -11,6 +11,9 @@ import { resultSetOf } from './listing.ts';
 /** Errors after which a statement may still have had its effect: unknown error, interrupted, timeout, crash of backends. */
 export const indefiniteErrors: ReadonlySet<number> = new Set([1105, 1317, 5024, 5077]);
 
+/** A release gives this the number of any refusal. The time is the one that the kit has set, and a busy machine can exceed it. */
+const timedOut = /^\w+ reached its timeout of \d+ seconds/;
+
 /** Whether a command only shows something. */
 export function isShow({ do: kind }: Command): boolean {
   return showKinds.includes(kind) || kind === 'showBalance';
@@ -20,7 +23,10 @@ export function isShow({ do: kind }: Command): boolean {
 export function outcomeOf(command: Command, sql: string, answer: Answer, names: Names): Outcome {
   if (answer.kind === 'error') {
     // What only shows something has no effect that could be in doubt.
-    const kind = indefiniteErrors.has(answer.errno) && !isShow(command) ? 'indefinite' : 'refused';
+    const kind =
+      (indefiniteErrors.has(answer.errno) || timedOut.test(answer.message)) && !isShow(command)
+        ? 'indefinite'
+        : 'refused';
     return { kind, message: answer.message };
   }
   if (isShow(command)) return { kind: 'listed', results: [resultSetOf(sql, expectRows(sql, answer))] };

@@ -3,10 +3,10 @@ import { type DiskRow, disksView } from '../../../model/views/catalog.ts';
 import { type BackendRow, type LoadRow, loadView } from '../../../model/views/replication.ts';
 import type { DiskView } from '../../adapter.ts';
 import { unlessEqual, unlessSame } from '../../observing/same.ts';
-import { askRows } from '../connection/ask.ts';
-import { unreadable } from '../connection/failures.ts';
+import { expectRows } from '../connection/ask.ts';
+import { refusedStatement, unreadable } from '../connection/failures.ts';
 import { readingsOn } from '../connection/spread.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { RowsAnswer, Wire } from '../connection/wire.ts';
 import type { SqlLook } from './look.ts';
 import { neededOfDisks } from './needed.ts';
 import { createRowReader, createSpareReader, type RowReader } from './rowCache.ts';
@@ -14,6 +14,9 @@ import { mediumNamed } from './tableProperties.ts';
 
 /** The part of a look that tells how full the backends are. */
 type CapacityLook = Pick<SqlLook, 'disks' | 'load'>;
+
+/** Puts the disks of a backend into the order in which scenarios count them. */
+export type Arrange = (disks: RowsAnswer) => RowsAnswer;
 
 /**
  * Reads the disks of all backends and the load statistics: some statements more, so that they are only sent when something
@@ -27,6 +30,11 @@ export class CapacityReader {
   };
   #last: CapacityLook = { disks: new Map(), load: { HDD: [], SSD: [] } };
   #isStale = true;
+  readonly #arrange: Arrange;
+
+  constructor(arrange: Arrange) {
+    this.#arrange = arrange;
+  }
 
   /** Disks and load change by some commands and with time; whoever sends such a command says so here. */
   forget(): void {
@@ -52,7 +60,13 @@ export class CapacityReader {
     const read = this.#diskReaders.get(backendId) ?? createRowReader(disksView, neededOfDisks);
     this.#diskReaders.set(backendId, read);
     const before = this.#last.disks.get(backendId) ?? [];
-    const views = read(sql, await askRows(wire, sql)).map((row, nth) => unlessEqual(before[nth], diskView(sql, row)));
+    const answer = await wire.ask(sql);
+    // A decommissioned backend leaves when it likes, also between two statements.
+    if (answer.kind === 'error' && answer.message.includes(`Backend[${backendId}] does not exist`)) return before;
+    if (answer.kind === 'error') throw refusedStatement(sql, answer.errno, answer.message);
+    const views = read(sql, this.#arrange(expectRows(sql, answer))).map((row, nth) =>
+      unlessEqual(before[nth], diskView(sql, row)),
+    );
     return unlessSame(before, views);
   }
 

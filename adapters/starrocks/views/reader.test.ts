@@ -26,3 +26,18 @@ test('a task that others have pushed out of the history is kept, so that SC-7 do
   await reader.readHistory(overflowed, own);
   expect((await reader.glance(overflowed)).history.map(({ TabletId }) => TabletId)).toEqual([...own]);
 });
+
+test('a task that is read while it is being filed counts once, and one that stays open in the history is shown', async () => {
+  const line = recordedLines.find(({ sql, rows }) => sql?.includes('history_tablets') && (rows?.length ?? 0) > 0);
+  const columns = line?.columns?.map(({ name }) => name) ?? [];
+  const ended = line?.rows?.[0] ?? expect.fail('no history was recorded');
+  const open = ended.with(columns.indexOf('State'), 'RUNNING');
+  const statesAfter = async (...readings: (typeof ended)[]) => {
+    const reader = new Reader('shop', async () => 0);
+    for (const row of readings)
+      await reader.readHistory(showing({ kind: 'rows', columns, rows: [row] }), new Set([row[0] ?? '']));
+    return (await reader.glance(showing({ kind: 'rows', columns, rows: [] }))).history.map(({ State }) => State);
+  };
+  expect(await statesAfter(open, ended)).toEqual([ended[columns.indexOf('State')]]);
+  expect(await statesAfter(open, open)).toEqual(['RUNNING']);
+});

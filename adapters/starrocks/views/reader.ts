@@ -7,7 +7,7 @@ import { askRows, askText, askTexts } from '../connection/ask.ts';
 import { unreadable } from '../connection/failures.ts';
 import { readingsOn } from '../connection/spread.ts';
 import type { Wire } from '../connection/wire.ts';
-import { CapacityReader, rowsIfAny } from './capacityReader.ts';
+import { type Arrange, CapacityReader, rowsIfAny } from './capacityReader.ts';
 import type { SqlLook } from './look.ts';
 import { neededOfBackends, neededOfTasks } from './needed.ts';
 import { createRowReader, createSpareReader, type RowReader } from './rowCache.ts';
@@ -25,20 +25,22 @@ export class Reader {
   readonly #history = createRowReader(tasksView, neededOfTasks);
   readonly #slots = createSpareReader(slotsView);
   readonly #hints = createRowReader(hintsView);
-  readonly #capacity = new CapacityReader();
+  readonly #capacity: CapacityReader;
   readonly #home: string;
   readonly #clock: Clock;
   #databaseId: string | undefined;
   #tableReaders = new Map<string, TableReader>();
   #tables: readonly TableLook[] = [];
   #ended: SqlLook['history'] = [];
+  #halfFiled: ReadonlySet<SqlLook['history'][number]> = new Set();
   #scheduled: readonly string[] = [];
 
   /**
    * @param home the database in which the tables of the scenario are
    * @param clock what tells the time since the scenario's start
    */
-  constructor(home: string = SCENARIO_DATABASE, clock: Clock = virtualTime) {
+  constructor(home: string = SCENARIO_DATABASE, clock: Clock = virtualTime, arrange: Arrange = (disks) => disks) {
+    this.#capacity = new CapacityReader(arrange);
     this.#home = home;
     this.#clock = clock;
   }
@@ -78,10 +80,19 @@ export class Reader {
     const answer = await askRows(wire, sql);
     const at = answer.columns.indexOf('TabletId');
     const rows = answer.rows.filter((row) => at < 0 || tablets.has(row[at] ?? ''));
-    const listed = this.#history(sql, { ...answer, rows });
+    const listed = this.#settled(this.#history(sql, { ...answer, rows }));
     // The tasks of others may push a row out before anybody has judged it.
     const still = new Set(listed);
     this.#ended = unlessSame(this.#ended, [...this.#ended.filter((row) => !still.has(row)), ...listed]);
+  }
+
+  /** The scheduler files a task first and then gives it its state and its end, so a row without them counts when it is seen again. */
+  #settled(rows: SqlLook['history']): SqlLook['history'] {
+    const before = this.#halfFiled;
+    this.#halfFiled = new Set(
+      rows.filter(({ State, Finished }) => Finished === null || State === 'PENDING' || State === 'RUNNING'),
+    );
+    return rows.filter((row) => before.has(row) || !this.#halfFiled.has(row));
   }
 
   /** Reads disks and load statistics now, for the looks that follow. */

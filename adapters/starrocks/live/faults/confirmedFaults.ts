@@ -1,9 +1,11 @@
 import type { Profile } from '../../../../model/profile.ts';
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
+import { askRows } from '../../connection/ask.ts';
 import { type Pool, withWire } from '../../connection/pool.ts';
 import type { Wire } from '../../connection/wire.ts';
-import { cell, rows } from '../../sharedData/catalog.ts';
+import { cell, rows, rowsIn } from '../../sharedData/catalog.ts';
+import { inOrderOfPaths } from '../../views/diskOrder.ts';
 import type { FaultInjector, FaultyBackend } from '../faultInjector.ts';
 import { startLimitMs } from '../health.ts';
 import { eventually, patiently } from '../patience.ts';
@@ -96,7 +98,7 @@ export class ConfirmedFaults implements FaultInjector {
 
   async #awaitOffline({ id, name }: FaultyBackend, disk: number): Promise<void> {
     const isOffline = await this.#until(NOTICE_MS, async (wire) => {
-      const shown = (await rows(wire, `SHOW PROC '/backends/${id}'`))[disk];
+      const shown = rowsIn(inOrderOfPaths(await askRows(wire, `SHOW PROC '/backends/${id}'`)))[disk];
       return shown === undefined || cell(shown, 'State') !== 'ONLINE';
     });
     if (!isOffline) throw this.#noBite('failDisk', `disk ${disk} of ${name} is ONLINE ${NOTICE_MS / 1000} s later`);

@@ -1,0 +1,37 @@
+import type { Command, CommandKind, Outcome, Topology } from '../../../model/scenario.ts';
+import type { Wire } from '../connection/wire.ts';
+
+/** What only the owner of the backends can have in a scenario, beside faults. */
+export const ownerKinds: readonly CommandKind[] = [
+  'beginLoad',
+  'commitLoad',
+  'abortLoad',
+  'addBackend',
+  'dropBackend',
+  'decommissionBackend',
+  'cancelDecommission',
+];
+
+/** A load that is written now and committed later. */
+export interface TwoStepLoad {
+  readonly database: string;
+  readonly table: string;
+  readonly label: string;
+  readonly partitions: readonly string[];
+  /** Their cells, in the order of the table's columns. */
+  readonly rows: readonly (readonly (string | number)[])[];
+}
+
+/** Whoever runs all backends of a frontend for the kit alone. */
+export interface Owner {
+  /** Makes the cluster what a scenario begins with. No other scenario runs unless it has the same topology and leaves it so. */
+  shape(wire: Wire, topology: Topology, commands: readonly Command[] | undefined): Promise<void>;
+  /** Starts an empty backend, and gives the address by which it can be added. */
+  startBackend(): Promise<string>;
+  /** Writes a load, which keeps its label. */
+  beginLoad(load: TwoStepLoad): Promise<Outcome>;
+  /** Commits or aborts it. */
+  endLoad(database: string, label: string, how: 'commitLoad' | 'abortLoad'): Promise<Outcome>;
+  /** Gives a function that throws an `UnreliableError` if the backends have failed from now on where real ones would not. */
+  vouch(): () => void;
+}
