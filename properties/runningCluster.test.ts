@@ -4,6 +4,7 @@ import { memoryAdapter } from '../adapters/memory.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
+import { at, set } from '../model/vector.ts';
 import { properties } from './catalog.ts';
 import { type Judge, newJudge } from './judging/index.ts';
 
@@ -65,4 +66,57 @@ test.each([
     judge.pass(given, { ...given, nowMs, hints: given.hints.map((row) => ({ ...row, RemainingTimeMs: leftMs })) });
   });
   expect(failures).toEqual(expected);
+});
+
+describe('after a replica has lost its data', () => {
+  const small: Command = { ...table, buckets: 1 };
+  const sound = seenAfter(small);
+  const loss: Command = { do: 'loseReplica', table: 't1', partition: 'p1', bucket: 0, backend: 'b1' };
+  const refused = { kind: 'refused', message: 'failed to get tablet' } as const;
+  const query: Command = { do: 'query', table: 't1' };
+  const failuresAfter = (commands: readonly Command[], id: string, play: (judge: Judge) => void): string[] =>
+    failuresOf(id, (judge) => {
+      judge.pass(sound, sound);
+      for (const command of commands) judge.feed(command, { kind: 'done' }, sound, sound);
+      play(judge);
+    });
+
+  test.each<[string, Command]>([
+    ['DU-1', query],
+    ['WQ-12', { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] }],
+  ])('%s allows a refusal until the loss is noticed, and none without a loss', (id, command) => {
+    const noticed = seenAfter(small, loss, { do: 'advance', seconds: 6 });
+    const refusedAt = (seen: Observation) => (judge: Judge) => judge.feed(command, refused, seen, seen);
+    expect(failuresAfter([loss], id, refusedAt(sound))).toEqual([]);
+    expect(failuresAfter([loss], id, refusedAt(noticed))).toHaveLength(1);
+    expect(failuresAfter([], id, refusedAt(sound))).toHaveLength(1);
+  });
+
+  test('SC-16 lets that replica leave the catalog without a task, and no other', () => {
+    const tablet = at(sound.tablets, 0) ?? expect.unreachable();
+    const struckOff = {
+      ...sound,
+      touched: [0],
+      tablets: set(sound.tablets, 0, { ...tablet, replicas: tablet.replicas.slice(1) }),
+    };
+    const passing = (judge: Judge): void => judge.pass(sound, struckOff);
+    expect(failuresAfter([loss], 'SC-16', passing)).toEqual([]);
+    expect(failuresAfter([{ ...loss, backend: 'b2' }], 'SC-16', passing)).toContain('removed without a task');
+  });
+});
+
+test.each([
+  ['0', []],
+  ['77', ['backend changed']],
+])('CK-13: a new leader shows the hash %s for every path', (pathHash, expected) => {
+  const before = seenAfter(table);
+  const backends = before.backends.map((each) => ({
+    ...each,
+    disks: each.disks.map((disk) => ({ ...disk, pathHash })),
+  }));
+  expect(
+    failuresOf('CK-13', (judge) =>
+      judge.feed({ do: 'changeLeader' }, { kind: 'done' }, before, { ...before, backends }),
+    ),
+  ).toEqual(expected);
 });

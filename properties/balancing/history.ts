@@ -75,20 +75,32 @@ export const historyProperties: readonly Property[] = [
     level: 'should',
     form: 'always',
     of: 'tasks',
-    judge: ({ after }, say) => {
-      for (const task of after.ended) {
+    judge: (step, say) => {
+      for (const task of step.after.ended) {
         say.exercised();
         if (task.State === 'UNEXPECTED')
-          say.violated('ended unexpectedly', `the task of tablet ${task.TabletId} ended UNEXPECTED: ${task.ErrMsg}`);
+          say.violated('ended unexpectedly', `the task of tablet ${task.TabletId} ended UNEXPECTED: ${task.ErrMsg}`, {
+            backendJustLeft: hasJustLeft(step),
+          });
       }
     },
   },
 ];
 
+/** Whether a backend has left during the step, or so shortly before that the load statistics still had it. */
+function hasJustLeft({ before, after }: Step): boolean {
+  const known = [
+    ...before.backends.map(({ id }) => id),
+    ...[...before.load.HDD, ...before.load.SSD].map(({ BeId }) => BeId),
+  ];
+  return known.some((id) => after.backends.every((backend) => backend.id !== id));
+}
+
 /** How a task has come to its end, as far as its times tell. They are shown in whole seconds. */
 function endOf(step: Step, task: TaskRow): string {
   const { State, Timeout, LstSched, Finished } = task;
   if (State === 'EXPIRED') return 'expired';
+  if (State === 'UNEXPECTED') return 'by an exception';
   if (Timeout <= 0 || LstSched === null || Finished === null) return 'without a clone';
   return Finished - LstSched + 1000 >= Limits.timeoutMsOf(step, task) ? 'at its timeout' : 'before its timeout';
 }

@@ -3,7 +3,7 @@ import { memoryAdapter } from '../../adapters/memory.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { basisOf, essenceOf, isRelease, newJudge, type Property } from '../judging/index.ts';
+import { basisOf, essenceOf, isRelease, Limits, newJudge, type Property } from '../judging/index.ts';
 import { runSync } from './execute.ts';
 import { findingKey } from './tally.ts';
 import type { CampaignOptions, Counterexample, Finding, Found } from './types.ts';
@@ -74,13 +74,17 @@ function accuserOf({ adapter, properties }: Checking, finding: Finding): Propert
   return adapter.isSound === true || property?.basis === undefined ? undefined : property;
 }
 
-/** Variants are sound by the documentation. One that departs from conventions is no witness about any. */
+/**
+ * Variants are sound by the documentation. One that departs from conventions is no witness about any, and a slow scheduler is none
+ * where the checker is tuned to be faster.
+ */
 function variantsFor(profile: Profile, property: Property, kind: string): readonly SyncAdapter[] {
   if (isRelease(profile)) return [];
   const isConvention = basisOf(property, kind)?.is === 'convention';
   const page = property.clauses[0]?.[0] ?? '';
   return soundVariants
     .filter(({ clauses, differs }) => clauses[0]?.startsWith(page) && !(isConvention && differs !== undefined))
+    .filter((variant) => (variant.profile?.schedulerIntervalMs ?? 0) <= Limits.slowestRoundMs(profile))
     .map((variant) => variedAdapter(profile, [variant]));
 }
 

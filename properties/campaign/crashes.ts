@@ -3,7 +3,13 @@ import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
 import { Cluster, Tablets } from '../judging/index.ts';
 
 /** Commands that backends must carry out. */
-const needBackends: ReadonlySet<CommandKind> = new Set<CommandKind>(['load', 'commitLoad', 'query', 'readReplica']);
+const needBackends: ReadonlySet<CommandKind> = new Set<CommandKind>([
+  'load',
+  'beginLoad',
+  'commitLoad',
+  'query',
+  'readReplica',
+]);
 
 /**
  * What a running target can know of a backend that was crashed. `down`: it still counts on it. `dead`: it shows the backend as dead.

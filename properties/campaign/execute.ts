@@ -29,6 +29,9 @@ export type OnStep = (
   after: Observation,
 ) => 'stop' | undefined;
 
+/** A running cluster takes about so long until it has another leader, and cannot be broken off meanwhile. */
+const ELECTION_MS = 15_000;
+
 const noChoices: readonly number[] = [];
 
 /** Runs a scenario on an adapter that answers at once; the judge keeps what it finds. */
@@ -65,7 +68,7 @@ export async function runAsync(
   endMs: EndMs = never,
   isForeseen = false,
 ): Promise<void> {
-  const opened = await adapter.open(scenario.topology);
+  const opened = await adapter.open(scenario.topology, scenario.commands);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const take = isStill ? stepInVirtualTime : stepsInRealTime(crashesOn(adapter));
@@ -73,7 +76,7 @@ export async function runAsync(
   try {
     let before = await session.observe();
     for (const [nth, given] of scenario.commands.entries()) {
-      if (isOver(endMs)) break;
+      if (isOver(!isStill && given.do === 'changeLeader' ? endMs - ELECTION_MS : endMs)) break;
       const command = isStill ? given : waitingUntil(endMs, given);
       const step = await take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
       if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') break;

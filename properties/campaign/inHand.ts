@@ -22,6 +22,7 @@ export function withTasksInHand(session: AsyncSession): AsyncSession {
   return {
     prepare: async (command) => session.prepare?.(command),
     apply: (command, choices) => session.apply(command, choices),
+    confirm: async (findings) => session.confirm?.(findings),
     close: () => session.close(),
     observe: async () => {
       const seen = await session.observe();

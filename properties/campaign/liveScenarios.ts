@@ -5,6 +5,7 @@ import { coverageGuided, type Seek } from './generator/coverageGuided.ts';
 import { drawFaultless } from './generator/faultless.ts';
 import type { Random } from './generator/random.ts';
 import { seeded, seededForRun } from './generator/seeded.ts';
+import type { WalkOptions } from './generator/walk.ts';
 import { jobsOf } from './jobs.ts';
 import { inLanes } from './lanes.ts';
 import { backlogsFor, type Episode, episodeOf } from './plan/episodes.ts';
@@ -23,6 +24,9 @@ const BATCH = 4 * SIDE_BY_SIDE;
 /** After so many chosen scenarios, episodes that have missed their moment are played again, and one of the slow ones has its turn. */
 const REPLAY_EVERY = 4;
 const BACKLOG_EVERY = 6;
+
+/** Where a target takes any, one in so many chosen scenarios has other backends and disks. The change costs it up to 20 s each way. */
+const OTHER_CLUSTER_EVERY = 2;
 
 /** A chosen scenario is cut where it has shown most, nearly always before this length. Drawing more only makes choosing slow. */
 const MOST_COMMANDS = 60;
@@ -52,7 +56,11 @@ export class LiveSearch {
     const random = gathered.runs === 0 ? seeded(options.seed) : seededForRun(options.seed, gathered.runs);
     this.#underway = underway;
     this.#random = random;
-    this.#seek = coverageGuided({ ...drawing, length }, reference, judged.filter(isChosen), this.#isExercised);
+    const seekOn = (where: WalkOptions): Seek =>
+      coverageGuided({ ...where, length }, reference, judged.filter(isChosen), this.#isExercised);
+    const { topology: _, ...anywhere } = drawing;
+    const [usual, other] = [seekOn(drawing), options.adapter.takesAnyTopology === true ? seekOn(anywhere) : undefined];
+    this.#seek = (from) => (other !== undefined && this.#turn % OTHER_CLUSTER_EVERY === 1 ? other(from) : usual(from));
     this.#plan = topology && new Plan({ ...drawing, topology }, random, options.properties.filter(isChosen), judged);
     const slow =
       topology && backlogsFor(topology, options.suites).map((each) => episodeOf(each, drawing, topology, random));

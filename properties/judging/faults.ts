@@ -1,11 +1,12 @@
-import type { BackendView, DiskView, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, DiskView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import { pairKey } from '../../model/pairKey.ts';
-import type { Command } from '../../model/scenario.ts';
+import type { Command, Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { placeOf } from './cluster.ts';
+import { allTablets, backendName, placeOf } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
 import type { Step } from './property.ts';
+import { isBad } from './tablets.ts';
 
 /** Whether no fault is in force and the command does nothing, so that only time changes anything. */
 export function areAbsent({ command, ledger }: Pick<Step, 'command' | 'ledger'>): boolean {
@@ -62,6 +63,19 @@ const latestPlace = memoizedLatest(placeOf);
 export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): boolean {
   if (ledger.lost.size === 0 || !ledger.lost.has(pairKey(latestPlace(tablet), backend))) return false;
   return tablet.replicas.some(({ ReplicaId }) => ledger.lostIds?.has(ReplicaId) ?? true);
+}
+
+/**
+ * The outcome, or that it is open when the command may have met a replica whose data is gone. A release learns of a loss only by two
+ * reports. Until then it may pick that replica to read from, or as the primary of a load, and does not try another one.
+ */
+export function openIfLost(ledger: Ledger, command: Command, outcome: Outcome, before: Observation): Outcome {
+  const usesReplicas = command.do === 'load' || command.do === 'beginLoad' || command.do === 'query';
+  if (outcome.kind !== 'refused' || !usesReplicas) return outcome;
+  const passesForSound = (tablet: TabletView): boolean =>
+    tablet.table === command.table &&
+    tablet.replicas.some((row) => !isBad(row) && mayBeLost(ledger, tablet, backendName(before, row.BackendId)));
+  return allTablets(before).some(passesForSound) ? { kind: 'indefinite', message: outcome.message } : outcome;
 }
 
 /** Whether the kit has had versions merged that the replica lacks. A running cluster merges when it likes, so there any version may be. */

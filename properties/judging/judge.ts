@@ -2,6 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { enter } from './bookkeeping.ts';
+import { openIfLost } from './faults.ts';
 import { newLedger } from './ledger.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 import type { Facts, Property, Say, SharedDataStep, Step } from './property.ts';
@@ -72,10 +73,11 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
     after: Observation,
   ): void => {
     if (before.sharedData === undefined || after.sharedData === undefined) {
-      const step = { index, command, outcome, before, after, ledger, profile };
+      const known = isRunning ? openIfLost(ledger, command, outcome, before) : outcome;
+      const step = { index, command, outcome: known, before, after, ledger, profile };
       tablets ??= tabletPlan(properties, sayOf, profile);
       tablets[how](isRunning ? { ...step, isRunning } : step);
-      enter(ledger, command, outcome, after, profile);
+      enter(ledger, command, known, after, profile);
       return;
     }
     const step = {

@@ -107,10 +107,14 @@ function highestVersionIn({ partitions }: TableView): number {
  * keeps up with that one will do, unless the profile promises more. In real time nobody waits so long.
  */
 export function longestRoundMs({ profile, isRunning }: Step): number {
-  const twoRoundsMs = 2 * profile.schedulerIntervalMs;
   return isRunning === true || promisesSchedulerInterval(profile)
-    ? twoRoundsMs
-    : Math.max(twoRoundsMs, profile.checkerIntervalMs);
+    ? 2 * profile.schedulerIntervalMs
+    : slowestRoundMs(profile);
+}
+
+/** The round of the slowest scheduler that the documentation allows. */
+export function slowestRoundMs({ schedulerIntervalMs, checkerIntervalMs }: Step['profile']): number {
+  return Math.max(2 * schedulerIntervalMs, checkerIntervalMs);
 }
 
 /** Profiles that are older than this member say it by having the views of StarRocks. */

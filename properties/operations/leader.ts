@@ -68,10 +68,13 @@ const mayHaveLeft = excuses<[after: Observation, BackendView]>({
 });
 
 function changedBackend({ before, after }: Step, say: Say): string | undefined {
-  const backend = [...before.backends, ...after.backends].find(
-    (each) => standing(before, each.id) !== standing(after, each.id) && !mayHaveLeft(say, after, each),
-  );
-  return backend && became(backend.name, standing(before, backend.id), standing(after, backend.id));
+  for (const backend of [...before.backends, ...after.backends]) {
+    const [was, is] = [Cluster.backendWithId(before, backend.id), Cluster.backendWithId(after, backend.id)];
+    const hasPaths = knowsPaths(was) && knowsPaths(is);
+    const [earlier, later] = [standing(was, hasPaths), standing(is, hasPaths)];
+    if (earlier !== later && !mayHaveLeft(say, after, backend)) return became(backend.name, earlier, later);
+  }
+  return undefined;
 }
 
 function changedReplica(step: Step, say: Say): string | undefined {
@@ -142,10 +145,14 @@ function definition(observation: Observation, name: string): string {
   ].join(', ');
 }
 
-function standing(observation: Observation, id: string): string {
-  const backend = Cluster.backendWithId(observation, id);
+/** A release does not keep the hashes of paths in its journal, and shows 0 until the backend has reported to the new leader. */
+function knowsPaths(backend: BackendView | undefined): boolean {
+  return backend?.disks.some(({ pathHash }) => pathHash === '0') !== true;
+}
+
+function standing(backend: BackendView | undefined, hasPaths: boolean): string {
   if (backend === undefined) return ABSENT;
-  const paths = backend.disks.map(({ pathHash }) => `path ${pathHash}`);
+  const paths = hasPaths ? backend.disks.map(({ pathHash }) => `path ${pathHash}`) : [`${backend.disks.length} paths`];
   return [backend.name, backend.decommissioned ? 'decommissioned' : 'in service', ...paths].join(', ');
 }
 

@@ -82,6 +82,10 @@ const isHintInDoubt = excuses<[Step, TabletView, number]>({
   'the hint may have ended': mayHaveEnded,
   'an earlier round may have dropped the hint': ({ ledger, before, after, profile }, tablet, atMs) =>
     atMs - before.nowMs > profile.checkerIntervalMs && !ListedHints.has(ledger, after, partitionOf(tablet)),
+  'the hint may have been dropped during an earlier task': ({ ledger, before, after, profile }, tablet) =>
+    profile.hintsEndIdle &&
+    (before.scheduled.includes(tablet.tabletId) || Tasks.endedFor(after, tablet.tabletId).length > 0) &&
+    !ListedHints.has(ledger, after, partitionOf(tablet)),
 });
 
 function judgeBirth(step: Step, say: Say, task: TaskRow): void {

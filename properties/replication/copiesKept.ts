@@ -93,12 +93,20 @@ function clonesThatReplace(step: Step, before: TabletView): number {
   );
 }
 
+/** A release takes a replica out of its catalog, without a task, when reports no longer have it (clones.md#tablet-reports). */
+const mayBeStruckOff = excuses<[Step, TabletView, ReplicaStatusRow]>({
+  'a report may have shown that its data is gone': ({ isRunning, ledger, before }, tablet, { BackendId }) =>
+    isRunning === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),
+});
+
 /** Judges that each replica that is gone was redundant, and that a task has removed it (SC-16). */
 export function judgeRemovals(step: Step, say: Say, before: TabletView, after: TabletView): void {
   const removals = Tasks.endedFor(step.after, after.tabletId).filter(
     (task) => task.State === 'FINISHED' && Tasks.removesReplica(task),
   );
-  const removed = before.replicas.filter((row) => row.State !== 'CLONE' && !Tablets.has(after, row.ReplicaId));
+  const removed = before.replicas.filter(
+    (row) => row.State !== 'CLONE' && !Tablets.has(after, row.ReplicaId) && !mayBeStruckOff(say, step, before, row),
+  );
   if (removals.length === 0 && removed.length === 0) return;
   say.exercised();
   if (removed.length > removals.length + clonesThatReplace(step, before)) {

@@ -5,8 +5,10 @@ import type { Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
 import * as Backlogs from './backlogs.ts';
 import { compactedVersions, laggingReplicas, loadDuringClone, missingReplicas, twoFullClones } from './clones.ts';
+import { decommissions, leavingBackend, lostData, newLeader } from './members.ts';
 import { unevenTable } from './moves.ts';
-import { stalledPublication, twoLaggingReplicas } from './publication.ts';
+import { openLoads } from './openLoads.ts';
+import { latePublication, stalledPublication, twoLaggingReplicas } from './publication.ts';
 import { busyDestination, busySources, earlyHints, onlySource, withdrawnHints } from './queue.ts';
 import { everyReplica, failingWrites, majority, oneReplica } from './quorum.ts';
 import { badReplicas, laggingSurplus, surplusReplicas } from './removal.ts';
@@ -21,16 +23,18 @@ export type Author = (cast: Cast, topology: Topology) => Script;
 
 /**
  * The plan for replicated tablets, the most valuable episode first. Those in one row need nothing but tables of their own, and run side by
- * side. One that must act between two rounds of the scheduler has the cluster to itself, even if it breaks nothing.
+ * side. One that must act between two rounds of the scheduler has the cluster to itself, even if it breaks nothing. Those up to the new leader
+ * need no clone, which a frontend cannot make in its first 20 s.
  */
 const forTablets: Groups = [
   [majority],
   [everyReplica],
   [oneReplica],
+  [withdrawnHints],
+  [newLeader],
   [twoFullClones, badReplicas, missingReplicas, earlyHints, statements],
   [laggingReplicas],
   [unevenTable],
-  [withdrawnHints],
   [busyDestination],
   [onlySource],
   [hangingClones],
@@ -39,8 +43,20 @@ const forTablets: Groups = [
   [failingWrites],
   [surplusReplicas],
   [busySources],
-  [stalledPublication],
+  [latePublication],
   [compactedVersions],
+  [openLoads],
+  [decommissions],
+];
+
+/** After a backend has left, a frontend needs up to 20 s until it knows the next one, so that episode is the very last. */
+const lastForTablets: Groups = [
+  [laggingSurplus],
+  [stalledPublication],
+  [twoLaggingReplicas],
+  [deadDestination],
+  [lostData],
+  [leavingBackend],
 ];
 
 /** Episodes in groups that run side by side. */
@@ -48,8 +64,7 @@ export type Groups = readonly (readonly Author[])[];
 
 /** The episodes of the plan for this kind of cluster. No MUST depends on the `last` ones, which give way to those that one depends on. */
 export function planFor({ sharedData }: Topology): { readonly first: Groups; readonly last: Groups } {
-  if (sharedData === undefined)
-    return { first: forTablets, last: [[laggingSurplus], [twoLaggingReplicas], [deadDestination]] };
+  if (sharedData === undefined) return { first: forTablets, last: lastForTablets };
   return { first: [[({ misses }, topology) => successiveSnapshots(topology, misses)]], last: [] };
 }
 

@@ -7,11 +7,13 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import { propertiesOf } from '../../catalog.ts';
 import { missingFor, newJudge } from '../../judging/index.ts';
+import { failsOnSoundSystem } from '../accusations.ts';
 import { runSync } from '../execute.ts';
 import { drawFaultless } from '../generator/faultless.ts';
 import { seeded } from '../generator/seeded.ts';
 import { backlogsFor, episodeOf, planFor } from './episodes.ts';
 import { Plan } from './plan.ts';
+import { hangingClones } from './timeouts.ts';
 
 const tuned: Profile = {
   ...profiles['documented-3.4'],
@@ -124,4 +126,11 @@ test('scenarios that share a cluster touch nothing but their own tables', () => 
   ].flatMap((scenario) => scenario.commands);
   const others = new Set(commands.filter((command) => !('table' in command)).map((command) => command.do));
   expect([...others].sort()).toEqual(['advance', 'showProc']);
+});
+
+test('a slow scheduler does not excuse a clone that never times out where the checker is tuned to be faster', () => {
+  const options = optionsOf({});
+  const { scenario } = episodeOf(hangingClones, options, options.topology, seeded(1));
+  const checking = { adapter: { ...memoryAdapter(tuned), isSound: false }, profile: tuned, properties: chosen };
+  expect(failsOnSoundSystem(checking, { property: 'SC-9', kind: 'never times out' }, scenario)).toBe(false);
 });

@@ -10,6 +10,7 @@ import {
   rounds,
   setBad,
   startMs,
+  table,
   tableEverywhere,
   times,
   untilRest,
@@ -21,6 +22,22 @@ const publication = about('publication of loads');
 
 /** More repairs than SC-26 and SC-28 let pass before they call a replica neglected. */
 const TURNS = 7;
+
+/** A load is committed while no backend publishes it, until they all do. */
+export function latePublication({ all, profile }: Cast): Script {
+  return [
+    table('t1', 3, all.length, 'MAJORITY'),
+    ...fault('stallPublish', all, true),
+    load('l1', 't1'),
+    ...rounds(1, profile),
+    expecting(
+      publication('a committed load waits for its publication', ['WQ-16', 'WQ-21']),
+      { do: 'heal' },
+      ...rounds(3, profile),
+    ),
+    { do: 'query', table: 't1' },
+  ];
+}
 
 /**
  * A load is committed while no backend publishes it. That keeps the surplus replicas of another partition from going, and meanwhile some of those that were to stay turn bad.
@@ -43,11 +60,8 @@ export function stalledPublication(cast: Cast): Script {
       ...all.flatMap((backend, nth) => [setBad('t1', 2 * nth, backend), setBad('t1', 2 * nth + 1, backend)]),
     ),
     ...rounds(2, profile),
-    expecting(
-      publication('a committed load waits for its publication', ['WQ-16', 'WQ-21']),
-      { do: 'heal' },
-      ...rounds(3, profile),
-    ),
+    { do: 'heal' },
+    ...rounds(3, profile),
     // The time that repairs may take counts from the last thing that was done, and only if no load was open then.
     { do: 'heal' },
     ...untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + deathMs(profile), profile),

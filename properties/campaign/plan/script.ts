@@ -1,5 +1,6 @@
 import type { Capability, Observation, TabletView } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
+import type { FaultSwitch } from '../../../model/replication/state.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { Cluster } from '../../judging/index.ts';
 
@@ -47,11 +48,7 @@ export function readEverywhere(name: string, { all }: Cast): Command[] {
 }
 
 /** Switches a fault on or off on each backend. */
-export function fault(
-  kind: 'failWrites' | 'failClones' | 'stallClones' | 'stallPublish',
-  backends: readonly string[],
-  on: boolean,
-): Command[] {
+export function fault(kind: FaultSwitch, backends: readonly string[], on: boolean): Command[] {
   return backends.map((backend) => ({ do: kind, backend, on }));
 }
 

@@ -16,6 +16,7 @@ export const subjects = [
   'single-snapshot retention',
   'publication of loads',
   'order of tasks',
+  'leaders, backends and disks that go',
 ] as const;
 export type Subject = (typeof subjects)[number];
 

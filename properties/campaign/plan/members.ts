@@ -1,0 +1,81 @@
+import type { Profile } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { settleMs } from '../../judging/index.ts';
+import { freeName } from '../generator/freeName.ts';
+import { type Cast, load, neglectMs, noBalance, replicate, setBad, table, untilRest } from './script.ts';
+import { about, expecting, type Script } from './situation.ts';
+
+const members = about('leaders, backends and disks that go');
+
+/** The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. */
+export function newLeader({ all, profile }: Cast): Script {
+  return [
+    noBalance,
+    table('t1', 2, all.length),
+    load('l1', 't1'),
+    table('t2', 1, 1),
+    ...all.map((backend) => setBad('t2', 0, backend)),
+    { do: 'repairTable', table: 't2' },
+    replicate('t1', 3),
+    expecting(members('the leader goes while it has a hint', ['CK-8', 'CK-13']), { do: 'changeLeader' }),
+    { do: 'dropTable', table: 't2' },
+    ...untilRest(settleMs(profile, profile.cloneTimeoutMinMs), profile),
+    load('l2', 't1'),
+    { do: 'query', table: 't1' },
+  ];
+}
+
+/** A backend is decommissioned in vain, and then for a moment. Another one joins, and leaves again while it is empty. */
+export function decommissions({ one, all, profile }: Cast): Script {
+  const newcomer = freeName('b', all);
+  return [
+    noBalance,
+    table('t1', 2, all.length),
+    table('t2', all.length, 1),
+    expecting(members('too few backends would be left after a decommission', 'DC-6'), decommission(one)),
+    { do: 'dropTable', table: 't2' },
+    expecting(members('a backend is decommissioned', 'DC-1'), decommission(one)),
+    expecting(members('a table is made meanwhile', 'DC-2'), table('t3', 2, all.length)),
+    expecting(members('a decommission is cancelled', 'DC-3'), { do: 'cancelDecommission', backend: one }),
+    { do: 'addBackend', backend: newcomer },
+    expecting(members('an empty backend leaves', 'DC-4'), decommission(newcomer), ...untilLeft(profile)),
+  ];
+}
+
+/** A backend with replicas is decommissioned until it has left. */
+export function leavingBackend({ one, all, profile }: Cast): Script {
+  return [
+    noBalance,
+    table('t1', 2, all.length),
+    load('l1', 't1'),
+    decommission(one),
+    expecting(members('a backend leaves when its replicas have moved', 'DC-4'), ...untilLeft(profile)),
+    { do: 'query', table: 't1' },
+  ];
+}
+
+function decommission(backend: string): Command {
+  return { do: 'decommissionBackend', backend };
+}
+
+/** The reference lets a backend go with its next statistics. */
+function untilLeft(profile: Profile): Command[] {
+  return untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + profile.statisticsIntervalMs, profile);
+}
+
+/** A replica loses its data without a word. Then a disk breaks and is replaced. */
+export function lostData({ one, other, all, profile }: Cast): Script {
+  const settle = untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + neglectMs(profile), profile);
+  return [
+    noBalance,
+    table('t1', all.length - 1, all.length),
+    load('l1', 't1'),
+    // A backend has no replica of one tablet, and refuses to lose that.
+    ...[0, 1].map((bucket): Command => ({ do: 'loseReplica', table: 't1', partition: 'p1', bucket, backend: one })),
+    expecting(members('a replica has lost its data', 'DU-2'), ...settle),
+    { do: 'failDisk', backend: other, disk: 0 },
+    expecting(members('a disk has failed', 'DU-2'), ...settle),
+    { do: 'replaceDisk', backend: other, disk: 0 },
+    { do: 'query', table: 't1' },
+  ];
+}
