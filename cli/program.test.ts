@@ -20,12 +20,12 @@ describe('wrong usage is one sentence and 64', () => {
     [['certify', '--suite', 'replicatoin'], /unknown suite 'replicatoin' \(did you mean replication\?\)/],
     [
       ['certify', '--profile', 'starrocks-mian'],
-      /did you mean starrocks-main\?.*there are: documented-3.4, documented-4.0, starrocks-3.4, starrocks-3.5, starrocks-4.0, starrocks-main/,
+      /did you mean starrocks-main\?.*there are: documented-3.4, documented-4.0, starrocks-3.4, starrocks-3.5, starrocks-4.0, starrocks-4.1, starrocks-main/,
     ],
     [['certify', '--format', 'xml'], /unknown format 'xml'; there are: table, json/],
     [
       ['certify', '--target', 'memori'],
-      /unknown target 'memori' \(did you mean memory\?\); there are: memory, memory:PROFILE, memory:MUTANT, memory:VARIANT, mysql/,
+      /unknown target 'memori' \(did you mean memory\?\); there are: memory, memory:PROFILE, memory:MUTANT, memory:VARIANT, frontend:.*, mysql/,
     ],
     [['certify', '--target', 'memory:queued-twise'], /unknown mutant 'queued-twise' \(did you mean queued-twice\?\)/],
     [['certify', '--target', 'mysql://h:9030/db'], /of the form mysql:\/\/user@host:port\//],

@@ -67,12 +67,13 @@ export async function replayNamed(
   replayable: Replayable,
   options: TargetOptions & { readonly profile?: Profile; readonly trace?: true; readonly conventions?: true },
   env: Io['env'],
+  terminal: Io['stderr'] = process.stderr,
 ): Promise<Replayed> {
   // Tests that judge adapters of their own only, need not load what reaches the others.
   const { openTarget, parseTarget } = await import('./targets/registry.ts');
   const { wishesOf } = await import('./targets/wishes.ts');
   const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
-  const wishes = { ...(await wishesOf(options, env)), isProfileGiven: options.profile !== undefined };
+  const wishes = { ...(await wishesOf(options, env)), isProfileGiven: options.profile !== undefined, terminal };
   const spec = parseTarget(options.target, env);
   const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
   let evidence: Evidence | undefined;

@@ -18,7 +18,7 @@ export interface NamedTarget {
 export const targetFile = 'target.json';
 
 /** What the command line knows by its name alone. The reference itself never fails: what is only called `memory` is something else. */
-const nameable = /^(?:memory:|mysql:\/\/|stdio:|module:|containers:)/;
+const nameable = /^(?:memory:|mysql:\/\/|stdio:|module:|containers:|frontend:)/;
 
 /**
  * The target of a campaign that code has started with an adapter of its own.
@@ -31,7 +31,7 @@ export function namedByAdapter({ target, profile }: NamedTarget): NamedTarget | 
 
 /** Whether showing a failure again changes a system that is not the kit's own, which the user must allow. */
 export function needsPermission({ target }: NamedTarget): boolean {
-  return target.startsWith('mysql:');
+  return /^(?:frontend:)?mysql:/.test(target);
 }
 
 /** A line for a shell that shows a failure again. It holds neither a password nor the permission to destroy. */

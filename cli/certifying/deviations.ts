@@ -59,6 +59,15 @@ export function givenDeviations({ deviations: name }: DeviationOptions): Deviati
   return name === undefined ? undefined : readDeviations(fileOf(name));
 }
 
+/** The list that the target has picked by its version, for whichever profile it is judged by. A first list is drafted without any. */
+export function pickedDeviations(
+  { release }: OpenTarget,
+  options: DeviationOptions & ProfileOptions,
+): Deviations | undefined {
+  if (release === undefined || options.writeDeviations !== undefined) return undefined;
+  return { ...readDeviations(fileOf(release)), profile: options.profile.name };
+}
+
 /**
  * The options with the profile from which the known deviations are, unless the user has chosen one.
  *

@@ -10,6 +10,7 @@ import {
   givenDeviations,
   knowledgeOf,
   leavingOut,
+  pickedDeviations,
   promisedBy,
   withDeviations,
 } from '../certifying/deviations.ts';
@@ -18,6 +19,7 @@ import { type JudgeOptions, judge } from '../certifying/judge.ts';
 import { printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
+import { timeBudget } from '../certifying/timeBudget.ts';
 import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
@@ -61,12 +63,20 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   expectReportFolder(given.out);
   expectWritable(given);
   expectWholeSearch(given);
-  const deviations = givenDeviations(given);
-  const promised = promisedBy(deviations, given, isGiven('profile'));
+  const listed = givenDeviations(given);
+  const promised = promisedBy(listed, given, isGiven('profile'));
   const recorder = spec.isRecorded ? startRecorder(given.out) : undefined;
   const note = (line: string): void => void context.stderr.write(`${line}\n`);
   const listening = recorder === undefined ? {} : { onAnswer: recorder.onAnswer };
-  const known = { isProfileGiven: isGiven('profile') || deviations !== undefined, tell: note, ...listening };
+  const isProfileGiven = isGiven('profile') || listed !== undefined || spec.picksDeviations === true;
+  const known = {
+    isProfileGiven,
+    tell: note,
+    terminal: context.stderr,
+    endMs: startMs + (timeBudget(given.time, 0, true).timeLimitMs ?? Number.POSITIVE_INFINITY),
+    ...listening,
+    ...(given.list ? {} : { logFolder: given.out }),
+  };
   const wishes = { ...(await wishesOf(given, context.env)), ...known };
   try {
     const target = await openTarget(spec, promised.profile, given.allowDestructive === true, wishes);
@@ -84,6 +94,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         printListing(target, options, given.format, context);
         return exits.conforms;
       }
+      const deviations = listed ?? pickedDeviations(target, options);
       const knowledge = knowledgeOf(
         leavingOut(deviations, options),
         target.adapter.capabilities,

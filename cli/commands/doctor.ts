@@ -33,7 +33,7 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
   let target: OpenTarget;
   try {
     const tell = (line: string): void => void context.stderr.write(`${line}\n`);
-    const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven, tell };
+    const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven, tell, terminal: context.stderr };
     target = await announced(context.stderr, `opening ${spec.name}`, () =>
       openTarget(spec, options.profile, options.allowDestructive === true, wishes),
     );

@@ -65,7 +65,7 @@ async function replayInputs(
   try {
     for (const { path, replayable } of inputs) {
       progress.show(`${results.length + 1}/${inputs.length} ${path}`);
-      results.push({ path, ...(await replayNamed(path, replayable, options, env)) });
+      results.push({ path, ...(await replayNamed(path, replayable, options, env, stderr)) });
     }
   } finally {
     progress.clear();

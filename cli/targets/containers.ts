@@ -80,10 +80,19 @@ async function openCluster(
   }
 }
 
-async function started(definition: ClusterDefinition, { tell }: TargetWishes): Promise<ContainerCluster> {
+function started(definition: ClusterDefinition, { tell }: TargetWishes): Promise<ContainerCluster> {
+  return withTestcontainers(async () =>
+    (await import('../../adapters/containers/cluster.ts')).startCluster(definition, tell),
+  );
+}
+
+/**
+ * Does what may need a package that users install themselves.
+ * @throws ConfigurationError when they have not
+ */
+export async function withTestcontainers<T>(start: () => Promise<T>): Promise<T> {
   try {
-    const { startCluster } = await import('../../adapters/containers/cluster.ts');
-    return await startCluster(definition, tell);
+    return await start();
   } catch (error) {
     if (codeOf(error) !== 'ERR_MODULE_NOT_FOUND') throw error;
     const why = 'clusters in containers need the package testcontainers: npm install testcontainers@11.14.0';

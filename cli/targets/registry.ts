@@ -3,6 +3,7 @@ import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { containerTargets } from './containers.ts';
+import { frontendTargets } from './frontend.ts';
 import { memoryTargets } from './memory.ts';
 import { moduleTargets } from './module.ts';
 import { mysqlTargets } from './mysql.ts';
@@ -14,6 +15,7 @@ import { withoutCommands } from './withoutCommands.ts';
 /** Every kind of target, the most common first. */
 const kinds: readonly TargetKind[] = [
   memoryTargets,
+  frontendTargets,
   mysqlTargets,
   stdioTargets,
   moduleTargets,

@@ -6,6 +6,7 @@ import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import type { Io } from '../context.ts';
+import type { Terminal } from '../progress.ts';
 import type { Redact } from '../secrets.ts';
 
 /** A target that is ready to be judged. */
@@ -15,6 +16,8 @@ export interface OpenTarget {
   readonly redact: Redact;
   /** What was recorded, when it is judged again instead of a system. */
   readonly recording?: Recording;
+  /** The list of known deviations that comes with the kit for its version, where the target asks for that. */
+  readonly release?: string;
   /** What `doctor` looks at beside what every target has in common. */
   readonly checks?: readonly Check[];
   /** The log of the system, where the kit can read it. */
@@ -43,6 +46,12 @@ export interface TargetWishes {
   readonly without?: readonly CommandKind[];
   /** Told in short lines what was found and chosen. */
   readonly tell?: (line: string) => void;
+  /** Where a target that the kit starts says what it waits for, and what the user must know whatever the command is. */
+  readonly terminal?: Terminal;
+  /** When scenarios must be over, as `performance.now()` counts, so that such a target need not prepare another. */
+  readonly endMs?: number;
+  /** Where such a target keeps its logs. */
+  readonly logFolder?: string;
   /** Told of every statement that a target behind the MySQL protocol answers; may hold secrets. */
   readonly onAnswer?: OnAnswer;
 }
@@ -53,6 +62,8 @@ export interface TargetSpec {
   readonly name: string;
   /** What judging does to it that needs permission (`--allow-destructive`); undefined when it harms nothing. */
   readonly harm?: string;
+  /** It is judged by the documents, with the list of its release, unless the user says otherwise. */
+  readonly picksDeviations?: true;
   /** Whether a run is recorded: what it saw cannot be had again. */
   readonly isRecorded?: true;
   /** Whether each thread can open a copy of its own, and whether that needs `--jobs`. Absent where there is only one. */

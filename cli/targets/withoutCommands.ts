@@ -32,8 +32,8 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
   return {
     ...adapter,
     capabilities,
-    open: async (topology) => {
-      const session = await adapter.open(topology);
+    open: async (topology, commands) => {
+      const session = await adapter.open(topology, commands);
       return {
         prepare: async (command) => {
           expectAllowed(command);

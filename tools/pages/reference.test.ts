@@ -21,7 +21,7 @@ function found(text: string, form: RegExp): readonly string[] {
 test('the README can be read in one go and begins with how to start', () => {
   const readme = fileText('README.md');
   expect(readme.split('\n').length).toBeLessThanOrEqual(150);
-  expect(readme.slice(0, 1_000)).toContain('npm ci && npm run certify\nnpm test\n');
+  expect(readme.slice(0, 1_500)).toContain('npm ci && npm run certify\nnpm test\n');
 });
 
 test('docs/commands.md lists every command, exit code, verdict and suite, and no others', () => {

@@ -1,0 +1,67 @@
+import { TargetError } from '../adapter.ts';
+
+/** What the kit writes into `fe.conf`. frontend.md gives the reason for each group. */
+const settings: Readonly<Record<string, number | string | boolean>> = {
+  // A repair takes seconds.
+  heartbeat_timeout_second: 1,
+  tablet_sched_checker_interval_seconds: 1,
+  tablet_sched_repair_delay_factor_second: 1,
+  tablet_sched_be_down_tolerate_time_s: 10,
+  tablet_sched_min_clone_task_timeout_sec: 20,
+  tablet_sched_max_not_being_scheduled_interval_ms: 10_000,
+  tablet_collect_interval_seconds: 1,
+  alter_scheduler_interval_millisecond: 1_000,
+  quorum_publish_wait_time_ms: 1_000,
+  tablet_stat_update_interval_second: 5,
+  // Twice a round of the checker and a report, within which the former copy of a tablet is deleted.
+  tablet_sched_consecutive_full_clone_delay_sec: 4,
+  // Backends crash far more often than in any cluster, and would stay on the blocklist for minutes.
+  black_host_connect_failures_within_time: 1_000,
+  // The frontend makes no tables and asks no queries of its own.
+  statistic_manager_sleep_time_sec: 365 * 86_400,
+  enable_statistic_collect: false,
+  enable_statistic_collect_on_first_load: false,
+  enable_task_history_archive: false,
+  // Nor does it spend time on looking at itself.
+  proc_profile_cpu_enable: false,
+  proc_profile_mem_enable: false,
+  memory_tracker_enable: false,
+  audit_log_modules: 'slow_query',
+  sys_log_warn_modules: 'audit, com.starrocks.common.proc',
+};
+
+/** The kit's lines of configuration. */
+export const ownConfiguration: readonly string[] = Object.entries(settings).map(
+  ([name, value]) => `${name} = ${value}`,
+);
+
+/** On a busy machine a planner that has not run yet exceeds its 3 s. */
+export const PATIENT_PLANNER = 'SET GLOBAL new_planner_optimize_timeout = 60000';
+
+/** With other values of these the kit would not find its frontend, or the frontend would write elsewhere. */
+const reserved: ReadonlySet<string> = new Set([
+  'query_port',
+  'http_port',
+  'rpc_port',
+  'edit_log_port',
+  'priority_networks',
+  'meta_dir',
+  'run_mode',
+]);
+
+/**
+ * The settings among lines of the user's that are written as in `fe.conf`.
+ * @param source names them in messages
+ * @throws TargetError `unable` for a line that is no setting, or sets what the kit must decide
+ */
+export function addedConfiguration(lines: readonly string[], source: string): readonly string[] {
+  return lines.flatMap((written, nth) => {
+    // Text from a web page may have no-break spaces, which Java would take for a part of the value.
+    const line = written.replaceAll('\u00a0', ' ').trim();
+    if (line === '' || line.startsWith('#')) return [];
+    const name = /^(\w+)\s*=[^\n\r]*$/.exec(line)?.[1];
+    if (name !== undefined && !reserved.has(name)) return [line];
+    const why = name === undefined ? 'expected name = value' : `${name} is the kit's to choose: take the line out`;
+    throw new TargetError('unable', `${source}, line ${nth + 1}: ${why}`);
+  });
+}

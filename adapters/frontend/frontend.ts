@@ -1,0 +1,196 @@
+import { resolve } from 'node:path';
+import { plainCluster } from '../../model/plainCluster.ts';
+import { type Profile, profiles } from '../../model/profile.ts';
+import type { CommandKind } from '../../model/scenario.ts';
+import { type AsyncAdapter, TargetError } from '../adapter.ts';
+import { mustDo } from '../starrocks/connection/ask.ts';
+import { parseTarget, type Target } from '../starrocks/connection/target.ts';
+import type { OnAnswer, Wire } from '../starrocks/connection/wire.ts';
+import { connectLive, type LiveOptions } from '../starrocks/live/adapter.ts';
+import { frontendsOf, leaderConnections, versionOf } from '../starrocks/live/frontends.ts';
+import { awaitHealth } from '../starrocks/live/health.ts';
+import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
+import { expectVacant } from './attached.ts';
+import { addedConfiguration, ownConfiguration, PATIENT_PLANNER } from './configuration.ts';
+import { awaitDebugger, keptText } from './debugging.ts';
+import { Keeper } from './keeper.ts';
+import { type Launch, launchConfined, launchOpenly } from './launch.ts';
+import type { Logs } from './logs.ts';
+import { faultsOf, ownerOf } from './owner.ts';
+import { dismiss, membersOf, Shaper } from './shaper.ts';
+import { startBy } from './started.ts';
+
+/** Where a frontend comes from: a folder with `bin`, `conf` and `lib`, an image, or the URL of one that runs on this machine. */
+export type FrontendSource = { readonly folder: string } | { readonly image: string } | { readonly url: string };
+
+/** How a frontend is run and judged. */
+export interface FrontendOptions {
+  /** What it promises; what its release does when absent. */
+  readonly profile?: Profile;
+  /** Lines that are added to its `fe.conf`. */
+  readonly configuration?: readonly string[];
+  /** Where `frontend.log` and `backends.log` are kept; nowhere when absent. */
+  readonly logFolder?: string;
+  /** The run waits for a debugger on this port of the loopback, and no statement times out for an hour. */
+  readonly debugPort?: number;
+  /** Closing the adapter leaves frontend and backends running until this process ends. */
+  readonly isKept?: boolean;
+  /** Of a frontend that runs already, when its URL has none. */
+  readonly password?: string;
+  /** When the run must be over, as `performance.now()` counts. No new backend is waited for beyond that. */
+  readonly endMs?: number;
+  /** Commands that will never be given. */
+  readonly without?: readonly CommandKind[];
+  /** Told what the user must know. */
+  readonly tell?: (line: string) => void;
+  /** Told what is waited for. */
+  readonly onProgress?: (text: string) => void;
+  /** Told of every statement and its answer. */
+  readonly onAnswer?: OnAnswer;
+}
+
+/** A real frontend with backends that the kit plays. */
+export interface FrontendAdapter extends AsyncAdapter {
+  /** As `SHOW FRONTENDS` tells it. */
+  readonly version: string;
+  /** How it is reached. It holds its password. */
+  readonly access: Target;
+  readonly logs: Pick<Logs, 'exceptionsBetween'>;
+  /** What the backends have refused because they do not know it, and what else has kept the kit from judging. */
+  remarks(): readonly string[];
+}
+
+/** Scenarios that do not ask for anything else have four backends, so that a lost replica of three finds a place. */
+const usualTopology = plainCluster(4);
+/** Where the images of StarRocks have it. */
+const FOLDER_IN_IMAGE = '/opt/starrocks/fe';
+/** A load takes a twentieth of a second, or a second more when a backend does not publish. */
+const usualPatience = { timeoutMs: 30_000, loadSeconds: 3 };
+const debuggedPatience = { timeoutMs: 3_600_000 };
+
+/**
+ * Starts a StarRocks frontend, or attaches to one that runs, and plays its backends. Closing the adapter removes all that was started,
+ * and so does the end of this process.
+ *
+ * @param source where it comes from; a text is a folder.
+ * @throws TargetError with the cause when it cannot be started or judged.
+ */
+export async function startFrontend(
+  source: FrontendSource | string,
+  options: FrontendOptions = {},
+): Promise<FrontendAdapter> {
+  const from = typeof source === 'string' ? { folder: source } : source;
+  const added = addedConfiguration(options.configuration ?? [], 'the configuration');
+  options.onProgress?.('starting the frontend');
+  const keeper = await Keeper.start(await launchFor(from), options.logFolder);
+  try {
+    const reached = 'url' in from ? await attach(from.url, options) : await start(keeper, from, added, options);
+    const adapter = await adapterOn(keeper, reached, options);
+    if (options.debugPort !== undefined) await awaitDebugger(keeper, options.debugPort, options.tell ?? (() => {}));
+    return { ...adapter, target: `frontend:${nameOf(from)}` };
+  } catch (error) {
+    await keeper.close();
+    throw error;
+  }
+}
+
+/** A frontend that answers. */
+interface Reached {
+  readonly target: Target;
+  /** Absent where the frontend is the user's. */
+  readonly restart?: () => Promise<void>;
+}
+
+function nameOf(from: FrontendSource): string {
+  if ('url' in from) return from.url.replace(/(\/\/[^:@/]*):[^@]*@/, '$1@');
+  return 'folder' in from ? from.folder : from.image;
+}
+
+async function launchFor(from: FrontendSource): Promise<Launch> {
+  if ('image' in from) return (await import('./image.ts')).launchIn(from.image);
+  return 'url' in from ? launchOpenly : launchConfined;
+}
+
+async function start(
+  keeper: Keeper,
+  from: FrontendSource,
+  added: readonly string[],
+  { debugPort, tell }: FrontendOptions,
+): Promise<Reached> {
+  const folder = 'folder' in from ? resolve(from.folder) : FOLDER_IN_IMAGE;
+  const isDebugged = debugPort !== undefined;
+  const boot = { folder, configuration: [...ownConfiguration, ...added], isDebugged };
+  const started = await startBy(keeper, boot, isDebugged ? debuggedPatience : usualPatience);
+  if (!keeper.isConfined)
+    tell?.('the frontend cannot be confined here and listens on all interfaces; root has got a password');
+  return started;
+}
+
+/** Whoever starts a frontend by hand is likely to stop it at breakpoints. */
+async function attach(url: string, { password = '' }: FrontendOptions): Promise<Reached> {
+  const target = parseTarget(url, password, debuggedPatience.timeoutMs);
+  await expectVacant(target);
+  return { target };
+}
+
+async function adapterOn(
+  keeper: Keeper,
+  { target, restart }: Reached,
+  options: FrontendOptions,
+): Promise<FrontendAdapter> {
+  const shaper = new Shaper(keeper, options.endMs);
+  options.onProgress?.('starting the backends');
+  const version = await onLeader(target, (wire) => populate(wire, shaper));
+  const told = new Set<string>();
+  const live: LiveOptions = {
+    ...options,
+    faults: faultsOf(keeper, restart),
+    owner: ownerOf(keeper, shaper, { user: target.user, password: target.password }),
+    mayConfigure: true,
+    tell: (line) => told.add(line),
+  };
+  const adapter = await connectLive(target, live);
+  told.clear();
+  return {
+    ...adapter,
+    version,
+    access: target,
+    logs: keeper.logs,
+    remarks: () => [...[...keeper.notOffered].map(refusalText), ...told],
+    close: async () => {
+      try {
+        await adapter.close();
+        if (restart === undefined) await dismissAll(target);
+      } finally {
+        if (options.isKept === true) options.tell?.(keptText(keeper, target));
+        else await keeper.close();
+      }
+    },
+  };
+}
+
+/** @returns the version of the frontend */
+async function populate(wire: Wire, shaper: Shaper): Promise<string> {
+  const version = versionOf(await frontendsOf(wire));
+  expectKnownRelease(version);
+  await shaper.enlist(wire, usualTopology);
+  await awaitHealth(wire, profiles['starrocks-main']);
+  await mustDo(wire, PATIENT_PLANNER);
+  return version;
+}
+
+async function onLeader<T>(target: Target, use: (wire: Wire) => Promise<T>): Promise<T> {
+  const wire = await leaderConnections(target)();
+  return use(wire).finally(() => wire.close());
+}
+
+/** If the frontend has gone, the next run removes the backends that are left. */
+async function dismissAll(target: Target): Promise<void> {
+  await onLeader(target, async (wire) => dismiss(wire, await membersOf(wire), 0)).catch((error: unknown) => {
+    if (!(error instanceof TargetError)) throw error;
+  });
+}
+
+function refusalText([what, count]: readonly [string, number]): string {
+  return `the kit's backends do not know ${what}, and have refused it ${count === 1 ? 'once' : `${count} times`}`;
+}

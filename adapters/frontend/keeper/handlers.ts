@@ -1,0 +1,41 @@
+import type { Backends } from '../backends/backends.ts';
+import { Refusal } from '../backends/refusal.ts';
+import type { FrontendProcess } from './frontendProcess.ts';
+import type { Given, Order, OrderName, Result, Word } from './orders.ts';
+
+/** What carries out each order. */
+export type Handlers = { readonly [Name in OrderName]: (given: Given<Name>) => Promise<Result<Name>> };
+
+/** Carries out orders on a frontend and its backends. */
+export function handlersFor(frontend: Pick<FrontendProcess, 'start'>, backends: Backends): Handlers {
+  const nothing = (): null => null;
+  return {
+    boot: (boot) => frontend.start(boot).then(nothing),
+    startBackend: (disks) => backends.start(disks),
+    shape: async (wanted) => {
+      backends.keepOnly(wanted.map(({ host }) => host));
+      for (const { host, disks } of wanted) backends.equip(host, disks);
+      return null;
+    },
+    inject: ({ command, host, tabletId }) =>
+      backends.inject(command, host, tabletId).then(nothing, (error: unknown) => {
+        if (error instanceof Refusal) return error.message;
+        throw error;
+      }),
+    heal: () => backends.heal().then(nothing),
+    beginLoad: ({ user, password, ...load }) => backends.loads.begin(load, { user, password }),
+    endLoad: ({ database, label, how }) => backends.loads.end(database, label, how),
+  };
+}
+
+/** The answer to an order. */
+export async function carryOut<Name extends OrderName>(
+  handlers: Handlers,
+  { id, name, given }: Order<Name>,
+): Promise<Word> {
+  try {
+    return { id, result: JSON.stringify(await handlers[name](given)) };
+  } catch (error) {
+    return { id, error: error instanceof Error ? error.message : String(error) };
+  }
+}

@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import type { Command, DiskSpec, Outcome } from '../../../model/scenario.ts';
+import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
+import type { Login } from '../backends/streamLoads.ts';
+import type { Address } from '../wire/network.ts';
+
+/** How a frontend is started. */
+export interface Boot {
+  /** Laid out as a release is, as the keeper sees it. */
+  readonly folder: string;
+  /** Lines for `fe.conf`. Later ones overrule earlier ones. */
+  readonly configuration: readonly string[];
+  /** Whether a debugger may attach. */
+  readonly isDebugged: boolean;
+}
+
+/** What the kit asks of the keeper, each with its argument and its result. */
+export interface Orders {
+  /** Starts the frontend, and kills the one before, if there is one. Its journal stays. */
+  boot(boot: Boot): null;
+  startBackend(disks: readonly DiskSpec[]): Address;
+  /** Leaves only the backends on these hosts, with these disks. */
+  shape(backends: readonly { readonly host: string; readonly disks: readonly DiskSpec[] }[]): null;
+  /** @returns why nothing has happened; null when it has */
+  inject(fault: { readonly command: Command; readonly host: string; readonly tabletId?: number }): string | null;
+  heal(nothing: null): null;
+  beginLoad(load: TwoStepLoad & Login): Outcome;
+  endLoad(load: Pick<TwoStepLoad, 'database' | 'label'> & { readonly how: 'commitLoad' | 'abortLoad' }): Outcome;
+}
+
+export type OrderName = keyof Orders;
+export type Given<Name extends OrderName> = Parameters<Orders[Name]>[0];
+export type Result<Name extends OrderName> = ReturnType<Orders[Name]>;
+
+/** One line from the kit. */
+export interface Order<Name extends OrderName = OrderName> {
+  readonly id: number;
+  readonly name: Name;
+  readonly given: Given<Name>;
+}
+
+/** One line from the keeper: the answer to an order, or news. */
+export type Word =
+  | { readonly id: number; readonly result: string }
+  | { readonly id: number; readonly error: string }
+  | { readonly news: 'notOffered'; readonly what: string }
+  | { readonly news: 'frontendEnded'; readonly how: string };
+
+/** The sockets by which the kit and the keeper reach each other, in a folder that only the user may enter. */
+export function socketsIn(folder: string) {
+  return { orders: join(folder, 'orders'), mysql: join(folder, 'mysql'), debugger: join(folder, 'debugger') };
+}

@@ -1,0 +1,87 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { startFrontend } from './frontend.ts';
+
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'life-'));
+  mkdirSync(join(root, 'java', 'bin'), { recursive: true });
+  writeFileSync(join(root, 'java', 'bin', 'java'), '');
+  vi.stubEnv('JAVA_HOME', join(root, 'java'));
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(root, { recursive: true });
+});
+
+/** A folder that is laid out as a release is. In place of Java, its script does this. */
+function folderThat(script: string): string {
+  const folder = join(root, 'fe');
+  for (const part of ['bin', 'conf', 'lib']) mkdirSync(join(folder, part), { recursive: true });
+  writeFileSync(
+    join(folder, 'conf', 'fe.conf'),
+    'JAVA_OPTS="--add-opens=x"\r\nquery_port = 9030\r\nmeta_dir = /precious\r\n',
+  );
+  writeFileSync(join(folder, 'bin', 'fe.pid'), 'of the user');
+  writeFileSync(
+    join(folder, 'bin', 'start_fe.sh'),
+    `cd "$(dirname "$0")/.."; echo $$ >bin/fe.pid; touch meta/journal\n${script}\n`,
+  );
+  return folder;
+}
+
+test('a frontend that ends is told with its last words, and has had a configuration and a home of its own', async () => {
+  const folder = folderThat('cat conf/fe.conf; echo "Error: JDK 11 is not supported"; exit 3');
+  const before = readdirSync(folder, { recursive: true });
+  const options = { logFolder: join(root, 'report'), configuration: ['# mine', 'heartbeat_timeout_second = 2'] };
+
+  await expect(startFrontend(root, options)).rejects.toThrow(
+    /ended \(exit code 3\).*JDK 11 is not supported.*frontend\.log/s,
+  );
+
+  const configuration = readFileSync(join(root, 'report', 'frontend.log'), 'utf8');
+  expect(configuration).toMatch(
+    /^JAVA_OPTS="--add-opens=x"\n.*heartbeat_timeout_second = 1\n.*heartbeat_timeout_second = 2\n/s,
+  );
+  expect(configuration).not.toMatch(/= 9030\n|precious/);
+  expect(readdirSync(folder, { recursive: true })).toEqual(before);
+  expect(readFileSync(join(folder, 'bin', 'fe.pid'), 'utf8')).toBe('of the user');
+});
+
+test.each([
+  ['missing', /there is no folder .*missing/],
+  ['java', /is no built frontend, as it lacks bin\/start_fe.sh, conf, lib: name the folder fe of a release/],
+  ['java/bin/java', /is a file: unpack it/],
+])('the folder %s is refused with the cause', async (name, why) => {
+  await expect(startFrontend(join(root, name))).rejects.toThrow(why);
+});
+
+/** A process that nobody has waited for is still listed. */
+function runs(id: string | undefined): boolean {
+  return existsSync(`/proc/${id}`) && !/^State:\s+Z/m.test(readFileSync(`/proc/${id}/status`, 'utf8'));
+}
+
+test.runIf(process.platform === 'linux').each(['the kit', 'the kit and the keeper'])(
+  'kill -9 of %s leaves no process',
+  async (whom) => {
+    const seen = join(root, 'seen');
+    const folder = folderThat(`echo "$$ $PPID $PWD" >${seen}.new; mv ${seen}.new ${seen}; exec sleep 600`);
+    const program = `import { startFrontend } from 'tabletproof/frontend'; await startFrontend(${JSON.stringify(folder)});`;
+    const kit = spawn(process.execPath, ['--input-type=module', '--eval', program], {
+      env: { ...process.env, TMPDIR: root },
+    });
+    await vi.waitUntil(() => existsSync(seen), 60_000);
+    const [frontend, keeper, home = ''] = readFileSync(seen, 'utf8').trim().split(' ');
+    expect([runs(frontend), runs(keeper), existsSync(home)]).toEqual([true, true, true]);
+
+    if (whom !== 'the kit') process.kill(Number(keeper), 'SIGKILL');
+    await once(kit.kill('SIGKILL') ? kit : expect.unreachable(), 'exit');
+
+    await vi.waitUntil(() => !runs(frontend) && !runs(keeper), 60_000);
+    if (whom === 'the kit') expect(readdirSync(root).filter((name) => name.startsWith('tabletproof'))).toEqual([]);
+  },
+);

@@ -1,0 +1,50 @@
+import { plainDisk } from '../../../model/plainCluster.ts';
+import { newCopy, withRowset } from '../../../model/replication/copies.ts';
+import type { DiskSpec } from '../../../model/scenario.ts';
+import type { Life, Machine, Surroundings } from '../backends/machine.ts';
+import { Storage } from '../backends/storage.ts';
+import { Switches } from '../backends/switches.ts';
+import { Tablet } from '../backends/tablet.ts';
+import { MemoryNetwork } from './memoryNetwork.ts';
+
+/** A backend without ports, which a test can stop. */
+export type TestMachine = Machine & { isUp: boolean };
+
+/** Three backends, with the ids 1 to 3 and the hosts `h1` to `h3`. */
+export function threeMachines(disks: readonly DiskSpec[] = [plainDisk]) {
+  const machine = (id: number): TestMachine => ({
+    id,
+    host: `h${id}`,
+    isUp: true,
+    storage: new Storage(`h${id}`, disks),
+    switches: new Switches(),
+  });
+  const machines = [machine(1), machine(2), machine(3)] as const;
+  const notOffered: string[] = [];
+  const surroundings: Surroundings = {
+    network: new MemoryNetwork([], () => Buffer.of(0)),
+    peers: new Map(machines.map((each) => [each.host, each])),
+    cloneMs: 0,
+    reportMs: 0,
+    log: () => undefined,
+    onNotOffered: (what) => notOffered.push(what),
+  };
+  const lifeOf = (of: Machine): Life => ({
+    machine: of,
+    surroundings,
+    signal: new AbortController().signal,
+    call: () => Promise.reject(new Error('no frontend')),
+  });
+  return { machines, surroundings, notOffered, lifeOf };
+}
+
+/** Gives a backend the tablet 7 of the partition 70, with one row for each of these versions. */
+export function holding({ storage }: Machine, ...versions: readonly number[]): Tablet {
+  const copy = versions.reduce(
+    (sum, first) => withRowset(sum, { first, last: first, loads: [`v${first}`] }),
+    newCopy(0),
+  );
+  const tablet = new Tablet({ tabletId: 7, partitionId: 70, schemaHash: 0 }, storage.diskFor(), copy);
+  storage.tablets.set(7, tablet);
+  return tablet;
+}

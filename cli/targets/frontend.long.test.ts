@@ -1,0 +1,40 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { tabletproof } from '../testing/judging.ts';
+
+const folder = process.env.TABLETPROOF_TEST_FRONTEND;
+const root = mkdtempSync(join(tmpdir(), 'gate-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {
+  test('the gate is green, in ten lines at most, and keeps the log', async () => {
+    const out = join(root, 'green');
+    const said = await tabletproof(['certify', '--target', `frontend:${folder}`, '--time', '5m', '--out', out]);
+    expect(said).toMatchObject({ code: 0, out: expect.stringContaining('conforms') });
+    expect(`${said.err}${said.out}`.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
+    expect(readFileSync(join(out, 'frontend.log'), 'utf8')).toContain('TabletScheduler');
+  });
+
+  test('it is red, by the first finding, when the frontend may not keep all that it is given', async () => {
+    // A frontend that takes any disk for full refuses loads for which there is room.
+    const conf = join(root, 'full.conf');
+    writeFileSync(
+      conf,
+      'storage_usage_hard_limit_percent = -1\nstorage_usage_hard_limit_reserve_bytes = 9999999999999\n',
+    );
+    const target = `frontend:${folder}?conf=${conf}`;
+    const said = await tabletproof([
+      'certify',
+      '--target',
+      target,
+      '--time',
+      '5m',
+      '--bail',
+      '--out',
+      join(root, 'red'),
+    ]);
+    expect(said).toMatchObject({ code: 1, out: expect.stringContaining('violates') });
+  });
+});

@@ -1,0 +1,37 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { tabletproof } from '../testing/judging.ts';
+import { parseTarget } from './registry.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'frontend-target-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function conf(name: string, content: string | Buffer): string {
+  writeFileSync(join(root, name), content);
+  return `frontend:./fe?conf=${join(root, name)}`;
+}
+
+test.each([
+  ['frontend:', /must be followed by a folder/],
+  ['frontend:./fe?kep', /did you mean keep/],
+  ['frontend:./fe?debug=many', /debug/],
+  [
+    conf('ports.conf', '\uFEFF# mine\r\n\r\nquery_port = 9030\r\n'),
+    /ports.conf, line 3: query_port is the kit's to choose/,
+  ],
+  [conf('wide.conf', Buffer.from('\uFEFFa = 1\nb: 2\n', 'utf16le')), /wide.conf, line 2: expected name = value/],
+  ['frontend:mysql://root:secret@127.0.0.1:9030/', /adds and drops backends.*--allow-destructive/s],
+])('%s is refused before anything is started', async (target, why) => {
+  const { code, err } = await tabletproof(['doctor', '--target', target]);
+  expect({ code, err }).toEqual({ code: 64, err: expect.stringMatching(why) });
+  expect(err).not.toContain('secret');
+});
+
+test('a frontend that the kit starts needs no permission, and the name of one that runs has no password', () => {
+  expect(parseTarget('frontend:starrocks/fe-ubuntu:3.5-latest', {}).harm).toBeUndefined();
+  expect(parseTarget('frontend:mysql://root:secret@127.0.0.1:9030/', {}).name).toBe(
+    'frontend:mysql://root@127.0.0.1:9030/',
+  );
+});

@@ -1,0 +1,135 @@
+import { existsSync } from 'node:fs';
+import { TargetError } from '../../adapters/adapter.ts';
+import { addedConfiguration } from '../../adapters/frontend/configuration.ts';
+import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../adapters/frontend/frontend.ts';
+import { FRONTEND_LOG } from '../../adapters/frontend/logs.ts';
+import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
+import { profileOfRelease, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
+import { readTextFile } from '../../fixtures/fileForm.ts';
+import type { Profile } from '../../model/profile.ts';
+import { plain } from '../../reports/text.ts';
+import { UsageError } from '../errors.ts';
+import { unknownName } from '../names.ts';
+import { progressLine, silent } from '../progress.ts';
+import { PASSWORD_VARIABLE, redactor } from '../secrets.ts';
+import { integerValue } from '../values.ts';
+import { withTestcontainers } from './containers.ts';
+import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
+
+const parameterNames = ['conf', 'debug', 'keep'];
+
+/** A real StarRocks frontend, whose backends the kit plays. */
+export const frontendTargets: TargetKind = {
+  scheme: 'frontend',
+  forms: ['frontend:FOLDER|IMAGE|URL'],
+  parse: (text, env) => {
+    const rest = text.slice('frontend:'.length);
+    return rest.startsWith('mysql:') ? attachedSpec(rest, env[PASSWORD_VARIABLE] ?? '') : startedSpec(rest);
+  },
+  complete: (text) => (existsSync(`${text}/bin/start_fe.sh`) ? `frontend:${text}` : undefined),
+};
+
+/** No permission is asked for: whatever is harmed was made for it. */
+function startedSpec(text: string): TargetSpec {
+  const [, place = '', query = ''] = /^([^?]*)\??(.*)$/s.exec(text) ?? [];
+  if (place === '') throw new UsageError('frontend: must be followed by a folder, for example frontend:./output/fe');
+  const { conf, ...options } = parametersIn(new URLSearchParams(query));
+  const source = isImage(place) ? { image: place } : { folder: place };
+  return specOf(`frontend:${text}`, source, () => ({
+    ...options,
+    ...(conf === null ? {} : { configuration: configurationIn(conf) }),
+  }));
+}
+
+function attachedSpec(url: string, usual: string): TargetSpec {
+  const target = asUsage(() => parseTarget(url, usual, 0));
+  const name = nameOfTarget(target);
+  const harm = 'adds and drops backends and databases there, and changes its configuration meanwhile';
+  return { ...specOf(`frontend:${name}`, { url: name }, () => ({ password: target.password })), harm };
+}
+
+/** A folder that is missing must not be looked for in a registry, so an image is named with its tag. */
+function isImage(place: string): boolean {
+  return !existsSync(place) && /^\w[\w./:-]*[:@][\w][\w.:-]*$/.test(place);
+}
+
+function parametersIn(parameters: URLSearchParams) {
+  const unknown = [...parameters.keys()].find((name) => !parameterNames.includes(name));
+  if (unknown !== undefined) throw unknownName('parameter of the target', unknown, parameterNames);
+  const debug = parameters.get('debug');
+  return {
+    conf: parameters.get('conf'),
+    isKept: parameters.has('keep'),
+    ...(debug === null ? {} : { debugPort: integerValue('debug', 1, 65_535)(debug) }),
+  };
+}
+
+function configurationIn(path: string): readonly string[] {
+  return asUsage(() => addedConfiguration(readTextFile(path).split('\n'), path));
+}
+
+/** What is wrong with the name of a target is the user's to correct. The messages repeat no password. */
+function asUsage<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof TargetError ? new UsageError(error.message) : error;
+  }
+}
+
+function specOf(name: string, source: FrontendSource, options: () => FrontendOptions): TargetSpec {
+  return {
+    name,
+    isRecorded: true,
+    picksDeviations: true,
+    open: async (profile, wishes) => opened(name, await started(source, options(), profile, wishes)),
+  };
+}
+
+async function started(
+  source: FrontendSource,
+  own: FrontendOptions,
+  profile: Profile,
+  {
+    isProfileGiven,
+    isTuned,
+    terminal,
+    logFolder,
+    without = [],
+    onAnswer,
+    faults,
+    endMs = Number.POSITIVE_INFINITY,
+  }: TargetWishes,
+): Promise<FrontendAdapter> {
+  if (faults !== undefined) throw new UsageError("leave out --faults: the backends of this target are the kit's own");
+  const progress = terminal === undefined ? silent : progressLine(terminal);
+  const tell = (line: string): void => {
+    progress.clear();
+    terminal?.write(`${plain(line)}\n`);
+  };
+  if (isTuned === true) tell('--tune has no effect: the intervals of this frontend are those in its fe.conf');
+  const options = {
+    ...{ ...own, without, endMs, tell, onProgress: progress.show },
+    ...(isProfileGiven === true ? { profile } : {}),
+    ...(logFolder === undefined ? {} : { logFolder }),
+    ...(onAnswer === undefined ? {} : { onAnswer }),
+  };
+  const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
+  const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
+  tell(`judging the frontend of StarRocks ${versionText(adapter.version)}; the kit plays its backends`);
+  return adapter;
+}
+
+async function opened(name: string, adapter: FrontendAdapter): Promise<OpenTarget> {
+  const { liveChecks } = await import('../../adapters/starrocks/live/checks.ts');
+  const { access, version, logs, remarks, close } = adapter;
+  return {
+    adapter: { ...adapter, target: name },
+    redact: redactor([access.password]),
+    release: profileOfRelease(version).name,
+    checks: liveChecks(access),
+    log: { file: FRONTEND_LOG, exceptionsBetween: (fromMs, toMs) => logs.exceptionsBetween(fromMs, toMs) },
+    remarks,
+    close,
+  };
+}
