@@ -68,6 +68,25 @@ test.each([
   expect(failures).toEqual(expected);
 });
 
+test.each([
+  ['VERY_HIGH', []],
+  ['NORMAL', ['born without urgency']],
+] as const)('CK-5: a task that shows the second of its hint as its birth is judged, with %s', (priority, expected) => {
+  const more: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 3 };
+  const hint: Command = { do: 'repairTable', table: 't1' };
+  const start = [{ ...table, replicationNum: 2, buckets: 1 }, more];
+  const [before, given] = [seenAfter(...start), { ...seenAfter(...start, hint), nowMs: 600 }];
+  const later = seenAfter(...start, hint, { do: 'advance', seconds: 25 });
+  const [task] = [...later.pending, ...later.running, ...later.ended];
+  const born = { ...(task ?? expect.fail('no task')), Create: 0, OrigPrio: priority, DynmPrio: priority };
+  const failures = failuresOf('CK-5', (judge) => {
+    judge.pass(before, before);
+    judge.feed(hint, { kind: 'done' }, before, given);
+    judge.pass(given, { ...given, nowMs: 2_600, running: [born] });
+  });
+  expect(failures).toEqual(expected);
+});
+
 describe('after a replica has lost its data', () => {
   const small: Command = { ...table, buckets: 1 };
   const sound = seenAfter(small);

@@ -9,9 +9,16 @@ export const newTasks = memoizedLatest((step: Step): readonly TaskRow[] => {
   if (Tasks.areUnchanged(step)) return [];
   const { before, after } = step;
   return Tasks.allIn(after).filter(
-    (task) => task.Type === 'REPAIR' && (task.Create ?? 0) > before.nowMs && !Tasks.isOpenIn(before, task),
+    (task) => task.Type === 'REPAIR' && birthMs(step, task) > before.nowMs && !Tasks.isOpenIn(before, task),
   );
 });
+
+/** The lists show whole seconds. On a running cluster a tablet that had no task at the look before has got it after that look. */
+export function birthMs({ before, isRunning }: Step, { TabletId, Create }: TaskRow): number {
+  const shownMs = Create ?? 0;
+  const isSince = isRunning === true && !before.scheduled.includes(TabletId) && shownMs + 1_000 > before.nowMs;
+  return isSince ? Math.max(shownMs, before.nowMs + 1) : shownMs;
+}
 
 /** Why a new repair may be VERY_HIGH without a hint. A removal is, and a task that had to wait may have been born as one. */
 export const mayBeUrgentAnyway = excuses<[Step, TaskRow, TabletView, listsHints: boolean]>({

@@ -16,7 +16,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
-import { newTasks } from './newTasks.ts';
+import { birthMs, newTasks } from './newTasks.ts';
 
 const described = { level: 'must', suite: 'operations', needs: ['advance', 'repairTable'] } as const;
 
@@ -90,7 +90,7 @@ const isHintInDoubt = excuses<[Step, TabletView, number]>({
 
 function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);
-  const atMs = birthMs(step, task.TabletId, task.Create ?? 0);
+  const atMs = birthMs(step, task);
   const isHintedRepair = tablet !== undefined && !Tasks.removesReplica(task) && wasHintedBefore(step, tablet, atMs);
   if (!isHintedRepair || isHintInDoubt(say, step, tablet, atMs)) return;
   say.exercised();
@@ -110,12 +110,6 @@ function isUpToScheduler({ after }: Step, task: TaskRow): boolean {
     (other) => other !== task && other.Finished === task.Create,
   );
   return task.OrigPrio === 'VERY_HIGH' || isSequel;
-}
-
-/** The lists show whole seconds. On a running cluster a tablet that had no task at the look before has got it after that look. */
-function birthMs({ before, isRunning }: Step, tabletId: string, shownMs: number): number {
-  const isSince = isRunning === true && !before.scheduled.includes(tabletId) && shownMs + 1_000 > before.nowMs;
-  return isSince ? Math.max(shownMs, before.nowMs + 1) : shownMs;
 }
 
 const isRoundExcused = excuses<[Step, number]>({
