@@ -37,9 +37,9 @@ export function openLoads(cast: Cast): Script {
     ...[begin('l2', 't1'), begin('l3', 't2'), begin('l4', 't1')],
     ...fault('repeatReports', all, true),
     replicate('t1', 3),
-    replicate('t2', 2),
     { do: 'repairTable', table: 't1' },
-    { do: 'repairTable', table: 't2' },
+    // Last, so that the replica is marked while the kit waits. A removal needs no hint.
+    replicate('t2', 2),
     expecting(judged, wait(startMs(profile)), ...rounds(3, profile)),
     expecting(about('publication of loads')('a load is committed after its tablet got a new replica', 'WQ-11'), {
       do: 'commitLoad',

@@ -86,7 +86,7 @@ test('a situation that never comes about is tried three times, and then only for
   const plan = new Plan(optionsOf({}), seeded(1), chosen, chosen);
   const counts = [1, 2, 3, 4].map(() => [...plan.pass(() => true)].flat().length);
   expect(counts.map((count) => count > 0)).toEqual([true, true, true, false]);
-  expect([...plan.pass((id) => id !== 'WQ-20')].flat()).toHaveLength(1);
+  expect([...plan.pass((id) => id !== 'WQ-20')].flat()).toHaveLength(2);
 });
 
 test.each<[string, Setting, RegExp]>([

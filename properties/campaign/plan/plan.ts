@@ -48,7 +48,7 @@ export class Plan {
       waiting.some((id) => this.#musts.includes(id) && !isExercised(id));
     const isDue = (waiting: readonly string[], plays: number): boolean => waiting.length > 0 && plays < MOST_PLAYS;
     yield* this.#among(this.#groups.first, isDue);
-    yield* this.#among(this.#groups.first, starvesMust);
+    for (let again = 1; again < MOST_PLAYS; again += 1) yield* this.#among(this.#groups.first, starvesMust);
     yield* this.#among(this.#groups.last, isDue);
   }
 
