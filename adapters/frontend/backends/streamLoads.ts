@@ -15,10 +15,13 @@ export interface Login {
 
 interface Transaction extends Login, Written, Pick<TwoStepLoad, 'database' | 'table'> {
   readonly transactionId: number;
+  /** A backend always sends it (`collect_load_stat`), and a frontend of 3.5 cannot end a load without. */
+  readonly attachment: { readonly loadType: number; readonly byHand: { readonly loadedRows: number } };
 }
 
 /** The rows come as a stream of CSV. */
 const input = { fileType: 2, format: 0 };
+const MANUAL_LOAD = 0;
 /** The frontend waits for the publication for three quarters of this. */
 const COMMIT_MS = 4_000;
 
@@ -46,6 +49,7 @@ export class StreamLoads {
     const transaction = {
       ...loader,
       transactionId: given(begun.transactionId, 'a transaction'),
+      attachment: { loadType: MANUAL_LOAD, byHand: { loadedRows: rows.length } },
       stored: [],
       failed: [],
     };

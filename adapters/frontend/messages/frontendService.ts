@@ -34,6 +34,9 @@ export const streamLoadPut = method(
   struct({ status: needed(1, statusType), plan: optional(2, deploymentType) }),
 );
 
+/** What a backend tells of a stream load when it ends it. */
+const attachmentType = struct({ loadType: needed(1, i32), byHand: needed(10, struct({ loadedRows: needed(1, i64) })) });
+
 /** Commits a stream load, and waits for its publication. */
 export const loadTxnCommit = method(
   'loadTxnCommit',
@@ -42,6 +45,7 @@ export const loadTxnCommit = method(
     transactionId: needed(7, i64),
     waits: needed(8, bool),
     stored: needed(9, replicasType),
+    attachment: optional(11, attachmentType),
     timeoutMs: needed(12, i64),
     failed: needed(13, replicasType),
   }),
@@ -55,6 +59,7 @@ export const loadTxnRollback = method(
     ...loader,
     transactionId: needed(7, i64),
     reason: needed(8, text),
+    attachment: optional(10, attachmentType),
     failed: needed(11, replicasType),
     stored: needed(12, replicasType),
   }),
