@@ -87,6 +87,32 @@ test.each([
   expect(failures).toEqual(expected);
 });
 
+test.each([
+  ['one backend, which may have been late', [0, 0, 0], []],
+  ['every backend, of which one was in time', [0, 1, 2], ['leaving replica left out']],
+])('SC-19: a load is missed by replicas that are about to go on %s', (_, leavingOn, expected) => {
+  const load: Command = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] };
+  const small: Command = { ...table, buckets: 3, writeQuorum: 'ONE' };
+  const marked = (seen: Observation, missed: object): Observation => {
+    let { tablets } = seen;
+    leavingOn.forEach((backend, nth) => {
+      const tablet = at(tablets, nth) ?? expect.fail('no tablet');
+      const replicas = tablet.replicas.map((row) =>
+        row.BackendId === seen.backends[backend]?.id ? { ...row, State: 'DECOMMISSION' as const, ...missed } : row,
+      );
+      tablets = set(tablets, nth, { ...tablet, replicas });
+    });
+    return { ...seen, tablets };
+  };
+  const before = marked(seenAfter(small), {});
+  const after = marked(seenAfter(small, load), { Version: 1, LastFailedVersion: 2, Status: 'VERSION_ERROR' });
+  const failures = failuresOf('SC-19', (judge) => {
+    judge.pass(before, before);
+    judge.feed(load, { kind: 'loaded', status: 'VISIBLE' }, before, after);
+  });
+  expect(failures).toEqual(expected);
+});
+
 describe('after a replica has lost its data', () => {
   const small: Command = { ...table, buckets: 1 };
   const sound = seenAfter(small);

@@ -225,14 +225,32 @@ function judgeLeaving(step: Step, say: Say): void {
 }
 
 /**
- * A frontend does not wait for more replicas than a tablet is to have. A backend publishes a load as a whole, so one that shows it in
- * any replica was in time.
+ * A frontend does not wait for more replicas than a tablet is to have. On a backend that is late, the next report puts the other
+ * replicas right, but not those that are about to go. So only these tell who was late, and not all backends of a tablet can have been.
  */
 const mayPublishLater = excuses<[step: Step, loaded: readonly TabletView[], row: ReplicaStatusRow]>({
-  'its backend may not have published the load yet': ({ isRunning }, loaded, { BackendId }) =>
-    isRunning === true &&
-    !loaded.some((tablet) => Tablets.completeRows(tablet).some((other) => other.BackendId === BackendId)),
+  'its backend may not have published the load in time': ({ isRunning, before }, loaded, { BackendId }) => {
+    if (isRunning !== true) return false;
+    const late = backendsOfLeaving(before, loaded, false);
+    const isPossible = loaded.every(({ replicas }) => replicas.some((row) => !late.has(row.BackendId)));
+    return isPossible && !backendsOfLeaving(before, loaded, true).has(BackendId);
+  },
 });
+
+/** The backends on which a replica that is about to go, and was complete, has got the load or has not. */
+function backendsOfLeaving(
+  before: Step['before'],
+  loaded: readonly TabletView[],
+  hasGot: boolean,
+): ReadonlySet<string> {
+  const rows = loaded.flatMap(({ tabletId, replicas, visibleVersion }) => {
+    const was = Cluster.tabletWithId(before, tabletId);
+    const complete = new Set(was === undefined ? [] : Tablets.completeRows(was).map(({ ReplicaId }) => ReplicaId));
+    const leaving = replicas.filter(({ State, ReplicaId }) => State === 'DECOMMISSION' && complete.has(ReplicaId));
+    return leaving.filter((row) => Tablets.isComplete(row, visibleVersion) === hasGot);
+  });
+  return new Set(rows.map(({ BackendId }) => BackendId));
+}
 
 const mayMissLoad = excuses<[step: Step, tablet: TabletView, row: ReplicaStatusRow, backend: string]>({
   'the replica could not store the load': (step, _tablet, _row, name) =>
