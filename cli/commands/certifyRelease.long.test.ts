@@ -48,8 +48,8 @@ function certifying(...more: readonly string[]): readonly string[] {
 
 const certify = (...more: readonly string[]) => tabletproof(certifying(...more), { XDG_STATE_HOME: folder });
 
-/** The plan begins with the scenario about statements, beside others. What it finds of LIMIT does not depend on timing. */
-const short = ['--suite', 'operations', '--runs', '4', '--length', '1', '--shrink', '0'];
+/** For this suite the scenario about statements is the fifth of the plan. What it finds of LIMIT does not depend on timing. */
+const short = ['--suite', 'operations', '--runs', '5', '--length', '1', '--shrink', '0'];
 
 test('what a release does otherwise than documented is a violation, and none by the shipped list', {
   timeout: 300_000,
