@@ -85,7 +85,7 @@ export function causeOfEnd(how: string, log: string): string {
   const memory =
     /^.*(?:OutOfMemoryError|insufficient memory|Could not reserve enough space|Cannot allocate memory).*$/m.exec(log);
   if (memory !== null) return `the frontend has run out of memory (${how}): ${cut(memory[0])}`;
-  if (how === 'SIGKILL') return 'the frontend was killed (SIGKILL), most likely by the system, for lack of memory';
+  if (how === 'SIGKILL') return 'the frontend was killed (SIGKILL), most likely by the system, for lack of memory.';
   const last = log
     .split(entryStart)
     .slice(-3)
