@@ -216,6 +216,9 @@ export const showKinds: readonly CommandKind[] = [
   'showProc',
 ];
 
+/** Commands that a frontend hands on to backends. */
+export const backendKinds: readonly CommandKind[] = ['load', 'beginLoad', 'commitLoad', 'query', 'readReplica'];
+
 /** Commands that affect nothing but the tables of their own scenario. */
 export const ownTableKinds: readonly CommandKind[] = [
   'createTable',

@@ -1,15 +1,6 @@
-import type { Adapter, Observation } from '../../adapters/adapter.ts';
-import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
+import { type Adapter, backendKinds, type Observation } from '../../adapters/adapter.ts';
+import type { Command, Outcome } from '../../model/scenario.ts';
 import { Cluster, Tablets } from '../judging/index.ts';
-
-/** Commands that backends must carry out. */
-const needBackends: ReadonlySet<CommandKind> = new Set<CommandKind>([
-  'load',
-  'beginLoad',
-  'commitLoad',
-  'query',
-  'readReplica',
-]);
 
 /**
  * What a running target can know of a backend that was crashed. `down`: it still counts on it. `dead`: it shows the backend as dead.
@@ -48,7 +39,7 @@ function newCrashes(): Crashes {
     },
     openIfUnnoticed: (command, outcome, before) => {
       noticeDead(before);
-      if (outcome.kind !== 'refused' || !needBackends.has(command.do)) return outcome;
+      if (outcome.kind !== 'refused' || !backendKinds.includes(command.do)) return outcome;
       const isUnnoticed = [...states.values()].some((state) => state !== 'dead');
       return isUnnoticed || isBlocked(outcome.message) ? { kind: 'indefinite', message: outcome.message } : outcome;
     },

@@ -1,14 +1,6 @@
 import type { CommandKind, Outcome } from '../../../model/scenario.ts';
+import { backendKinds } from '../../adapter.ts';
 import type { Wire } from '../connection/wire.ts';
-
-/** Commands that the frontend hands on to backends. */
-const needBackends: ReadonlySet<CommandKind> = new Set<CommandKind>([
-  'load',
-  'beginLoad',
-  'commitLoad',
-  'query',
-  'readReplica',
-]);
 
 /**
  * Ids of the backends that the frontend passes by because it could not reach them a moment ago, or because somebody has told it to. None where
@@ -24,7 +16,7 @@ export async function blockedBackends(wire: Wire): Promise<readonly string[]> {
  * promise nothing about the time until the frontend tries them again.
  */
 export async function openIfBlocked(wire: Wire, kind: CommandKind, outcome: Outcome): Promise<Outcome> {
-  if (outcome.kind !== 'refused' || !needBackends.has(kind)) return outcome;
+  if (outcome.kind !== 'refused' || !backendKinds.includes(kind)) return outcome;
   const blocked = await blockedBackends(wire);
   if (blocked.length === 0) return outcome;
   const why = `SHOW BACKEND BLACKLIST lists ${blocked.join(', ')}`;
