@@ -1,11 +1,9 @@
 import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks.ts';
 import { renderContainers } from './renderContainers.ts';
-import { renderCoverage } from './renderCoverage.ts';
 import { renderHabits } from './renderHabits.ts';
 import { renderLawSchema } from './renderLawSchema.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderPartSchema } from './renderPartSchema.ts';
-import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
 import { renderRecordingSchema } from './renderRecordingSchema.ts';
 import { renderRooms } from './renderRooms.ts';
@@ -23,10 +21,8 @@ export interface GeneratedPage {
 
 /** Every generated page. A new one is one more line here; `npm run docs` writes them and a test finds stale ones. */
 export const generatedPages: readonly GeneratedPage[] = [
-  { path: 'docs/coverage.md', render: renderCoverage },
   { path: 'docs/habits.md', render: renderHabits },
-  { path: 'docs/mutants.md', render: renderMutants },
-  { path: 'docs/profiles.md', render: renderProfiles },
+  { path: 'docs/internals/mutants.md', render: renderMutants },
   { path: 'docs/properties.md', render: renderProperties },
   { path: 'docs/views.md', render: renderViews },
   {

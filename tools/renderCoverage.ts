@@ -1,23 +1,22 @@
 import { type ClauseCoverage, coverage } from '../fixtures/coverage.ts';
+import { citationsOf } from '../reports/story/citations.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
-import { codes, page } from './page.ts';
+import { codes } from './page.ts';
 
 const intro = `A clause is one thing that the StarRocks documentation promises, in our own words: R01 to R31 are about replicated
 tablets, S01 to S16 about cluster snapshots. The edition 4.0 adds R32 to R34 and S17 to S21, which only the profile
-\`documented-4.0\` judges. A clause counts as covered when all of these exist for it: a rule in the
-reference, a property that judges it, a planted fault that this property catches, a recorded case, and a run over the
-MySQL protocol.
+\`documented-4.0\` judges. \`npx tabletproof spec R05\` prints everything about one clause.
 
-\`npx tabletproof spec R05\` prints everything about one clause. [properties.md](properties.md) lists the properties and
-[mutants.md](mutants.md) the planted faults.`;
+A clause counts as covered when it has a rule in the reference, a property that judges it, a [planted fault](internals/mutants.md) that this
+property catches, a recorded case (fixtures), and a run over the MySQL protocol (wire).`;
 
-/** `docs/coverage.md`: what the kit has for each clause. */
-export function renderCoverage(): string {
+/** The section of `docs/properties.md` that says what the kit has for each clause. */
+export function coverageSection(): readonly string[] {
   const { clauses } = coverage();
   const gaps = clauses.filter((clause) => !isCovered(clause)).map(({ id }) => id);
   const summary = `Covered: ${clauses.length - gaps.length} of ${clauses.length} clauses${gaps.length === 0 ? '' : `, not ${gaps.join(', ')}`}.`;
-  const head = ['clause', 'suite', 'promise', 'rules', 'properties', 'faults', 'fixtures', 'wire'];
-  return page('Clauses and what covers them', intro, summary, markdownTable(head, clauses.map(row)));
+  const head = ['clause', 'suite', 'promise', 'made under', 'rules', 'properties', 'faults', 'fixtures', 'wire'];
+  return ['## By clause', intro, summary, markdownTable(head, clauses.map(row))];
 }
 
 function isCovered({ rules, properties, mutants, fixtures, wire }: ClauseCoverage): boolean {
@@ -26,5 +25,6 @@ function isCovered({ rules, properties, mutants, fixtures, wire }: ClauseCoverag
 
 function row({ id, suite, promise, rules, properties, mutants, fixtures, wire }: ClauseCoverage): readonly string[] {
   const counts = [String(mutants.length), String(fixtures.length), wire ? 'yes' : 'no'];
-  return [id, suite, markdown(promise), codes(rules), properties.join(' ') || '-', ...counts];
+  const places = citationsOf([id]).map(({ heading, url }) => `[${heading}](${url})`);
+  return [id, suite, markdown(promise), places.join(', '), codes(rules), properties.join(' ') || '-', ...counts];
 }

@@ -4,29 +4,32 @@ import { profiles } from '../model/profile.ts';
 import { isRelease } from '../properties/judging/index.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
+import { profilesSection } from './renderProfiles.ts';
 
-const intro = `What releases of StarRocks do otherwise than their documentation says. The [lists of known deviations](deviations.md) that come
+const intro = `A **habit** is a known way in which a release of StarRocks departs from its documentation. The [lists of known deviations](deviations.md) that come
 with the kit tolerate these, and each only where its cause is in the evidence. The column "recognised by" says what that takes:
 
-- **profile**: judged by the [profile](profiles.md) of the release, the same step has no such failure.
+- **profile**: judged by the [profile](#profiles) of the release, the same step has no such failure.
 - **kind**: the property has a kind of failure for this cause alone.
 - Anything else is a fact that must hold of the failure, or of its run.`;
 
 const head = ['habit', 'releases', 'what happens', 'shows in', 'recognised by'];
 const releases = Object.values(profiles).filter(isRelease);
 
-/** `docs/habits.md`: every habit of a release. */
+/** `docs/habits.md`: every habit of a release, and the profiles. */
 export function renderHabits(): string {
   const tableOf = (wanted: Habit['evidence']): string =>
     markdownTable(head, habits.filter(({ evidence }) => evidence === wanted).map(row));
   return page(
-    'Habits of releases',
+    'Releases: habits and profiles',
     intro,
     '## Seen on a real frontend',
+    '[examples/found](../examples/found/README.md) has scenarios that show most of these.',
     tableOf('seen'),
     '## Suspected from the source',
     'No run against a real frontend has shown these.',
     tableOf('suspected'),
+    ...profilesSection(),
   );
 }
 

@@ -10,9 +10,9 @@ must fail for each fault.
 
 \`npx tabletproof mutants NAME\` plants one and says which property caught it; without a name it plants them all.
 \`npx tabletproof certify --target memory:NAME\` shows what a report looks like for a system with that fault. A fault that breaks
-only a [convention](properties.md) gets a note there, unless you add \`--conventions\`.`;
+only a [convention](../properties.md) gets a note there, unless you add \`--conventions\`.`;
 
-/** `docs/mutants.md`: every planted fault. */
+/** `docs/internals/mutants.md`: every planted fault. */
 export function renderMutants(): string {
   const head = ['fault', 'clauses', 'caught by', 'what goes wrong', 'seen in'];
   return page(
@@ -28,7 +28,7 @@ const sound = `## Sound variants
 
 The opposite of a planted fault: the reference with something done in another way that the documents allow. No property may object
 to any of them, alone or together. \`npx tabletproof mutants --sound\` judges them all, and random combinations.
-A variant that states a number tells it to the kit, [as a program can](programs.md#numbers-of-your-own); of all others the kit knows nothing.
+A variant that states a number tells it to the kit, [as a program can](../programs.md#numbers-of-your-own); of all others the kit knows nothing.
 One that departs from a convention of StarRocks may get notes from the properties in the last column, and from no others.`;
 
 const soundHead = ['variant', 'clauses', 'what it does otherwise', 'notes from'];
@@ -54,7 +54,8 @@ function row({ name, clauses, expected, story, source }: Mutant): readonly strin
 
 /** A section of our own pages, or the address of a discussion, which begins with the host, the owner and the project. */
 function link(source: string): string {
-  if (!source.startsWith('https://')) return `[${basename(source).replace(/\.md.*/, '')}](${relative('docs', source)})`;
+  if (!source.startsWith('https://'))
+    return `[${basename(source).replace(/\.md.*/, '')}](${relative('docs/internals', source)})`;
   const [, , , , project = source] = source.split('/');
   return `[${project}](${source})`;
 }

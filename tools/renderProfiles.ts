@@ -1,6 +1,5 @@
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import { markdownTable } from '../reports/text.ts';
-import { page } from './page.ts';
 
 const intro = `A profile holds the differences between the StarRocks documentation and the releases, as data. The reference, the
 properties and the views take their numbers from it. \`--profile\` chooses one. With the profile of a release, a system
@@ -10,7 +9,7 @@ documentation says.
 | profile | describes |
 | --- | --- |
 | \`documented-3.4\` (default) | the documentation to the letter. Where it leaves something open, [interpretations.md](interpretations.md) says what the reference does |
-| \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](coverage.md) |
+| \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](properties.md#by-clause) |
 | \`starrocks-3.4\`, \`starrocks-3.5\` | what these releases do, from the source of May 2025 that lies between them. 3.5 differs from 3.4 in the storage volumes that \`cluster_snapshot.yaml\` may list (it has \`GS\` as well) and in what it shows of moves |
 | \`starrocks-4.0\` | what this release does, going by the main branch of October 2025 |
 | \`starrocks-4.1\` | what its branch of March 2026 did when it was [judged](frontend.md): the same as the main branch. Its snapshots were not judged |
@@ -53,21 +52,21 @@ const unexpressed: readonly (readonly [release: string, does: string, reason: st
   ],
 ];
 
-/** `docs/profiles.md`: every field of every profile. */
-export function renderProfiles(): string {
+/** The section of `docs/habits.md` with every field of every profile. */
+export function profilesSection(): readonly string[] {
   const profiles = profileNames.map(profileNamed).filter((profile) => profile !== undefined);
   const fields = [...new Set(profiles.flatMap(Object.keys))].filter((field) => field !== 'name');
   const head = ['field', ...profiles.map(({ name }) => `\`${name}\``)];
-  return page(
-    'Profiles',
+  return [
+    '## Profiles',
     intro,
     markdownTable(
       head,
       fields.map((field) => [`\`${field}\``, ...valuesOf(field, profiles)]),
     ),
-    '## Differences without a field',
+    '### Differences without a field',
     markdownTable(['release', 'what it does', 'why there is no field'], unexpressed),
-  );
+  ];
 }
 
 /** What differs from the documents is bold. */

@@ -1,16 +1,15 @@
 import { properties } from '../properties/catalog.ts';
-import { clauses } from '../properties/clauses.ts';
 import type { Basis, Property } from '../properties/judging/index.ts';
 import { unchecked } from '../properties/unchecked.ts';
 import { basisText } from '../reports/basis.ts';
 import { citationsOf } from '../reports/story/citations.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
 import { codes, page } from './page.ts';
+import { coverageSection } from './renderCoverage.ts';
 
 const intro = `A property is one thing that must hold of a target. If a MUST fails or could not be judged, the target gets no
 certificate; a SHOULD that could not be judged does not prevent it. "Needs" lists what a target must be able to do, so
-that the property can be judged. If it cannot, the property is **unknown**, never a pass. [coverage.md](coverage.md)
-lists the clauses.
+that the property can be judged. If it cannot, the property is **unknown**, never a pass. The [clauses](#by-clause) are the promises of the documentation.
 
 Each demand has a basis. The table gives it in our own words, with the section of the documentation. What is stated links to
 the heading under which it stands.
@@ -35,21 +34,11 @@ rests on something else than its property, the table names it.
 
 /** `docs/properties.md`: every property, then which of them speak for each clause. */
 export function renderProperties(): string {
-  const judged = clauses.filter(({ id }) => properties.some((property) => property.clauses.includes(id)));
   return page(
     'Properties',
     intro,
     markdownTable(['property', 'level', 'form', 'clauses', 'promise', 'basis', 'needs'], properties.map(row)),
-    '## By clause',
-    markdownTable(
-      ['clause', 'promise', 'made under', 'properties'],
-      citationsOf(judged.map(({ id }) => id)).map(({ clause, promise, heading, url }) => [
-        clause,
-        markdown(promise),
-        `[${heading}](${url})`,
-        speakersFor(clause),
-      ]),
-    ),
+    ...coverageSection(),
     '## Not judged',
     'What systems could get wrong, too, but what no target can be judged by.',
     markdownTable(
@@ -68,11 +57,4 @@ function row({ id, level, form, clauses: own, title, needs, basis, basisOfKinds 
 function basisCell(basis: Basis): string {
   const links = citationsOf(basis.sentences ?? [], basis.source).map(({ clause, url }) => `[${clause}](${url})`);
   return markdown(basisText(basis)) + (links.length === 0 ? '' : ` (${links.join(', ')})`);
-}
-
-function speakersFor(clause: string): string {
-  return properties
-    .filter((property) => property.clauses.includes(clause))
-    .map(({ id }) => id)
-    .join(', ');
 }

@@ -6,7 +6,7 @@ import { anchorsOf, proseOf } from './markdown.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 /** Comments name a page by its name alone: `loads.md#commit` is a section of `docs/starrocks/loads.md`. */
-const shelves = ['', 'docs', 'docs/starrocks'];
+const shelves = ['', 'docs', 'docs/starrocks', 'docs/internals'];
 /** Files of a report, which no page is. */
 const written = ['report.md', 'trace.md', 'summary.md', 'bug-report.md'];
 

@@ -7,8 +7,7 @@ import { commands } from '../../cli/commands.ts';
 import { exits } from '../../cli/exits.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { suites, verdicts } from '../../properties/judging/index.ts';
-
-const root = join(import.meta.dirname, '..', '..');
+import { pages, root } from './pages.ts';
 
 function fileText(path: string): string {
   return readFileSync(join(root, path), 'utf8');
@@ -50,24 +49,13 @@ test('docs/sqlTargets.md names every command of a scenario', () => {
 });
 
 test('pages plant faults that exist', () => {
-  const pages = [
-    'README.md',
-    'docs/commands.md',
-    'docs/deviations.md',
-    'docs/failures.md',
-    'docs/sharedData.md',
-    'docs/watch.md',
-  ];
-  const planted = found(pages.map(fileText).join('\n'), /(?:memory:|--mutant )([a-z][a-z0-9.-]+)/g);
+  const planted = found(pages.map(({ text }) => text).join('\n'), /(?:memory:|--mutant )([a-z][a-z0-9.-]+)/g);
   expect(planted.length).toBeGreaterThan(3);
   for (const name of planted) expect(mutantNamed(name) ?? profileNamed(name), name).toBeDefined();
 });
 
 test('pages name scripts that exist', () => {
   const scripts = Object.keys(JSON.parse(fileText('package.json')).scripts);
-  const named = found(
-    fileText('README.md') + fileText('CONTRIBUTING.md') + fileText('docs/speed.md'),
-    /npm run (?:--silent )?([a-z]+)/g,
-  );
+  const named = found(pages.map(({ text }) => text).join('\n'), /npm run (?:--silent )?([a-z]+)/g);
   expect(scripts).toEqual(expect.arrayContaining([...named]));
 });
