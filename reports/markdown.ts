@@ -10,6 +10,7 @@ import { type Cause, causeText, representativeOf } from './story/causes.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
 import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
+import { unconfirmedLines } from './unconfirmed.ts';
 
 /**
  * `report.md`: the verdict, the findings by cause, and every property; what is known comes last. Whatever came from the target shows as plain text.
@@ -30,6 +31,7 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...interruption(result),
     ...sessionLines(result).map((line) => markdown(line)),
     ...newCauses(findings).flatMap(causeBlocks),
+    ...listBlocks('Unconfirmed', unconfirmedLines(result)),
     ...listBlocks('Notes', noteLines(result)),
     ...listBlocks('Remarks', remarkLines(result)),
     ...situationsMarkdown(result),

@@ -6,6 +6,7 @@ import type {
   SessionAccount,
   SituationResult,
 } from '../properties/campaign/index.ts';
+import { unconfirmedIn } from '../properties/campaign/index.ts';
 import type { Basis } from '../properties/judging/index.ts';
 import { clip } from './text.ts';
 
@@ -34,6 +35,12 @@ export interface ReportedCounterexample {
   readonly tolerated?: true;
 }
 
+/** A failure that may be an accident of timing, and has not come again. */
+export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'message' | 'foundRun'> & {
+  /** How often its scenario was played again; with 0 the verdict is not `conforms`. */
+  readonly repetitions: number;
+};
+
 /**
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
  * names or secrets, so that the same seed gives the same bytes.
@@ -51,6 +58,7 @@ export interface Report extends Pick<CampaignResult, 'bailed' | 'leftOut' | 'rem
   readonly commands: number;
   readonly properties: readonly PropertyResult[];
   readonly counterexamples: readonly ReportedCounterexample[];
+  readonly unconfirmed?: readonly UnconfirmedFailure[];
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;
@@ -70,6 +78,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
   const folders = foldersOf(result.counterexamples);
   const { verdict, target, profile, seed, runs, commands, interrupted, deviations } = result;
   const { bailed, leftOut, remarks, log } = result;
+  const unconfirmed = unconfirmedIn(result).map(reportedUnconfirmed);
   return {
     kind: 'tabletproof-report',
     version: 1,
@@ -84,6 +93,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     counterexamples: result.counterexamples.map((counterexample, nth) =>
       reportedCounterexample(counterexample, folders[nth] ?? ''),
     ),
+    ...(unconfirmed.length === 0 ? {} : { unconfirmed }),
     ...(interrupted === undefined
       ? {}
       : { interrupted: { fault: interrupted.fault, message: clip(interrupted.message, MESSAGE_LENGTH) } }),
@@ -144,6 +154,10 @@ function reportedProperty(property: PropertyResult): PropertyResult {
     ...(unable === undefined ? {} : { unable }),
     ...(tolerated === undefined ? {} : { tolerated }),
   };
+}
+
+function reportedUnconfirmed({ property, kind, message, foundRun, repetition }: Counterexample): UnconfirmedFailure {
+  return { property, kind, message: clip(message, MESSAGE_LENGTH), foundRun, repetitions: repetition?.runs ?? 0 };
 }
 
 /** What a campaign has refuted may quote the target. */

@@ -1,20 +1,25 @@
-import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
+import { type CampaignResult, type PropertyResult, unconfirmedIn } from '../properties/campaign/index.ts';
 import { verdicts } from '../properties/judging/index.ts';
 import type { Findings } from './findings.ts';
 import { counted } from './text.ts';
+import { unconfirmedLines } from './unconfirmed.ts';
 import { version } from './version.ts';
 
 /**
  * The verdict and what it rests on in one sentence, for example `conforms: 40 pass, 1 vacuous` or
  * `conforms with 2 known deviations: 39 pass, 2 known`.
  */
-export function verdictLine(result: Pick<CampaignResult, 'verdict' | 'properties' | 'deviations'>): string {
+export function verdictLine(
+  result: Pick<CampaignResult, 'verdict' | 'properties' | 'deviations' | 'setAside'>,
+): string {
   const { verdict, properties, deviations } = result;
   const seen = (deviations?.known ?? []).filter((known) => known.seen).length;
   const notes = properties.flatMap((each) => each.notes ?? []).length;
+  const unconfirmed = unconfirmedIn(result).length;
   const beside = [
     ...(seen > 0 ? [counted(seen, 'known deviation')] : []),
     ...(notes > 0 ? [counted(notes, 'note')] : []),
+    ...(unconfirmed > 0 ? [counted(unconfirmed, 'unconfirmed failure')] : []),
   ];
   const known = verdict === 'conforms' && beside.length > 0 ? ` with ${beside.join(' and ')}` : '';
   return `${verdict}${known}: ${tally(properties)}`;
@@ -65,17 +70,16 @@ function tally(properties: readonly PropertyResult[]): string {
         .join(', ');
 }
 
-/** What went wrong with the run itself, in sentences that may quote the target. */
-export function warningsOf({
-  verdict,
-  bailed,
-  interrupted,
-  deviations,
-}: Pick<CampaignResult, 'verdict' | 'bailed' | 'interrupted' | 'deviations'>): readonly string[] {
+/** What went wrong with the run itself, and what it could not confirm, in sentences that may quote the target. */
+export function warningsOf(
+  result: Pick<CampaignResult, 'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside'>,
+): readonly string[] {
+  const { verdict, bailed, interrupted, deviations } = result;
   const withdrawn = 'the finding that ended the search was withdrawn: for a verdict, run again without --bail';
   return [
     ...(bailed && verdict === 'unknown' ? [withdrawn] : []),
     ...(interrupted === undefined ? [] : [`the target broke off: ${interrupted.message}`]),
     ...(deviations?.outdated ?? []).map((sentence) => `known deviations out of date: ${sentence}`),
+    ...unconfirmedLines(result),
   ];
 }

@@ -35,6 +35,7 @@ const evidence = {
 const harm = record({ lostLoads: count, outageMs: number });
 const facts = mapOf({ anyOf: [text, flag] });
 const circumstances = { type: 'array', minItems: 1, items: facts };
+const repetition = record({ runs: count, failures: count });
 const counterexample = record(
   {
     ...finding,
@@ -48,6 +49,8 @@ const counterexample = record(
   {
     circumstances,
     soundSystem: text,
+    repetition,
+    unconfirmed: { const: true },
     alsoShows: arrayOf(record(finding)),
     worst: { allOf: [own('witness'), record({ harm })] },
   },
@@ -61,7 +64,7 @@ const found = record(
     scenario,
     run: count,
   },
-  { worst: record({ scenario, run: count, harm }), soundSystem: text },
+  { worst: record({ scenario, run: count, harm }), soundSystem: text, repetition },
 );
 const capabilities = arrayOf({ enum: allCapabilities });
 const knownDeviation = record(

@@ -204,9 +204,9 @@ const lines: Readonly<Record<string, Schema>> = {
   ),
   ctl: record({ ctl: text }, {}, 'What steered the system from outside, in sessions that were recorded by hand.'),
   phase: record(
-    { phase: { enum: ['shrinking'] } },
+    { phase: { enum: ['shrinking', 'scenarios'] } },
     { finding: record({ property: text, kind: text }, {}, 'The failure.') },
-    'Scenarios that are run from now on were not drawn: they try a failure again and shorten it.',
+    'What the scenarios are for from now on. shrinking: they try a failure again and shorten it. scenarios: the search goes on.',
   ),
   end: record({ end: { enum: ['complete', 'full'] } }, {}, 'The last line; full: there was no room for the rest.'),
 };

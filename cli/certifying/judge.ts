@@ -97,7 +97,7 @@ export async function judge(
     const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
     // The first finding replaces the report.
     const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
-    const result = await watchCampaign({ ...campaign, earlier }, watching);
+    const result = await watchCampaign({ ...campaign, earlier, onScenario: () => recorder?.startScenario() }, watching);
     recorder?.end();
     const shown = showable(result);
     writeFound(shown, options, io, drafting);

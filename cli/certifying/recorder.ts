@@ -27,8 +27,10 @@ export interface Recorder {
   attach(adapter: AsyncAdapter, run: JudgedRun, redact: Redact): AsyncAdapter;
   /** Brings what was recorded so far to the disk. */
   flush(): void;
-  /** All scenarios were judged: from now on this failure is tried again and shortened; none when it is known. */
+  /** The search has ended, or pauses: from now on this failure is tried again and shortened; none when it is known. */
   startShrinking(finding: Finding | undefined): void;
+  /** A scenario of the search begins. */
+  startScenario(): void;
   /** The run is over. */
   end(): void;
   /** Removes what is not part of a report. */
@@ -47,6 +49,7 @@ export function startRecorder(folder: string): Recorder {
   const early: RecordingLine[] = [];
   let write = (line: RecordingLine): void => void early.push(line);
   let file: RecordingFile | undefined;
+  let isShrinking = false;
   const shorten = shortened();
   return {
     path,
@@ -63,7 +66,14 @@ export function startRecorder(folder: string): Recorder {
       return recordedAdapter(adapter, (line) => write(line));
     },
     flush: () => file?.flush(),
-    startShrinking: (finding) => write({ phase: 'shrinking', ...(finding === undefined ? {} : { finding }) }),
+    startShrinking: (finding) => {
+      isShrinking = true;
+      write({ phase: 'shrinking', ...(finding === undefined ? {} : { finding }) });
+    },
+    startScenario: () => {
+      if (isShrinking) write({ phase: 'scenarios' });
+      isShrinking = false;
+    },
     end: () => file?.end(),
     close: () => rmSync(scratch, { recursive: true, force: true }),
   };

@@ -1,4 +1,5 @@
 import { bailing, briefIfBailed } from './bail.ts';
+import { isInDoubt } from './doubts.ts';
 import { addEarlier, tryEarlier } from './earlier.ts';
 import { interruption } from './execute.ts';
 import { type Jobs, jobsOf, judgedOf } from './jobs.ts';
@@ -6,7 +7,7 @@ import { inLanes } from './lanes.ts';
 import { LiveSearch } from './liveScenarios.ts';
 import { tellingAccusations } from './notes.ts';
 import { nothingGathered, resultOf } from './result.ts';
-import { scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './scenarios.ts';
+import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './scenarios.ts';
 import { keep, shrinkFindings } from './shrinkFindings.ts';
 import { addTally, putInOrder, tallyOf } from './tally.ts';
 import { type EndMs, endAfter, fairEnd, isOver } from './timeLimit.ts';
@@ -33,11 +34,22 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
   do {
     if (search !== undefined) gathered.interrupted ??= await interruption(() => search.run());
     addEarlier(gathered, earlier);
-    putInOrder(gathered);
-    await shrinkFindings(options, underway.judged, gathered, briefIfBailed(gathered, shrinkingEnd(underway)), tried);
+    await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
   const situations = search?.situations ?? [];
   return { ...resultOf(options, gathered), ...(situations.length === 0 ? {} : { situations }) };
+}
+
+/** Repeats what is in doubt, and shrinks what counts. Shrinking meets further failures, which are followed up in their turn. */
+async function followUp(underway: Underway, tried: Set<string>): Promise<void> {
+  const { options, judged, gathered } = underway;
+  let known: ReadonlySet<string>;
+  do {
+    gathered.interrupted ??= await interruption(() => repeatDoubts(underway));
+    known = new Set(gathered.found.keys());
+    putInOrder(gathered);
+    await shrinkFindings(options, judged, gathered, briefIfBailed(gathered, shrinkingEnd(underway)), tried);
+  } while ([...gathered.found].some(([key, found]) => !known.has(key) && isInDoubt(found)));
 }
 
 async function workThrough(underway: Underway, jobs: Jobs): Promise<void> {

@@ -7,7 +7,7 @@ import { judgedOf, lawsOf } from './jobs.ts';
 import { judgeLaw } from './laws.ts';
 import { type Gathered, nothingGathered } from './result.ts';
 import { identityOf } from './shrinker/scenarios.ts';
-import { keep } from './shrinkFindings.ts';
+import { asDoubted, keep } from './shrinkFindings.ts';
 import { addFound, isNews } from './tally.ts';
 import { type EndMs, fairEnd, isOver } from './timeLimit.ts';
 import type { CampaignOptions } from './types.ts';
@@ -76,5 +76,9 @@ async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gat
   const judge = judgeOf(options, judgedOf(options));
   if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
   else await runAsync(adapter, scenario, judge, undefined, untilMs);
-  for (const failure of judge.failures) keep(options, again, { failure, scenario, run: 0 });
+  for (const failure of judge.failures) {
+    const found = { failure, scenario, run: 0 };
+    const hasComeAgain = options.earlier?.some(({ property }) => property === failure.property) === true;
+    keep(options, again, hasComeAgain ? found : asDoubted(options, found));
+  }
 }

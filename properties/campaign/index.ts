@@ -19,6 +19,7 @@ export { type Judging, judgeOf, neededFor } from './deviations/knowingJudge.ts';
 export { joined } from './deviations/occurrences.ts';
 export { releaseOf } from './deviations/release.ts';
 export { tolerate } from './deviations/tolerate.ts';
+export { isUntried, mustComeAgain, unconfirmedIn } from './doubts.ts';
 export { type Execution, executeScenario, interruption, runAsync, runSync } from './execute.ts';
 export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './generator/arbitrary.ts';
 export { emphases } from './generator/emphasis.ts';

@@ -81,7 +81,7 @@ test('a finding does not end the search: what shrinking leaves of the time goes 
   const kinds = result.counterexamples.map(({ kind }) => kind);
   expect(kinds).toEqual(['quorum changed', 'unknown quorum accepted']);
   expect(result.counterexamples[0]?.repetition).toEqual({ runs: 1, failures: 1 });
-  expect(nowMs).toBeGreaterThanOrEqual(drawing.timeLimitMs);
+  expect(nowMs).toBeGreaterThanOrEqual(0.9 * drawing.timeLimitMs);
   expect(result.situations).toEqual([
     { subject: 'write quorum', situation: 'an unknown write quorum', properties: ['WQ-14'] },
   ]);

@@ -23,9 +23,10 @@ export function isNote(campaign: Weighing, finding: Finding): boolean {
   return !campaign.known?.some((known) => known.property === finding.property && names(known, finding.kind));
 }
 
-/** Whether a counterexample is held against the target: it is neither a note nor a false alarm. */
+/** Whether a counterexample is held against the target: it is no note, no false alarm, and not unconfirmed. */
 export function accuses(campaign: Weighing, counterexample: Counterexample): boolean {
-  return counterexample.soundSystem === undefined && !isNote(campaign, counterexample);
+  const { soundSystem, unconfirmed } = counterexample;
+  return soundSystem === undefined && unconfirmed !== true && !isNote(campaign, counterexample);
 }
 
 /** A certificate by the documentation does not wait for a convention to be judged. */

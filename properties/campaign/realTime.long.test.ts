@@ -34,38 +34,4 @@ describe('a target whose time passes by itself', () => {
     expect(properties.find(({ id }) => id === 'WQ-14')?.verdict).toBe('fail');
     expect(counterexamples.find(({ property }) => property === 'WQ-14')?.repetition?.runs).toBe(3);
   });
-
-  it('is convicted of what was seen once, with that number', async () => {
-    // A lie is not judged when a round happens to fall into the same step.
-    const adapter = lyingOnce(drifting(memoryAdapter(profile), { ...drift, commands: Number.MAX_SAFE_INTEGER }));
-    const { verdict, properties, counterexamples } = await judged(adapter, 5);
-    expect(counterexamples.map(({ repetition }) => repetition)).toContainEqual({ runs: 3, failures: 0 });
-    expect(properties.find(({ id }) => id === 'WQ-6')).toMatchObject({
-      verdict: 'fail',
-      reason: expect.stringMatching(/^seen in 1 of 4 runs: /),
-    });
-    expect(verdict).toBe('violates');
-  });
 });
-
-/** Says of one load that it failed, although it succeeded. */
-function lyingOnce(adapter: AsyncAdapter): AsyncAdapter {
-  let hasLied = false;
-  return {
-    ...adapter,
-    // After a crash a refusal would be left open.
-    capabilities: new Set([...adapter.capabilities].filter((capability) => capability !== 'crashBackend')),
-    open: async (topology) => {
-      const session = await adapter.open(topology);
-      return {
-        ...session,
-        apply: async (command, choices) => {
-          const outcome = await session.apply(command, choices);
-          if (hasLied || command.do !== 'load' || outcome.kind !== 'loaded') return outcome;
-          hasLied = true;
-          return { kind: 'refused', message: 'no quorum' };
-        },
-      };
-    },
-  };
-}

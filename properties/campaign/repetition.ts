@@ -8,8 +8,8 @@ import type { Counterexample, Found, MinimizeOptions, Repetition } from './types
 const REPETITIONS = 3;
 
 /**
- * Runs a failure again until it shows in the same way, three times at the most; only then it is shrunk, and run three times
- * more to tell how often it fails.
+ * Runs a failure again until it shows in the same way, three times at the most, unless it has come again already; only then it is
+ * shrunk, and run three times more to tell how often it fails.
  *
  * @param unshrunk the failure as it was met.
  * @param learn told whenever more is known, so that a target that breaks off leaves what was known of it.
@@ -20,8 +20,8 @@ export async function minimizeIfRepeated(
   options: MinimizeOptions,
   learn: (counterexample: Counterexample) => void,
 ): Promise<void> {
-  learn({ ...unshrunk, repetition: { runs: 0, failures: 0 } });
-  const first = await repeatedUntilFailure(found, options);
+  learn({ repetition: { runs: 0, failures: 0 }, ...unshrunk });
+  const first = found.repetition ?? (await repeatedUntilFailure(found, options));
   learn({ ...unshrunk, repetition: first });
   if (first.failures === 0 || options.executions === 0) return;
   const shrunk = await minimize(found, options);
@@ -66,7 +66,7 @@ function sumOf(one: Repetition, other: Repetition): Repetition {
   return { runs: one.runs + other.runs, failures: one.failures + other.failures };
 }
 
-/** What a failure says, with how seldom it showed where it did not show again: that it is rare makes it no less true. */
+/** What a failure says, with how seldom it showed where it did not show again. */
 export function reasonOf({ message, repetition, shrinkExecutions }: Counterexample): string {
   if (repetition === undefined || repetition.failures > 0 || shrinkExecutions > 0) return message;
   const { runs } = repetition;

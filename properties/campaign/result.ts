@@ -2,6 +2,7 @@ import type { Capability } from '../../adapters/adapter.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { isSafety, missingFor, type Property, type Verdict } from '../judging/index.ts';
 import { joined } from './deviations/occurrences.ts';
+import { isUntried, unconfirmedIn } from './doubts.ts';
 import { accuses, basisOfFinding, isNote, levelIn } from './notes.ts';
 import { reasonOf } from './repetition.ts';
 import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult } from './types.ts';
@@ -40,11 +41,11 @@ export function resultOf(options: Campaign, gathered: Gathered): CampaignResult 
   const all = gathered.counterexamples.map((each) => withBasis(options, withAllOccurrences(each, gathered)));
   const counterexamples = all.filter((each) => accuses(options, each));
   const setAside = all.filter((each) => !counterexamples.includes(each));
-  const properties = listedOf(options, counterexamples).map((each) =>
+  const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
     propertyResult(options, { ...gathered, counterexamples }, setAside, each),
   );
   return {
-    verdict: overall(properties, gathered),
+    verdict: overall(properties, gathered.bailed === true || setAside.some(isUntried)),
     target: options.adapter.target,
     profile: options.profile.name,
     seed: options.seed,
@@ -95,14 +96,14 @@ function propertyResult(
   const notes = own
     .filter((each) => isNote(options, each))
     .flatMap(({ kind, message, basis }) => (basis === undefined ? [] : [{ kind, message, basis }]));
-  const falseAlarm = own.find((each) => !isNote(options, each));
+  const open = own.find((each) => isUntried(each) || (each.soundSystem !== undefined && !isNote(options, each)));
   const skipped = mostFrequentFirst(gathered, id);
   const judged = verdictOf(options.adapter, gathered, property, exercised + notes.length);
   return {
     ...{ id, title, clauses, level: levelIn(options, property), suite, exercised },
-    ...(falseAlarm === undefined || judged.verdict === 'fail'
+    ...(open === undefined || judged.verdict === 'fail'
       ? judged
-      : { verdict: 'unknown', reason: apologyFor(falseAlarm) }),
+      : { verdict: 'unknown', reason: isUntried(open) ? reasonOf(open) : apologyFor(open) }),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(notes.length === 0 ? {} : { notes }),
   };
@@ -145,9 +146,9 @@ function verdictOf(
   return { verdict: 'vacuous', reason };
 }
 
-/** A MUST that stayed vacuous or unknown forbids a certificate, and so does a campaign that was cut short, or in which nothing has passed. */
-function overall(properties: readonly PropertyResult[], { bailed }: Gathered): CampaignResult['verdict'] {
+/** A MUST that stayed vacuous or unknown forbids a certificate, and so does a campaign that has left work undone, or in which nothing has passed. */
+function overall(properties: readonly PropertyResult[], isUnfinished: boolean): CampaignResult['verdict'] {
   if (properties.some((property) => property.verdict === 'fail')) return 'violates';
   const open = properties.some((property) => property.level === 'must' && property.verdict !== 'pass');
-  return open || bailed || !properties.some((property) => property.verdict === 'pass') ? 'unknown' : 'conforms';
+  return open || isUnfinished || !properties.some((property) => property.verdict === 'pass') ? 'unknown' : 'conforms';
 }

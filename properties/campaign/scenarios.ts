@@ -1,21 +1,29 @@
-import { UnreliableError } from '../../adapters/adapter.ts';
+import { UnreliableError, UnrestError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Judge, Property } from '../judging/index.ts';
 import { judgeOf } from './deviations/knowingJudge.ts';
+import { afterRun, isInDoubt } from './doubts.ts';
 import { type OnStep, runAsync, runSync } from './execute.ts';
 import type { WalkOptions } from './generator/walk.ts';
 import { type Answered, harmOf, notingIn } from './harm.ts';
+import { isSame } from './minimize.ts';
 import { isNote } from './notes.ts';
 import type { Follow } from './plan/progress.ts';
 import type { Gathered } from './result.ts';
-import { asChecked, isNew, keep } from './shrinkFindings.ts';
+import { asChecked, isNew, isWorthShrinking, keep, type Weigh, weighing } from './shrinkFindings.ts';
 import { addExercised, addFound, addSkipped, findingKey } from './tally.ts';
-import { type EndMs, isOver } from './timeLimit.ts';
+import { type EndMs, endAfter, isOver } from './timeLimit.ts';
 import type { CampaignOptions, Found } from './types.ts';
 
 /** So much of a limited time is kept for running failures again and shortening them, once there are any; but not hours of a night. */
 const SHARE_FOR_SHRINKING = { virtualTime: 1 / 3, realTime: 1 / 5 };
 const MOST_FOR_SHRINKING_MS = { sync: 120_000, async: 1_200_000 };
+
+/** In real time so much is always kept, so that a failure of the last scenario can be tried again. */
+const FOR_LAST_DOUBTS = { share: 1 / 15, mostMs: 120_000 };
+
+/** A scenario with a failure in doubt is played again up to so often, and no repetition begins after this share of a limited time. */
+const FOR_A_DOUBT = { runs: 5, share: 1 / 6 };
 
 /** A campaign, or one job of it, while it is under way. */
 export interface Underway {
@@ -44,18 +52,24 @@ export function scenariosEnd(underway: Underway): EndMs {
   return underway.gathered.bailed ? 0 : endByTime(underway);
 }
 
-/** What has failed needs time to be run again and shortened, unless it is known. */
+/** What has failed needs time to be run again and shortened, unless it is known or in doubt. */
 function endByTime(underway: Underway): EndMs {
   const { options, gathered, tried } = underway;
   const endMs = shrinkingEnd(underway);
-  const isWaiting = (found: Found): boolean => isNew(options, found) && tried?.has(findingKey(found.failure)) !== true;
-  if (![...gathered.found.values()].some(isWaiting)) return endMs;
-  const share = SHARE_FOR_SHRINKING[options.reference === undefined ? 'virtualTime' : 'realTime'];
-  return endMs - Math.min(MOST_FOR_SHRINKING_MS[options.adapter.mode], share * (options.timeLimitMs ?? 0));
+  const { adapter, reference, timeLimitMs = 0 } = options;
+  const isWaiting = (found: Found): boolean =>
+    isWorthShrinking(options, found) && tried?.has(findingKey(found.failure)) !== true;
+  if ([...gathered.found.values()].some(isWaiting)) {
+    const share = SHARE_FOR_SHRINKING[reference === undefined ? 'virtualTime' : 'realTime'];
+    return endMs - Math.min(MOST_FOR_SHRINKING_MS[adapter.mode], share * timeLimitMs);
+  }
+  const { share, mostMs } = FOR_LAST_DOUBTS;
+  return adapter.capabilities.has('virtualTime') ? endMs : endMs - Math.min(mostMs, share * timeLimitMs);
 }
 
 /**
- * Runs a scenario on the target and gathers what it shows.
+ * Runs a scenario on the target and gathers what it shows. If that is a failure which must come again to count, the scenario is played
+ * again at once, in its own place among those that run side by side. Each repetition is a run like any other.
  *
  * @param run its number in the campaign.
  * @param follow told of each step once it is judged.
@@ -68,55 +82,128 @@ export async function judgeScenario(
   run: number,
   follow?: Follow,
 ): Promise<Judge> {
-  const { adapter } = underway.options;
-  const judge = judgeOf(underway.options, underway.judged);
-  const steps: Answered[] = [];
-  const note = notingIn(steps);
-  const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, scenario, run);
-  const onStep: OnStep = (command, outcome, before, after) => {
-    follow?.(judge, before, after);
-    note(command, outcome, before, after);
-    return watch?.();
-  };
-  try {
-    if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-    else await runAsync(adapter, scenario, judge, onStep, scenariosEnd(underway), true);
-  } catch (error) {
-    if (!(error instanceof UnreliableError)) gather(underway, scenario, run, judge, steps);
-    throw error;
-  }
-  gather(underway, scenario, run, judge, steps);
+  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), (by, before, after) => {
+    follow?.(by, before, after);
+    return undefined;
+  });
+  await repeatWhileInDoubt(underway, { scenario, run });
   return judge;
 }
 
-/** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends there. */
-function watching({ options, gathered }: Underway, judge: Judge, scenario: Scenario, run: number) {
+/** A scenario, and its number in the campaign. */
+type Played = Pick<Found, 'scenario' | 'run'>;
+
+/**
+ * Gives the failures in doubt the repetitions that they have not had yet, as far as there is time. Those that had none come first.
+ *
+ * @throws TargetError when the conversation breaks.
+ */
+export async function repeatDoubts(underway: Underway): Promise<void> {
+  const doubts = [...underway.gathered.found.values()].filter(isInDoubt);
+  for (const { scenario, run } of doubts.sort((one, other) => runsOf(one) - runsOf(other)))
+    await repeatWhileInDoubt(underway, { scenario, run });
+}
+
+function runsOf({ repetition }: Found): number {
+  return repetition?.runs ?? 0;
+}
+
+async function repeatWhileInDoubt(underway: Underway, played: Played): Promise<void> {
+  const { options, gathered } = underway;
+  const untilMs = endAfter(options.timeLimitMs && options.timeLimitMs * FOR_A_DOUBT.share);
+  const isOpen = (found: Found): boolean =>
+    found.scenario === played.scenario && isInDoubt(found) && runsOf(found) < FOR_A_DOUBT.runs;
+  for (let nth = 0; nth < FOR_A_DOUBT.runs; nth += 1) {
+    const doubts = [...gathered.found.values()].filter(isOpen);
+    if (doubts.length === 0 || gathered.bailed || isOver(Math.min(untilMs, shrinkingEnd(underway)))) return;
+    await repeat(underway, played, doubts);
+  }
+}
+
+/**
+ * Plays a scenario again until these failures have shown, or to its end: what time brings about shows at another step in each run. It
+ * was the chance of a failure if it got as far as the first time, and the property had something to judge.
+ */
+async function repeat(underway: Underway, played: Played, doubts: readonly Found[]): Promise<void> {
+  const { judged, gathered } = underway;
+  let steps = 0;
+  const { exercised } = await play(underway, played, shrinkingEnd(underway), ({ failures }) => {
+    steps += 1;
+    return doubts.every(({ failure }) => failures.some((other) => isSame(other, failure))) ? 'stop' : undefined;
+  }).catch(nothingIfRestless);
+  for (const { failure } of doubts) {
+    const found = gathered.found.get(findingKey(failure));
+    const wasJudged = (exercised[judged.findIndex(({ id }) => id === failure.property)] ?? 0) > 0;
+    if (found !== undefined && isInDoubt(found) && wasJudged && steps > failure.index)
+      gathered.found.set(findingKey(failure), afterRun(found, false));
+  }
+}
+
+/** Views that never stand still end one repetition only. */
+function nothingIfRestless(error: unknown): Pick<Judge, 'exercised'> {
+  if (error instanceof UnrestError) return { exercised: new Uint32Array() };
+  throw error;
+}
+
+async function play(
+  underway: Underway,
+  played: Played,
+  endMs: EndMs,
+  follow: (...step: Parameters<Follow>) => 'stop' | undefined,
+): Promise<Judge> {
+  const { adapter } = underway.options;
+  const { scenario } = played;
+  underway.options.onScenario?.();
+  const judge = judgeOf(underway.options, underway.judged);
+  const steps: Answered[] = [];
+  const note = notingIn(steps);
+  const weigh = weighing(underway.options, underway.gathered);
+  const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, played, weigh);
+  const onStep: OnStep = (command, outcome, before, after) => {
+    const wish = follow(judge, before, after);
+    note(command, outcome, before, after);
+    return watch?.() ?? wish;
+  };
+  try {
+    if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
+    else await runAsync(adapter, scenario, judge, onStep, endMs, true);
+  } catch (error) {
+    if (!(error instanceof UnreliableError)) gather(underway, played, judge, steps, weigh);
+    throw error;
+  }
+  gather(underway, played, judge, steps, weigh);
+  return judge;
+}
+
+/** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends at one that counts. */
+function watching({ options, gathered }: Underway, judge: Judge, played: Played, weigh: Weigh) {
   const told = new Set<string>();
+  const counts = (found: Found): boolean => !isInDoubt(weigh(found)) && isNew(options, asChecked(options, found));
   return (): 'stop' | undefined => {
     const fresh = judge.failures
-      .map((failure) => ({ failure, scenario, run }))
+      .map((failure) => ({ failure, ...played }))
       .filter((found) => !told.has(findingKey(found.failure)) && isNew(options, found));
     for (const { failure } of fresh) {
       told.add(findingKey(failure));
       options.onFailure?.(failure);
     }
     if (options.bail !== true) return undefined;
-    return gathered.bailed || fresh.some((found) => isNew(options, asChecked(options, found))) ? 'stop' : undefined;
+    return gathered.bailed || fresh.some(counts) ? 'stop' : undefined;
   };
 }
 
-function gather(underway: Underway, scenario: Scenario, run: number, judge: Judge, steps: readonly Answered[]): void {
+function gather(underway: Underway, played: Played, judge: Judge, steps: readonly Answered[], weigh: Weigh): void {
   const { options, judged, gathered } = underway;
+  const isStill = options.adapter.capabilities.has('virtualTime');
   gathered.runs += 1;
-  gathered.commands += scenario.commands.length;
+  gathered.commands += isStill ? played.scenario.commands.length : steps.length;
   for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
   for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
-  const isComparable = judge.failures.length > 0 && options.adapter.capabilities.has('virtualTime');
-  const harm = isComparable ? harmOf(scenario, steps) : undefined;
-  const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
+  const harm = judge.failures.length > 0 && isStill ? harmOf(played.scenario, steps) : undefined;
+  const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { ...played, harm } } : {};
   for (const failure of judge.failures) {
-    const met = { failure, scenario, run, ...worst };
-    const found = isOver(endByTime(underway)) ? met : asChecked(options, met);
+    const met = { failure, ...played, ...worst };
+    const found = weigh(isOver(endByTime(underway)) ? met : asChecked(options, met));
     keep(options, gathered, found);
     addFound(gathered, found);
   }

@@ -2,6 +2,8 @@ import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
 import { checked, checkedAsMet, failsOnReference, failsOnSoundSystem } from './accusations.ts';
 import { campaignDefaults } from './defaults.ts';
+import { joined } from './deviations/occurrences.ts';
+import { afterRun, isInDoubt, mustComeAgain } from './doubts.ts';
 import { interruption } from './execute.ts';
 import { inLanes } from './lanes.ts';
 import { mayGoOnAfter, minimize, witnessed } from './minimize.ts';
@@ -37,6 +39,35 @@ export function isNew(options: CampaignOptions, { failure, soundSystem }: Found)
   return options.isKnown?.(failure.property, failure.kind) !== true;
 }
 
+/** A failure that was met just now, in doubt if it must come again to count. */
+export function asDoubted(options: CampaignOptions, found: Found): Found {
+  const isDoubted = isNew(options, found) && mustComeAgain(options, found.failure);
+  return isDoubted ? { ...found, repetition: { runs: 0, failures: 0 } } : found;
+}
+
+/** A failure that a scenario has met, as it stands beside what the campaign has met before. */
+export type Weigh = (met: Found) => Found;
+
+/**
+ * For scenarios that begin now: they confirm what is in doubt by now, if they show that too. Those that run side by side do not confirm
+ * each other, because one bad moment can mislead them all.
+ */
+export function weighing(options: CampaignOptions, gathered: Gathered): Weigh {
+  const inDoubt = new Set([...gathered.found].filter(([, found]) => isInDoubt(found)).map(([key]) => key));
+  return (met) => {
+    const found = asDoubted(options, met);
+    const key = findingKey(found.failure);
+    const first = inDoubt.has(key) && isInDoubt(found) ? gathered.found.get(key) : undefined;
+    if (first === undefined || !isInDoubt(first)) return found;
+    return afterRun({ ...first, failure: joined(first.failure, found.failure) }, true);
+  };
+}
+
+/** Whether a failure is to be run again and shortened. */
+export function isWorthShrinking(options: CampaignOptions, found: Found): boolean {
+  return isNew(options, found) && !isInDoubt(found);
+}
+
 /**
  * Tries each failure again and shortens it. Each gets as much of the time as the others; those for which none is left stay as they
  * were met.
@@ -56,7 +87,7 @@ export async function shrinkFindings(
     [...gathered.found.values()].filter((found) => !done.has(found) && !tried.has(findingKey(found.failure)));
   for (let wave = waiting(); wave.length > 0; wave = waiting()) {
     for (const found of wave) done.add(found);
-    for (const found of wave) if (isNew(options, found)) tried.add(findingKey(found.failure));
+    for (const found of wave) if (isWorthShrinking(options, found)) tried.add(findingKey(found.failure));
     const outcomes: Shrunk[] = [];
     await inLanes(options.pool?.size ?? 1, wave.entries(), async ([nth, found]) => {
       const outcome = await shrinkOne(options, judged, gathered, found, endMs);
@@ -89,13 +120,13 @@ async function shrinkOne(
   const all = [...gathered.found.values()];
   const done = all.findIndex(({ failure }) => findingKey(failure) === findingKey(found.failure));
   const { property, kind } = found.failure;
-  const isTried = isNew(options, found);
+  const isTried = isWorthShrinking(options, found);
   const counts = { done, of: all.length, commands: gathered.commands, failures: all.length };
   options.onProgress?.({ phase: 'shrinking', ...counts, ...(isTried ? { finding: { property, kind } } : {}) });
   if (found.soundSystem !== undefined || isNote(options, found.failure))
     return { counterexamples: [unshrunk(found, judged)], found: [] };
   if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
-  const waiting = all.slice(done).filter((other) => isNew(options, other));
+  const waiting = all.slice(done).filter((other) => isWorthShrinking(options, other));
   // Shared among several, the little time after a search that was cut short would not do to run any of them again.
   const untilMs = gathered.bailed ? endMs : fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
   if (pool !== undefined && gathered.interrupted === undefined) return pool.run({ do: 'shrink', found }, untilMs);
@@ -109,7 +140,7 @@ async function asMet(
   found: Found,
 ): Promise<Counterexample> {
   let told = unshrunk(found, properties);
-  if (adapter.mode === 'async') return told;
+  if (adapter.mode === 'async' || isInDoubt(found)) return told;
   await interruption(async () => {
     told = await witnessed(cutAfter(found.scenario, found.failure.index), found, {
       adapter,
@@ -177,8 +208,9 @@ async function shortestOf(
     if (adapter.mode === 'async') options.onCounterexample?.(best);
   };
   // Other failures that a candidate shows are kept, and shrunk later.
+  const weigh = weighing(options, gathered);
   const onOther = (other: Found): void => {
-    if (isNews(gathered, other)) keep(options, gathered, asChecked(options, other));
+    if (isNews(gathered, other)) keep(options, gathered, weigh(asChecked(options, other)));
   };
   const likely = reference === undefined ? {} : { reference };
   const minimizing = {

@@ -1,5 +1,6 @@
 import type { Failure } from '../judging/index.ts';
 import { joined } from './deviations/occurrences.ts';
+import { isInDoubt } from './doubts.ts';
 import { worseOf } from './harm.ts';
 import { type Gathered, nothingGathered } from './result.ts';
 import type { Finding, Found, Tally } from './types.ts';
@@ -37,10 +38,11 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const found of tally.found) addFound(gathered, found);
 }
 
-/** How little a failure tells: most if it counts against the target, less as a false alarm, least if a known deviation excuses it. */
-function rankOf({ failure, soundSystem }: Found): number {
-  if (failure.isKnown === true) return 2;
-  return soundSystem === undefined ? 0 : 1;
+/** How little a failure tells. In this order: it counts against the target, is in doubt, is a false alarm, is a known deviation. */
+function rankOf(found: Found): number {
+  if (found.failure.isKnown === true) return 3;
+  if (found.soundSystem !== undefined) return 2;
+  return isInDoubt(found) ? 1 : 0;
 }
 
 /** Of two failures of one kind the one stays that tells more, or else that of the earlier run, whichever is added first. It gets the worse harm. */
@@ -49,12 +51,13 @@ export function addFound(gathered: Gathered, found: Found): void {
   const known = gathered.found.get(key) ?? found;
   const isBetter = (rankOf(found) - rankOf(known) || found.run - known.run) < 0;
   const [kept, other] = isBetter ? [found, known] : [known, found];
-  const { scenario, run, soundSystem } = kept;
+  const { scenario, run, soundSystem, repetition } = kept;
   const worst = found.failure.isKnown === known.failure.isKnown ? worseOf(known.worst, found.worst) : kept.worst;
   gathered.found.set(key, {
     ...{ failure: joined(kept.failure, other.failure), scenario, run },
     ...(worst === undefined ? {} : { worst }),
     ...(soundSystem === undefined ? {} : { soundSystem }),
+    ...(repetition === undefined ? {} : { repetition }),
   });
 }
 

@@ -44,9 +44,11 @@ export interface CampaignOptions {
   readonly conventions?: boolean | undefined;
   /** What earlier runs have found; it is tried before anything is drawn. */
   readonly earlier?: readonly EarlierCase[];
-  /** The first finding that no known deviation excuses ends the search, and is shrunk only briefly. */
+  /** The first finding that counts against the target ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
   readonly onProgress?: (progress: Progress) => void;
+  /** Called before each scenario that counts as a run, which those of shrinking do not. */
+  readonly onScenario?: () => void;
   /** Where time passes by itself: called at the step that shows a failure, before its scenario has ended and it is checked. */
   readonly onFailure?: (finding: Finding) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
@@ -191,6 +193,8 @@ export interface Counterexample {
   readonly shrinkExecutions: number;
   /** How often the scenario failed again, on a target whose time passes by itself; absent where every run is the same. */
   readonly repetition?: Repetition;
+  /** It may be an accident of timing, and has not come again: it is not held against the target. */
+  readonly unconfirmed?: true;
   /** The facts of each way in which it has shown; only where the campaign was given known deviations. */
   readonly circumstances?: readonly Facts[];
   /** What the system's log had of exceptions when it first showed, a few lines each. */
@@ -229,6 +233,8 @@ export interface Found {
   readonly worst?: Harmful;
   /** The sound system that fails alike in this scenario. */
   readonly soundSystem?: string;
+  /** Only of a failure that must come again to count: the later runs that were its chance, and those that have shown it. */
+  readonly repetition?: Repetition;
 }
 
 /** A run in which clients suffered. */
@@ -288,7 +294,7 @@ export interface CampaignResult {
   readonly commands: number;
   readonly properties: readonly PropertyResult[];
   readonly counterexamples: readonly Counterexample[];
-  /** Failures that are not held against the target: notes, and false alarms of the kit. */
+  /** Failures that are not held against the target: notes, unconfirmed ones, and false alarms of the kit. */
   readonly setAside?: readonly Counterexample[];
   /** Why the campaign ended before its time, when the target broke the conversation. */
   readonly interrupted?: { readonly fault: string; readonly message: string };

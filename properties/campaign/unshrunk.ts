@@ -1,12 +1,11 @@
 import type { Property } from '../judging/index.ts';
+import { isInDoubt } from './doubts.ts';
 import { cutAfter } from './shrinker/scenarios.ts';
 import type { Counterexample, Found } from './types.ts';
 
 /** A failure as it was met, before it is shrunk. Its steps end at the violation. */
-export function unshrunk(
-  { failure, scenario, run, soundSystem }: Found,
-  properties: readonly Property[],
-): Counterexample {
+export function unshrunk(found: Found, properties: readonly Property[]): Counterexample {
+  const { failure, scenario, run, soundSystem, repetition } = found;
   return {
     property: failure.property,
     clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
@@ -17,6 +16,8 @@ export function unshrunk(
     foundRun: run,
     shrinkExecutions: 0,
     ...(soundSystem === undefined ? {} : { soundSystem }),
+    ...(repetition === undefined ? {} : { repetition }),
+    ...(isInDoubt(found) ? { unconfirmed: true } : {}),
     ...(failure.circumstances === undefined ? {} : { circumstances: failure.circumstances }),
   };
 }

@@ -29,6 +29,7 @@ export {
   essenceOf,
   type Facts,
   isAboutSharedData,
+  isConclusive,
   type LawProperty,
   type Level,
   type Property,

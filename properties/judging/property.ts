@@ -62,6 +62,14 @@ interface Described extends Based {
   readonly occasions?: readonly Capability[];
   /** It judges what one statement has shown by that alone: neither the state of the system nor other answers matter. */
   readonly isAboutAnswers?: true;
+  /**
+   * The kinds of its failures that one occurrence proves; `true` for all. Where time passes by itself, any other failure counts only
+   * when it comes again, because looks at different moments can show what never was.
+   *
+   * Say it where no timing could mislead the property: it goes by what the kit itself did, by what a played backend has witnessed, or
+   * by one answer that contradicts itself. For example `conclusive: ['acknowledged load is gone']`, or `conclusive: true`.
+   */
+  readonly conclusive?: true | readonly string[];
 }
 
 /** Judges a pure decision of the target. */
@@ -152,6 +160,11 @@ export type Property = TabletProperty | SharedDataProperty;
 /** Whether the property judges shared-data clusters. */
 export function isAboutSharedData(property: Property): property is SharedDataProperty {
   return property.form !== 'law' && property.of === 'sharedData';
+}
+
+/** Whether one occurrence of this failure proves it. A property without a basis is the user's own, and is taken at its word. */
+export function isConclusive({ form, basis, conclusive = [] }: Property, kind: string): boolean {
+  return form === 'law' || basis === undefined || conclusive === true || conclusive.includes(kind);
 }
 
 /** The verdicts, the better first; of several the worst counts. */

@@ -24,6 +24,7 @@ export const statusProperties: readonly TabletProperty[] = [
     clauses: ['R17'],
     basis: stated('Check replica status', 'WHERE selects the replicas with a certain STATUS', 'R17'),
     needs: ['showReplicaStatus'],
+    conclusive: ['filter ignored'],
     form: 'outcome',
     on: ['showReplicaStatus'],
     judge: judgeFilter,

@@ -15,6 +15,7 @@ export const unknownProperties: readonly Property[] = [
     clauses: ['R17', 'R18', 'R19', 'R28'],
     basis: convention('ShowExecutor', 'an unknown name is an error, not an empty answer'),
     needs: [],
+    conclusive: true,
     form: 'outcome',
     on: ['showReplicaStatus', 'showReplicaDistribution', 'showTablets', 'showProc'],
     judge: judgeUnknown,

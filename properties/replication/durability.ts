@@ -15,6 +15,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
     level: 'must',
     suite: 'replication',
     needs: ['query'],
+    conclusive: ['acknowledged load is gone'],
     form: 'outcome',
     on: ['query'],
     judge: (step, say) => {

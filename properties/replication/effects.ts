@@ -30,6 +30,7 @@ export const effectProperties: readonly Property[] = [
     level: 'should',
     suite: 'replication',
     needs: [],
+    conclusive: ['dropTable without effect', 'alterWriteQuorum without effect', 'alterReplicationNum without effect'],
     form: 'outcome',
     on: [
       'createTable',

@@ -41,6 +41,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
         'a load gets its version at its commit, so a failed one uses none',
       ),
     },
+    conclusive: ['failed load is read'],
     form: 'outcome',
     on: ['load', 'commitLoad', 'query', 'readReplica'],
     judge: (step, say) => {
@@ -81,6 +82,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
     basisOfKinds: {
       'version skipped': convention('DatabaseTransactionMgr', 'each load takes the next version'),
     },
+    conclusive: ['version fell'],
     form: 'step',
     of: 'all',
     judge: judgeVersions,

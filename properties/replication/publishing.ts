@@ -39,6 +39,7 @@ export const publishingProperties: readonly Property[] = [
     basisOfKinds: {
       'out of order': convention('DatabaseTransactionMgr', 'loads are published in the order of their commits'),
     },
+    conclusive: ['out of order'],
     form: 'outcome',
     occasions: ['query', 'readReplica'],
     on: ['query', 'readReplica'],

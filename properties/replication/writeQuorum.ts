@@ -103,6 +103,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     title: 'an unknown write_quorum is refused, and the old one is kept',
     clauses: ['R04'],
     basis: implied('Write quorum', 'write_quorum has three values, so no other can be set'),
+    conclusive: true,
     form: 'outcome',
     on: ['createTable', 'alterWriteQuorum'],
     judge: judgeUnknownQuorum,

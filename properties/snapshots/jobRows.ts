@@ -88,6 +88,7 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
       'View cluster snapshot job',
       'created_time and finished_time are the times at which these things happened',
     ),
+    conclusive: ['finished before created'],
     form: 'always',
     judge: judgeTimes,
   },

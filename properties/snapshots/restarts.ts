@@ -17,6 +17,7 @@ export const restartProperties: readonly SharedDataProperty[] = [
     suite: 'snapshot',
     needs: [],
     occasions: ['crashFrontend', 'changeLeader'],
+    conclusive: ['rows lost'],
     form: 'eventually',
     start: watchRestarts,
   },

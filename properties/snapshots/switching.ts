@@ -86,6 +86,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     title: 'a snapshot cannot be made by hand',
     clauses: ['S01'],
     basis: stated('Cluster Snapshot', 'snapshots cannot be made by hand', 'S01'),
+    conclusive: ['made by hand'],
     form: 'outcome',
     on: ['createSnapshot'],
     judge: (step, say) => {

@@ -7,7 +7,7 @@ import type {
   SituationResult,
 } from '../../properties/campaign/index.ts';
 import type { Basis } from '../../properties/judging/index.ts';
-import type { Report, ReportedCounterexample } from '../../reports/report.ts';
+import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import {
   between,
   closed,
@@ -128,6 +128,14 @@ const counterexample = named(
   ),
 );
 
+const unconfirmed = closed<UnconfirmedFailure>({
+  property,
+  kind,
+  message,
+  foundRun: count,
+  repetitions: described('How often its scenario was played again; with 0 the verdict is not conforms.', count),
+});
+
 const situation = closed<SituationResult>({
   subject: text(200),
   situation: text(200),
@@ -243,6 +251,9 @@ const report = described(
       ),
     ),
     session: optional(session),
+    unconfirmed: optional(
+      described('Failures that may be accidents of timing, and have not come again.', listOf(unconfirmed)),
+    ),
     interrupted: optional(interrupted),
     deviations: optional(deviations),
     bailed: optional(described('A finding has ended the search, as --bail asks.', exactly(true))),

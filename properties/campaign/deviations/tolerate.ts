@@ -1,5 +1,6 @@
 import type { Capability } from '../../../adapters/adapter.ts';
 import { campaignDefaults } from '../defaults.ts';
+import { isUntried, unconfirmedIn } from '../doubts.ts';
 import { reasonOf } from '../repetition.ts';
 import type { CampaignResult, Counterexample, PropertyResult } from '../types.ts';
 import type { Deviations, Inability, JudgedDeviation, JudgedDeviations, KnownDeviation } from './deviation.ts';
@@ -100,8 +101,8 @@ function fullRuns(
   return habit === undefined ? Math.min(runs, Math.ceil(commands / campaignDefaults.length)) : 0;
 }
 
-function isSeen(known: KnownDeviation, { counterexamples }: CampaignResult): boolean {
-  return counterexamples.some((each) => isShownBy(known, each));
+function isSeen(known: KnownDeviation, result: CampaignResult): boolean {
+  return [...result.counterexamples, ...unconfirmedIn(result)].some((each) => isShownBy(known, each));
 }
 
 function whyOutdated(known: JudgedDeviation, result: CampaignResult, today: string): string | undefined {
@@ -126,10 +127,12 @@ function kindsOf(property: string, { counterexamples }: CampaignResult): readonl
 }
 
 /** Something must have been judged and found right: a list that excuses everything is no certificate. */
-function overall({ properties, bailed }: CampaignResult, { outdated }: JudgedDeviations): CampaignResult['verdict'] {
+function overall(result: CampaignResult, { outdated }: JudgedDeviations): CampaignResult['verdict'] {
+  const { properties, bailed } = result;
   const counting = properties.filter(({ tolerated }) => tolerated !== true);
   if (counting.some(({ verdict }) => verdict === 'fail')) return 'violates';
   const isOpen = counting.some(({ level, verdict }) => level === 'must' && verdict !== 'pass');
   const isJudged = counting.some(({ level, verdict }) => level === 'must' && verdict === 'pass');
-  return isOpen || bailed || !isJudged || outdated.length > 0 ? 'unknown' : 'conforms';
+  const isUnfinished = bailed || unconfirmedIn(result).some(isUntried);
+  return isOpen || isUnfinished || !isJudged || outdated.length > 0 ? 'unknown' : 'conforms';
 }

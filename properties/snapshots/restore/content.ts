@@ -51,6 +51,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     clauses: ['S10'],
     basis: stated('Cluster Snapshot', 'a snapshot is the state of the cluster at one moment, data and metadata', 'S10'),
     basisOfKinds: { 'captured late': earlyCapture },
+    conclusive: ['rows lost'],
     judge: (step, say) => {
       judgeAbout(step, say, 'rows', hasTables);
       judgeEarly(step, say);
