@@ -6,7 +6,7 @@ export function reachedText({ situations = [] }: Pick<CampaignResult, 'situation
   if (situations.length === 0) return [];
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const part = reached === situations.length ? 'all' : `only ${reached} of`;
-  return [`put to the test in ${part} ${counted(situations.length, 'situation')}`];
+  return [`put to the test in ${part} ${counted(situations.length, 'situation')} that the kit sets up`];
 }
 
 /** Which core promises were put to the test on a running cluster, and why the others were not. */

@@ -52,7 +52,7 @@ export function withCertifyOptions(command: Command): Command {
   withDeviations(withDivision(withTime(withSelection(withDrawing(withProfile(withTarget(command)))))));
   withConfigFile(command)
     .option('--list', 'say what would be judged on this target, and why the rest would not; run no scenario')
-    .option('--bail', 'end the search at the first finding that no known deviation excuses')
+    .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first');
   return withReporting(command);
 }

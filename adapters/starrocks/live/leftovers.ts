@@ -60,7 +60,7 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
       blocked = backends;
       for (const id of backends.filter((each) => before.includes(each)))
         tellOnce(
-          `left over: the frontend still blocks backend ${id}, so that nobody knows what it refuses for that reason`,
+          `left over from an earlier scenario: the frontend still blocks backend ${id}, so that nobody knows what it refuses for that reason`,
         );
       return { new: backends.filter((id) => !before.includes(id)) };
     },
@@ -69,7 +69,7 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
 
 function slotsText({ PathHash, BeId, AvailSlots, TotalSlots }: SlotsRow, configured: number): string {
   const slots = `${AvailSlots} of ${TotalSlots} slots free while nothing is copied, and ${configured} are configured`;
-  return `left over: path ${PathHash} of backend ${BeId} has ${slots}; scenarios that begin like this are not judged by it`;
+  return `left over from an earlier scenario: path ${PathHash} of backend ${BeId} has ${slots}; scenarios that begin like this are not judged by it`;
 }
 
 function keyOfPath({ BeId, PathHash }: SlotsRow): string {
