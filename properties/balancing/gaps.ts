@@ -41,7 +41,7 @@ export const gapProperties: readonly Property[] = [
     title: 'where the load is clearly uneven something is moved',
     clauses: ['R23', 'R25', 'R27'],
     basis: declarable(
-      stated('Replica balancing', 'tablets are balanced across backends automatically', 'R23'),
+      stated('Replica balancing', 'the cluster evens out the load of its backends by itself', 'R23'),
       'scheduler_interval_ms',
     ),
     level: 'should',

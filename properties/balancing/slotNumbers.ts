@@ -52,7 +52,7 @@ export const slotNumberProperties: readonly Property[] = [
     title: 'a smaller number of slots ends nothing that runs, and lets nothing start on a path that has too many',
     clauses: ['R30'],
     occasions: ['stallClones'],
-    basis: stated('Resource control', 'no task is scheduled to a backend whose slots are all taken', 'R29'),
+    basis: stated('Resource control', 'a clone waits until there is a free slot', 'R29'),
     basisOfKinds: {
       'clone ended': convention('TabletScheduler', 'running clones go on when the number of slots is lowered'),
     },

@@ -31,7 +31,7 @@ export const loadStatistics: readonly Property[] = [
     id: 'LB-6',
     title: 'the score comes from shares and numbers of replicas, not from the size of disks',
     clauses: ['R25'],
-    basis: stated('BE load', 'loadScore is computed from the disk utilization and the replica count', 'R25'),
+    basis: stated('BE load', 'a score weighs how full the disks are and how many replicas they hold', 'R25'),
     level: 'must',
     form: 'step',
     of: 'all',
@@ -42,7 +42,7 @@ export const loadStatistics: readonly Property[] = [
     id: 'LB-17',
     title: 'the statistics count the replicas of each backend as they were a minute ago at the most',
     clauses: ['R25'],
-    basis: stated('BE load', 'the load statistics of each backend are updated every minute', 'R25'),
+    basis: stated('BE load', 'no load statistics are older than a minute', 'R25'),
     basisOfKinds: {
       'statistics late': everySecond,
       'dead backend offered': convention('BackendLoadStatistic', 'the statistics say whether a backend is available'),

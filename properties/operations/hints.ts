@@ -73,10 +73,10 @@ export const hintProperties: readonly Property[] = [
     id: 'CK-8',
     title: 'no hint outlives the leader, and repair goes on under the next one',
     clauses: ['R22'],
-    basis: stated('Set replica priority level', 'a hint expires when the leader changes or restarts', 'R22'),
+    basis: stated('Set replica priority level', 'no hint outlives the leader that was given it', 'R22'),
     basisOfKinds: {
       'no repair under the new leader': whileRepairing(
-        stated('Automatic replica repair', 'failed replicas are repaired automatically', 'R14'),
+        stated('Automatic replica repair', 'the cluster mends its replicas by itself', 'R14'),
       ),
     },
     needs: ['changeLeader', 'advance'],

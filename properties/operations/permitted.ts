@@ -61,7 +61,7 @@ export const basisOfRefusals: Readonly<Record<string, Basis>> = {
   'alterWriteQuorum refused': stated('Write quorum', 'ALTER TABLE gives an existing table a write_quorum', 'R04'),
   'beginLoad refused': stated(
     'Automatic replica repair',
-    'data can be loaded while enough replicas are healthy',
+    'a repair holds up no load whose quorum can still be met',
     'R13',
   ),
   'repairTable refused': hinting,

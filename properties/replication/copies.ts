@@ -25,7 +25,7 @@ export const copyProperties: readonly TabletProperty[] = [
     id: 'CL-3',
     title: 'a clone that has finished has brought everything that its source held',
     clauses: ['R10'],
-    basis: stated('Automatic replica repair', 'a clone duplicates the data files of a healthy replica', 'R10'),
+    basis: stated('Automatic replica repair', 'the copy gets all the data that its healthy source has', 'R10'),
     conclusive: ['clone incomplete', 'rows twice'],
     form: 'eventually',
     start: watchCloned,

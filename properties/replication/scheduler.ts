@@ -174,7 +174,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-24',
     title: 'once faults are over every tablet that can be repaired becomes healthy',
     clauses: ['R14'],
-    basis: whileRepairing(stated('Automatic replica repair', 'failed replicas are repaired automatically', 'R14')),
+    basis: whileRepairing(stated('Automatic replica repair', 'the cluster mends its replicas by itself', 'R14')),
     form: 'eventually',
     start: () => repairWatcher('still unhealthy', () => true),
   },

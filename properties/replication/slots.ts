@@ -10,7 +10,7 @@ export const slotProperties: readonly Property[] = [
     id: 'SL-1',
     title: 'no path runs more clones than it has slots',
     clauses: ['R10', 'R29'],
-    basis: stated('Resource control', 'no task is scheduled to a backend whose slots are all taken', 'R29'),
+    basis: stated('Resource control', 'a clone waits until there is a free slot', 'R29'),
     judge: onEachPath(judgeLimit),
   },
   {

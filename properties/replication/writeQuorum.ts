@@ -66,11 +66,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-12',
     title: 'a load that a write quorum of healthy replicas can store succeeds',
     clauses: ['R13'],
-    basis: stated(
-      'Automatic replica repair',
-      'data can be loaded while enough replicas for write_quorum are healthy',
-      'R13',
-    ),
+    basis: stated('Automatic replica repair', 'a repair holds up no load whose quorum can still be met', 'R13'),
     form: 'outcome',
     on: loadKinds,
     judge: (step, say) => {
@@ -113,7 +109,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-20',
     title: 'one failing replica of three does not fail a load under MAJORITY',
     clauses: ['R03', 'R13'],
-    basis: stated('Write quorum', 'under MAJORITY a load succeeds when most replicas report success', 'R03'),
+    basis: stated('Write quorum', 'MAJORITY is met by more than half of the replicas', 'R03'),
     form: 'outcome',
     on: ['load'],
     judge: judgeSingleFailure,

@@ -57,7 +57,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-2',
     title: 'once a snapshot was finished while ON, one that can be restored is always in the bucket',
     clauses: ['S06'],
-    basis: stated('Cluster Snapshot', 'one snapshot is available at all times', 'S06'),
+    basis: stated('Cluster Snapshot', 'there is never a moment without a snapshot to restore from', 'S06'),
     form: 'always',
     judge: judgeRestorable,
   },
@@ -66,7 +66,10 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-3',
     title: 'once a snapshot was finished while ON, one is always listed',
     clauses: ['S06', 'S08'],
-    basis: implied('View cluster snapshot', 'one snapshot is available at all times, and the view shows the latest'),
+    basis: implied(
+      'View cluster snapshot',
+      'there is never a moment without a snapshot to restore from, and the view shows the latest',
+    ),
     level: 'should',
     form: 'always',
     judge: (step, say) => {

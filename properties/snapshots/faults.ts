@@ -32,7 +32,10 @@ export const faultProperties: readonly SharedDataProperty[] = [
     id: 'SP-6',
     title: 'when the objects of a new snapshot cannot be written the old one stays and is listed',
     clauses: ['S06'],
-    basis: implied('Cluster Snapshot', 'one snapshot is available at all times, also when the next one fails'),
+    basis: implied(
+      'Cluster Snapshot',
+      'there is never a moment without a snapshot to restore from, also when the next one fails',
+    ),
     occasions: ['failStore', 'breakStore'],
     form: 'step',
     judge: judgeFailedUpload,
@@ -78,7 +81,10 @@ export const faultProperties: readonly SharedDataProperty[] = [
     id: 'SN-18',
     title: 'failed attempts and what is cleaned up after them leave the live snapshot as it is',
     clauses: ['S06'],
-    basis: implied('Cluster Snapshot', 'one snapshot is available at all times, also when the next one fails'),
+    basis: implied(
+      'Cluster Snapshot',
+      'there is never a moment without a snapshot to restore from, also when the next one fails',
+    ),
     occasions: ['failStore', 'breakStore', 'crashFrontend', 'changeLeader'],
     form: 'step',
     judge: (step, say) => {

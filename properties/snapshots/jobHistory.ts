@@ -33,7 +33,7 @@ export const historyProperties: readonly SharedDataProperty[] = [
     basisOfKinds: {
       'snapshot lost by replay': implied(
         'Cluster Snapshot',
-        'one snapshot is available at all times, whichever FE leads',
+        'there is never a moment without a snapshot to restore from, whichever FE leads',
       ),
     },
     occasions: ['crashFrontend', 'changeLeader'],

@@ -47,7 +47,7 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
     id: 'SJ-17',
     title: 'both images of a snapshot are of one moment: what the one knows the other knows too',
     clauses: ['S03', 'S10'],
-    basis: stated('Cluster Snapshot', 'a snapshot is the state of the cluster at one moment', 'S10'),
+    basis: stated('Cluster Snapshot', 'all that a snapshot holds belongs to a single moment', 'S10'),
     level: 'should',
     judge: (step, say) => judgeData(step, say, 'there'),
   },

@@ -85,7 +85,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     id: 'SN-15',
     title: 'a snapshot cannot be made by hand',
     clauses: ['S01'],
-    basis: stated('Cluster Snapshot', 'snapshots cannot be made by hand', 'S01'),
+    basis: stated('Cluster Snapshot', 'only the system starts a snapshot', 'S01'),
     conclusive: ['made by hand'],
     form: 'outcome',
     on: ['createSnapshot'],

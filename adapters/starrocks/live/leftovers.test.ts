@@ -15,7 +15,9 @@ test.each([
   const isInOrder = leftovers.noteLook({ ...quiet, slots: [odd] }, 0);
   expect([isInOrder(odd), isInOrder({ ...odd, PathHash: '8' }), told]).toEqual([false, true, []]);
   for (const nowMs of [61_000, 70_000]) leftovers.noteLook({ ...quiet, slots: [odd] }, nowMs);
-  expect(told).toEqual([expect.stringMatching(/^left over from an earlier scenario: path 7 of backend 10002 has \d+ of \d+ slots free/)]);
+  expect(told).toEqual([
+    expect.stringMatching(/^left over from an earlier scenario: path 7 of backend 10002 has \d+ of \d+ slots free/),
+  ]);
   expect([isInOrder(whole), isInOrder(odd)]).toEqual([true, true]);
 });
 

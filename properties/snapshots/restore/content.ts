@@ -49,7 +49,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     id: 'RS-2',
     title: 'a restored table has the rows that were visible at the capture, and none from after it',
     clauses: ['S10'],
-    basis: stated('Cluster Snapshot', 'a snapshot is the state of the cluster at one moment, data and metadata', 'S10'),
+    basis: stated('Cluster Snapshot', 'data and metadata of a snapshot belong to a single moment', 'S10'),
     basisOfKinds: { 'captured late': earlyCapture },
     conclusive: ['rows lost'],
     judge: (step, say) => {

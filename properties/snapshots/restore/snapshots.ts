@@ -28,7 +28,10 @@ export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
     id: 'RS-8',
     title: 'the snapshot that a cluster was restored from is finished and stays until a newer one is',
     clauses: ['S12'],
-    basis: implied('Cluster Snapshot', 'one snapshot is available at all times, also after a restore'),
+    basis: implied(
+      'Cluster Snapshot',
+      'there is never a moment without a snapshot to restore from, also after a restore',
+    ),
     basisOfKinds: { 'snapshot unknown after its restore': jobsInImage, 'other job changed': jobsInImage },
     form: 'step',
     judge: judgeRestored,
