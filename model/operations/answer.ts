@@ -18,6 +18,8 @@ export interface Surroundings {
   layoutOf(table: Table): TableLayout;
   /** The location label of a backend, such as `rack:r1`; empty when it has none. */
   locationOf(backend: Backend): string;
+  /** When a backend has last reported its tablets, where reports do not come with the heartbeats. */
+  reportedMs?(backend: Backend): number | undefined;
 }
 
 /** Everything that an answer depends on. */

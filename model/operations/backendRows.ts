@@ -2,6 +2,7 @@ import { ordinalsIn } from '../ordinals.ts';
 import type { Backend, Disk, State } from '../replication/state.ts';
 import { reportedFreeBytes } from '../replication/usage.ts';
 import { at } from '../vector.ts';
+import { time } from '../views/columns.ts';
 import { listing, type Shown } from './answer.ts';
 import type { ProcNode } from './procNode.ts';
 import { httpPort } from './tabletRows.ts';
@@ -51,7 +52,7 @@ function backendRow({ state, surroundings }: Shown, backend: Backend): ShownBack
     ),
     ErrMsg: alive ? '' : `backend ${backend.id} does not answer heartbeats`,
     Version: 'tabletproof',
-    Status: '{}',
+    Status: statusOf(state, surroundings.reportedMs?.(backend)),
     DataTotalCapacity: data + free,
     DataUsedPct: percentOf(data, data + free),
     CpuCores: 0,
@@ -63,6 +64,11 @@ function backendRow({ state, surroundings }: Shown, backend: Backend): ShownBack
     Location: surroundings.locationOf(backend),
     StatusCode: alive ? 'OK' : 'DISCONNECTED',
   };
+}
+
+function statusOf({ profile }: State, reportedMs: number | undefined): string {
+  if (reportedMs === undefined) return '{}';
+  return JSON.stringify({ lastSuccessReportTabletsTime: time.encode(reportedMs, profile) });
 }
 
 /** The rows of SHOW PROC '/backends/<id>': the storage paths of a backend. */

@@ -140,7 +140,7 @@ function switches(
 }
 
 /** An item without an effect. */
-function kept(
+export function kept(
   name: string,
   type: ConfigItem['type'],
   preset: string | number | boolean,

@@ -1,5 +1,7 @@
+import { tabletsOfTable } from '../../../model/operations/lookup.ts';
+import { backendNamed } from '../../../model/replication/draft.ts';
 import { stopsWrites } from '../clusters/backendSettings.ts';
-import { run } from '../clusters/cluster.ts';
+import { type Cluster, run } from '../clusters/cluster.ts';
 import { textOfLiteral } from '../data/literals.ts';
 import type { Reply } from '../protocol/index.ts';
 import { analyzing, ok, refusal, textRows } from '../replies/index.ts';
@@ -45,7 +47,16 @@ export function executeOnBackend(session: Session, { backendId, script }: Statem
   if (tabletId === undefined)
     throw refusal('This server knows only scripts that call StorageEngine.drop_tablet or StorageEngine.do_compaction');
   const kind = method === 'drop_tablet' ? 'loseReplica' : 'compact';
+  if (kind === 'loseReplica') keepFiles(session.cluster, tabletId, backend);
   const outcome = run(session.cluster, { do: kind, ...tabletRefOf(session, tabletId), backend }, takeChoices(session));
   // A script that fails is no error in a release either: it prints why.
   return textRows(['result'], [[outcome.kind === 'refused' ? `Not found: ${outcome.message}` : 'OK']]);
+}
+
+function keepFiles({ release, state }: Cluster, tabletId: string, name: string): void {
+  const tablet = state.tables
+    .flatMap((table) => tabletsOfTable(state, table))
+    .find(({ id }) => id === Number(tabletId));
+  const backend = backendNamed(state, name);
+  if (tablet !== undefined && backend?.running === true) release?.losses.keepFiles(tablet, backend);
 }

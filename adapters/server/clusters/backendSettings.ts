@@ -1,10 +1,11 @@
 import type { State } from '../../../model/replication/state.ts';
+import { ownInterval } from './tabletReports.ts';
 
 /** The items of a backend's configuration that this server has, with their defaults. */
-export function backendDefaults({ config }: State): BackendSettings {
+export function backendDefaults({ config }: State, isRelease: boolean): BackendSettings {
   return new Map([
-    // Reports come with the heartbeats here, whatever is set.
-    ['report_tablet_interval_seconds', String(config.heartbeatIntervalMs / 1000)],
+    // Elsewhere reports come with the heartbeats, whatever is set.
+    [ownInterval.name, String(isRelease ? ownInterval.seconds : config.heartbeatIntervalMs / 1000)],
     ['tablet_max_versions', '1000'],
   ]);
 }

@@ -9,8 +9,10 @@ import { withEffects } from '../../planted/effects.ts';
 import type { TableDefinition } from '../data/definition.ts';
 import type { LoadRows } from '../data/rows.ts';
 import { type BackendSettings, stopsWrites } from './backendSettings.ts';
+import { Losses } from './losses.ts';
 import type { Setup } from './setup.ts';
 import { clockIn, newSharedCluster, runShared, type SharedCluster } from './sharedData.ts';
+import { TabletReports } from './tabletReports.ts';
 
 /** A table that was dropped without FORCE: all that is needed to bring it back. */
 export interface DroppedTable {
@@ -29,6 +31,8 @@ export interface Cluster {
   readonly restoreFileRules: RestoreFileRules;
   /** Present when the data lies in an object store; `state` has no backends then, and only this counts. */
   readonly shared?: SharedCluster;
+  /** Present when it has backends and looks like a release that runs. */
+  readonly release?: { readonly reports: TabletReports; readonly losses: Losses };
   /** By the id of the table: the model knows no columns. */
   readonly definitions: Map<number, TableDefinition>;
   /** By the name that the model knows the load by. */
@@ -75,6 +79,14 @@ export function newCluster(name: string, profile: Profile, setup: Setup, topolog
     connections: 0,
     dropped: false,
   };
+}
+
+/** The cluster as it is where time passes by itself: under the profile of a release, backends report and fail as real ones do. */
+export function inRealTime(cluster: Cluster): Cluster {
+  const { profile } = cluster.state;
+  if (cluster.shared !== undefined || profile.loadsThrough === 'eachReplica') return cluster;
+  const losses = new Losses(cluster.rules);
+  return { ...cluster, rules: losses.rules, release: { reports: new TabletReports(profile), losses } };
 }
 
 /** Lets the model take a command. */

@@ -3,7 +3,7 @@ import type { Topology } from '../../../model/scenario.ts';
 import type { Journal } from '../journal/journal.ts';
 import { refusal } from '../replies/index.ts';
 import type { Clock } from './clock.ts';
-import { type Cluster, newCluster } from './cluster.ts';
+import { type Cluster, inRealTime, newCluster } from './cluster.ts';
 import type { Setup } from './setup.ts';
 import type { SharedCluster } from './sharedData.ts';
 
@@ -50,7 +50,7 @@ export function newClusters(profile: Profile, setup: Setup, topology: Topology, 
   const main = newCluster('default', profile, setup, topology, clock?.());
   const privates = new Map<string, Cluster>();
   return {
-    main,
+    main: clock === undefined ? main : inRealTime(main),
     privates,
     profile,
     setup,

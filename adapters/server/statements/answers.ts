@@ -6,7 +6,7 @@ import { analyzing, type Refusal, type RefusalCode, textRows } from '../replies/
 import type { Span } from '../sql/index.ts';
 
 /** What the answers of the model depend on in a cluster. */
-export function shownIn({ state, rules, definitions, locations }: Cluster): Shown {
+export function shownIn({ state, rules, definitions, locations, release }: Cluster): Shown {
   return {
     state,
     rules,
@@ -14,6 +14,7 @@ export function shownIn({ state, rules, definitions, locations }: Cluster): Show
     surroundings: {
       layoutOf: (table) => layoutOf(definitions.get(table.id)),
       locationOf: (backend) => locations.get(backend.id) ?? '',
+      reportedMs: (backend) => release?.reports.lastMs.get(backend.id),
     },
   };
 }

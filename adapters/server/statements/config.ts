@@ -4,7 +4,8 @@ import {
   setConfig as setItem,
   configureAtStart as setItemAtStart,
 } from '../../../model/replication/config.ts';
-import { type ConfigItem, configItems } from '../../../model/replication/configItems.ts';
+import { type ConfigItem, configItems, kept, parsed } from '../../../model/replication/configItems.ts';
+import { done, refused } from '../../../model/replication/outcomes.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import { type ConfigRow, configView } from '../../../model/views/replication.ts';
@@ -12,7 +13,7 @@ import { type Cluster, change, run } from '../clusters/cluster.ts';
 import type { SharedCluster } from '../clusters/sharedData.ts';
 import { isLikeName } from '../data/like.ts';
 import type { Reply } from '../protocol/index.ts';
-import { analyzing, ok, viewRows } from '../replies/index.ts';
+import { accept, analyzing, ok, viewRows } from '../replies/index.ts';
 import { carryOut, carryOutChange, type Session } from '../session/session.ts';
 import type { StatementOf } from '../sql/index.ts';
 
@@ -23,7 +24,14 @@ export function showConfig({ cluster }: Session, { pattern }: StatementOf<'admin
     pattern === null || isLikeName(name, pattern) || (alias !== undefined && isLikeName(alias, pattern));
   const own = shared === undefined ? noValues : snapshotValues(shared);
   const rows = configItems.filter(matches).map((item): ConfigRow => configRow(item, state, own.get(item.name)));
-  return viewRows(configView, rows, state.profile);
+  const ofReports = [...(cluster.release?.reports.items ?? [])]
+    .filter(([name]) => pattern === null || isLikeName(name, pattern))
+    .map(([name, seconds]) => configRow(kept(name, 'long', seconds), state));
+  return viewRows(
+    configView,
+    [...rows, ...ofReports].sort((one, other) => (one.Key < other.Key ? -1 : 1)),
+    state.profile,
+  );
 }
 
 /** ADMIN SET FRONTEND CONFIG: one item at a time. */
@@ -31,17 +39,30 @@ export function setConfig(session: Session, { properties }: StatementOf<'adminSe
   const [property] = properties;
   if (properties.length !== 1 || property === undefined) throw analyzing('config parameter size is not equal to 1');
   const setting = { name: property.key, value: property.value };
-  if (isForMachine(session.cluster, setting)) carryOut(session, { do: 'setConfig', ...setting });
+  const ofReports = setForReports(session.cluster, setting);
+  if (ofReports !== undefined) accept(ofReports);
+  else if (isForMachine(session.cluster, setting)) carryOut(session, { do: 'setConfig', ...setting });
   else carryOutChange(session, (draft) => setItem(draft, setting));
   return ok;
 }
 
 /** Sets an item in the file that an FE reads when it starts, which may also hold what cannot be set later. */
 export function configureAtStart(cluster: Cluster, setting: Setting): Outcome {
+  const ofReports = setForReports(cluster, setting);
+  if (ofReports !== undefined) return ofReports;
   const choose = choiceTape([]);
   return cluster.shared !== undefined && isForMachine(cluster, setting)
     ? run(cluster, { do: 'setConfig', ...setting }, choose)
     : change(cluster, choose, (draft) => setItemAtStart(draft, setting));
+}
+
+/** Sets an item about tablet reports, of which the model knows nothing; undefined when it is none. */
+function setForReports({ release }: Cluster, { name, value }: Setting): Outcome | undefined {
+  if (release?.reports.items.has(name) !== true) return undefined;
+  const seconds = parsed('long', value);
+  if (seconds === undefined) return refused(`Failed to set config '${name}'. err: For input string: "${value}"`);
+  release.reports.items.set(name, Number(seconds));
+  return done;
 }
 
 /** The machine of a cluster with shared data knows the items about snapshots only; all others are kept beside it. */

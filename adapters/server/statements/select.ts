@@ -1,9 +1,11 @@
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
-import type { Draft } from '../../../model/replication/draft.ts';
+import { type Draft, open, tabletsOf } from '../../../model/replication/draft.ts';
 import { query, readReplica } from '../../../model/replication/queries.ts';
 import type { Table } from '../../../model/replication/state.ts';
 import type { OnReplica, Outcome, TabletContent } from '../../../model/scenario.ts';
+import { byChance } from '../clusters/clock.ts';
 import type { Cluster } from '../clusters/cluster.ts';
+import { refusalOfScan } from '../clusters/losses.ts';
 import { columnPosition, type KnownTable, type TableDefinition } from '../data/definition.ts';
 import {
   evaluate,
@@ -84,12 +86,24 @@ function readFrom(session: Session, from: SelectFrom): Source {
   if (system !== undefined) return system;
   const known = tableNamed(session, from.table);
   const { cluster } = session;
+  if (cluster.release !== undefined && from.replicas.length === 0) expectNoLoss(session, known, from);
   const read = carryOutChange(session, readingOf(session, known, from), (message) =>
     refusal(`Failed to get scan range, ${message}`),
   );
   const contents = read.kind === 'answered' ? read.contents : [];
   const rows = contents.flatMap((content) => rowsIn(cluster, known.table, content));
   return { definition: known.definition, rows };
+}
+
+function expectNoLoss(session: Session, known: KnownTable, { partitions }: SelectFrom): void {
+  const { rules, state } = session.cluster;
+  const draft = open(rules, state, byChance);
+  const read = partitions === null ? known.table.partitions : partitionsOf(known, partitions);
+  const why = refusalOfScan(
+    draft,
+    read.flatMap((partition) => tabletsOf(draft, partition)),
+  );
+  if (why !== undefined) throw refusal(why);
 }
 
 /** What the model is to read: whole partitions, or one tablet from one replica where hints say so (R12). */

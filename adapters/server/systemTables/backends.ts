@@ -15,11 +15,11 @@ const tablets = systemDefinition({
 });
 
 /** be_configs: the configuration of the backends that run. */
-export function backendConfigsTable({ state, backendSettings }: Cluster): SystemTable {
+export function backendConfigsTable({ state, backendSettings, release }: Cluster): SystemTable {
   const rows = state.backends
     .filter(({ running }) => running)
     .flatMap(({ id, name: backend }) =>
-      [...backendDefaults(state)].map(([name, preset]) => [
+      [...backendDefaults(state, release !== undefined)].map(([name, preset]) => [
         String(id),
         name,
         backendSettings.get(backend)?.get(name) ?? preset,

@@ -32,7 +32,11 @@ const config = async () => Object.fromEntries(await configOf(wire));
 
 test('waiting times are short while it lasts, and then what they were', async () => {
   const before = await config();
-  const tuned = await tune(wire, journal, true);
+  const tuned = await tune(
+    reportingAfter(() => 2),
+    journal,
+    true,
+  );
   expect(await config()).toMatchObject({
     [delay]: '1',
     tablet_sched_be_down_tolerate_time_s: '12',
@@ -47,16 +51,29 @@ test('waiting times are short while it lasts, and then what they were', async ()
 });
 
 /** The connection, on which every look finds that each backend has reported again after so many seconds. */
-function reportingAfter(seconds: () => number): Wire {
+function reportingAfter(seconds: () => number | undefined): Wire {
   let atMs = 0;
   return {
     ...wire,
     ask: async (sql, widths) => {
       if (sql !== "SHOW PROC '/backends'") return wire.ask(sql, widths);
-      atMs += seconds() * 1000;
-      const at = new Date(atMs).toISOString().slice(0, 19).replace('T', ' ');
+      const gap = seconds();
+      atMs += (gap ?? 0) * 1000;
+      const at = gap === undefined ? 'N/A' : new Date(atMs).toISOString().slice(0, 19).replace('T', ' ');
       const status = JSON.stringify({ lastSuccessReportTabletsTime: at });
       return { kind: 'rows', columns: ['BackendId', 'Status'], rows: ['1', '2'].map((id) => [id, status]) };
+    },
+  };
+}
+
+/** The connection to a frontend that leaves the reports to its backends. */
+function withoutAsking(to: Wire): Wire {
+  return {
+    ...to,
+    ask: async (sql, widths) => {
+      const answer = await to.ask(sql, widths);
+      if (answer.kind !== 'rows') return answer;
+      return { ...answer, rows: answer.rows.filter(([name]) => name?.startsWith('tablet_collect_') !== true) };
     },
   };
 }
@@ -81,31 +98,20 @@ test.each([
   [300, '180'],
   [undefined, '180'],
 ])('alone, with reports every %s s, full clones of a tablet stay %s s apart', async (seconds, kept) => {
-  await tune(seconds === undefined ? wire : reportingAfter(() => seconds), journal, true);
+  await tune(withoutAsking(reportingAfter(() => seconds)), journal, true);
   expect(await config()).toMatchObject({ [fullClones]: kept });
   await journal.restore(pool);
   expect(await config()).toMatchObject({ [fullClones]: '180' });
 });
 
 test('a frontend that asks for reports is made to ask often, and the gap that began before is not counted', async () => {
-  const collects = 'tablet_collect_interval_seconds';
-  let seconds = '60';
   const gaps = [0, 45];
-  const reporting = reportingAfter(() => gaps.shift() ?? Number(seconds));
-  const asking: Wire = {
-    ...wire,
-    ask: async (sql) => {
-      const answer = await reporting.ask(sql);
-      if (sql.startsWith(`ADMIN SET FRONTEND CONFIG ("${collects}"`)) {
-        seconds = /"(\d+)"/.exec(sql)?.[1] ?? seconds;
-        return { kind: 'ok', info: '' };
-      }
-      if (!sql.startsWith('ADMIN SHOW FRONTEND CONFIG') || answer.kind !== 'rows') return answer;
-      return { ...answer, rows: [...answer.rows, [collects, '[]', seconds, 'long', 'true', '']] };
-    },
-  };
-  await tune(asking, journal, true);
-  expect([seconds, (await config())[fullClones]]).toEqual(['2', '44']);
+  await tune(
+    reportingAfter(() => gaps.shift() ?? 2),
+    journal,
+    true,
+  );
+  expect(await config()).toMatchObject({ tablet_collect_interval_seconds: '2', [fullClones]: '44' });
 });
 
 test('a value that somebody else has changed meanwhile is left and said', async () => {

@@ -5,7 +5,7 @@ import { afterAll, afterEach, expect, test } from 'vitest';
 import { profiles } from '../../../../model/profile.ts';
 import type { Command } from '../../../../model/scenario.ts';
 import { at } from '../../../../model/vector.ts';
-import type { AsyncAdapter } from '../../../adapter.ts';
+import type { AsyncAdapter, AsyncSession } from '../../../adapter.ts';
 import { controlPortFaults } from '../../../testing/controlPortFaults.ts';
 import { type Listening, useServer } from '../../../testing/servers.ts';
 import { faultyTarget, type Interception } from '../../../testing/targets.ts';
@@ -45,6 +45,8 @@ async function scenarioOn(adapter: AsyncAdapter) {
 
 const changed = async () =>
   (await client.query('SELECT NAME, VALUE FROM information_schema.be_configs WHERE VALUE != `DEFAULT`')).rows;
+const soundIn = async (session: AsyncSession) =>
+  at((await session.observe()).tablets, 0)?.replicas.filter(({ Status }) => Status === 'OK');
 const replica = { table: 't1', partition: 'p1', bucket: 0, backend: 'b2' };
 
 test('writes fail, replicas are compacted and lost without any program, and nothing stays changed', async () => {
@@ -63,8 +65,7 @@ test('writes fail, replicas are compacted and lost without any program, and noth
   ).toEqual(['1', '3']);
   expect(await does({ do: 'loseReplica', ...replica })).toEqual({ kind: 'done' });
   expect(await does({ do: 'loseReplica', ...replica })).toMatchObject({ kind: 'refused' });
-  const bad = async () => at((await session.observe()).tablets, 0)?.replicas.filter(({ IsBad }) => IsBad === 'true');
-  await expect.poll(bad, { timeout: 10_000 }).toHaveLength(1);
+  await expect.poll(() => soundIn(session), { timeout: 30_000 }).toHaveLength(3);
   await opened.pop()?.close();
   expect(await changed()).toEqual([]);
 });
@@ -90,24 +91,15 @@ test('a crash waits until the frontend has given up a lost replica, which the re
   await session.prepare?.({ do: 'loseReplica', ...replica });
   await does({ do: 'loseReplica', ...replica });
   await session.prepare?.({ do: 'crashBackend', backend: 'b2' });
-  expect(at((await session.observe()).tablets, 0)?.replicas.filter(({ IsBad }) => IsBad === 'true')).toHaveLength(1);
+  expect(await soundIn(session)).toHaveLength(3);
 });
 
 test('where the frontend asks for reports, its interval is shortened and none of a backend', async () => {
-  const sent: string[] = [];
-  let seconds = '60';
-  const target = await faultyTarget(server, (sql) => {
-    sent.push(sql);
-    if (!sql.includes('tablet_collect_interval_seconds')) return 'pass';
-    seconds = /= "(\d+)"/.exec(sql)?.[1] ?? seconds;
-    return rows(['Key', 'Value'], [['tablet_collect_interval_seconds', seconds]]);
-  });
-  opened.push(target);
-  expect((await connected({}, target)).kinds).toContain('loseReplica');
-  expect(seconds).toBe('2');
+  const seconds = async () => (await client.row("ADMIN SHOW FRONTEND CONFIG LIKE 'tablet_collect_interval%'")).Value;
+  expect((await connected({ isTuned: false, mayConfigure: true })).kinds).toContain('loseReplica');
+  expect([await seconds(), await changed()]).toEqual(['2', []]);
   await opened.pop()?.close();
-  expect(seconds).toBe('60');
-  expect(sent.filter((sql) => sql.includes('report_tablet_interval_seconds'))).toEqual([]);
+  expect(await seconds()).toBe('60');
 });
 
 test('none is made beside the tables of others, or when it is left out', async () => {
