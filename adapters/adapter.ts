@@ -166,6 +166,8 @@ interface Described {
   readonly target: string;
   readonly profile: ProfileName;
   readonly capabilities: ReadonlySet<Capability>;
+  /** Why it would not carry out a command although it has that capability, such as `holds a user, which ...`; undefined when it would. */
+  readonly refusalOf?: (command: Command) => string | undefined;
   /** The cluster that is there, where none is made for a scenario; scenarios are drawn for exactly this one then. */
   readonly topology?: Topology;
   /** It can also be given any other backends than those, which takes some seconds. */
@@ -194,6 +196,14 @@ export interface AsyncAdapter extends Described {
 
 /** How the kit reaches the system that it judges. */
 export type Adapter = SyncAdapter | AsyncAdapter;
+
+/** What says which commands a target takes. */
+export type Abilities = Pick<Adapter, 'capabilities' | 'refusalOf'>;
+
+/** Whether a target carries a command out. No scenario that the kit makes for it holds any other. */
+export function carriesOut({ capabilities, refusalOf }: Abilities, command: Command): boolean {
+  return capabilities.has(command.do) && refusalOf?.(command) === undefined;
+}
 
 /** Commands after which a lost answer leaves nothing open but their outcome. */
 export const mayStayOpen: ReadonlySet<CommandKind> = new Set<CommandKind>([

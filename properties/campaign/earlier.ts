@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { Adapter, LawCall } from '../../adapters/adapter.ts';
+import { type Adapter, carriesOut, type LawCall } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import { judgeOf } from './deviations/knowingJudge.ts';
 import { interruption, runAsync, runSync } from './execute.ts';
@@ -66,8 +66,7 @@ function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
   const shape = ({ backends, sharedData }: Topology): string =>
     JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData]);
   return (
-    commands.every((command) => adapter.capabilities.has(command.do)) &&
-    shape(adapter.topology ?? topology) === shape(topology)
+    commands.every((command) => carriesOut(adapter, command)) && shape(adapter.topology ?? topology) === shape(topology)
   );
 }
 

@@ -38,8 +38,9 @@ export interface Underway {
 
 /** What the scenarios of a campaign are drawn from. */
 export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOptions): WalkOptions {
-  const { capabilities, topology } = adapter;
-  return { profile, suite: suites.join(','), length, capabilities, ...(topology === undefined ? {} : { topology }) };
+  const { capabilities, refusalOf, topology } = adapter;
+  const target = { capabilities, ...(refusalOf && { refusalOf }), ...(topology && { topology }) };
+  return { profile, suite: suites.join(','), length, ...target };
 }
 
 /** When shrinking must end: the more has failed, the longer the report takes. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
+import { type Adapter, carriesOut, type SyncAdapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 import { newJudge, type Property } from '../judging/index.ts';
 import { runSync } from './execute.ts';
@@ -19,8 +19,8 @@ const SIDE_BY_SIDE = 3;
 const LIMIT_MS = 300_000;
 
 /** In virtual time all is tried that the target can do: to foresee what comes of it would cost more. */
-function unlimited({ capabilities }: Adapter): Budget {
-  const isPossible = ({ commands }: Scenario): boolean => commands.every(({ do: kind }) => capabilities.has(kind));
+function unlimited(adapter: Adapter): Budget {
+  const isPossible = ({ commands }: Scenario): boolean => commands.every((command) => carriesOut(adapter, command));
   return { most: 1, limitMs: Number.POSITIVE_INFINITY, isPromising: isPossible };
 }
 
@@ -42,7 +42,7 @@ export function budgetFor(start: Scenario, found: Found, options: MinimizeOption
     command.do !== 'restore' || start.commands.some((known) => isDeepStrictEqual(known, command));
   const isPossible = ({ topology, commands }: Scenario): boolean =>
     isDeepStrictEqual(topology, start.topology) &&
-    commands.every((command) => adapter.capabilities.has(command.do) && isKnown(command));
+    commands.every((command) => carriesOut(adapter, command) && isKnown(command));
   // A snapshot covers the whole cluster, so that scenarios about snapshots would disturb each other.
   const hasTabletsOnly = adapter.topology !== undefined && adapter.topology.sharedData === undefined;
   const isApart = hasTabletsOnly && start.commands.every(isOwn) && !needsAll(property);

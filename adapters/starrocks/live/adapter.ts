@@ -20,6 +20,7 @@ import { newOpenSessions, type OpenSessions } from './openSessions.ts';
 import type { Owner } from './owner.ts';
 import { type Presence, showPresence } from './presence.ts';
 import { profileOfRelease } from './profileInForce.ts';
+import { refusalOf } from './refusals.ts';
 import { openLiveSession } from './session.ts';
 import { expectNoSnapshots } from './sharedData/ownCatalog.ts';
 import { canSeeRecycleBin } from './sharedData/recycleBin.ts';
@@ -203,6 +204,7 @@ function adapterOn(
     topology: discovery.topology,
     ...(site.owner === undefined ? {} : { takesAnyTopology: true }),
     capabilities,
+    refusalOf,
     open: async (wanted, commands) =>
       sessions.follow(
         wanted.sharedData === undefined

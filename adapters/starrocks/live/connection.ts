@@ -4,7 +4,6 @@ import { spread } from '../connection/spread.ts';
 import type { Wire } from '../connection/wire.ts';
 import { ConfigKeeper } from './configKeeper.ts';
 import { patiently } from './patience.ts';
-import { guardsData } from './safeSettings.ts';
 import type { Site } from './site.ts';
 
 /** So many connections are used beside the first one to read. */
@@ -61,9 +60,6 @@ export class LiveConnection {
 
   /** Sets an item of the configuration so that it can be put back. */
   async configure(command: Extract<Command, { do: 'setConfig' }>, set: () => Promise<Outcome>): Promise<Outcome> {
-    if (guardsData(command.name)) {
-      throw new TargetError('unable', `the scenario sets ${command.name}, which guards data and is left alone`);
-    }
     await this.config.remember(await this.open(), command);
     const outcome = await set();
     await this.config.confirm(await this.open(), command);

@@ -2,7 +2,7 @@ import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, Outcome, ResultSet, Topology } from '../../../model/scenario.ts';
 import { EPOCH_MS } from '../../../model/views/columns.ts';
 import type { BackendRow } from '../../../model/views/replication.ts';
-import { type AsyncSession, type Capability, type Observation, TargetError, UnrestError } from '../../adapter.ts';
+import { type AsyncSession, type Observation, TargetError, UnrestError } from '../../adapter.ts';
 import { type Memory, newMemory, remember } from '../../observing/remember.ts';
 import { zoneEastMs } from '../../observing/timeZone.ts';
 import { mustDo } from '../connection/ask.ts';
@@ -22,6 +22,7 @@ import type { Leftovers } from './leftovers.ts';
 import { OwnedCommands } from './ownedCommands.ts';
 import { OwnPart } from './ownPart.ts';
 import { eventually, patiently } from './patience.ts';
+import { expectHarmless } from './refusals.ts';
 import type { Site } from './site.ts';
 import { SteadyLooks } from './steadyLooks.ts';
 import { isAtRest, isSkewed } from './stillness.ts';
@@ -314,17 +315,4 @@ class LiveSession implements AsyncSession {
     });
     return { kind: 'listed', results: renamed };
   }
-}
-
-/** A scenario may come from a file that anybody has written, and must not reach what is not its own. */
-function expectHarmless(command: Command, capabilities: ReadonlySet<Capability>): void {
-  if (!capabilities.has(command.do)) {
-    throw new TargetError('unable', `the scenario holds ${command.do}, which is not done to this running system`);
-  }
-  const table = 'table' in command ? command.table : '';
-  if (!table.includes('.')) return;
-  throw new TargetError(
-    'unable',
-    `the scenario names ${table}, but on a running system only tables of its own database may be touched`,
-  );
 }

@@ -1,8 +1,11 @@
-import type { Profile } from '../../../model/profile.ts';
+import { carriesOut } from '../../../adapters/adapter.ts';
 import type { Recall, RecordedStep } from '../../../model/recall.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { drawCommand, type Plan } from './plan.ts';
+import { drawCommand, type Plan, type PlanOptions } from './plan.ts';
 import type { Random } from './random.ts';
+
+/** A walk ends when the target would have refused so many of its commands. */
+const MOST_REFUSED = 100;
 
 /** What a walk needs of a model: its first state, its steps, and where runs of it are kept for the reference. */
 export interface Machine<State, Result extends { readonly state: State }> {
@@ -24,14 +27,14 @@ export type Drawn = Pick<Scenario, 'topology' | 'commands' | 'choices'>;
 
 /**
  * Follows a plan through a model: each command is drawn among those that are enabled in the state that the earlier ones have
- * led to.
+ * led to. What the target would not carry out is left out.
  *
  * @param settle takes the commands that end the scenario, when the plan has such an end.
  * @param isOver whether no command makes sense any more.
  */
 export function follow<State, Result extends { readonly state: State }>(
   plan: Plan<State>,
-  profile: Profile,
+  options: PlanOptions,
   { start, step, runs }: Machine<State, Result>,
   random: Random,
   settle: (course: Course<State>) => void,
@@ -41,11 +44,12 @@ export function follow<State, Result extends { readonly state: State }>(
   const choices: number[][] = [];
   const steps: RecordedStep<Result>[] = [];
   // At once, so that the states of the run before are garbage while this one is drawn.
-  runs.remember(plan.topology, { profile, start, steps });
+  runs.remember(plan.topology, { profile: options.profile, start, steps });
   const course = {
     state: start,
     commands,
     take: (command: Command): void => {
+      if (!carriesOut(options, command)) return;
       const taken: number[] = [];
       const result = step(course.state, command, (count) => recorded(taken, random.below(count)));
       course.state = result.state;
@@ -54,10 +58,15 @@ export function follow<State, Result extends { readonly state: State }>(
       steps.push({ command, choices: taken, result });
     },
   };
-  while (commands.length < plan.length && !isOver(course.state)) {
-    const command = drawCommand(plan, course.state, random, commands.length + 1);
+  let rest = plan;
+  for (let refused = 0; commands.length < plan.length && refused < MOST_REFUSED && !isOver(course.state); ) {
+    const at = commands.length;
+    const command = drawCommand(rest, course.state, random, at + 1);
     if (command === undefined) break;
     course.take(command);
+    if (commands.length > at) continue;
+    refused += 1;
+    rest = { ...rest, opening: rest.opening.filter((_, nth) => nth !== at) };
   }
   if (plan.settles) settle(course);
   return { topology: plan.topology, commands, choices };

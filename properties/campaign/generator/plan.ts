@@ -1,4 +1,4 @@
-import type { Capability } from '../../../adapters/adapter.ts';
+import type { Abilities, Capability } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
@@ -33,14 +33,12 @@ const DRAWS_IN_VAIN = 50;
 const EPISODE_ONE_IN = 3;
 
 /** What a plan is drawn for. */
-export interface PlanOptions {
+export interface PlanOptions extends Abilities {
   readonly profile: Profile;
   /** The suites that are judged, with commas between. */
   readonly suite?: string;
   /** The most commands before the scenario settles. */
   readonly length: number;
-  /** What the target can do. */
-  readonly capabilities: ReadonlySet<Capability>;
   /** The cluster that is there, when the scenario gets none of its own. */
   readonly topology?: Topology;
 }

@@ -50,7 +50,8 @@ export function walkDrill(options: WalkOptions, random: Random, turn: number): S
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
 }
 
-function walkTablets(plan: Plan, { profile, capabilities }: PlanOptions, random: Random): Drawn {
+function walkTablets(plan: Plan, options: PlanOptions, random: Random): Drawn {
+  const { profile, capabilities } = options;
   const machine = {
     start: initialState(profile, plan.topology),
     step: step.bind(undefined, referenceRules),
@@ -58,7 +59,7 @@ function walkTablets(plan: Plan, { profile, capabilities }: PlanOptions, random:
   };
   return follow(
     plan,
-    profile,
+    options,
     machine,
     random,
     ({ state, take }) => {

@@ -1,11 +1,11 @@
-import { showKinds } from '../../../adapters/adapter.ts';
+import { carriesOut, showKinds } from '../../../adapters/adapter.ts';
 import type { Command, CommandKind, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import type { Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
 import * as Backlogs from './backlogs.ts';
 import { compactedVersions, laggingReplicas, loadDuringClone, missingReplicas, twoFullClones } from './clones.ts';
-import { decommissions, leavingBackend, lostData, newLeader } from './members.ts';
+import { brokenDisk, decommissions, leavingBackend, lostData, newLeader } from './members.ts';
 import { unevenTable } from './moves.ts';
 import { openLoads } from './openLoads.ts';
 import { latePublication, stalledPublication, twoLaggingReplicas } from './publication.ts';
@@ -56,6 +56,7 @@ const lastForTablets: Groups = [
   [twoLaggingReplicas],
   [deadDestination],
   [lostData],
+  [brokenDisk],
   [leavingBackend],
 ];
 
@@ -127,14 +128,10 @@ function withoutReads({ situations, commands }: Stage, { capabilities }: WalkOpt
   return { situations, commands: commands.filter((command) => !isLeftOut(command)) };
 }
 
-function obstacleTo(
-  commands: readonly Command[],
-  { capabilities }: WalkOptions,
-  topology: Topology,
-): string | undefined {
+function obstacleTo(commands: readonly Command[], options: WalkOptions, topology: Topology): string | undefined {
   if (topology.sharedData === undefined && topology.backends.length < FEWEST_BACKENDS)
     return `they take ${FEWEST_BACKENDS} backends`;
-  const lacking = new Set(commands.map((command) => command.do).filter((kind) => !capabilities.has(kind)));
+  const lacking = new Set(commands.filter((command) => !carriesOut(options, command)).map((command) => command.do));
   if (lacking.size > 0) return `the target cannot do ${[...lacking].join(', ')}`;
   const isSlow = commands.some((command) => command.do === 'advance' && command.seconds > LONGEST_SECONDS);
   return isSlow ? `they take waits of over ${LONGEST_SECONDS} s (see --tune)` : undefined;

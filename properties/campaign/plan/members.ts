@@ -63,19 +63,34 @@ function untilLeft(profile: Profile): Command[] {
   return untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + profile.statisticsIntervalMs, profile);
 }
 
-/** A replica loses its data without a word. Then a disk breaks and is replaced. */
-export function lostData({ one, other, all, profile }: Cast): Script {
-  const settle = untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + neglectMs(profile), profile);
+/** A replica loses its data without a word, while its table is in use. */
+export function lostData(cast: Cast): Script {
+  const { one } = cast;
   return [
-    noBalance,
-    table('t1', all.length - 1, all.length),
-    load('l1', 't1'),
+    ...loadedTable(cast),
     // A backend has no replica of one tablet, and refuses to lose that.
     ...[0, 1].map((bucket): Command => ({ do: 'loseReplica', table: 't1', partition: 'p1', bucket, backend: one })),
-    expecting(members('a replica has lost its data', 'DU-2'), ...settle),
-    { do: 'failDisk', backend: other, disk: 0 },
-    expecting(members('a disk has failed', 'DU-2'), ...settle),
-    { do: 'replaceDisk', backend: other, disk: 0 },
+    { do: 'query', table: 't1' },
+    expecting(members('a replica has lost its data', 'DU-2'), ...untilRepaired(cast)),
     { do: 'query', table: 't1' },
   ];
+}
+
+/** A disk breaks and is replaced. */
+export function brokenDisk(cast: Cast): Script {
+  return [
+    ...loadedTable(cast),
+    { do: 'failDisk', backend: cast.other, disk: 0 },
+    expecting(members('a disk has failed', 'DU-2'), ...untilRepaired(cast)),
+    { do: 'replaceDisk', backend: cast.other, disk: 0 },
+    { do: 'query', table: 't1' },
+  ];
+}
+
+function loadedTable({ all }: Cast): Command[] {
+  return [noBalance, table('t1', all.length - 1, all.length), load('l1', 't1')];
+}
+
+function untilRepaired({ profile }: Cast): Command[] {
+  return untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + neglectMs(profile), profile);
 }

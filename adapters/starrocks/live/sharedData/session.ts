@@ -18,12 +18,13 @@ import { sharedPlainStatement } from '../../statements/script.ts';
 import { type SharedPlaces, sharedDataStatement } from '../../statements/sharedData.ts';
 import { LiveConnection } from '../connection.ts';
 import { eventually, patiently } from '../patience.ts';
+import { expectHarmless } from '../refusals.ts';
 import type { Site } from '../site.ts';
 import { clusterObjectsReader, noClusterObjects } from './clusterObjects.ts';
 import { computeNodesOf } from './computeNodes.ts';
 import { Hidden } from './hidden.ts';
 import { lookAtOwnCatalog, type OwnDatabases, ownDatabases } from './ownCatalog.ts';
-import { expectOwn, placed } from './ownCommands.ts';
+import { placed } from './ownCommands.ts';
 import { recycleBinReader, unseenRecycleBin } from './recycleBin.ts';
 import { restoreFactsOf } from './restoreFacts.ts';
 import { keepsFrontends, restoreSource } from './restoreSource.ts';
@@ -124,7 +125,7 @@ class LiveSharedSession implements AsyncSession {
   async prepare(command: Command): Promise<void> {
     const stopsFrontend = command.do === 'restore' || command.do === 'crashFrontend';
     if (!stopsFrontend || !this.#isOn || this.#outage !== undefined) return;
-    expectOwn(command, this.#scene.site);
+    expectHarmless(command, this.#scene.site.capabilities);
     await this.observe();
     const intervalMs = this.#view?.intervalMs ?? 0;
     if (command.do === 'restore') return this.#pause(command, intervalMs);
@@ -144,7 +145,7 @@ class LiveSharedSession implements AsyncSession {
   }
 
   async apply(command: Command, _choices: readonly number[]): Promise<Outcome> {
-    expectOwn(command, this.#scene.site);
+    expectHarmless(command, this.#scene.site.capabilities);
     if (command.do === 'advance') return this.#letPass(command.seconds);
     if (command.do === 'heal') return this.#heal();
     if (this.#outage !== undefined) return command.do === 'restartFrontend' ? this.#heal() : whileDown(command);

@@ -42,14 +42,14 @@ export function walkEpisode(episode: Episode, topology: Topology, options: PlanO
 /** A cluster that nothing can bring up again refuses every command. */
 function followed(
   plan: Plan<SharedDataState>,
-  { profile }: PlanOptions,
+  options: PlanOptions,
   random: Random,
   settle: (course: Course<SharedDataState>) => void,
 ): Drawn {
   const machine = {
-    start: initialSharedDataState(profile, plan.topology),
+    start: initialSharedDataState(options.profile, plan.topology),
     step: sharedDataStep.bind(undefined, referenceSnapshotRules),
     runs: sharedDataRuns,
   };
-  return follow(plan, profile, machine, random, settle, isLost);
+  return follow(plan, options, machine, random, settle, isLost);
 }
