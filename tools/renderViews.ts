@@ -2,7 +2,7 @@ import * as catalog from '../model/views/catalog.ts';
 import * as replication from '../model/views/replication.ts';
 import * as snapshot from '../model/views/snapshot.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
-import { page } from './page.ts';
+import { codes, page } from './page.ts';
 
 interface DocumentedColumn {
   readonly expected: string;
@@ -16,13 +16,10 @@ interface DocumentedView {
 }
 
 const intro = `The columns that a target must show, for each statement. Columns are found by name, so a target may have more of them,
-anywhere. "Releases" in the last column means that only the profiles of releases have it, not \`documented-3.4\`.
+anywhere. Columns that are marked "releases" are missing in \`documented-3.4\`.
 
 A moment that has not come yet is \`N/A\` with \`documented-3.4\`, and NULL with the profiles of releases. \`Timeout\`
-in the task lists is in seconds with the former and in milliseconds with the latter.
-
-Each view is defined once, in \`model/views/\`. The reference server prints rows from this definition, the client reads
-them with it, and this page is made from it.`;
+in the task lists is in seconds with the former and in milliseconds with the latter.`;
 
 /** `docs/views.md`: the columns of every view. */
 export function renderViews(): string {
@@ -43,11 +40,18 @@ function isView(value: unknown): value is DocumentedView {
   return typeof value === 'object' && value !== null && 'name' in value && 'columns' in value;
 }
 
+/** Neighbouring columns that hold the same share a row, so that their order still shows. */
 function section({ name, columns }: DocumentedView): readonly string[] {
-  const rows = Object.entries(columns).map(([column, { expected, mainOnly, isInEdition }]) => [
-    `\`${column}\``,
-    markdown(expected),
-    `${mainOnly ? 'releases' : ''}${isInEdition ? ', `documented-4.0`' : ''}`,
-  ]);
-  return [`## \`${name}\``, markdownTable(['column', 'a cell holds', 'only in'], rows)];
+  const rows: { names: string[]; holds: string }[] = [];
+  for (const [heading, column] of Object.entries(columns)) {
+    const last = rows.at(-1);
+    if (last?.holds === holdsOf(column)) last.names.push(heading);
+    else rows.push({ names: [heading], holds: holdsOf(column) });
+  }
+  const cells = rows.map(({ names, holds }) => [codes(names), holds]);
+  return [`## \`${name}\``, markdownTable(['columns', 'a cell holds'], cells)];
+}
+
+function holdsOf({ expected, mainOnly, isInEdition }: DocumentedColumn): string {
+  return markdown(expected) + (mainOnly ? ` (releases${isInEdition ? ', `documented-4.0`' : ''})` : '');
 }
