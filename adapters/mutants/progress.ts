@@ -1,5 +1,10 @@
+import type { ReplicaFacts } from '../../model/replication/decisions/health.ts';
 import { referenceRules as reference } from '../../model/replication/rules.ts';
 import { type Mutant, withFault } from './mutant.ts';
+
+function isOnDeadBackend({ backend }: ReplicaFacts): boolean {
+  return backend?.alive === false;
+}
 
 /** Faults by which a cluster gets stuck, or is busy with nothing (R02, R07, R13, R14). */
 export const progressMutants: readonly Mutant[] = [
@@ -68,6 +73,43 @@ export const progressMutants: readonly Mutant[] = [
         lastFailedVersion: current.lastFailedVersion,
       }),
     }),
+  },
+  {
+    name: 'lagging-replica-waits-for-dead-backend',
+    clauses: ['R07', 'R14'],
+    expected: ['SC-31'],
+    story: 'While a lost replica finds no backend, a lagging one is not repaired either, and loads stay refused.',
+    source: 'https://github.com/apache/doris/issues/38528',
+    rules: withFault({ catchesUpInstead: () => false }),
+  },
+  {
+    name: 'dead-backend-awaited',
+    clauses: ['R08', 'R14'],
+    expected: ['SC-31'],
+    story: 'The replica of a dead backend is taken for one that lags, so that its task waits for that backend.',
+    rules: withFault({
+      diagnose: (facts, rules) => {
+        const found = reference.diagnose(facts, rules);
+        const isAwaited = found.status === 'REPLICA_MISSING' && facts.replicas.some(isOnDeadBackend);
+        return isAwaited ? { ...found, status: 'VERSION_INCOMPLETE' } : found;
+      },
+    }),
+  },
+  {
+    name: 'failed-clone-filed-as-finished',
+    clauses: ['R10', 'R11'],
+    expected: ['CL-14'],
+    story: 'A full clone that has failed leaves no replica, but the history calls it FINISHED.',
+    rules: withFault({ hidesFailure: () => true }),
+  },
+  {
+    name: 'move-between-disks-changes-nothing',
+    clauses: ['R23'],
+    expected: ['LB-25'],
+    story: 'A move between two disks of a backend is FINISHED, and the replica lies where it was.',
+    profile: 'starrocks-main',
+    source: 'https://github.com/apache/doris/issues/47308',
+    rules: withFault({ switchesPath: () => false }),
   },
   {
     name: 'only-the-last-copy-guarded',

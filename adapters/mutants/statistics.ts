@@ -32,6 +32,43 @@ export const statisticsMutants: readonly Mutant[] = [
     rules: withFault({ backendsCounted: (backends) => backends.map((backend) => ({ ...backend, alive: true })) }),
   },
   {
+    name: 'other-files-not-counted',
+    clauses: ['R25', 'R26'],
+    expected: ['LB-23'],
+    story: 'The load statistics take all of a disk for free that no tablet uses, whatever else fills it.',
+    source: 'https://github.com/apache/doris/issues/9704',
+    rules: withFault({
+      backendsCounted: (backends) =>
+        backends.map((backend) => ({ ...backend, disks: backend.disks.map((disk) => ({ ...disk, usedBytes: 0 })) })),
+    }),
+  },
+  {
+    name: 'shown-score-without-replicas',
+    clauses: ['R25'],
+    expected: ['LB-6'],
+    story: 'The load score leaves the number of replicas out.',
+    rules: withFault({ loadScore: (facts, ...rest) => reference.loadScore({ ...facts, replicas: 0 }, ...rest) }),
+  },
+  {
+    name: 'shown-score-without-disks',
+    clauses: ['R25'],
+    expected: ['LB-6'],
+    story: 'The load score leaves the use of disks out.',
+    rules: withFault({
+      loadScore: (facts, averages, highWater) => reference.loadScore(facts, { ...averages, usedShare: 0 }, highWater),
+    }),
+  },
+  {
+    name: 'average-of-replicas-too-low',
+    clauses: ['R25'],
+    expected: ['LB-24'],
+    story: 'The load score goes by an average number of replicas that is a fifth too low.',
+    rules: withFault({
+      loadScore: (facts, averages, highWater) =>
+        reference.loadScore(facts, { ...averages, replicas: 0.8 * averages.replicas }, highWater),
+    }),
+  },
+  {
     name: 'high-water-change-ignored',
     clauses: ['R26'],
     expected: ['LB-20'],

@@ -27,6 +27,11 @@ export const cloneEffects: Effects<Draft> = {
     if (task.type === 'REPAIR' && draft.planted.trimsAfterClone()) trim(draft, task.ordinal);
   },
   keepsFailedTask(draft, task, reason) {
+    if (task.clone === 'full' && draft.planted.hidesFailure()) {
+      removeUnfinishedCopy(draft, task);
+      end(draft, task, 'FINISHED', '');
+      return true;
+    }
     const waitsAgain = task.type === 'REPAIR' && draft.planted.requeues(task.failedRunning);
     if (waitsAgain) requeue(draft, task, reason);
     return waitsAgain;

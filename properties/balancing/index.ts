@@ -4,6 +4,8 @@ import { cloneLimitLaws } from './cloneLimits.ts';
 import { directionProperties } from './direction.ts';
 import { moveProperties } from './forbiddenMoves.ts';
 import { historyProperties } from './history.ts';
+import { repeatProperties } from './repeats.ts';
+import { roomProperties } from './room.ts';
 import { slotNumberProperties } from './slotNumbers.ts';
 import { slotUseProperties } from './slotUse.ts';
 
@@ -16,4 +18,6 @@ export const balancingProperties: readonly Property[] = [
   ...slotNumberProperties,
   ...balanceProperties,
   ...directionProperties,
+  ...roomProperties,
+  ...repeatProperties,
 ];

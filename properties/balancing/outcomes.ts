@@ -119,6 +119,8 @@ function watchLeftovers(): Watcher {
   const moved = new Map<string, TaskRow>();
   /** Moves whose copy has seen no disturbance while it was made, with the backends that they cannot have been meant to relieve. */
   const sound = new TaskMap<readonly string[]>();
+  /** Tablets whose new copy lacked nothing when it was last seen in service. */
+  const current = new Set<string>();
   return (step, say) => {
     const disturbance = disturbanceIn(step);
     if (disturbance !== undefined) {
@@ -130,14 +132,26 @@ function watchLeftovers(): Watcher {
     for (const task of movesIn(step)) {
       if (Tasks.sameIn(step.before.running, task) === undefined)
         sound.put(task, sound.get(task) ?? lighterOrigins(step, task));
-      if (task.State === 'FINISHED' && sound.get(task) !== undefined) moved.set(task.TabletId, task);
+      if (task.State !== 'FINISHED' || sound.get(task) === undefined) continue;
+      moved.set(task.TabletId, task);
+      current.delete(task.TabletId);
     }
     for (const [tabletId, task] of moved) {
       const tablet = Cluster.tabletWithId(step.after, tabletId);
+      if (tablet !== undefined) followCopy(step, current, tablet, task);
       if (tablet === undefined || mayKeepAnother(say, step, tablet, task)) moved.delete(tabletId);
-      else if (!hasSurplus(tablet) && moved.delete(tabletId)) judgeLeftover(step, say, tablet, task, sound.get(task));
+      else if (!hasSurplus(tablet) && moved.delete(tabletId))
+        judgeLeftover(step, say, tablet, task, sound.get(task) ?? [], current.has(tabletId));
     }
   };
+}
+
+/** A copy that is marked to go while it is behind may catch up afterwards, so only the step that it began in service counts. */
+function followCopy({ before }: Step, current: Set<string>, tablet: TabletView, { DestBe }: TaskRow): void {
+  const copy = Tablets.rowOn(Cluster.tabletWithId(before, tablet.tabletId), DestBe);
+  if (copy?.State !== 'NORMAL') return;
+  if (Tablets.isComplete(copy, tablet.visibleVersion)) current.add(tablet.tabletId);
+  else current.delete(tablet.tabletId);
 }
 
 /** Why the copy on the former backend need not be the one that goes. */
@@ -235,9 +249,16 @@ function disturbanceIn(step: Step): string | undefined {
 const neutralCommands: readonly CommandKind[] = ['load', 'setConfig', 'stallClones', 'alterWriteQuorum', 'createTable'];
 
 /** Judges a moved tablet that has no replica too many any more. */
-function judgeLeftover(step: Step, say: Say, tablet: TabletView, move: TaskRow, lighter: readonly string[] = []): void {
+function judgeLeftover(
+  step: Step,
+  say: Say,
+  tablet: TabletView,
+  move: TaskRow,
+  lighter: readonly string[],
+  wasCurrent: boolean,
+): void {
   const hasLeft = Tablets.rowOn(tablet, move.SrcBe) === undefined;
-  if (!hasLeft && mayHaveSpared(say, step, tablet, move)) return;
+  if (!hasLeft && mayHaveSpared(say, step, tablet, move, wasCurrent)) return;
   say.exercised();
   if (hasLeft) return;
   const moved = `${Tablets.describe(tablet)} was moved from backend ${move.SrcBe} to ${move.DestBe}`;
@@ -252,8 +273,9 @@ function judgeLeftover(step: Step, say: Say, tablet: TabletView, move: TaskRow, 
 }
 
 /** Why another replica may rightly have gone in place of the one on the former backend. */
-const mayHaveSpared = excuses<[Step, TabletView, TaskRow]>({
-  'the new copy has missed a load': mayHaveGivenUp,
+const mayHaveSpared = excuses<[step: Step, tablet: TabletView, move: TaskRow, wasCurrent: boolean]>({
+  'the new copy has missed a load': (step, tablet, move, wasCurrent) =>
+    !(wasCurrent && Tablets.rowOn(tablet, move.DestBe) === undefined) && mayHaveGivenUp(step, tablet, move),
   'another replica was not sound': (step, tablet, { DestBe }) =>
     Tablets.rowOn(tablet, DestBe) !== undefined && !wereSound(step, tablet),
 });

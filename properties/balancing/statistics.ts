@@ -15,11 +15,9 @@ import {
 import { oldestMs, watchCounts } from './counts.ts';
 import { documentedCoefficient } from './loadLaws.ts';
 import { mediums, shareOf } from './moves.ts';
+import { judgeFormula, judgeScores, PRINTED } from './scores.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
-
-/** Numbers may be printed with three decimals. */
-const PRINTED = 2e-3;
 
 /**
  * Properties of the load statistics that a client is shown (R25, R26; balancing.md#load-score,
@@ -32,10 +30,26 @@ export const loadStatistics: readonly Property[] = [
     title: 'the score comes from shares and numbers of replicas, not from the size of disks',
     clauses: ['R25'],
     basis: stated('BE load', 'a score weighs how full the disks are and how many replicas they hold', 'R25'),
+    basisOfKinds: {
+      'wrong percentage': convention('ClusterLoadStatistic', 'UsedPercent is UsedCapacity as a part of Capacity'),
+    },
+    conclusive: true,
     level: 'must',
     form: 'step',
     of: 'all',
     judge: (step, say) => eachMedium(step, (rows) => judgeScores(say, rows)),
+  },
+  {
+    ...common,
+    id: 'LB-24',
+    title: 'each score is what the bytes and replicas beside it come to, and a higher one is in no lower class',
+    clauses: ['R25'],
+    basis: convention('BackendLoadStatistic', 'the score adds up use and replicas, each as a part of its average'),
+    conclusive: true,
+    level: 'should',
+    form: 'step',
+    of: 'all',
+    judge: (step, say) => eachMedium(step, (rows) => judgeFormula(say, rows)),
   },
   {
     ...common,
@@ -67,41 +81,6 @@ export const loadStatistics: readonly Property[] = [
 function eachMedium({ before, after }: Step, judge: (rows: readonly LoadRow[], medium: Medium) => void): void {
   if (before.load === after.load) return;
   for (const medium of mediums) if (after.load[medium].length > 0) judge(after.load[medium], medium);
-}
-
-/** Where no disk works there is nothing to compare; releases print a score that is no number then. */
-function judgeScores(say: Say, all: readonly LoadRow[]): void {
-  const rows = all.filter(({ Capacity }) => Capacity > 0);
-  for (const less of rows) {
-    for (const more of rows) {
-      const hasNoMoreLoad = less !== more && shareOf(less) <= shareOf(more) && less.ReplicaNum <= more.ReplicaNum;
-      if (!hasNoMoreLoad || (shareOf(less) < shareOf(more) && areWeighedUnalike(say, less, more))) continue;
-      say.exercised();
-      if (less.Score <= more.Score + slackBetween(less, more, rows.length)) continue;
-      const texts = [less, more].map(
-        (row) => `${row.BeId} with ${shareOf(row)} used and ${row.ReplicaNum} replicas ${row.Score}`,
-      );
-      say.violated('score without its reasons', `the backend with less load has the higher score: ${texts.join(', ')}`);
-    }
-  }
-}
-
-/** Coefficients that differ by more than this weigh two backends too differently to compare them. */
-const ALIKE = 0.01;
-
-const areWeighedUnalike = excuses<[LoadRow, LoadRow]>({
-  'the backends have different coefficients': (less, more) => Math.abs(less.CapCoeff - more.CapCoeff) > ALIKE,
-  'a backend is not available': (less, more) => !less.Available || !more.Available,
-});
-
-/**
- * How far the score of the backend with less load may lie above the other. Real shares are bytes over bytes, and hardly ever equal.
- * A weight that differs a little moves a score by that much of the backend's part of the replicas, which is at most the number of
- * backends that are averaged.
- */
-function slackBetween(less: LoadRow, more: LoadRow, backends: number): number {
-  if (shareOf(less) === shareOf(more)) return PRINTED;
-  return PRINTED + (Math.abs(less.CapCoeff - more.CapCoeff) + PRINTED) * backends;
 }
 
 function isClose(one: number, other: number, by: number): boolean {

@@ -48,6 +48,8 @@ export { isSafety } from './safety.ts';
 export {
   canBeWhole,
   hasRoomOnEveryDisk,
+  hindersRepairs,
+  isHeldBack,
   isPublished,
   keptFree,
   overtimeMs,

@@ -41,7 +41,7 @@ export function overtimeMs({ before, after, profile }: Step, sinceMs: number): n
 }
 
 /** A release lets time pass between two full clones of a tablet, and says so (scheduler.md#repeated-full-clones). */
-function isHeldBack({ Type, ErrMsg }: TaskRow): boolean {
+export function isHeldBack({ Type, ErrMsg }: TaskRow): boolean {
   return Type === 'REPAIR' && ErrMsg.startsWith('consecutive full clone');
 }
 
@@ -250,7 +250,7 @@ function mayLoseTheLast({ before, ledger }: Step, tablet: TabletView): boolean {
 }
 
 /** Whether no clone may have the time to finish, or the queue may be full of tasks that wait for what never comes. */
-function hindersRepairs({ ledger, profile, after }: Step): boolean {
+export function hindersRepairs({ ledger, profile, after }: Step): boolean {
   return Limits.cutsClonesShort(ledger, profile) || Limits.mayBeFull({ ledger, profile, after });
 }
 

@@ -160,7 +160,7 @@ export function startedIn({ before, after, isRunning }: Step): TaskRow[] {
 }
 
 /** Whether a clone has failed in the step whose ends no row shows any more, because its task went back into the queue. */
-export function hasHiddenClone({ before, after }: Step): boolean {
+export function hasHiddenClone({ before, after }: Pick<Step, 'before' | 'after'>): boolean {
   return allIn(after).some((task) => {
     if (task.FailedRunning === 0) return false;
     const failures = task.FailedRunning - (sameIn(openIn(before), task)?.FailedRunning ?? 0);

@@ -1,4 +1,5 @@
 import type { Property } from '../judging/index.ts';
+import { arrivalProperties } from './arrivals.ts';
 import { checkerProperties } from './checker.ts';
 import { cloneProperties } from './clones.ts';
 import { copyProperties } from './copies.ts';
@@ -9,6 +10,7 @@ import { healthProperties } from './health.ts';
 import { healthLaws } from './healthLaws.ts';
 import { laggingProperties } from './lagging.ts';
 import { lossProperties } from './loss.ts';
+import { outageProperties } from './outages.ts';
 import { progressProperties } from './progress.ts';
 import { publishingProperties } from './publishing.ts';
 import { purgeProperties } from './purges.ts';
@@ -40,10 +42,12 @@ export const replicationProperties: readonly Property[] = [
   ...removalProperties,
   ...surplusProperties,
   ...progressProperties,
+  ...outageProperties,
   ...schemaChangeProperties,
   ...cloneProperties,
   ...laggingProperties,
   ...copyProperties,
+  ...arrivalProperties,
   ...reportProperties,
   ...slotProperties,
   ...purgeProperties,

@@ -14,7 +14,7 @@ import {
 } from '../judging/index.ts';
 
 /** Each system decides how far behind is too far for an incremental clone. So few versions are not, unless they were merged. */
-const FEW_VERSIONS = 2;
+export const FEW_VERSIONS = 2;
 
 /** Which kind of clone a lagging replica gets (R07; clones.md#incremental-and-full-clones). */
 export const laggingProperties: readonly Property[] = [

@@ -125,7 +125,8 @@ function switchPath(draft: Draft, task: Task, tablet: Tablet, replica: Replica):
     fail(draft, task, 'the migration failed on its backend');
     return;
   }
-  putReplica(draft, tablet, replicaWith(replica, { pathHash: task.destination.pathHash }));
+  if (draft.planted.switchesPath())
+    putReplica(draft, tablet, replicaWith(replica, { pathHash: task.destination.pathHash }));
   end(draft, task, 'FINISHED', '');
 }
 

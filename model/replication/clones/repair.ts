@@ -123,7 +123,7 @@ function repairWithoutDestination(
   { visibleVersion }: Partition,
   reason: string,
 ): void {
-  if (laggingReplicas(draft, tablet, visibleVersion).length > 0) {
+  if (laggingReplicas(draft, tablet, visibleVersion).length > 0 && draft.planted.catchesUpInstead()) {
     repairInPlace(draft, task, tablet);
   } else if (draft.state.config.forceRedundantBy === 'backend' && canMakeRoom(draft, tablet, visibleVersion)) {
     makeRoom(draft, task, tablet);

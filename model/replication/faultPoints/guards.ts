@@ -7,6 +7,10 @@ export interface Guards {
   remembersMoved(): boolean;
   /** Whether a lagging replica is repaired before a new one is made for one that has to leave. */
   catchesUpFirst(): boolean;
+  /** Whether a lagging replica is repaired when no backend can take a missing one. */
+  catchesUpInstead(): boolean;
+  /** Whether a move between two disks of a backend changes where the replica lies. */
+  switchesPath(): boolean;
   /** Whether a clone that ends like this takes its unfinished copy away. */
   removesUnfinishedCopy(ended: TaskState, type?: Task['type']): boolean;
   /** Whether an incremental clone that found versions missing asks for a full one. */
@@ -42,6 +46,8 @@ export interface Guards {
 export const referenceGuards: Cited<Guards> = {
   remembersMoved: cited(['R23'], () => true),
   catchesUpFirst: cited(['R01', 'R07'], () => true),
+  catchesUpInstead: cited(['R07', 'R14'], () => true),
+  switchesPath: cited(['R23'], () => true),
   removesUnfinishedCopy: cited(['R10', 'R11'], () => true),
   asksForFullClone: cited(['R07', 'R08'], () => true),
   forcesAtOnce: cited(['R08', 'R14'], () => true),

@@ -37,6 +37,8 @@ export interface Switches {
   copiedLoads(rowset: Rowset, clone: CloneKind): readonly string[];
   /** Whether a repair whose clone has failed so often waits again instead of ending. */
   requeues(failures: number): boolean;
+  /** Whether a task whose full clone has failed is filed as FINISHED. */
+  hidesFailure(): boolean;
   /** Whether a repair removes what it has made redundant before it is marked as finished. */
   trimsAfterClone(): boolean;
   /** Whether the task that has removed a lost replica goes on to make its successor. */
@@ -88,6 +90,7 @@ export const referenceSwitches: Cited<Switches> = {
   keepsReplica: cited(['R07'], () => true),
   copiedLoads: cited(['R10'], (rowset) => rowset.loads),
   requeues: cited(['R09', 'R28'], () => false),
+  hidesFailure: cited(['R11', 'R28'], () => false),
   trimsAfterClone: cited(['R11'], () => false),
   rebuildsInOneTask: cited(['R08', 'R11'], () => false),
   goesOnAfterBusy: cited(['R29'], () => true),

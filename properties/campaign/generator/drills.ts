@@ -23,6 +23,7 @@ import {
   table,
   untilCloned,
   untilRepair,
+  untilSettled,
   wait,
 } from './scripted.ts';
 
@@ -60,6 +61,8 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['replication', dropDuringClone],
   ['replication', loadsDuringRepair],
   ['balancing', bothCouldGive],
+  ['replication', longOutage],
+  ['balancing', unevenDisks],
 ];
 
 /** How a drill begins its scenario. */
@@ -96,6 +99,31 @@ function mergedVersions(profile: Profile): Script {
   const repairs = times(4, [untilRepair(profile), untilCloned(profile)]);
   const read: Command = { do: 'readReplica', ...replicaOn('b1') };
   return { commands: [table(), load(), ...lag('b1', profile), load(), ...merges, ...repairs, read, query] };
+}
+
+/** A backend stays dead while another one lags: without a spare backend, with one that is full, and when that has room again. */
+function longOutage(profile: Profile): Script {
+  const fill = (usedBytes: number): Command => ({ do: 'fillDisk', backend: SPARE, disk: 0, usedBytes });
+  const lagging = [...lag('b1', profile), untilSettled(profile)];
+  const dead = [noBalancing, table({ writeQuorum: 'ONE' }), load(), crash('b3'), untilDead(profile)];
+  const full = [addSpare, fill(plainDisk.totalBytes)];
+  return { commands: [...dead, ...lagging, ...full, ...lagging, fill(0), untilSettled(profile), query, heal] };
+}
+
+/** Other files fill a part of some disks, and a backend gets an empty disk beside one that holds all of its replicas. */
+function unevenDisks(profile: Profile): Script {
+  const used = { ...plainDisk, usedBytes: plainDisk.totalBytes / 4 };
+  const disk = { backend: 'b1', disk: 1 };
+  const filling: readonly Command[] = [
+    { do: 'failDisk', ...disk },
+    untilCounted(profile),
+    table({ buckets: 4 }),
+    load(),
+  ];
+  return {
+    topology: clusterOf([[plainDisk, plainDisk], [plainDisk], [used]]),
+    commands: [...filling, { do: 'replaceDisk', ...disk }, ...whileBalancing],
+  };
 }
 
 /** Queries take turns among the replicas, so there are more of them than replicas. */
@@ -272,8 +300,11 @@ function lagFault({ loadsThrough }: Profile): 'failWrites' | 'stallPublish' {
 
 /** These backends are down meanwhile, and so stay empty. */
 function beside(empty: readonly string[], commands: readonly Command[], profile: Profile): readonly Command[] {
-  const untilDead = wait((profile.heartbeatRetryTimes + 4) * profile.heartbeatIntervalMs);
-  return [...empty.map(crash), untilDead, ...commands, heal];
+  return [...empty.map(crash), untilDead(profile), ...commands, heal];
+}
+
+function untilDead({ heartbeatRetryTimes, heartbeatIntervalMs }: Profile): Command {
+  return wait((heartbeatRetryTimes + 4) * heartbeatIntervalMs);
 }
 
 /** A new backend may get no replicas before the load statistics know it. */
