@@ -1,47 +1,82 @@
-import { type Adapter, backendKinds, type Observation } from '../../adapters/adapter.ts';
+import { type Adapter, type BackendView, backendKinds, type Observation } from '../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { Cluster, Tablets } from '../judging/index.ts';
 
+/** A backend that runs again may be blocklisted for a moment, and each connection of its former life may fail once. */
+const BACK = { ms: 10_000, refusals: 3 };
+
 /**
  * What a running target can know of a backend that was crashed. `down`: it still counts on it. `dead`: it shows the backend as dead.
- * `back`: the backend runs again, but may still be on the target's blocklist, or refuse the connections of its former life.
+ * `back`: the backend runs again, but the target has not used it yet.
  */
-type Crashed = 'down' | 'dead' | 'back';
+type Crashed = { readonly is: 'down' | 'dead' } | { readonly is: 'back'; readonly sinceMs: number; refusals: number };
 
-/** Follows what crashes have left behind on a running target. */
+/** What crashes have left behind on a running target, which outlives each scenario. */
+interface Aftermath {
+  /** By the id of the backend: scenarios that run side by side may give one name to different ones. */
+  readonly backends: Map<string, Crashed>;
+  /** How much time has passed at least, by the looks of all scenarios. */
+  nowMs: number;
+}
+
+/** Follows what crashes have left behind, for one scenario on a running target. */
 export interface Crashes {
   /** Enters a command, how it ended, and what was seen then. */
   enter(command: Command, outcome: Outcome, seen: Observation): void;
   /** The outcome, or that it is open when the command may have failed only because of a crash that the target does not know of. */
   openIfUnnoticed(command: Command, outcome: Outcome, before: Observation): Outcome;
+  /** The scenario is over, and its backends run again. */
+  leave(): void;
 }
 
 /**
  * A release notices only after several missed heartbeats, 15 to 40 seconds, that a backend is down. Until then it plans loads and
- * queries to it, and these may fail whatever the write quorum is.
+ * queries to it, and these may fail whatever the write quorum is. When the backend is back, refusals stay open until the target has
+ * used it, or has had both the time and the attempts for that.
  */
-function newCrashes(): Crashes {
-  const states = new Map<string, Crashed>();
+function newCrashes(aftermath: Aftermath): Crashes {
+  const { backends } = aftermath;
+  const down = new Map<string, string>();
+  const startMs = aftermath.nowMs;
   const bringBack = (name: string): void => {
-    if (states.has(name)) states.set(name, 'back');
+    const id = down.get(name);
+    if (id !== undefined) backends.set(id, { is: 'back', sinceMs: aftermath.nowMs, refusals: 0 });
+    down.delete(name);
   };
-  const noticeDead = ({ backends }: Observation): void => {
-    for (const { name, alive } of backends) if (!alive && states.get(name) === 'down') states.set(name, 'dead');
+  const leave = (): void => {
+    for (const name of down.keys()) bringBack(name);
   };
+  const notice = (seen: Observation): void => {
+    aftermath.nowMs = Math.max(aftermath.nowMs, startMs + seen.nowMs);
+    for (const { id, alive } of seen.backends)
+      if (!alive && backends.get(id)?.is === 'down') backends.set(id, { is: 'dead' });
+  };
+  const mayHinder = (state: Crashed): boolean =>
+    state.is === 'back'
+      ? state.refusals < BACK.refusals || aftermath.nowMs - state.sinceMs < BACK.ms
+      : state.is === 'down';
   return {
+    leave,
     enter: (command, outcome, seen) => {
-      if (command.do === 'crashBackend') states.set(command.backend, 'down');
-      else if (command.do === 'restartBackend') bringBack(command.backend);
-      else if (command.do === 'heal') for (const name of states.keys()) bringBack(name);
-      noticeDead(seen);
-      for (const [name, state] of states)
-        if (state === 'back' && isProven(command, outcome, seen, name)) states.delete(name);
+      const crashed = command.do === 'crashBackend' ? Cluster.backendNamed(seen, command.backend) : undefined;
+      if (crashed !== undefined) {
+        down.set(crashed.name, crashed.id);
+        backends.set(crashed.id, { is: 'down' });
+      }
+      notice(seen);
+      if (command.do === 'restartBackend') bringBack(command.backend);
+      else if (command.do === 'heal') leave();
+      for (const backend of seen.backends)
+        if (backends.get(backend.id)?.is === 'back' && isProven(command, outcome, seen, backend))
+          backends.delete(backend.id);
     },
     openIfUnnoticed: (command, outcome, before) => {
-      noticeDead(before);
+      notice(before);
       if (outcome.kind !== 'refused' || !backendKinds.includes(command.do)) return outcome;
-      const isUnnoticed = [...states.values()].some((state) => state !== 'dead');
-      return isUnnoticed || isBlocked(outcome.message) ? { kind: 'indefinite', message: outcome.message } : outcome;
+      const hindering = before.backends.flatMap(({ id }) => backends.get(id) ?? []).filter(mayHinder);
+      for (const state of hindering) if (state.is === 'back') state.refusals += 1;
+      const isOpen = hindering.length > 0 || isBlocked(outcome.message);
+      return isOpen ? { kind: 'indefinite', message: outcome.message } : outcome;
     },
   };
 }
@@ -52,10 +87,9 @@ function isBlocked(message: string): boolean {
 }
 
 /** Whether the command shows that the target uses the backend again: it was read, or has stored a load. */
-function isProven(command: Command, outcome: Outcome, seen: Observation, name: string): boolean {
+function isProven(command: Command, outcome: Outcome, seen: Observation, { id, name }: BackendView): boolean {
   if (command.do === 'readReplica') return command.backend === name && outcome.kind === 'answered';
-  const id = Cluster.backendNamed(seen, name)?.id;
-  if (command.do !== 'load' || outcome.kind !== 'loaded' || id === undefined) return false;
+  if (command.do !== 'load' || outcome.kind !== 'loaded') return false;
   return Cluster.allTablets(seen).some((tablet) => {
     const row = tablet.table === command.table ? Tablets.rowOn(tablet, id) : undefined;
     return (
@@ -66,11 +100,11 @@ function isProven(command: Command, outcome: Outcome, seen: Observation, name: s
   });
 }
 
-const left = new WeakMap<Adapter, Crashes>();
+const left = new WeakMap<Adapter, Aftermath>();
 
-/** What the crashes of this and earlier scenarios have left behind: a running cluster outlives each of them. */
+/** For a scenario that begins now: what its own crashes leave behind, and what those of others have. */
 export function crashesOn(adapter: Adapter): Crashes {
-  const crashes = left.get(adapter) ?? newCrashes();
-  left.set(adapter, crashes);
-  return crashes;
+  const aftermath = left.get(adapter) ?? { backends: new Map(), nowMs: 0 };
+  left.set(adapter, aftermath);
+  return newCrashes(aftermath);
 }

@@ -71,7 +71,8 @@ export async function runAsync(
   const opened = await adapter.open(scenario.topology, scenario.commands);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
-  const take = isStill ? stepInVirtualTime : stepsInRealTime(crashesOn(adapter));
+  const crashes = isStill ? undefined : crashesOn(adapter);
+  const take = crashes === undefined ? stepInVirtualTime : stepsInRealTime(crashes);
   if (isStill && isForeseen) session.foresee?.(scenario);
   try {
     let before = await session.observe();
@@ -85,6 +86,7 @@ export async function runAsync(
     await session.confirm?.(judge.failures.map(({ property, kind }) => `${property} ${kind}`));
   } finally {
     await session.close().catch(() => undefined);
+    crashes?.leave();
   }
 }
 
