@@ -165,3 +165,18 @@ test.each([
     ),
   ).toEqual(expected);
 });
+
+test.each<[string, readonly Command[], readonly string[]]>([
+  ['while a fault is in force', [{ do: 'failWrites', backend: 'b1', on: true }], ['abortLoad refused']],
+  ['after other commands', [{ do: 'repairTable', table: 't1' }], ['abortLoad refused']],
+  ['under a new leader', [{ do: 'changeLeader' }], []],
+  ['when its table is gone', [{ do: 'dropTable', table: 't1' }], []],
+])('RF-3: the abort of an open load is refused %s', (_, between, expected) => {
+  const begin: Command = { do: 'beginLoad', load: 'l1', table: 't1', partitions: ['p1'] };
+  const seen = seenAfter(table);
+  const failures = failuresOf('RF-3', (judge) => {
+    for (const command of [begin, ...between]) judge.feed(command, { kind: 'done' }, seen, seen);
+    judge.feed({ do: 'abortLoad', load: 'l1' }, { kind: 'refused', message: 'no' }, seen, seen);
+  });
+  expect(failures).toEqual(expected);
+});

@@ -15,6 +15,7 @@ const onTablets: readonly Statement[] = [
   ['cancelRepair', 'cancel-repair', 'ADMIN CANCEL REPAIR TABLE', 'R22'],
   ['addBackend', 'add-backend', 'ADD BACKEND', 'R01'],
   ['dropBackend', 'drop-backend', 'DROP BACKEND', 'R01'],
+  ['abortLoad', 'abort-load', 'The abort of an open load', 'R03'],
 ];
 
 const onSharedData: readonly Statement[] = [

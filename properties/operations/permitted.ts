@@ -39,8 +39,7 @@ const permitted: Readonly<Partial<Record<CommandKind, IsPermitted>>> = {
     command.do === 'addBackend' && Cluster.backendNamed(before, command.backend) === undefined,
   dropBackend: canDrop,
   beginLoad: canBegin,
-  abortLoad: ({ command, ledger }) =>
-    command.do === 'abortLoad' && ledger.inFlight.get(command.load)?.disturbed === false,
+  abortLoad: canAbort,
 };
 
 const hinting = stated(
@@ -135,6 +134,7 @@ const needNoBackend: readonly CommandKind[] = [
   'cancelRepair',
   'setReplicaStatus',
   'addBackend',
+  'abortLoad',
 ];
 
 const isExcused = excuses<[Step]>({
@@ -258,6 +258,12 @@ function canBegin(step: Step): boolean {
     roomsIn(step).length === before.backends.length &&
     tablets.every((tablet) => isIntact(step, tablet))
   );
+}
+
+/** A load that was open when the leader was lost may have ended with it. */
+function canAbort({ command, ledger }: Step): boolean {
+  const load = command.do === 'abortLoad' ? ledger.inFlight.get(command.load) : undefined;
+  return load !== undefined && load.sawLeaderChange !== true;
 }
 
 /** Healthy, and not only in what the system has noticed so far. */
