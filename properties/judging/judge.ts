@@ -92,7 +92,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
       profile,
     };
     sharedData ??= sharedDataPlan(properties, sayOf, profile);
-    sharedData[how](step);
+    sharedData[how](isRunning ? { ...step, isRunning } : step);
     enterStory(story, step);
   };
   return {

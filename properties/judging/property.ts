@@ -145,6 +145,8 @@ export interface SharedDataStep {
   /** What had happened to the cluster before this command. */
   readonly story: Story;
   readonly profile: Profile;
+  /** The target runs in real time, so that its clock is known only roughly. */
+  readonly isRunning?: true;
 }
 
 /** Judges shared-data clusters. */

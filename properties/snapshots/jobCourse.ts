@@ -42,6 +42,8 @@ export const jobCourseProperties: readonly SharedDataProperty[] = [
     title: 'the folder of a deleted snapshot is empty and stays so',
     clauses: ['S06', 'S07'],
     basis: implied('Cluster Snapshot', 'a snapshot that is dropped is no longer in the store'),
+    // The bucket was listed again after the job had been read.
+    conclusive: true,
     form: 'always',
     judge: judgeDeleted,
   },

@@ -217,7 +217,7 @@ function judgeTimes(step: SharedDataStep, say: Say): void {
     say.exercised();
     if (finished < created && !Clock.isMisdated(story, row))
       say.violated('finished before created', `${Jobs.describe(row)} finished before it was created`);
-    else if (finished > after.clockMs)
+    else if (finished > Clock.rangeOf(step)[1])
       say.violated('finished in the future', `${Jobs.describe(row)} finished in the future`);
   }
 }

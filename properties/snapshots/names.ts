@@ -159,7 +159,7 @@ const mayBeAnyTime = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
 /** What the documentation demands of the time of a snapshot that is not that of its job. */
 function judgeWithin(step: SharedDataStep, say: Say, job: ClusterSnapshotJobRow, time: number | null): void {
   if (mayBeAnyTime(say, step, job)) return;
-  const [fromMs, toMs] = [job.CREATED_TIME ?? Number.NaN, job.FINISHED_TIME ?? step.after.clockMs];
+  const [fromMs, toMs] = [job.CREATED_TIME ?? Number.NaN, job.FINISHED_TIME ?? Clock.rangeOf(step)[1]];
   const isWithin = time !== null && time >= fromMs - ROUNDING_MS && time <= toMs + ROUNDING_MS;
   if (!isWithin)
     say.violated('time outside the job', `the snapshot of ${Jobs.describe(job)} has a time at which that did not run`);
@@ -169,13 +169,12 @@ const mayBeAhead = excuses<[SharedDataStep]>({ ...unsettled, ...unsteadyClock })
 
 /** Whoever avoids names that were used before the clock was set back may be ahead of it. */
 function judgeClock(step: SharedDataStep, say: Say): void {
-  const { before, after } = step;
-  const fresh = before.isUp && leaderAnswers(step) ? Jobs.newIn(step) : [];
+  const fresh = step.before.isUp && leaderAnswers(step) ? Jobs.newIn(step) : [];
   if (fresh.length === 0 || mayBeAhead(say, step)) return;
-  const fromMs = Math.floor(before.clockMs / 1000) * 1000;
+  const [fromMs, toMs] = Clock.rangeOf(step);
   for (const row of fresh) {
     const created = row.CREATED_TIME ?? Number.NaN;
-    if (!(created >= fromMs && created <= after.clockMs))
+    if (!(created >= Math.floor(fromMs / 1000) * 1000 && created <= toMs))
       say.violated(
         'not the time of creation',
         `${Jobs.describe(row)} was created within this step, but says otherwise`,

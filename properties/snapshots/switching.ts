@@ -1,6 +1,7 @@
 import { lengthMsOf } from '../../model/snapshot/interval.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import {
+  convention,
   declarable,
   excuses,
   Folders,
@@ -36,7 +37,12 @@ export const switchingProperties: readonly SharedDataProperty[] = [
     title: 'after OFF no snapshot is left, neither in the views nor in the bucket',
     clauses: ['S07'],
     basis: stated('Automated cluster snapshot', 'OFF removes the old snapshots', 'S07'),
-    basisOfKinds: { 'job not marked after OFF': jobsAreMarked, ...failedUploads },
+    basisOfKinds: {
+      'job not marked after OFF': jobsAreMarked,
+      'not given up by OFF': convention('ClusterSnapshotMgr', 'OFF gives up the finished snapshots before it answers'),
+      ...failedUploads,
+    },
+    conclusive: ['not given up by OFF'],
     needs: ['advance'],
     form: 'eventually',
     start: watchOff,
@@ -106,7 +112,6 @@ const survivingJob = {
   'this release lets a job go on after OFF': ({ profile, story }: SharedDataStep) =>
     profile.jobAtOff !== 'ends' && story.wasRunningAtOff,
 };
-const mayOutliveOff = excuses<[SharedDataStep]>(survivingJob);
 
 /** So many steps are ample for marking a finished job as expired. */
 const EXPIRY_STEPS = 10;
@@ -119,8 +124,13 @@ interface Quiet {
 
 function watchOff(): Watcher<SharedDataStep> {
   let quiet: Quiet | undefined;
+  let survivors: ReadonlySet<string> | undefined;
   return (step, say) => {
     const { story, command, outcome, beforeMs, afterMs } = step;
+    if (command.do === 'disableSnapshots' && outcome.kind === 'done' && story.automation.state !== 'off') {
+      survivors = survivorsOf(step);
+      judgeGivenUp(step, say);
+    }
     const endsOff = (command.do === 'enableSnapshots' || command.do === 'restore') && outcome.kind !== 'refused';
     const isOff = story.automation.state === 'off' && !endsOff;
     if (!isOff || story.finished.size === 0) {
@@ -130,26 +140,44 @@ function watchOff(): Watcher<SharedDataStep> {
     quiet ??= { sinceMs: beforeMs, hadTrouble: false };
     if (!canWork(step)) quiet.sinceMs = afterMs;
     if (!canDelete(step)) quiet.hadTrouble = true;
-    if (!mayOutliveOff(say, step)) judgeOff(step, say, quiet);
+    if (survivors !== undefined || !mayOutliveOff(say, step)) judgeOff(step, say, quiet, survivors ?? new Set());
   };
 }
 
-function judgeOff(step: SharedDataStep, say: Say, quiet: Quiet): void {
+/** For a watcher that has not seen the OFF, and cannot tell the jobs apart. */
+const mayOutliveOff = excuses<[SharedDataStep]>(survivingJob);
+
+/** The snapshots whose jobs a release lets go on after this OFF. On a running system one may have begun since the look before. */
+function survivorsOf(step: SharedDataStep): ReadonlySet<string> {
+  const jobs = [...step.before.jobs.filter(Jobs.isUnfinished), ...Jobs.newIn(step)];
+  return new Set(step.profile.jobAtOff === 'ends' ? [] : jobs.map((row) => row.SNAPSHOT_NAME));
+}
+
+/** What a job that goes on after OFF cleans up when it finishes would hide that OFF itself has not. */
+function judgeGivenUp(step: SharedDataStep, say: Say): void {
+  if (step.story.automation.state !== 'on' || !leaderAnswers(step) || isUnsettled(say, step)) return;
+  for (const row of step.before.jobs.filter(({ STATE }) => STATE === 'FINISHED'))
+    if (Jobs.withId(step.after, row.JOB_ID)?.STATE === 'FINISHED')
+      say.violated('not given up by OFF', `${Jobs.describe(row)} is still FINISHED when OFF has been answered`);
+}
+
+function judgeOff(step: SharedDataStep, say: Say, quiet: Quiet, survivors: ReadonlySet<string>): void {
   const { sinceMs, hadTrouble } = quiet;
   const { after, afterMs, story, profile } = step;
+  const folders = Folders.ownIn(step).filter(({ name }) => !survivors.has(name));
+  const snapshots = after.snapshots.filter(({ SNAPSHOT_NAME }) => !survivors.has(SNAPSHOT_NAME));
   // On a running system few scenarios wait until the time is over, so what is gone sooner counts as well.
-  if (!hadTrouble && after.snapshots.length === 0 && Folders.ownIn(step).length === 0) say.exercised();
-  for (const row of after.jobs) if (row.STATE === 'FINISHED') judgeFinished(step, say, quiet, row);
+  if (!hadTrouble && snapshots.length + folders.length === 0) say.exercised();
+  for (const row of after.jobs)
+    if (row.STATE === 'FINISHED' && !survivors.has(row.SNAPSHOT_NAME)) judgeFinished(step, say, quiet, row);
   // SN-10 judges what is left then.
   if (hadTrouble) return void say.skipped?.('a deletion may have failed since OFF');
   if (afterMs - sinceMs <= deletionBoundMs(step)) return;
   say.exercised();
-  const [listed] = after.snapshots.filter(({ STORAGE_VOLUME }) => !story.droppedVolumes.has(STORAGE_VOLUME));
+  const [listed] = snapshots.filter(({ STORAGE_VOLUME }) => !story.droppedVolumes.has(STORAGE_VOLUME));
   if (listed !== undefined)
     say.violated('listed though OFF', `${listed.SNAPSHOT_NAME} is still listed, though automated snapshots are OFF`);
-  const left = Folders.ownIn(step).filter(
-    (folder) => !profile.trimsFailedJobs || Jobs.named(after, folder.name) !== undefined,
-  );
+  const left = folders.filter((folder) => !profile.trimsFailedJobs || Jobs.named(after, folder.name) !== undefined);
   for (const folder of left)
     say.violated(
       kindOfLeftover(step, folder, 'folder left after OFF'),

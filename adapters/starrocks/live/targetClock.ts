@@ -9,6 +9,9 @@ const sql = 'SELECT UNIX_TIMESTAMP()';
 /** The clock is known well enough, or has been watched for long enough to have shown a new second. */
 const PRECISION_MS = 20;
 const WATCHED_MS = 1_200;
+/** Slow answers tell little. While the clock may be further off than this, it is watched for longer. */
+const ROUGH_MS = 500;
+const LONGEST_MS = 6_000;
 const PAUSE_MS = 10;
 
 /**
@@ -20,7 +23,8 @@ export async function readClock(wire: Wire): Promise<TargetClock> {
   let leastMs = Number.NEGATIVE_INFINITY;
   let mostMs = Number.POSITIVE_INFINITY;
   const startMs = performance.now();
-  while (mostMs - leastMs > PRECISION_MS && performance.now() - startMs < WATCHED_MS) {
+  const limitMs = (): number => (mostMs - leastMs > ROUGH_MS ? LONGEST_MS : WATCHED_MS);
+  while (mostMs - leastMs > PRECISION_MS && performance.now() - startMs < limitMs()) {
     const askedMs = performance.now();
     const shownMs = 1000 * seconds(await askText(wire, sql));
     leastMs = Math.max(leastMs, shownMs - performance.now());

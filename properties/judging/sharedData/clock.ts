@@ -5,6 +5,15 @@ import type { Story } from './story.ts';
 /** Times are shown in whole seconds. */
 const ROUNDING_MS = 1_000;
 
+/** The kit sets its clock by a running target's, and reads it beside the views. On a busy machine each has been a second or two off. */
+const READING_MS = 5_000;
+
+/** What the target's wall clock has shown at least when the step began, and at most when it ended. */
+export function rangeOf({ before, after, isRunning }: SharedDataStep): readonly [fromMs: number, toMs: number] {
+  const errorMs = isRunning === true ? READING_MS : 0;
+  return [before.clockMs - errorMs, after.clockMs + errorMs];
+}
+
 /**
  * Whether the wall clock is set in the step, or has not caught up since it was set back. Whoever avoids names that were used
  * before gives jobs later times meanwhile, and the clock must pass those as well.
