@@ -1,19 +1,21 @@
 import { expectReplaceable, type FolderContent, replaceFolder } from '../fixtures/files.ts';
 import { jsonText } from '../fixtures/write.ts';
-import type { CampaignResult } from '../properties/campaign/index.ts';
-import { counterexampleFiles } from './counterexample.ts';
+import { type CampaignResult, unconfirmedIn } from '../properties/campaign/index.ts';
+import { caseOf, counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';
 import { logNames, noteEarlierLogs, ownLogs } from './logs.ts';
 import { reportMarkdown } from './markdown.ts';
 import { type NamedTarget, namedByAdapter } from './namedTarget.ts';
 import { type Report, reportOf } from './report.ts';
+import { unconfirmedPath } from './unconfirmed.ts';
 
 /** The recorded run within a report. */
 export const recordingName = 'recording.jsonl.gz';
 
 const ownFiles = [
   /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
+  /^unconfirmed\/[A-Za-z0-9-]+\.json$/,
   /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|transcript\.sql|regression\.(test\.ts|txt))$/,
 ];
 
@@ -29,9 +31,11 @@ export function reportFiles(result: CampaignResult, complete: boolean): Readonly
 }
 
 function summaryFiles(findings: Findings, earlier: number): FolderContent {
+  const { result, complete } = findings;
   return new Map([
-    ['report.json', jsonText(reportOf(findings.result, findings.complete))],
+    ['report.json', jsonText(reportOf(result, complete))],
     ['report.md', reportMarkdown(findings, earlier)],
+    ...unconfirmedIn(result).map((each) => [unconfirmedPath(each), jsonText(caseOf(each, result))] as const),
   ]);
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { plainCluster } from '../model/plainCluster.ts';
 import type { CampaignResult, Counterexample } from '../properties/campaign/index.ts';
+import { reportFiles } from './folder.ts';
 import { reportOf } from './report.ts';
 import { verdictLine, warningsOf } from './summary.ts';
 
@@ -18,9 +19,14 @@ const result: CampaignResult = {
 test('an unconfirmed failure stands in the verdict, beside it, and in the report', () => {
   expect(verdictLine(result)).toMatch(/^conforms with 1 unconfirmed failure:/);
   expect(warningsOf(result)).toEqual([
-    'unconfirmed: CK-5: born without urgency, seen in run 7 and not again in 5 repetitions: it is NORMAL',
+    'unconfirmed: CK-5: born without urgency, seen in run 7 and not again in 5 repetitions (unconfirmed/CK-5-born-without-urgency.json): it is NORMAL',
   ]);
   expect(reportOf(result, true).unconfirmed).toEqual([
     { property: 'CK-5', kind: 'born without urgency', message: 'it is NORMAL', foundRun: 7, repetitions: 5 },
   ]);
+});
+
+test('its scenario can be replayed', () => {
+  const fixture = reportFiles(result, true).get('unconfirmed/CK-5-born-without-urgency.json');
+  expect(JSON.parse(fixture ?? '')).toMatchObject({ kind: 'tabletproof-fixture', properties: ['CK-5'], scenario });
 });

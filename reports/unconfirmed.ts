@@ -1,9 +1,17 @@
 import { type CampaignResult, type Counterexample, findingKey, unconfirmedIn } from '../properties/campaign/index.ts';
+import { slug } from './report.ts';
 import { counted } from './text.ts';
 
 /** One sentence for each failure that has not come again. It may quote the target. */
 export function unconfirmedLines(result: Pick<CampaignResult, 'setAside'>): readonly string[] {
-  return unconfirmedIn(result).map((each) => `unconfirmed: ${findingKey(each)}, ${fateOf(each)}: ${each.message}`);
+  return unconfirmedIn(result).map(
+    (each) => `unconfirmed: ${findingKey(each)}, ${fateOf(each)} (${unconfirmedPath(each)}): ${each.message}`,
+  );
+}
+
+/** The file that replays an unconfirmed failure, within the report. Later runs neither keep it nor try it. */
+export function unconfirmedPath({ property, kind }: Counterexample): string {
+  return `unconfirmed/${slug(property)}-${slug(kind)}.json`;
 }
 
 function fateOf({ foundRun, repetition }: Counterexample): string {

@@ -3,7 +3,7 @@ import { isInDoubt } from './doubts.ts';
 import { cutAfter } from './shrinker/scenarios.ts';
 import type { Counterexample, Found } from './types.ts';
 
-/** A failure as it was met, before it is shrunk. Its steps end at the violation. */
+/** A failure as it was met, before it is shrunk. Its steps end at the violation; one in doubt keeps all, as its repetitions do. */
 export function unshrunk(found: Found, properties: readonly Property[]): Counterexample {
   const { failure, scenario, run, soundSystem, repetition } = found;
   return {
@@ -11,7 +11,11 @@ export function unshrunk(found: Found, properties: readonly Property[]): Counter
     clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
     kind: failure.kind,
     message: failure.message,
-    evidence: { form: 'scenario', scenario: cutAfter(scenario, failure.index), trace: [] },
+    evidence: {
+      form: 'scenario',
+      scenario: isInDoubt(found) ? scenario : cutAfter(scenario, failure.index),
+      trace: [],
+    },
     foundCommands: scenario.commands.length,
     foundRun: run,
     shrinkExecutions: 0,

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { corpus } from '../../fixtures/corpus.ts';
 import { judgeRecording } from '../../fixtures/runs/judge.ts';
 import { readRecording } from '../../fixtures/runs/read.ts';
+import { unconfirmedIn } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { provingRowsOf } from '../../properties/evidence.ts';
 import { reportPage } from '../html/page.ts';
@@ -30,7 +31,8 @@ test('each finding on a real frontend shows its own row, and is compared with no
   const { profile, head } = recording;
   const judged = properties.filter(({ id }) => ['CK-6', 'SC-8', 'SL-4', 'SQL-1'].includes(id));
   const found = await judgeRecording(recording, { profile, suites: head.suites, properties: judged });
-  const findings = told((await withRecordedEvidence(found, recording, profile)).result);
+  const counterexamples = [...found.counterexamples, ...unconfirmedIn(found)];
+  const findings = told((await withRecordedEvidence({ ...found, counterexamples }, recording, profile)).result);
   const texts = Object.fromEntries(findings.stories.map((story) => [story.counterexample.kind, storyText(story)]));
   expect(texts).toMatchObject({
     'another lifetime': expect.stringMatching(/^rows +repair hint 1: Remaining 13\.\d s/m),
