@@ -112,7 +112,8 @@ function judgeRaised({ command, outcome, before, after }: Step, say: Say): void 
         'not raised',
         `a task of ${tablet.table}.${tablet.partition} waits with ${task.DynmPrio} after the hint`,
       );
-    if (!isMeant && task.DynmPrio !== was.DynmPrio)
+    // A priority may also sink or age, and a system may work that out only when it is next asked to do something.
+    if (!isMeant && task.DynmPrio === 'VERY_HIGH' && was.DynmPrio !== 'VERY_HIGH')
       say.violated(
         'others raised',
         `a task of ${tablet.table}.${tablet.partition} went from ${was.DynmPrio} to ${task.DynmPrio}, but the hint is for others`,
