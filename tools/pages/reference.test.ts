@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { commandKinds } from '../../adapters/adapter.ts';
+import { commandKinds, lawNames } from '../../adapters/adapter.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { commands } from '../../cli/commands.ts';
 import { exits } from '../../cli/exits.ts';
@@ -29,6 +29,13 @@ test('docs/commands.md lists every command, exit code, verdict and suite, and no
   expect(found(commandTable, /^\| `([a-z-]+)/gm)).toEqual(commands.map(({ name }) => name).sort());
   expect(found(page, /^\| (\d+) \|/gm).map(Number)).toEqual(expect.arrayContaining(Object.values(exits)));
   expect([...verdicts, ...suites].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+});
+
+test('every law is in the table of docs/programs.md, and in the schema of laws', () => {
+  const [table = ''] = /^## Laws\n.*?^#/ms.exec(fileText('docs/programs.md')) ?? [];
+  const schema = JSON.parse(fileText('fixtures/schemas/law-types.schema.json'));
+  expect(found(table, /^\| `(\w+)`/gm)).toEqual(lawNames.toSorted());
+  expect(Object.keys(schema.properties).sort()).toEqual(lawNames.toSorted());
 });
 
 test('docs/commands.md explains every variable of the environment that the program reads', () => {

@@ -129,7 +129,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     'YM-5',
     'should',
     ['S14', 'S15'],
-    implied('Appendix', 'the keys are ports, and no node listens on any other number'),
+    convention('SystemInfoService', 'ALTER SYSTEM adds no node whose port is outside 1 to 65535'),
     'a port that is no whole number from 1 to 65535 is refused',
   ),
   refusal(
@@ -143,7 +143,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-7',
     title: 'a key that is not in the template is refused or has no effect',
     clauses: ['S13', 'S14', 'S15', 'S16'],
-    basis: implied('Appendix', 'the template has all keys that mean anything'),
+    basis: convention('ClusterSnapshotConfig', 'a key that it does not know is refused'),
     level: 'should',
     questions: strayKeys,
     judge: (said, calls) => {
@@ -212,7 +212,7 @@ export const restoreFileLaws: readonly LawProperty[] = [
     id: 'YM-13',
     title: 'a port in quotes, or a number or truth value as a property, is taken as it is written or refused',
     clauses: ['S14', 'S16'],
-    basis: implied('Appendix', 'the file says how to configure the cluster, so a value is never taken as another'),
+    basis: convention('ClusterSnapshotConfig', 'digits in quotes are a port, and a number as a property is its text'),
     level: 'should',
     questions: scalars,
     judge: ([quoted, bare], calls) => {
