@@ -1,12 +1,15 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { plainAdapter } from '../../adapters/module/plainSystem.ts';
+import { type PlainSystem, plainAdapter } from '../../adapters/module/plainSystem.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
-import { wireObservation } from '../../adapters/stdio/wireObservation.ts';
+import { wireObservation, wireShown } from '../../adapters/stdio/wireObservation.ts';
+import type { WireShown, WireTask } from '../../adapters/stdio/wireTypes.ts';
 import { profiles } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { runCampaign } from '../../properties/campaign/index.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
@@ -117,4 +120,54 @@ it('a system that shows itself in plain rows is judged like any other', { tags: 
   expect(plain.counterexamples).toEqual([]);
   const verdicts = ({ properties }: typeof plain) => properties.map(({ id, verdict }) => [id, verdict]);
   expect(verdicts(plain)).toEqual(verdicts(direct));
+});
+
+/** The reference without all that a system may leave out: it counts no attempts, lists no hints, and decides for itself. */
+function sparingSystem(memory: SyncAdapter): PlainSystem<WireShown> {
+  const uncounted = ({ FailedSched: _, ...task }: WireTask): WireTask => task;
+  const spared = (shown: WireShown): WireShown => {
+    if ('sharedData' in shown) return shown;
+    const { hints: _, pending, running, history, ...rest } = shown;
+    return {
+      ...rest,
+      pending: pending.map(uncounted),
+      running: running.map(uncounted),
+      history: history.map(uncounted),
+    };
+  };
+  const isRefused = (command: Command): boolean =>
+    command.do === 'setConfig' && !/slot_num_per_path$|snapshot_interval_seconds$/.test(command.name);
+  return {
+    name: 'sparing',
+    capabilities: [...memory.capabilities].filter((each) => each !== 'choices' && each !== 'localFiles'),
+    law: (call) => memory.law(call),
+    open: (topology) => {
+      const session = memory.open(topology);
+      return {
+        apply: (command) =>
+          isRefused(command) ? { kind: 'refused', message: 'no such item' } : session.apply(command, []),
+        observe: () => {
+          const observation = session.observe();
+          return spared(wireShown(observation, observation.ended));
+        },
+      };
+    },
+  };
+}
+
+it('a complete module gets the default certificate, though it leaves out all that it may', {
+  tags: 'long',
+}, async () => {
+  const profile = profiles['documented-3.4'];
+  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
+  onTestFinished(() => {
+    vi.unstubAllGlobals();
+    rmSync(folder, { recursive: true });
+  });
+  // A file that imported the model would have all of it compiled once more.
+  vi.stubGlobal('completeSystem', plainAdapter(sparingSystem(memoryAdapter(profile)), profile));
+  writeFileSync(join(folder, 'complete.mjs'), 'export default globalThis.completeSystem;');
+  const { code, out } = await certify(`module:${join(folder, 'complete.mjs')}`);
+  expect(out).toMatch(/^conforms/m);
+  expect(code).toBe(exits.conforms);
 });

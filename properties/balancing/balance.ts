@@ -100,6 +100,8 @@ function judgeNeedlessMoves(step: Step, say: Say): void {
   const isOff = Limits.isBalancingOff(step.ledger);
   if (isOff) say.exercised();
   for (const task of newMoves(step)) {
+    // Balancing need not have a switch. Then each move is judged whose statistics were seen.
+    if (!isOff && isFresh(step, task) && !precedesStatistics(step, task)) say.exercised();
     if (isOff) say.violated('moved while disabled', `${describeMove(task)} was picked, but balancing is switched off`);
     else if (isEven(step, say, task))
       say.violated('moved without need', `${describeMove(task)} was picked, but the load is even`);

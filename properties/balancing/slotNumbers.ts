@@ -83,9 +83,7 @@ function usedSlots(step: Step, path: SlotsRow): number {
 }
 
 function judgeFailedAttempts(step: Step, say: Say): void {
-  const { before, after } = step;
-  const hasFailedAttempt = before.pending !== after.pending && after.pending.some((task) => wasPutBack(step, task));
-  if (!hasFailedAttempt) return;
+  if (!step.after.pending.some((task) => wasPutBack(step, task))) return;
   for (const path of step.after.slots) {
     say.exercised();
     const used = usedSlots(step, path);
@@ -98,8 +96,13 @@ function judgeFailedAttempts(step: Step, say: Say): void {
   }
 }
 
-function wasPutBack({ before }: Step, task: TaskRow): boolean {
+/** A program need not count its attempts. Then a task that has waited through a round of the scheduler shows one. */
+function wasPutBack(step: Step, task: TaskRow): boolean {
+  const { before, after, command } = step;
+  const mayBeUncounted = task.FailedSched === 0 && command.do === 'advance' && step.isRunning !== true;
+  if (before.pending === after.pending && !mayBeUncounted) return false;
   const was = Tasks.sameIn(before.pending, task);
+  if (mayBeUncounted) return was !== undefined && Slots.wasTried(step, was, task);
   return task.FailedSched > (was?.FailedSched ?? 0);
 }
 

@@ -247,7 +247,10 @@ function keysIn({ bucket }: SharedDataStep['after']): readonly string[] {
 }
 
 function judgeNeighbours({ before, after, story, command }: SharedDataStep, say: Say): void {
-  if (story.neighbours.size === 0) return;
+  if (story.neighbours.size === 0) {
+    say.skipped?.('the bucket has no snapshot of another cluster, which a topology with `neighbour` asks for');
+    return;
+  }
   if (after.snapshots.length > 0 || command.do === 'restore') say.exercised();
   const contentsIn = (view: SharedDataStep['after']): readonly string[] =>
     view.bucket.folders

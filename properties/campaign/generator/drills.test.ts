@@ -64,3 +64,15 @@ test.each([2, 3])(
     expect(Math.max(...tablets)).toBeGreaterThan(200);
   },
 );
+
+test('a default campaign reads a replica that was repaired during a load, whatever the seed', () => {
+  const sought = properties.filter(({ id }) => id === 'CL-4' || id === 'CL-8');
+  const sightings = Array.from({ length: 30 }, (_, turn) => walkDrill({ ...options, length: 25 }, seeded(1), turn)).map(
+    (scenario) => {
+      const judge = newJudge(sought, profile);
+      if (scenario !== undefined) runSync(memoryAdapter(profile), scenario, judge);
+      return judge.exercised.every((times) => times > 0);
+    },
+  );
+  expect(sightings).toContain(true);
+});

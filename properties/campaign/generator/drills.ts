@@ -63,6 +63,7 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['balancing', bothCouldGive],
   ['replication', longOutage],
   ['balancing', unevenDisks],
+  ['replication', loadDuringCatchUp],
 ];
 
 /** How a drill begins its scenario. */
@@ -129,6 +130,14 @@ function unevenDisks(profile: Profile): Script {
 /** Queries take turns among the replicas, so there are more of them than replicas. */
 function readsDuringClone(profile: Profile): Script {
   return { commands: [...hangingClone(profile), ...times(5, [query]), load(), heal, untilCloned(profile), query] };
+}
+
+/** Every backend has a replica, so that the one that was repaired is read wherever a system likes to place them. */
+function loadDuringCatchUp(profile: Profile): Script {
+  const held = [fault('stallClones', 'b1'), ...lag('b1', profile), ...times(3, [untilRepair(profile)])];
+  const repairs = times(4, [untilRepair(profile), untilCloned(profile)]);
+  const reads = ['b1', 'b2', 'b3'].map((backend): Command => ({ do: 'readReplica', ...replicaOn(backend) }));
+  return { commands: [table(), load(), ...held, load(), heal, ...repairs, ...reads] };
 }
 
 /** It does not end with `heal`, which would start a backend that has died. */
