@@ -149,42 +149,19 @@ async function failuresWith(fault: Fault, args: readonly string[]): Promise<read
 }
 
 describe.skipIf(!isPythonThere)('the example in Python', () => {
-  it('conforms', async () => {
-    const { code, out, err } = await certify(`stdio:python3 ${example}/main.py`, drawn);
-    const open = JSON.parse(out).properties.filter(({ verdict }: { verdict: string }) => verdict !== 'pass');
-    expect(open.map(({ id, reason }: { id: string; reason: string }) => `${id}: ${reason}`)).toEqual([
-      'SC-30: it always declined to judge; its most frequent reason: a fault is in force',
-      'SC-21: the target cannot do: beginSchemaChange',
-      'DU-2: the target cannot do: loseReplica',
-    ]);
+  it('gets the default certificate', { timeout: 1_800_000 }, async () => {
+    const { code, out, err } = await certify(`stdio:python3 ${example}/main.py`, ['--verbose']);
+    expect(out).toMatch(/^conforms/m);
+    expect(out).toMatch(/^SC-5 \(never rises\) differs from StarRocks, where the priority of a waiting task rises/m);
     expect([code, err]).toEqual([exits.conforms, '']);
   });
 
-  it('makes snapshots as it must, and is caught when it keeps old ones', async () => {
-    const args = ['--suite', 'snapshot', ...common];
-    const { code, out } = await certify(`stdio:python3 ${example}/main.py`, args);
-    const verdicts = JSON.parse(out).properties.map(({ verdict }: { verdict: string }) => verdict);
-    expect(verdicts).not.toContain('fail');
-    expect(verdicts.filter((verdict: string) => verdict === 'pass').length).toBeGreaterThan(25);
-    expect(code).toBe(exits.unknown);
-    expect(await failuresWith(keepsSnapshots, args)).toEqual(expect.arrayContaining(['SN-4']));
+  it('is caught when it keeps old snapshots', async () => {
+    expect(await failuresWith(keepsSnapshots, ['--suite', 'snapshot', ...common])).toContain('SN-4');
   });
 
-  it('restores as it must, and is caught when it ignores a section of the file', async () => {
-    const args = ['--suite', 'restore', ...common];
-    const { out } = await certify(`stdio:python3 ${example}/main.py`, args);
-    const verdicts = new Map<string, string>(
-      JSON.parse(out).properties.map(({ id, verdict }: Record<string, string>) => [id, verdict]),
-    );
-    expect([...verdicts.values()]).not.toContain('fail');
-    expect(['RS-1', 'RS-2', 'RS-10', 'RS-11', 'YM-1'].map((id) => verdicts.get(id))).toEqual([
-      'pass',
-      'pass',
-      'pass',
-      'pass',
-      'unknown',
-    ]);
-    expect(await failuresWith(keepsComputeNodes, args)).toContain('RS-11');
+  it('is caught when it ignores a section of the file of a restore', async () => {
+    expect(await failuresWith(keepsComputeNodes, ['--suite', 'restore', ...common])).toContain('RS-11');
   });
 
   it.each([

@@ -1,8 +1,9 @@
 """What a cluster with shared data knows, and what a snapshot of it therefore holds."""
 
-from cluster import Refused
+from records import Refused
 
 SERVICE_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
+KEPT = ("FINISHED", "EXPIRED")  # the states of jobs whose snapshots are in the object store
 KINDS = ("catalog", "database", "table", "view", "user", "role", "grant", "loadJob", "resourceGroup", "function")
 
 

@@ -2,22 +2,21 @@
 
 from itertools import count
 
+import balancer
+import statements
 from decisions import load_succeeds, quorum_size
-from records import Backend, Disk, Load, Partition, Replica, Table, Tablet
+from records import Backend, Disk, Load, Partition, Refused, Replica, Table, Tablet
 from scheduler import Scheduler
 from views import observation
 
 HEARTBEAT_MS = 5_000
 STATISTICS_MS = 60_000
+HINT_MS = 4 * 3_600_000
 SLOTS = 2
 TERABYTE = 2**40
 ROW_BYTES = 1024
 
 DONE = {"kind": "done"}
-
-
-class Refused(Exception):
-    """A command was refused, and nothing has changed."""
 
 
 class Cluster:
@@ -29,37 +28,41 @@ class Cluster:
         self.tables = {}
         self.loads = {}  # begun, or committed and not visible yet
         self.labels = set()
+        self.has_news = False  # Without any, what has waited so far goes on waiting, and hours pass quickly.
         self.scheduler = Scheduler(self)
         for backend in topology["backends"]:
             self._add(backend["name"], backend["disks"])
+        self.statistics = {}
+        balancer.renew_statistics(self)
 
     def carry_out(self, name, arguments):
+        self.has_news = True
         return self.COMMANDS[name](self, **arguments)
 
     def set_config(self, name, value):
         is_slots = name in ("tablet_sched_slot_num_per_path", "schedule_slot_num_per_path")
         self._check(is_slots and value.isdigit() and int(value) > 0, f"{name} cannot be set to {value}")
         self.slots = int(value)
-        for disk in [disk for backend in self.backends.values() for disk in backend.disks]:
+        for disk in self.disks():
             disk.free_slots += self.slots - disk.slots  # Running clones keep theirs.
             disk.slots = self.slots
         return DONE
 
     # Tables
 
-    def create_table(self, table, replicationNum, partitions, buckets, writeQuorum="MAJORITY", medium="HDD", rowBytes=0):
+    def create_table(self, table, replicationNum, partitions, buckets, writeQuorum="MAJORITY", medium="HDD", rowBytes=ROW_BYTES):
         self._check(table not in self.tables, f"table {table} exists")
         quorum = self._write_quorum(writeQuorum)
         self._check_replication_num(replicationNum)
-        created = Table(table, replicationNum, quorum, medium)
+        created = Table(next(self.ids), table, replicationNum, quorum, medium, rowBytes)
         for name in partitions:
-            partition = created.partitions[name] = Partition(name, created, replicationNum)
+            partition = created.partitions[name] = Partition(next(self.ids), name, created, replicationNum)
             for _ in range(buckets):
                 partition.tablets.append(self._new_tablet(partition))
         self.tables[table] = created
         return DONE
 
-    def drop_table(self, table):
+    def drop_table(self, table, withDatabase=False):
         dropped = self._table(table)
         del self.tables[table]
         self.loads = {label: load for label, load in self.loads.items() if load.table is not dropped}
@@ -72,7 +75,7 @@ class Cluster:
         return DONE
 
     def alter_replication_num(self, table, replicationNum, partition=None):
-        altered = self._partitions(self._table(table), None if partition is None else [partition])
+        altered = self.partitions(table, None if partition is None else [partition])
         self._check_replication_num(replicationNum)
         for each in altered:
             each.replication_num = replicationNum
@@ -102,7 +105,7 @@ class Cluster:
 
     def _begin(self, label, table, partitions):
         self._check(label not in self.labels, f"label {label} was used before")
-        written = self._partitions(self._table(table), partitions)
+        written = self.partitions(table, partitions)
         self.labels.add(label)
         stored_on = {
             replica.id
@@ -127,7 +130,6 @@ class Cluster:
             for replica in tablet.replicas:
                 if replica in storing:
                     replica.rows[version] = load.label
-                    replica.disk.used_bytes += ROW_BYTES
                 else:
                     replica.failed = version  # behind from now on, before anything is visible (R05)
         self.loads[load.label] = load
@@ -182,7 +184,7 @@ class Cluster:
             replica
             for replica in tablet.replicas
             if version in replica.rows
-            and replica.failed < 0
+            and replica.version == version - 1  # It may have missed a later load, which waits for this one.
             and replica.backend.running
             and "stallPublish" not in replica.backend.faults
         ]
@@ -219,38 +221,59 @@ class Cluster:
         return DONE
 
     def drop_backend(self, backend):
-        dropped = self._backend(backend)
+        dropped = self.backend(backend)
         dropped.alive = dropped.running = False
         del self.backends[backend]
         return DONE
 
     def decommission_backend(self, backend):
-        self._backend(backend).decommissioned = True
+        self.backend(backend).decommissioned = True
         return DONE
 
     def cancel_decommission(self, backend):
-        self._backend(backend).decommissioned = False
+        self.backend(backend).decommissioned = False
         return DONE
 
     def _add(self, name, disks):
         backend = self.backends[name] = Backend(name, next(self.ids), [])
         for disk in disks:
-            used = disk.get("usedBytes", 0)
-            backend.disks.append(Disk(str(next(self.ids)), disk["medium"], disk["totalBytes"], used, used, self.slots, self.slots))
+            sizes = disk["totalBytes"], disk.get("usedBytes", 0)
+            backend.disks.append(Disk(str(next(self.ids)), disk["medium"], *sizes, self.slots, self.slots))
+
+    # Operators
+
+    def repair_table(self, table, partitions=None):
+        for partition in self.partitions(table, partitions):
+            partition.hinted_until_ms = self.now_ms + HINT_MS
+        self.scheduler.follow_hints()
+        return DONE
+
+    def cancel_repair(self, table, partitions=None):
+        for partition in self.partitions(table, partitions):
+            partition.hinted_until_ms = 0
+        return DONE
+
+    def change_leader(self):
+        """Hints and tasks are in the memory of the leader only (R22)."""
+        for table in self.tables:
+            self.cancel_repair(table)
+        self.scheduler.abandon()
+        self.scheduler = Scheduler(self)
+        return DONE
 
     # Misfortune
 
     def crash_backend(self, backend):
-        self._backend(backend).running = False
+        self.backend(backend).running = False
         return DONE
 
     def restart_backend(self, backend):
-        self._backend(backend).running = True
+        self.backend(backend).running = True
         return DONE
 
     def switch_fault(fault):
         def switch(self, backend, on):
-            faults = self._backend(backend).faults
+            faults = self.backend(backend).faults
             (faults.add if on else faults.discard)(fault)
             return DONE
 
@@ -275,12 +298,17 @@ class Cluster:
             self.now_ms += 1_000
             if self.now_ms % HEARTBEAT_MS == 0:
                 for backend in self.backends.values():
+                    self.has_news |= backend.alive != backend.running
                     backend.alive = backend.running
-            if self.now_ms % STATISTICS_MS == 0:
-                for disk in [disk for backend in self.backends.values() for disk in backend.disks]:
-                    disk.reported_bytes = disk.used_bytes
-            self._publish()
             self.scheduler.tick()
+            if self.has_news:
+                self.has_news = False
+                self._publish()
+                self.scheduler.start_tasks()
+            if self.now_ms % STATISTICS_MS == 0:
+                balancer.renew_statistics(self)
+                balancer.pick_moves(self)
+                self.has_news = True
         return DONE
 
     # Names
@@ -293,22 +321,32 @@ class Cluster:
         self._check(name in self.tables, f"unknown table {name}")
         return self.tables[name]
 
-    def _partitions(self, table, names):
+    def partitions(self, table_name, names):
+        table = self._table(table_name)
         unknown = [name for name in names or [] if name not in table.partitions]
         self._check(not unknown, f"table {table.name} has no partition {', '.join(unknown)}")
         return [table.partitions[name] for name in (table.partitions if names is None else names)]
 
-    def _backend(self, name):
+    def backend(self, name):
         self._check(name in self.backends, f"unknown backend {name}")
         return self.backends[name]
 
-    def _replica(self, table, partition, bucket, backend):
-        [found] = self._partitions(self._table(table), [partition])
+    def tablets(self):
+        return [tablet for table in self.tables.values() for each in table.partitions.values() for tablet in each.tablets]
+
+    def disks(self):
+        return [disk for backend in self.backends.values() for disk in backend.disks]
+
+    def tablet(self, table, partition, bucket):
+        [found] = self.partitions(table, [partition])
         self._check(bucket < len(found.tablets), f"partition {partition} has no bucket {bucket}")
-        tablet = found.tablets[bucket]
-        held = [replica for replica in tablet.replicas if replica.backend is self._backend(backend)]
-        self._check(held, f"backend {backend} has no replica of tablet {tablet.id}")
-        return tablet, held[0]
+        return found.tablets[bucket]
+
+    def _replica(self, table, partition, bucket, backend):
+        tablet = self.tablet(table, partition, bucket)
+        replica = tablet.replica_on(self.backend(backend))
+        self._check(replica, f"backend {backend} has no replica of tablet {tablet.id}")
+        return tablet, replica
 
     def _write_quorum(self, text):
         self._check(text.upper() in ("MAJORITY", "ONE", "ALL"), f"unknown write quorum: {text}")
@@ -324,13 +362,13 @@ class Cluster:
         available.sort(key=lambda backend: len(self.scheduler.replicas_on(backend, partition)))
         tablet = Tablet(next(self.ids), partition, [])
         for backend in available[: partition.replication_num]:
-            [disk, *_] = self.scheduler.disks_for(partition.table, backend) or backend.disks
+            [disk, *_] = self.scheduler.disks_for(tablet, backend) or backend.disks
             tablet.replicas.append(Replica(next(self.ids), backend, disk))
         return tablet
 
     def observation(self):
         shown = observation(self)
-        self.scheduler.ended = []  # What has ended is shown once.
+        self.scheduler.ended.clear()  # What has ended is shown once.
         return shown
 
     COMMANDS = {
@@ -357,6 +395,10 @@ class Cluster:
         "repeatReports": switch_fault("repeatReports"),
         "compact": compact,
         "setConfig": set_config,
+        "repairTable": repair_table,
+        "cancelRepair": cancel_repair,
+        "changeLeader": change_leader,
         "heal": heal,
         "advance": advance,
+        **statements.COMMANDS,
     }

@@ -94,3 +94,21 @@ def diagnose(tablet, rules):
             return {"status": "NEED_FURTHER_REPAIR", "priority": "HIGH"}
         return {"status": status, "priority": "VERY_HIGH"}
     return {"status": status, "priority": "HIGH" if len(complete) < majority(wanted) else "NORMAL"}
+
+
+def capacity_coefficient(used_share, high_water):
+    """How much the use of its disks weighs in the load of a backend (R26)."""
+    return 1 if used_share > high_water else min(1, max(0.5, 2 * used_share - 0.5))
+
+
+def load_score(backend, average, high_water):
+    """The use of disks and the number of replicas, each as a multiple of its average (R25)."""
+    weight = capacity_coefficient(backend["usedShare"], high_water)
+    used, replicas = (backend[key] / average[key] if average[key] > 0 else 0 for key in ("usedShare", "replicas"))
+    return {"capacityCoefficient": weight, "replicaCoefficient": 1 - weight, "score": weight * used + (1 - weight) * replicas}
+
+
+def classify_load(score, average, threshold):
+    if abs(score - average) <= threshold * average:
+        return "MID"
+    return "HIGH" if score > average else "LOW"

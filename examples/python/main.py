@@ -9,7 +9,9 @@ import json
 import sys
 
 import decisions
-from cluster import Cluster, Refused
+import restore_file
+from cluster import Cluster
+from records import Refused
 from snapshots import SnapshotCluster
 
 PROFILE = "documented-3.4"
@@ -21,6 +23,10 @@ LAWS = {
     "isDead": decisions.is_dead,
     "diagnose": decisions.diagnose,
     "compareTasks": decisions.compare_tasks,
+    "capacityCoefficient": decisions.capacity_coefficient,
+    "loadScore": decisions.load_score,
+    "classifyLoad": decisions.classify_load,
+    "readRestoreFile": restore_file.read,
 }
 
 

@@ -3,19 +3,32 @@
 from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Set
 
+DATABASE_ID = 10_000
+FULL_SHARE = 0.9
 
-@dataclass
+
+class Refused(Exception):
+    """A command was refused, and nothing has changed."""
+
+
+@dataclass(eq=False)
 class Disk:
     path: str
     medium: str
     total_bytes: int
-    used_bytes: int
-    reported_bytes: int  # what the load statistics say, which are made every minute (R25)
+    other_bytes: int  # of other programs
     slots: int
     free_slots: int
+    free_move_slots: int = 2  # Moves have slots of their own (R31).
+    # What the load statistics say, which are made every minute (R25).
+    used_bytes: int = 0
+    replicas: int = 0
+
+    def has_room(self, size):
+        return self.used_bytes + size <= FULL_SHARE * self.total_bytes
 
 
-@dataclass
+@dataclass(eq=False)
 class Backend:
     name: str
     id: int
@@ -29,12 +42,13 @@ class Backend:
         return self.alive and not self.decommissioned
 
 
-@dataclass
+@dataclass(eq=False)
 class Replica:
     id: int
     backend: Backend
     disk: Disk
     state: str = "NORMAL"
+    is_leaving: bool = False  # It is redundant, and waits for loads to end.
     # What the frontend believes: every version up to `version` is there, `failed` is the newest that was missed.
     version: int = 1
     failed: int = -1
@@ -43,33 +57,45 @@ class Replica:
     merged: int = 0
 
 
-@dataclass
+@dataclass(eq=False)
 class Tablet:
     id: int
     partition: "Partition"
     replicas: List[Replica]
+    moved: Optional[Replica] = None  # the replica that a move has copied, and that is to go
+    arrived: Optional[Replica] = None  # its copy
+
+    def replica_on(self, backend):
+        return next((replica for replica in self.replicas if replica.backend is backend), None)
+
+    def size(self):
+        return (self.partition.visible - 1) * self.partition.table.row_bytes
 
 
-@dataclass
+@dataclass(eq=False)
 class Partition:
+    id: int
     name: str
     table: "Table"
     replication_num: int
     visible: int = 1
     committed: int = 1
+    hinted_until_ms: int = 0  # ADMIN REPAIR TABLE (R21)
     tablets: List[Tablet] = field(default_factory=list)
 
 
-@dataclass
+@dataclass(eq=False)
 class Table:
+    id: int
     name: str
     replication_num: int
     write_quorum: str
     medium: str
+    row_bytes: int
     partitions: Dict[str, Partition] = field(default_factory=dict)
 
 
-@dataclass
+@dataclass(eq=False)
 class Load:
     label: str
     table: Table
@@ -78,12 +104,13 @@ class Load:
     versions: Dict[str, int] = field(default_factory=dict)  # by partition, once it is committed
 
 
-@dataclass
+@dataclass(eq=False)
 class Task:
     tablet: Tablet
     status: str
     priority: str
     created_ms: int
+    kind: str = "REPAIR"
     state: str = "PENDING"
     visited_ms: Optional[int] = None
     started_ms: Optional[int] = None

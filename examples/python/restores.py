@@ -2,7 +2,7 @@
 
 from copy import deepcopy
 
-from cluster import Refused
+from records import Refused
 
 PARTS = ("VERSION", "ROLE", "feImage", "checksum", "starmgrImage")
 

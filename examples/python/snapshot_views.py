@@ -1,6 +1,14 @@
 """What a client sees of a cluster with shared data and of its object store, as plain JSON."""
 
-from catalog import KINDS, SERVICE_ID
+from catalog import KEPT, KINDS, SERVICE_ID
+
+# What another cluster has left in the same location. This one never looks outside its own folder.
+NEIGHBOUR = {
+    "serviceId": "7c9e6679-7425-40de-944b-e07fc1f90ae7",
+    "name": "automated_cluster_snapshot_1704060000000",
+    "files": [{"path": "image", "bytes": 128, "etag": "theirs"}],
+    **{"feJournalId": 1, "starmgrJournalId": 1, "isIntact": True},
+}
 
 
 def observation(cluster):
@@ -13,12 +21,14 @@ def observation(cluster):
         for location, snapshots in cluster.snapshots.items()
         for name, snapshot in snapshots.items()
     ]
+    if cluster.neighbour is not None:
+        folders.append({"volume": volumes.get(cluster.neighbour, cluster.neighbour), **NEIGHBOUR})
     return {
         "nowMs": cluster.now_ms,
         "sharedData": {
             "isUp": cluster.is_up,
             "intervalMs": cluster.interval_ms,
-            "snapshots": [snapshot_row(catalog, job) for job in catalog.jobs if job["STATE"] == "FINISHED"],
+            "snapshots": [snapshot_row(catalog, job) for job in catalog.jobs if job["STATE"] in KEPT],
             "jobs": [{name: value for name, value in job.items() if name.isupper()} for job in catalog.jobs],
             "catalog": catalog_view(catalog, cluster.data),
             "frontends": [{"host": cluster.leader, "role": "leader"}, *others],

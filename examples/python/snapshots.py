@@ -5,12 +5,13 @@ from itertools import count
 
 import restores
 import snapshot_views
-from catalog import Catalog
-from cluster import Refused
+from catalog import KEPT, Catalog
+from records import Refused
 
 EPOCH_MS = 1_704_067_200_000  # Time 0 of every cluster is the beginning of 2024 in UTC: names hold the real time.
 STEP_MS = 1_000
 UNFINISHED = ("INITIALIZING", "SNAPSHOTING")
+WITHOUT_LEADER = ("advance", "heal", "restartFrontend", "restore", "failStore", "breakStore")
 
 
 class SnapshotCluster:
@@ -28,9 +29,13 @@ class SnapshotCluster:
         self.image = None  # what the job under way has captured
         self.snapshots = {}  # in the object store: by location and name
         self.data = {}  # in the object store: the rows of loads, by key
+        self.neighbour = shared["volumes"][0]["location"].rstrip("/") if shared.get("neighbour") else None
+        self.has_leftovers = False  # snapshots that could not be deleted
+        self.is_store_broken = False
+        self.failing = {}  # for a kind of request: how many there are until one fails
 
     def carry_out(self, name, arguments):
-        if not self.is_up and name not in ("advance", "heal", "restartFrontend", "restore"):
+        if not self.is_up and name not in WITHOUT_LEADER:
             raise Refused("the leader is down")
         return self.COMMANDS[name](self, **arguments) or {"kind": "done"}
 
@@ -80,6 +85,8 @@ class SnapshotCluster:
 
     def tick(self):
         """One job at a time: it takes three seconds, and then the snapshot before it goes."""
+        if self.has_leftovers:
+            self.delete_expired()
         job = self.catalog.jobs[-1] if self.catalog.jobs else None
         if job and job["STATE"] == "INITIALIZING":
             self.image = deepcopy(self.catalog)
@@ -108,12 +115,15 @@ class SnapshotCluster:
             }
         )
         if len(self.catalog.jobs) > 100:
-            self.catalog.jobs.remove(next(job for job in self.catalog.jobs if job["STATE"] != "FINISHED"))
+            self.catalog.jobs.remove(next(job for job in self.catalog.jobs if job["STATE"] not in KEPT))
 
     def finish(self, job):
         """The new snapshot is complete before the old one goes, so that there always is one."""
         number = job["journal_id"]
         paths = ["VERSION", "ROLE", f"v2/image.{number}", f"v2/checksum.{number}", f"starmgr/image.{number}"]
+        if any(self.store_fails("put") for _ in paths):
+            self.fail_job("the snapshot could not be stored")
+            return
         snapshot = {"image": self.image, "files": dict(zip(restores.PARTS, paths)), "damaged": set()}
         self.snapshots_on(job["volume"])[job["SNAPSHOT_NAME"]] = snapshot
         job.update(STATE="FINISHED", FINISHED_TIME=self.now_ms)
@@ -127,8 +137,20 @@ class SnapshotCluster:
     def delete_all_but(self, kept):
         for job in self.catalog.jobs:
             if job is not kept and job["STATE"] == "FINISHED":
+                job["STATE"] = "EXPIRED"
+        self.delete_expired()
+
+    def delete_expired(self):
+        """What fails is tried again in the next second."""
+        for job in self.catalog.jobs:
+            if job["STATE"] == "EXPIRED" and not self.store_fails("delete"):
                 self.snapshots_on(job["volume"]).pop(job["SNAPSHOT_NAME"], None)
                 job["STATE"] = "DELETED"
+        self.has_leftovers = any(job["STATE"] == "EXPIRED" for job in self.catalog.jobs)
+
+    def store_fails(self, request):
+        self.failing[request] = self.failing.get(request, 0) - 1
+        return self.is_store_broken or self.failing[request] == 0
 
     def snapshots_on(self, volume):
         return self.snapshots.setdefault(self.catalog.volumes[volume].rstrip("/"), {})
@@ -151,12 +173,22 @@ class SnapshotCluster:
     def restart(self):
         if self.is_up:
             raise Refused("the leader is running")
-        self.heal()
+        self.is_up = True
+        self.fail_job("the leader was restarted")
+
+    def change_leader(self):
+        self.fail_job("the leader has changed")
+
+    def fail_store(self, request, nth):
+        self.failing[request] = nth
+
+    def break_store(self, on):
+        self.is_store_broken = on
 
     def heal(self):
+        self.is_store_broken, self.failing = False, {}
         if not self.is_up:
-            self.fail_job("the leader was restarted")
-        self.is_up = True
+            self.restart()
 
     def damage(self, job, part, how):
         name, volume = self.launched_job(job)
@@ -178,6 +210,8 @@ class SnapshotCluster:
         moved = {volume["name"]: volume["location"] for volume in volumes}
         if flaw is not None or not moved.keys() <= self.catalog.volumes.keys():
             raise Refused(f"cluster_snapshot.yaml is wrong: {flaw or 'unknownVolume'}")
+        if self.store_fails("list") or self.store_fails("get"):
+            raise Refused("the object store does not answer")
         snapshot = restores.choose(self, source, moved)
         self.is_up = killedAfter is None
         if self.is_up:
@@ -197,6 +231,9 @@ class SnapshotCluster:
         "advance": advance,
         "crashFrontend": crash,
         "restartFrontend": restart,
+        "changeLeader": change_leader,
+        "failStore": fail_store,
+        "breakStore": break_store,
         "heal": heal,
         "damageSnapshot": damage,
         "copyVolume": copy_volume,

@@ -1,23 +1,30 @@
 """What a client sees of the cluster, under the names of the documented columns."""
 
+from records import DATABASE_ID
+
 
 def observation(cluster):
     scheduler = cluster.scheduler
-    leaving = {id(task.leaving) for task in scheduler.pending}
-    tasks = [*scheduler.pending, *scheduler.running]
     return {
         "nowMs": cluster.now_ms,
         "backends": [backend_view(backend) for backend in cluster.backends.values()],
-        "tables": [table_view(cluster, table, leaving) for table in cluster.tables.values()],
+        "tables": [table_view(cluster, table) for table in cluster.tables.values()],
         "pending": [task_row(task) for task in scheduler.pending],
         "running": [task_row(task) for task in scheduler.running],
         "history": [task_row(task) for task in scheduler.ended],
-        "scheduled": [str(task.tablet.id) for task in tasks],
+        "scheduled": [str(task.tablet.id) for task in scheduler.tasks()],
         "slots": [
             {"BeId": str(backend.id), "PathHash": disk.path, "AvailSlots": disk.free_slots, "TotalSlots": disk.slots}
             for backend in cluster.backends.values()
             for disk in backend.disks
         ],
+        "hints": [
+            {"Database": str(DATABASE_ID), "Table": str(table.id), "Partition": str(partition.id), "RemainingTimeMs": left_ms}
+            for table in cluster.tables.values()
+            for partition in table.partitions.values()
+            if (left_ms := partition.hinted_until_ms - cluster.now_ms) > 0
+        ],
+        "load": cluster.statistics,
     }
 
 
@@ -32,7 +39,7 @@ def backend_view(backend):
                 "pathHash": disk.path,
                 "medium": disk.medium,
                 "totalBytes": disk.total_bytes,
-                "freeBytes": max(0, disk.total_bytes - disk.reported_bytes),
+                "freeBytes": disk.total_bytes - disk.used_bytes,
                 "online": True,
             }
             for disk in backend.disks
@@ -40,7 +47,7 @@ def backend_view(backend):
     }
 
 
-def table_view(cluster, table, leaving):
+def table_view(cluster, table):
     return {
         "name": table.name,
         "replicationNum": table.replication_num,
@@ -54,7 +61,7 @@ def table_view(cluster, table, leaving):
                 "tablets": [
                     {
                         "id": str(tablet.id),
-                        "replicas": [replica_row(cluster, partition, replica, leaving) for replica in tablet.replicas],
+                        "replicas": [replica_row(cluster, tablet, replica) for replica in tablet.replicas],
                     }
                     for tablet in partition.tablets
                 ],
@@ -64,11 +71,11 @@ def table_view(cluster, table, leaving):
     }
 
 
-def replica_row(cluster, partition, replica, leaving):
+def replica_row(cluster, tablet, replica):
     is_member = cluster.backends.get(replica.backend.name) is replica.backend
     if not (is_member and replica.backend.alive):
         status = "DEAD"
-    elif replica.failed >= 0 or replica.version < partition.visible:
+    elif replica.failed >= 0 or replica.version < tablet.partition.visible:
         status = "VERSION_ERROR"
     else:
         status = "OK"
@@ -79,7 +86,7 @@ def replica_row(cluster, partition, replica, leaving):
         "LastFailedVersion": replica.failed,
         "LastSuccessVersion": replica.version,
         "IsBad": False,
-        "State": "DECOMMISSION" if id(replica) in leaving else replica.state,
+        "State": "DECOMMISSION" if replica.is_leaving else replica.state,
         "Status": status,
     }
 
@@ -88,7 +95,7 @@ def task_row(task):
     source, destination = task.source, task.destination
     return {
         "TabletId": str(task.tablet.id),
-        "Type": "REPAIR",
+        "Type": task.kind,
         "Medium": task.tablet.partition.table.medium,
         "Status": task.status,
         "State": task.state,
