@@ -97,6 +97,6 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0
       ? []
-      : ['### Probably the same cause', others.map((story) => `- ${link(story)}: ${markdown(story.seen)}`).join('\n')]),
+      : ['### Probable consequences', others.map((story) => `- ${link(story)}: ${markdown(story.seen)}`).join('\n')]),
   ];
 }

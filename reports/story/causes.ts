@@ -1,4 +1,4 @@
-import type { Finding } from '../../properties/campaign/index.ts';
+import { type Counterexample, findingKey } from '../../properties/campaign/index.ts';
 import { counted } from '../text.ts';
 import { differenceText } from './comparison.ts';
 import { firstDifferences, occasionOf } from './parting.ts';
@@ -8,7 +8,7 @@ import { differsFromStart, lengthOf, type Story, topicOf } from './story.ts';
 export type Cause<Told extends Story = Story> = readonly [Told, ...Told[]];
 
 /** In a longer scenario unrelated bugs may meet by chance. */
-const SHORT = 12;
+const SHORT = 20;
 
 /** A cause is told with no more exceptions than two findings can have. */
 const MOST_EXCEPTIONS = 6;
@@ -20,12 +20,12 @@ export function causesOf<Told extends Story>(stories: readonly Told[]): Cause<To
   return [...connected(sorted.filter((story) => !isKnown(story))), ...connected(sorted.filter(isKnown))];
 }
 
-/** For example `8 findings, probably one cause: …`. */
+/** For example `one finding with 7 probable consequences: …`. */
 export function causeText(cause: Cause): string {
   const [clearest] = cause;
   return cause.length === 1
     ? clearest.seen
-    : `${counted(cause.length, 'finding')}, probably one cause: ${guess(clearest)}`;
+    : `one finding with ${counted(cause.length - 1, 'probable consequence')}: ${guess(clearest)}`;
 }
 
 /** The finding that is told for a whole cause. It may have shown late, so it takes the exceptions of those that are only named. */
@@ -62,7 +62,8 @@ function connected<Told extends Story>(stories: readonly Told[]): Cause<Told>[] 
     return parent === undefined ? member : rootOf(parent);
   };
   for (const story of stories) {
-    for (const clue of cluesOf(story)) if (rootOf(clue) !== rootOf(story)) parents.set(rootOf(story), rootOf(clue));
+    for (const clue of cluesOf(story, stories))
+      if (rootOf(clue) !== rootOf(story)) parents.set(rootOf(story), rootOf(clue));
   }
   const groups = new Map<Story | string, Cause<Told>>();
   for (const story of stories) {
@@ -72,29 +73,54 @@ function connected<Told extends Story>(stories: readonly Told[]): Cause<Told>[] 
   return [...groups.values()];
 }
 
-/** Two failures in one scenario may be chance. They are taken for one only where the same row proves both. */
-function cluesOf(story: Story): string[] {
-  const { counterexample, questions, proof } = story;
-  const others = lengthOf(story) <= SHORT ? (counterexample.alsoShows ?? []) : [];
-  const keyOf = ({ property, kind }: Finding): string => `${property} ${kind}`;
-  const pairs = others.map((other) => [keyOf(counterexample), keyOf(other)].sort().join(' with '));
+/** What findings of one cause are likely to have in common. */
+function cluesOf(story: Story, all: readonly Story[]): string[] {
+  const { questions, proof } = story;
   return [
-    ...pairs.flatMap((pair) => proof.map(({ name }) => `${pair} by ${name}`)),
+    ...companyClues(story, all),
+    ...decisionClues(story, all),
     ...questions.map(({ law }) => `asks ${law}`),
     ...partingClues(story),
     ...(differsFromStart(story) ? [`starts with ${proof[0]?.name}`] : []),
   ];
 }
 
+/**
+ * A short scenario has little but what its failure needs. If it shows another finding too, that is likely to be on the way to it,
+ * unless the two are about different kinds of rows. Notes link nothing: a system may have one in every scenario.
+ */
+function companyClues(story: Story, all: readonly Story[]): string[] {
+  const { counterexample, proof } = story;
+  const found = new Set(all.map((each) => each.counterexample.property));
+  const others = lengthOf(story) <= SHORT ? (counterexample.alsoShows ?? []) : [];
+  const shown = [counterexample, ...others].filter(({ property }) => found.has(property));
+  const subjects = proof.map(({ subject }) => subject);
+  // One property judges the answers to many statements, so an answer links only failures of one kind.
+  return shown.flatMap((each) =>
+    subjects.map((subject) => `shows ${subject === 'answer' ? findingKey(each) : each.property} by ${subject}`),
+  );
+}
+
+/** A decision that is wrong when it is asked for is wrong in scenarios too. */
+function decisionClues({ counterexample }: Story, all: readonly Story[]): string[] {
+  const laws = all.map((each) => each.counterexample).filter(({ evidence }) => evidence.form === 'law');
+  const isAbout = (law: Counterexample): boolean => law.clauses.every((id) => counterexample.clauses.includes(id));
+  const causes = laws.includes(counterexample) ? [counterexample] : laws.filter(isAbout).slice(0, 1);
+  return causes.map((law) => `decided by ${findingKey(law)}`);
+}
+
 /** On which occasion the target first differs, and in which columns of which kind of row. That a row is extra or missing says too little. */
 function partingClues(story: Story): string[] {
   const { course } = story;
-  if (course?.parting === undefined || !course.seen.timeline?.isFine) return [];
+  if (course?.parting === undefined) return [];
+  const occasion = course.seen.scenario.commands[course.parting.step - 1]?.do;
+  // Within a wait that was not seen second by second, the first difference may be a late effect of anything.
+  if (!course.seen.timeline?.isFine && (occasion === 'advance' || course.seen.timeline?.isRealTime)) return [];
   const [first] = firstDifferences(course, topicOf(story));
   if (first?.expected === undefined || first.seen === undefined) return [];
   const { subject, differing, expected, seen } = first;
   const ways = differing.map((column) =>
     /^(State|Status|Outcome)$/.test(column) ? `${seen[column]} for ${expected[column]}` : column.split(' ')[0],
   );
-  return [`parts on ${course.seen.scenario.commands[course.parting.step - 1]?.do} in ${subject} ${[...new Set(ways)]}`];
+  return [`parts on ${occasion} in ${subject} ${[...new Set(ways)]}`];
 }

@@ -6,12 +6,13 @@ import { properties } from '../../properties/catalog.ts';
 import { clauses } from '../../properties/clauses.ts';
 import { basisOf } from '../../properties/judging/index.ts';
 import { planted, told } from '../testing/planted.ts';
-import { causeText } from './causes.ts';
+import { causesOf, causeText } from './causes.ts';
 import { citationsFor, citationsOf } from './citations.ts';
 import { courseOf } from './course.ts';
 import { questionsOf } from './laws.ts';
 import { naming } from './names.ts';
 import { topicFor } from './relevance.ts';
+import type { Story } from './story.ts';
 
 function scenario(replicationNum: number, ...rest: readonly Command[]): Scenario {
   const commands: Command[] = [
@@ -86,7 +87,9 @@ test('a citation links to the heading of its basis, also as a stored report name
 test('a leaked slot is one cause, told at the second of the timeout', async () => {
   const { causes, stories } = told(await planted('slot-kept-on-timeout', timeout));
   expect(causes.map(causeText)).toEqual([
-    expect.stringMatching(/one cause: when task 1 .* TIMEOUT, disk 0 of b\d has 1 of 2 slots free instead of 2/),
+    expect.stringMatching(
+      /^one finding with \d+ probable consequences?: when task 1 .* TIMEOUT, disk 0 of b\d has 1 of 2 slots free instead of 2/,
+    ),
   ]);
   for (const { seen, proof, course } of stories) {
     expect(seen).not.toMatch(/\d{5}/);
@@ -105,6 +108,22 @@ test('two bugs are two causes, and a known finding hides no new one', async () =
     undefined,
     true,
   ]);
+});
+
+test('a failure that a short scenario shows on its way to another is one finding with it, but a note links none', async () => {
+  const { stories } = told(await planted('slot-kept-on-timeout', timeout));
+  const story = stories[0] ?? expect.unreachable();
+  const finding = (property: string, ...shown: readonly string[]): Story => {
+    const alsoShows = shown.map((other) => ({ property: other, kind: 'wrong' }));
+    return {
+      ...story,
+      course: undefined,
+      counterexample: { ...story.counterexample, property, kind: 'wrong', alsoShows },
+    };
+  };
+  const sizes = (...findings: Story[]) => causesOf(findings).map(({ length }) => length);
+  expect(sizes(finding('A'), finding('B', 'A'), finding('C', 'B'), finding('D'))).toEqual([3, 1]);
+  expect(sizes(finding('A', 'note'), finding('B', 'note'))).toEqual([1, 1]);
 });
 
 test('a target that places replicas as it likes does not part from the reference for that', async () => {
