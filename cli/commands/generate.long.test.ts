@@ -31,10 +31,10 @@ function filesIn(name: string): readonly (readonly string[])[] {
 }
 
 test('the same seed gives the same bytes, and a pack for a target has only what that can run', async () => {
-  const target = ['--clause', 'R04', '--target', `stdio:${python.join(' ')}`, '--seed', '5', '--jobs', '1'];
+  const target = ['--clause', 'R17', '--target', `stdio:${python.join(' ')}`, '--seed', '5', '--jobs', '1'];
   for (const name of ['one', 'other']) await tabletproof(['generate', ...target, '--out', join(folder, name)]);
   expect(filesIn('one')).toEqual(filesIn('other'));
-  expect(readFileSync(join(folder, 'one/index.tsv'), 'utf8')).not.toContain('changeLeader');
+  expect(readFileSync(join(folder, 'one/index.tsv'), 'utf8')).not.toContain('setReplicaStatus');
 });
 
 test('the kit replays a pack', async () => {
