@@ -65,7 +65,7 @@ test.each([2, 3])(
   },
 );
 
-test('a default campaign reads a replica that was repaired during a load, whatever the seed', () => {
+test('a default campaign reads a replica that was repaired during a load', () => {
   const sought = properties.filter(({ id }) => id === 'CL-4' || id === 'CL-8');
   const sightings = Array.from({ length: 30 }, (_, turn) => walkDrill({ ...options, length: 25 }, seeded(1), turn)).map(
     (scenario) => {
