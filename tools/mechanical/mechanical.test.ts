@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { profiles } from '../../model/profile.ts';
+import { allowedMutants } from './allowed.ts';
+import { instrumentedAt, withProbes } from './instrument.ts';
+import * as probe from './probe.ts';
+import { allSites, sitesIn } from './sites.ts';
+import { baselineOf, fateOf } from './trial.ts';
+
+const source = `function rest(a, b) {
+  const seen = []; // größer
+  if (a < b && (a + 1 === b || b > 5)) seen.push('near');
+  else seen.push('far');
+  return [...seen, (b - a) - 1].join();
+}`;
+
+test('each mutant of a function does what its key says, and without one the function is as it was', () => {
+  const sites = sitesIn('rest.ts', source);
+  const rest = new Function('$probe', `${withProbes(source, [...sites.entries()])}; return rest;`)(probe);
+  const resultOf = (change: string): unknown => {
+    probe.mutate(sites.findIndex(({ key }) => key === `rest.ts\trest\t${change}`));
+    return rest(1, 2);
+  };
+  expect(resultOf('none')).toBe('near,0');
+  expect(resultOf('a + 1\t-')).toBe('far,0');
+  expect(resultOf('a + 1 === b\tnegated')).toBe('far,0');
+  expect(resultOf('a + 1 === b\tfalse')).toBe('far,0');
+  expect(resultOf("seen.push('near');\tleft out")).toBe('0');
+  expect(resultOf('(b - a) - 1\t+')).toBe('near,2');
+});
+
+test('a key stays when lines are added or wrapped', () => {
+  const keysOf = (text: string): string[] => sitesIn('rest.ts', text).map(({ key }) => key);
+  expect(keysOf(`function other() {}\n\n${source.replace(' && ', '\n    && ')}`)).toEqual(keysOf(source));
+});
+
+test('every allowed mutant is still there, and has its reason', () => {
+  const keys = new Set(allSites().map(({ key }) => key));
+  expect([...allowedMutants()].filter(([key, reason]) => !keys.has(key) || reason === '')).toEqual([]);
+});
+
+test('a mutant is caught, shown or idle, as it deserves', { tags: 'long' }, async () => {
+  const named = ['usedBytes += path.usedBytes;', 'waiting.stuckOn = stuckOn;', '\tnoteFinish(draft, job);'];
+  const sites = named.flatMap((text) => allSites().filter(({ key }) => key.includes(text)));
+  const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
+  const fates: string[] = [];
+  for (const site of sites.keys()) fates.push((await fateOf(baseline, site)).is);
+  expect(fates).toEqual(['caught', 'shown', 'idle']);
+});
