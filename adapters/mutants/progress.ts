@@ -96,6 +96,13 @@ export const progressMutants: readonly Mutant[] = [
     }),
   },
   {
+    name: 'dead-replica-repaired-in-place',
+    clauses: ['R07', 'R08'],
+    expected: ['SC-31'],
+    story: 'The replica that is furthest behind gets the incremental clone, also if its backend is dead.',
+    rules: withFault({ sparesDeadReplica: () => false }),
+  },
+  {
     name: 'failed-clone-filed-as-finished',
     clauses: ['R10', 'R11'],
     expected: ['CL-14'],

@@ -131,4 +131,12 @@ export const snapshotHistoryMutants: readonly Mutant[] = [
     profile: 'documented-3.4',
     ...withSnapshotFault({ cleansUpAfterRestart: () => false }),
   },
+  {
+    name: 'failed-purge-forgotten-by-restart',
+    clauses: ['S07'],
+    expected: ['SN-10', 'SP-7'],
+    story: 'What OFF could not delete stays for ever if the leader restarts before the next try.',
+    profile: 'documented-3.4',
+    ...withSnapshotFault({ cleansUpAfterRestart: (jobs) => jobs.some(({ state }) => state === 'FINISHED') }),
+  },
 ];

@@ -106,6 +106,20 @@ export const statisticsMutants: readonly Mutant[] = [
     rules: withFault({ slotsOfNewPath: () => ({ total: 2, available: 2 }) }),
   },
   {
+    name: 'moves-yield-to-repairs',
+    clauses: ['R31'],
+    expected: ['SL-9'],
+    story: 'Moves have slots of their own, but none is tried while repairs have all of theirs.',
+    rules: withFault({ movesYieldToRepairs: () => true }),
+  },
+  {
+    name: 'busy-disk-changes-medium',
+    clauses: ['R24'],
+    expected: ['LB-15'],
+    story: 'A move whose disk has no free slot goes to a disk of another medium instead of waiting.',
+    rules: withFault({ evadesBusyDisk: () => true }),
+  },
+  {
     name: 'moves-end-on-hdd',
     clauses: ['R24'],
     expected: ['LB-15'],

@@ -22,6 +22,7 @@ import {
   mediumOf,
   mediums,
   movesAllowed,
+  movesIn,
   newMoves,
   pathIn,
   tabletOf,
@@ -153,8 +154,13 @@ function judgeSpread(step: Step, say: Say): void {
   }
 }
 
+/** A move may be given another disk while it waits. */
+function hasNewDisk({ before }: Step, task: TaskRow): boolean {
+  return Tasks.sameIn(Tasks.openIn(before), task)?.DestPath !== task.DestPath;
+}
+
 function judgeMedium(step: Step, say: Say): void {
-  for (const task of newMoves(step)) {
+  for (const task of movesIn(step).filter((move) => hasNewDisk(step, move))) {
     const tablet = tabletOf(step, task);
     const wanted = tablet === undefined ? undefined : mediumOf(step, tablet);
     const to = pathIn(step, task.DestBe, task.DestPath)?.medium;

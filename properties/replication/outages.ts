@@ -40,9 +40,43 @@ export const outageProperties: readonly Property[] = [
     suite: 'replication',
     needs: ['advance', 'crashBackend'],
     form: 'eventually',
-    start: watchOutages,
+    start: (): Watcher => {
+      const watchers = [watchOutages(), watchDeadEnds()];
+      return (step, say) => {
+        for (const watch of watchers) watch(step, say);
+      };
+    },
   },
 ];
+
+/** A clone to a backend that has long been dead looks like work, but only keeps its tablet from a repair until its timeout. */
+function watchDeadEnds(): Watcher {
+  const deadSinceMs = new Map<string, number>();
+  return (step, say) => {
+    const { after, ledger, profile } = step;
+    if (deadSinceMs.size + ledger.crashed.size === 0) return;
+    const graceMs = profile.backendDownToleranceMs + profile.statisticsIntervalMs + profile.checkerIntervalMs;
+    for (const task of deadSinceMs.size === 0 ? [] : [...after.running, ...after.ended].filter(wasSent)) {
+      const deadMs = (task.LstSched ?? 0) - (deadSinceMs.get(task.DestBe) ?? Number.POSITIVE_INFINITY);
+      if (deadMs <= graceMs) continue;
+      say.exercised();
+      const backend = `${Cluster.backendName(after, task.DestBe)}, which had been dead for ${Math.floor(deadMs / 1000)} s`;
+      say.violated('clone to a dead backend', `a repair of tablet ${task.TabletId} was sent to ${backend}`);
+    }
+    for (const { id, name, alive } of after.backends) {
+      if (alive || !ledger.crashed.has(name) || mayRevive(step)) deadSinceMs.delete(id);
+      else if (!deadSinceMs.has(id)) deadSinceMs.set(id, after.nowMs);
+    }
+  };
+}
+
+function wasSent(task: TaskRow): boolean {
+  return task.Type === 'REPAIR' && task.State !== 'CANCELLED' && Tasks.hasEnds(task);
+}
+
+function mayRevive({ command }: Step): boolean {
+  return command.do === 'heal' || command.do === 'restartBackend' || command.do === 'changeLeader';
+}
 
 /**
  * Nothing promises how fast clones are, so the time counts only while none is made: whoever could repair something must not stand still

@@ -31,6 +31,7 @@ export function moveReplica(draft: Draft, task: Task, tablet: Tablet, diagnosis:
     end(draft, task, 'CANCELLED', ends);
     return;
   }
+  if (draft.planted.holdsMove?.(draft, task, ends.source, ends.destination)) return;
   if (!isFree(draft, ends.source, 'BALANCE') || !isFree(draft, ends.destination, 'BALANCE')) {
     postpone(draft, task);
     return;

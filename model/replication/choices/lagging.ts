@@ -10,10 +10,11 @@ export function laggingReplicas(draft: Draft, tablet: Tablet, visibleVersion: nu
 }
 
 /** The replicas that lag, are not bad, and whose backends answer, even decommissioned ones. */
-export function allLagging({ state }: Draft, tablet: Tablet, visibleVersion: number): readonly Replica[] {
+export function allLagging({ state, planted }: Draft, tablet: Tablet, visibleVersion: number): readonly Replica[] {
+  const answers = ({ backendId }: Replica): boolean =>
+    backendById(state, backendId)?.alive === true || !planted.sparesDeadReplica();
   const lagging = tablet.replicas.filter(
-    (replica) =>
-      !replica.bad && backendById(state, replica.backendId)?.alive === true && !isComplete(replica, visibleVersion),
+    (replica) => !replica.bad && !isComplete(replica, visibleVersion) && answers(replica),
   );
   return state.config.replicaBy === 'any' ? keptOf(lagging, (replica) => replica.state !== 'CLONE') : lagging;
 }

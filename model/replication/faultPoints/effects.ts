@@ -57,5 +57,7 @@ export interface Effects<Step> {
   holdsBalancing?(draft: Step): boolean;
   /** A round of the scheduler has made no new load statistics. */
   betweenStatistics?(draft: Step): void;
+  /** Whether a move that could be tried now stays in the queue. */
+  holdsMove?(draft: Step, task: Task, source: CloneEnd, destination: CloneEnd): boolean;
   afterMoveStarts?(draft: Step, ordinal: number, source: CloneEnd): void;
 }

@@ -9,6 +9,8 @@ export interface Guards {
   catchesUpFirst(): boolean;
   /** Whether a lagging replica is repaired when no backend can take a missing one. */
   catchesUpInstead(): boolean;
+  /** Whether a lagging replica is passed over while its backend is dead. */
+  sparesDeadReplica(): boolean;
   /** Whether a move between two disks of a backend changes where the replica lies. */
   switchesPath(): boolean;
   /** Whether a clone that ends like this takes its unfinished copy away. */
@@ -47,6 +49,7 @@ export const referenceGuards: Cited<Guards> = {
   remembersMoved: cited(['R23'], () => true),
   catchesUpFirst: cited(['R01', 'R07'], () => true),
   catchesUpInstead: cited(['R07', 'R14'], () => true),
+  sparesDeadReplica: cited(['R07', 'R08'], () => true),
   switchesPath: cited(['R23'], () => true),
   removesUnfinishedCopy: cited(['R10', 'R11'], () => true),
   asksForFullClone: cited(['R07', 'R08'], () => true),

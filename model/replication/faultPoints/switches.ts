@@ -55,6 +55,10 @@ export interface Switches {
   balancesAfter(failedMoves: number): boolean;
   /** Whether balancing goes on while so many repairs wait. */
   balancesBeside(waiting: number): boolean;
+  /** Whether a move is not even tried while repairs have all their slots at one of its ends. */
+  movesYieldToRepairs(): boolean;
+  /** Whether a move whose disk has no free slot takes any other disk of its destination. */
+  evadesBusyDisk(): boolean;
   /** Whether moves are picked in a round that has made no new load statistics. */
   picksInEveryRound(): boolean;
   /** Whether the replica on the backend with the higher load goes before the copy is made. */
@@ -99,6 +103,8 @@ export const referenceSwitches: Cited<Switches> = {
   cancelEndsTasks: cited(['R22'], () => false),
   balancesAfter: cited(['R23', 'R27'], () => true),
   balancesBeside: cited(['R23', 'R31'], () => true),
+  movesYieldToRepairs: cited(['R31'], () => false),
+  evadesBusyDisk: cited(['R24'], () => false),
   picksInEveryRound: cited(['R27'], () => false),
   removesBeforeCopying: cited(['R23'], () => false),
   changesWithLeader: cited(['R22'], () => undefined),

@@ -2,6 +2,7 @@ import { type Capability, showKinds } from '../../../adapters/adapter.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, DiskSpec, Medium, Topology } from '../../../model/scenario.ts';
+import { Limits } from '../../judging/index.ts';
 import type { Start } from './alphabet.ts';
 import type { TabletSuite } from './emphasis.ts';
 import type { PlanOptions } from './plan.ts';
@@ -64,6 +65,9 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['replication', longOutage],
   ['balancing', unevenDisks],
   ['replication', loadDuringCatchUp],
+  ['balancing', movesBesideRepairs],
+  ['balancing', manyMovesToOneDisk],
+  ['replication', badBesideFullSpare],
 ];
 
 /** How a drill begins its scenario. */
@@ -104,11 +108,20 @@ function mergedVersions(profile: Profile): Script {
 
 /** A backend stays dead while another one lags: without a spare backend, with one that is full, and when that has room again. */
 function longOutage(profile: Profile): Script {
-  const fill = (usedBytes: number): Command => ({ do: 'fillDisk', backend: SPARE, disk: 0, usedBytes });
   const lagging = [...lag('b1', profile), untilSettled(profile)];
   const dead = [noBalancing, table({ writeQuorum: 'ONE' }), load(), crash('b3'), untilDead(profile)];
-  const full = [addSpare, fill(plainDisk.totalBytes)];
-  return { commands: [...dead, ...lagging, ...full, ...lagging, fill(0), untilSettled(profile), query, heal] };
+  const full = [addSpare, fillSpare(plainDisk.totalBytes)];
+  return { commands: [...dead, ...lagging, ...full, ...lagging, fillSpare(0), untilSettled(profile), query, heal] };
+}
+
+/** The only backend without a replica is full, so a bad replica can be made anew only where it lies. */
+function badBesideFullSpare(profile: Profile): Script {
+  const full = [addSpare, fillSpare(plainDisk.totalBytes), untilCounted(profile)];
+  return { commands: [noBalancing, table(), load(), ...full, markBad('b1'), untilSettled(profile), query] };
+}
+
+function fillSpare(usedBytes: number): Command {
+  return { do: 'fillDisk', backend: SPARE, disk: 0, usedBytes };
 }
 
 /** Other files fill a part of some disks, and a backend gets an empty disk beside one that holds all of its replicas. */
@@ -242,6 +255,23 @@ function movesOn(medium: Medium, other: Medium, profile: Profile): Script {
   const disks = [other, medium].map((each) => ({ ...plainDisk, medium: each }));
   const commands = [...beside([SPARE], [table({ buckets: 8, medium }), load()], profile), ...whileBalancing];
   return { topology: clusterOf([disks, disks, disks, disks]), commands };
+}
+
+/** Only the empty backend has a second medium, and more moves go to it than its right disk has slots. */
+function manyMovesToOneDisk(profile: Profile): Script {
+  const fast: DiskSpec = { ...plainDisk, medium: 'SSD' };
+  const filling = [table({ buckets: 16, medium: 'SSD' }), load()];
+  const commands = [...beside([SPARE], filling, profile), ...whileBalancing];
+  return { topology: clusterOf([[fast], [fast], [fast], [plainDisk, fast]]), commands };
+}
+
+/** Repairs hang in all their slots of a backend that has replicas to give. Each wait is long enough for any scheduler to try a move. */
+function movesBesideRepairs(profile: Profile): Script {
+  const slots: Command = { do: 'setConfig', name: 'tablet_sched_slot_num_per_path', value: '1' };
+  const filling = [slots, table({ buckets: 4 }), table({ table: 't2', buckets: 24 }), load()];
+  const hanging = [fault('stallClones', 'b1'), ...lag('b1', profile), untilRepair(profile)];
+  const looks = times(8, [wait(Limits.slowestRoundMs(profile))]);
+  return { commands: [...filling, ...hanging, addSpare, ...looks, heal] };
 }
 
 /** Some tablets have lost their only replica with a disk. Their repairs wait for ever, and the others have to be balanced. */

@@ -9,6 +9,7 @@ import {
   otherVolume,
   protection,
   rareJobs,
+  restartDuringPurge,
   restartWithObjects,
 } from './episodes.ts';
 import { objectLetters, openingObjects } from './objects.ts';
@@ -37,6 +38,8 @@ export const sharedDataEmphases: Readonly<Record<SharedDataSuite, Emphasis<Share
     rareJobs,
     brokenStore,
     restartWithObjects,
+    restartDuringPurge,
+    restartDuringPurge,
   ]),
   restore: emphasisOf('restore', restoreWeights, 4, [protection, failingJobs, leftOver, leftOver]),
 };

@@ -72,6 +72,22 @@ export const restartWithObjects: Episode = (random) => [
   switchLetters.turnOn,
 ];
 
+/** OFF cannot delete the snapshot, and the leader restarts before it tries again. */
+export const restartDuringPurge: Episode = () => [
+  timeLetters.setInterval,
+  turnOnDefault,
+  intoJob(20),
+  faultLetters.breakStore,
+  switchLetters.turnOff,
+  faultLetters.crash,
+  faultLetters.restart,
+  mend,
+  wait(70),
+  wait(130),
+  ...openingObjects,
+  switchLetters.turnOn,
+];
+
 /** A job fails, and the next one comes long afterwards. */
 export const rareJobs: Episode = (random) => [
   ...openingObjects,
