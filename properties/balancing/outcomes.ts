@@ -62,6 +62,8 @@ export const moveOutcomes: readonly Property[] = [
     basis: stated('Replica balancing', 'the replica that a move drops is the one on the backend with high load', 'R23'),
     basisOfKinds: basisOfSource,
     level: 'must',
+    // Which copy is left stays as it is, whenever somebody looks.
+    conclusive: ['new copy removed'],
     form: 'eventually',
     start: watchLeftovers,
   },

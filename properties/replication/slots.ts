@@ -35,6 +35,8 @@ export const slotProperties: readonly Property[] = [
     title: 'when no clone runs every slot is free',
     clauses: ['R11', 'R29'],
     basis: implied('Resource control', 'only clones take slots'),
+    // A running target's look shows it only when it has lasted. And it could not come again: later scenarios leave that path out.
+    conclusive: ['slot not released'],
     judge: judgeIdle,
   },
 ];

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { judgeRecording } from '../../fixtures/runs/judge.ts';
 import { readRecording } from '../../fixtures/runs/read.ts';
-import { unconfirmedIn } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { type Findings, findingsOf } from '../findings.ts';
 import { reportPage } from '../html/page.ts';
@@ -18,9 +17,7 @@ async function findingsIn(path: string, id: string): Promise<Findings> {
     suites: head.suites,
     properties: properties.filter((each) => each.id === id),
   });
-  // The recordings are cut down to one run with the failure.
-  const counterexamples = [...judged.counterexamples, ...unconfirmedIn(judged)];
-  const { result, sessions } = await withRecordedEvidence({ ...judged, counterexamples }, recording, profile);
+  const { result, sessions } = await withRecordedEvidence(judged, recording, profile);
   return findingsOf(result, { out: 'out', named: undefined, complete: true, inForce: profile, sessions });
 }
 
