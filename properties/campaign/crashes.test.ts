@@ -58,3 +58,10 @@ test('a crash says nothing about a scenario on other backends of the same names'
   const elsewhere = { ...at(1), backends: start.backends.map((each) => ({ ...each, id: `9${each.id}` })) };
   expect(countsAt(crashesOn(adapter), elsewhere, at(1))).toEqual([true, false]);
 });
+
+test('a backend that a refusal has shown on the blocklist excuses others for two minutes', () => {
+  const crashes = restarted();
+  const message = 'Backend node not found. backend: [10.0.0.1 alive: true inBlacklist: true]';
+  crashes.openIfUnnoticed({ do: 'query', table: 't1' }, { kind: 'refused', message }, at(1));
+  expect(countsAt(crashes, ...[2, 3, 4, 120, 121].map(at))).toEqual([false, false, false, false, true]);
+});

@@ -5,11 +5,14 @@ import { Cluster, Tablets } from '../judging/index.ts';
 /** A backend that runs again may be blocklisted for a moment, and each connection of its former life may fail once. */
 const BACK = { ms: 10_000, refusals: 3 };
 
+/** A frontend keeps a backend that has failed often on its blocklist for so long (`black_host_history_sec`). */
+const BLOCKED_MS = 120_000;
+
 /**
  * What a running target can know of a backend that was crashed. `down`: it still counts on it. `dead`: it shows the backend as dead.
  * `back`: the backend runs again, but the target has not used it yet.
  */
-type Crashed = { readonly is: 'down' | 'dead' } | { readonly is: 'back'; readonly sinceMs: number; refusals: number };
+type Crashed = { readonly is: 'down' | 'dead' } | { readonly is: 'back'; readonly untilMs: number; refusals: number };
 
 /** What crashes have left behind on a running target, which outlives each scenario. */
 interface Aftermath {
@@ -40,7 +43,7 @@ function newCrashes(aftermath: Aftermath): Crashes {
   const startMs = aftermath.nowMs;
   const bringBack = (name: string): void => {
     const id = down.get(name);
-    if (id !== undefined) backends.set(id, { is: 'back', sinceMs: aftermath.nowMs, refusals: 0 });
+    if (id !== undefined) backends.set(id, { is: 'back', untilMs: aftermath.nowMs + BACK.ms, refusals: 0 });
     down.delete(name);
   };
   const leave = (): void => {
@@ -52,9 +55,7 @@ function newCrashes(aftermath: Aftermath): Crashes {
       if (!alive && backends.get(id)?.is === 'down') backends.set(id, { is: 'dead' });
   };
   const mayHinder = (state: Crashed): boolean =>
-    state.is === 'back'
-      ? state.refusals < BACK.refusals || aftermath.nowMs - state.sinceMs < BACK.ms
-      : state.is === 'down';
+    state.is === 'back' ? state.refusals < BACK.refusals || aftermath.nowMs < state.untilMs : state.is === 'down';
   return {
     leave,
     enter: (command, outcome, seen) => {
@@ -73,6 +74,7 @@ function newCrashes(aftermath: Aftermath): Crashes {
     openIfUnnoticed: (command, outcome, before) => {
       notice(before);
       if (outcome.kind !== 'refused' || !backendKinds.includes(command.do)) return outcome;
+      if (isBlocked(outcome.message)) noteBlocked(aftermath, command, before);
       const hindering = before.backends.flatMap(({ id }) => backends.get(id) ?? []).filter(mayHinder);
       for (const state of hindering) if (state.is === 'back') state.refusals += 1;
       const isOpen = hindering.length > 0 || isBlocked(outcome.message);
@@ -84,6 +86,15 @@ function newCrashes(aftermath: Aftermath): Crashes {
 /** A frontend says so when it passes a backend by that it could not reach a moment ago (SHOW BACKEND BLACKLIST). */
 function isBlocked(message: string): boolean {
   return /\binBlacklist: true\b/.test(message);
+}
+
+/** A blocked backend fails loads as well, whose refusals do not say why. It is the one that was read, or else one that is back. */
+function noteBlocked({ backends, nowMs }: Aftermath, command: Command, seen: Observation): void {
+  for (const { id, name } of seen.backends) {
+    const state = backends.get(id);
+    const wasRead = state === undefined && command.do === 'readReplica' && command.backend === name;
+    if (wasRead || state?.is === 'back') backends.set(id, { is: 'back', untilMs: nowMs + BLOCKED_MS, refusals: 0 });
+  }
 }
 
 /** Whether the command shows that the target uses the backend again: it was read, or has stored a load. */
