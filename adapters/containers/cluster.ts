@@ -3,6 +3,7 @@ import type { ContainerRuntimeClient } from 'testcontainers';
 import type { S3StoreOptions } from '../objects/s3/options.ts';
 import { nameOfTarget } from '../starrocks/connection/target.ts';
 import type { FaultInjector } from '../starrocks/live/faultInjector.ts';
+import { cloneFilter } from './cloneTraffic.ts';
 import { type ClusterDefinition, filledIn, memoryGiBOf, type NodesDefinition } from './definition.ts';
 import { containerFaults } from './faults.ts';
 import { guardLabelled } from './guard.ts';
@@ -32,6 +33,7 @@ interface Start {
   readonly network: ClusterNetwork;
   readonly labels: Readonly<Record<string, string>>;
   readonly limitMs: number;
+  readonly tell: (line: string) => void;
 }
 
 /** How long any one answer of a member may take while the cluster starts. */
@@ -73,7 +75,7 @@ export async function startCluster(
   try {
     const network = await createNetwork(client, name, labels);
     const limitMs = (definition.startSeconds ?? DEFAULT_START_SECONDS) * 1000;
-    return { name, ...(await startAll({ client, definition, keys, network, labels, limitMs })), close };
+    return { name, ...(await startAll({ client, definition, keys, network, labels, limitMs, tell })), close };
   } catch (error) {
     await close();
     throw error;
@@ -110,8 +112,10 @@ async function startAll(start: Start): Promise<Omit<ContainerCluster, 'name' | '
     frontendAnswers: () => frontendAnswers(restarting),
     computeNodesMissed: () => computeNodesMissed(target, MISSED_MS),
   };
+  const filtered = { ...start, frontend: fe, backends: backends.members };
   const faults = containerFaults(client, {
     network,
+    filterClones: definition.clones && (await cloneFilter(definition.clones, filtered, start.tell)),
     members: [fe, ...backends.members, ...computeNodes.members],
     backends: backends.members.map((member, nth) => ({ member, outage: outages[nth % outages.length] ?? 'kill' })),
     sharedData: definition.computeNodes === undefined ? undefined : sharedData,

@@ -9,6 +9,16 @@ export interface ContainerDefinition {
   readonly environment?: Readonly<Record<string, string>>;
   /** The most memory that it may use; no limit when absent. */
   readonly memoryGiB?: number;
+  /** Folders of this machine that it may read, by their paths in the container. */
+  readonly mounts?: Readonly<Record<string, string>>;
+}
+
+/** How clones are told from all other traffic, so that they can be stalled and made to fail. */
+export interface CloneTrafficDefinition {
+  /** From which backends download the replicas of each other. */
+  readonly port: number;
+  /** Any image that has `iptables-restore`. */
+  readonly image: string;
 }
 
 /** Nodes of one kind, which are all the same. */
@@ -37,6 +47,8 @@ export interface ClusterDefinition {
   readonly store?: ContainerDefinition & { readonly port: number; readonly bucket: string };
   /** What `crashBackend` does to `be1`, `be2`, ..., again from the first after the last; all are killed when absent. */
   readonly outages?: readonly Outage[];
+  /** Without it, clones neither stall nor fail. */
+  readonly clones?: CloneTrafficDefinition;
   /** How long all may take until they work, without the pulling of images; 300 when absent. */
   readonly startSeconds?: number;
 }
@@ -52,13 +64,21 @@ export type Placeholders = Readonly<Record<string, string>>;
 
 /** A definition with some of its placeholders filled in; the others stay. */
 export function filledIn(definition: ClusterDefinition, values: Placeholders): ClusterDefinition {
+  return withEach(definition, (container) => filledContainer(container, values));
+}
+
+/** A definition in which the same was done to every kind of container. */
+export function withEach(
+  definition: ClusterDefinition,
+  changed: <Definition extends ContainerDefinition>(container: Definition) => Definition,
+): ClusterDefinition {
   const { frontend, backends, computeNodes, store } = definition;
   return {
     ...definition,
-    frontend: filledContainer(frontend, values),
-    ...(backends === undefined ? {} : { backends: filledContainer(backends, values) }),
-    ...(computeNodes === undefined ? {} : { computeNodes: filledContainer(computeNodes, values) }),
-    ...(store === undefined ? {} : { store: filledContainer(store, values) }),
+    frontend: changed(frontend),
+    ...(backends === undefined ? {} : { backends: changed(backends) }),
+    ...(computeNodes === undefined ? {} : { computeNodes: changed(computeNodes) }),
+    ...(store === undefined ? {} : { store: changed(store) }),
   };
 }
 

@@ -28,12 +28,20 @@ export interface SharedDataNodes {
   computeNodesMissed(): Promise<void>;
 }
 
+const cloneFaults = ['stallClones', 'failClones'] as const;
+export type CloneFault = (typeof cloneFaults)[number];
+
+/** Gives a backend that runs exactly these faults. */
+export type FilterClones = (member: Member, faults: readonly CloneFault[]) => Promise<void>;
+
 /** Whom faults may come over. */
 export interface FaultyCluster {
   readonly network: ClusterNetwork;
   /** All nodes; each must run unless a fault has taken it away. */
   readonly members: readonly Member[];
   readonly backends: readonly Mortal[];
+  /** Absent where the network does not allow it. */
+  readonly filterClones?: FilterClones | undefined;
   /** Scenarios know a crash of the FE only on clusters with shared data. */
   readonly sharedData: SharedDataNodes | undefined;
 }
@@ -43,8 +51,19 @@ export interface FaultyCluster {
  * depends on the node only, so that a scenario that is run again sees the same.
  */
 export function containerFaults(client: Engine, cluster: FaultyCluster): FaultInjector {
-  const { network, members, backends, sharedData } = cluster;
+  const { network, members, backends, sharedData, filterClones } = cluster;
   const away = new Set<Member>();
+  /** What each backend is to have, once any was made there. One that is away gets it when it is back. */
+  const filters = new Map<Member, readonly CloneFault[]>();
+  const filter = async (member: Member, faults = filters.get(member)): Promise<void> => {
+    if (faults === undefined) return;
+    filters.set(member, faults);
+    if (away.has(member)) return;
+    await filterClones?.(member, faults);
+    if (faults.length === 0) filters.delete(member);
+  };
+  const turn = (member: Member, { do: kind, on }: { readonly do: CloneFault; readonly on: boolean }): Promise<void> =>
+    filter(member, [...(filters.get(member) ?? []).filter((each) => each !== kind), ...(on ? [kind] : [])]);
   const crash = async (mortal: Mortal): Promise<void> => {
     if (away.has(mortal.member)) return;
     away.add(mortal.member);
@@ -54,6 +73,7 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
     if (!away.has(mortal.member)) return;
     await bringBack(client, network, mortal);
     away.delete(mortal.member);
+    await filter(mortal.member);
   };
   // A node that has ended by itself is not started again: the cluster would be blamed for what happened meanwhile.
   const confirm = (): Promise<void> =>
@@ -68,6 +88,7 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
   };
   const heal = async (): Promise<void> => {
     if (sharedData !== undefined) await startFrontend(sharedData);
+    await Promise.all([...filters.keys()].map((member) => filter(member, [])));
     await Promise.all([...backends, ...(sharedData?.computeNodes ?? []).map(killed)].map(restart));
     await confirm();
   };
@@ -85,12 +106,16 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
   return {
     commands: new Set<CommandKind>([
       ...(backends.length === 0 ? [] : (['crashBackend', 'restartBackend'] as const)),
+      ...(filterClones === undefined ? [] : cloneFaults),
       ...(sharedData === undefined ? [] : (['crashFrontend', 'restartFrontend'] as const)),
       ...(sharedData?.restoreFile === undefined ? [] : (['restore'] as const)),
       'heal',
     ]),
-    inject: async ({ do: kind }, backend) => {
-      switch (kind) {
+    inject: async (command, backend) => {
+      switch (command.do) {
+        case 'stallClones':
+        case 'failClones':
+          return turn(backendIn(cluster, backend).member, command);
         case 'crashBackend':
           return crash(backendIn(cluster, backend));
         case 'restartBackend':
@@ -102,7 +127,7 @@ export function containerFaults(client: Engine, cluster: FaultyCluster): FaultIn
         case 'heal':
           return heal();
         default:
-          throw new TargetError('unable', `containers cannot do ${kind}`);
+          throw new TargetError('unable', `containers cannot do ${command.do}`);
       }
     },
     meansOf: () => 'the definition of the containers',

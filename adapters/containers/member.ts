@@ -56,7 +56,7 @@ export async function startPublished(
 }
 
 function containerOf(definition: ContainerDefinition, start: MemberStart, address: string): GenericContainer {
-  const { image, command, environment, memoryGiB } = definition;
+  const { image, command, environment, memoryGiB, mounts = {} } = definition;
   const { client, name, aliases = [], network, labels } = start;
   const isLocal = isLoopback(client.info.containerRuntime.host);
   const container = new MemberContainer(image, { network, name, aliases, address, isLocal })
@@ -64,6 +64,7 @@ function containerOf(definition: ContainerDefinition, start: MemberStart, addres
     .withHostname(name)
     .withLabels(labels)
     .withEnvironment({ ...environment })
+    .withBindMounts(Object.entries(mounts).map(([target, source]) => ({ source, target, mode: 'ro' })))
     .withResourcesQuota(memoryGiB === undefined ? {} : { memory: memoryGiB })
     // The library's own cleaner gets the socket of the engine and a port on all interfaces. `guardLabelled` does without both.
     .withAutoCleanup(false)

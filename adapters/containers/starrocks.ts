@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { ClusterDefinition } from './definition.ts';
 
 /** Where the kit puts the file of a restore. Under the name that the FE reads, it would still be there at the next start. */
@@ -15,26 +16,37 @@ const preparations = {
   cn: ['rm -rf /opt/starrocks/cn/storage/*'],
 } as const;
 
-/** Starts a node after these lines were added to its configuration, whose last line may lack its end. */
-function nodeWith(kind: keyof typeof preparations, lines: readonly string[]): readonly string[] {
+/**
+ * Starts a node after these lines were added to its configuration, whose last line may lack its end.
+ * @param first what is done before anything else
+ */
+function nodeWith(
+  kind: keyof typeof preparations,
+  lines: readonly string[],
+  first: readonly string[] = [],
+): readonly string[] {
   const home = `/opt/starrocks/${kind}`;
   const configure = `printf "\\n%s" "$@" "" >>${home}/conf/${kind}.conf`;
   const start = `exec ${home}/bin/start_${kind}.sh $flags --logconsole`;
-  return ['bash', '-ec', ['flags=', ...preparations[kind], configure, start].join('; '), kind, ...lines];
+  return ['bash', '-ec', ['flags=', ...first, ...preparations[kind], configure, start].join('; '), kind, ...lines];
 }
 
 /** Without it every backend takes 90 % of the machine's memory for its own. */
 const littleMemory = 'mem_limit = 1536M';
 
+/** A release looks for broken tablets every 20 seconds, and nobody can change that while it runs. */
+const frontendConfig = ['tablet_sched_checker_interval_seconds = 1', 'tablet_collect_interval_seconds = 2'];
+/** With frequent reports the delay between full clones can be short and still safe. From 3.5 on the FE's interval counts. */
+const backendConfig = [littleMemory, 'report_tablet_interval_seconds = 2'];
+
 /**
  * StarRocks as its own images start it: an FE and four BEs, so that three replicas have one to spare. Ports and paths are
  * those of its documentation (Deploy StarRocks manually) and of its Compose files.
  */
-export const starrocks: ClusterDefinition = {
+export const starrocks = {
   frontend: {
     image: 'starrocks/fe-ubuntu:{version}',
-    // A release looks for broken tablets every 20 seconds, and nobody can change that while it runs.
-    command: nodeWith('fe', ['tablet_sched_checker_interval_seconds = 1', 'tablet_collect_interval_seconds = 2']),
+    command: nodeWith('fe', frontendConfig),
     environment: { TZ: 'UTC' },
     memoryGiB: 3,
     queryPort: 9030,
@@ -42,15 +54,51 @@ export const starrocks: ClusterDefinition = {
   backends: {
     count: 4,
     image: 'starrocks/be-ubuntu:{version}',
-    // With frequent reports the delay between full clones can be short and still safe. From 3.5 on the FE's interval counts.
-    command: nodeWith('be', [littleMemory, 'report_tablet_interval_seconds = 2']),
+    command: nodeWith('be', backendConfig),
     environment: { TZ: 'UTC' },
     memoryGiB: 2,
     heartbeatPort: 9050,
   },
   outages: ['kill', 'pause', 'disconnect'],
+  clones: { port: 8040, image: 'nicolaka/netshoot:v0.13' },
   startSeconds: 300,
-};
+} satisfies ClusterDefinition;
+
+/** Where a container finds its part of a build. */
+const BUILD = '/mnt/starrocks-build';
+
+/**
+ * The same cluster from what `build.sh` has left. The images only give it Java and the libraries of the system.
+ * @param output the absolute path of the folder with `fe` and `be`, which is only read
+ */
+export function starrocksFrom(output: string): ClusterDefinition {
+  const built = (kind: 'fe' | 'be', lines: readonly string[]) => ({
+    command: nodeWith(kind, lines, [installing(kind)]),
+    mounts: { [BUILD]: join(output, kind) },
+  });
+  return {
+    ...starrocks,
+    frontend: { ...starrocks.frontend, ...built('fe', frontendConfig) },
+    backends: { ...starrocks.backends, ...built('be', backendConfig) },
+  };
+}
+
+/**
+ * At its first start a node replaces the release of its image by links to the build, without the data of anybody who has run that. What
+ * the scripts of StarRocks change is copied.
+ */
+function installing(kind: 'fe' | 'be'): string {
+  const home = `/opt/starrocks/${kind}`;
+  const copied = ['bin', 'conf', ...(kind === 'be' ? ['lib/starrocks_be'] : [])].join(' ');
+  const steps = [
+    `rm -rf ${home}/*`,
+    `cp -rs ${BUILD}/. ${home}`,
+    `(cd ${home}; rm -rf meta storage log ${copied}; mkdir meta storage; for part in ${copied}; do cp -rL ${BUILD}/$part $part; done)`,
+    `rm -f ${home}/bin/*.pid`,
+    `touch ${home}/.built`,
+  ];
+  return `if [ ! -f ${home}/.built ]; then ${steps.join('; ')}; fi`;
+}
 
 /** What fe.conf needs so that the data lies in the store, and a snapshot comes every minute instead of every ten. */
 const sharedDataConfig = [

@@ -47,6 +47,13 @@ describe('a target in containers that cannot be', () => {
   test.each([
     ['starrocks', '', exits.usage, 'containers:starrocks@3.4'],
     ['starrock@3.4', '', exits.usage, 'did you mean starrocks?'],
+    ['./docs@3.5', '', exits.noInput, 'it has no fe/bin/start_fe.sh; name the folder that build.sh'],
+    [
+      'm.yaml',
+      `frontend: {${image}, queryPort: 1, mounts: {/a: gone}}`,
+      exits.noInput,
+      'm.yaml mounts it, but it is not there',
+    ],
     ['none.yaml', '', exits.noInput, 'there is no such file'],
     ['a.yaml', `{frontend: {${image}, queryPort: 1, port: 1}, backends: {}}`, exits.data, ':1:37: "port" is unknown'],
     ['b.yaml', `backends: {${image}, count: 3, heartbeatPort: 1}`, exits.data, '"frontend" is missing'],

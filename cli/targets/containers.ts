@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import type { ContainerCluster } from '../../adapters/containers/cluster.ts';
 import { type ClusterDefinition, filledIn } from '../../adapters/containers/definition.ts';
-import { starrocks, starrocksSharedData, tagOfVersion } from '../../adapters/containers/starrocks.ts';
-import { codeOf } from '../../fixtures/errors.ts';
+import { starrocks, starrocksFrom, starrocksSharedData, tagOfVersion } from '../../adapters/containers/starrocks.ts';
+import { codeOf, MissingInputError } from '../../fixtures/errors.ts';
 import type { Profile } from '../../model/profile.ts';
 import { ConfigurationError, UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
@@ -17,12 +19,14 @@ const known: Readonly<Record<string, ClusterDefinition>> = {
 /** A cluster that the kit starts in containers, breaks, and removes. */
 export const containerTargets: TargetKind = {
   scheme: 'containers',
-  forms: ['containers:starrocks@VERSION', 'containers:FILE.yaml'],
+  forms: ['containers:starrocks@VERSION', 'containers:FOLDER', 'containers:FILE.yaml'],
   parse: (text) => {
     const [, name = '', version] = /^containers:(.*?)(?:@([\w.-]+))?$/s.exec(text) ?? [];
     if (/\.(?:ya?ml|json)$/i.test(name))
       return specOf(text, async () => withVersion(await definitionIn(name), version));
     const definition = known[name];
+    if (definition === undefined && (name.includes('/') || existsSync(name)))
+      return specOf(text, async () => withVersion(builtIn(name), tagOfVersion(version ?? 'latest')));
     if (definition === undefined) throw unknownName('cluster', name, [...Object.keys(known), 'any FILE.yaml']);
     const chosen = withVersion(definition, version === undefined ? undefined : tagOfVersion(version));
     return specOf(text, async () => chosen);
@@ -44,6 +48,14 @@ function withVersion(definition: ClusterDefinition, version: string | undefined)
   if (!isNeeded) return definition;
   if (version !== undefined) return filledIn(definition, { version });
   throw new UsageError('the version of the images is missing: add it after an @, as in containers:starrocks@3.4');
+}
+
+/** The cluster from the folder `output` of a build. */
+function builtIn(folder: string): ClusterDefinition {
+  const missing = ['fe/bin/start_fe.sh', 'be/bin/start_be.sh'].find((part) => !existsSync(join(folder, part)));
+  if (missing === undefined) return starrocksFrom(resolve(folder));
+  const cure = 'name the folder that build.sh --fe --be leaves; for a frontend alone use frontend:FOLDER';
+  throw new MissingInputError(folder, `it has no ${missing}; ${cure}`);
 }
 
 async function definitionIn(path: string): Promise<ClusterDefinition> {

@@ -57,6 +57,11 @@ export function takesWrites(ledger: Ledger, backend: string): boolean {
   return !ledger.crashed.has(backend) && !ledger.dropped.has(backend) && !ledger.writesFail.has(backend);
 }
 
+/** Whether clones to this backend may fail by the kit's doing. A real backend gives up a download that hangs. */
+export function mayFailClones({ ledger, isRunning }: Pick<Step, 'ledger' | 'isRunning'>, backend: string): boolean {
+  return ledger.clonesFail.has(backend) || (isRunning === true && ledger.clonesStall.has(backend));
+}
+
 const latestPlace = memoizedLatest(placeOf);
 
 /** Whether the kit may have destroyed the data that this backend holds of the tablet. */

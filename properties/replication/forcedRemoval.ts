@@ -68,7 +68,7 @@ function freeBackend(step: Step, tablet: TabletView, removal: TaskRow): BackendV
   return after.backends.find(
     (backend) =>
       Faults.takesWrites(ledger, backend.name) &&
-      !ledger.clonesFail.has(backend.name) &&
+      !Faults.mayFailClones(step, backend.name) &&
       isKnown(backend) &&
       roomsIn(step).some(({ id }) => id === backend.id) &&
       isRoomy(backend) &&

@@ -119,13 +119,14 @@ function stateOf({ ReplicaId, Version }: ReplicaStatusRow): string {
 }
 
 /** The replicas that were neither lost nor leaving at any moment of the step, and to which no clone could fail unseen. */
-function usableRows({ command, before, after, ledger }: Step, tablet: TabletView): readonly ReplicaStatusRow[] {
+function usableRows(step: Step, tablet: TabletView): readonly ReplicaStatusRow[] {
+  const { command, before, after, ledger } = step;
   if (!Faults.isQuiet(command) && command.do !== 'load' && command.do !== 'repairTable') return [];
   const isUsable = (row: ReplicaStatusRow, backend: BackendView | undefined): boolean =>
     backend?.alive === true &&
     !backend.decommissioned &&
     !ledger.crashed.has(backend.name) &&
-    !ledger.clonesFail.has(backend.name) &&
+    !Faults.mayFailClones(step, backend.name) &&
     !Faults.mayBeLost(ledger, tablet, backend.name) &&
     row.State === 'NORMAL' &&
     !Tablets.isBad(row);

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { ContainerRuntimeClient } from 'testcontainers';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type ContainerCluster, startCluster } from '../../adapters/containers/cluster.ts';
 import { openRuntime } from '../../adapters/containers/runtime.ts';
 import { readClusterDefinition } from '../../fixtures/containers.ts';
-import { buildReferenceImage, referenceImage } from './image.ts';
+import { buildReferenceImage, hasPacketFilter, referenceImage } from './image.ts';
 import { certifiedUnderLoad } from './underLoad.ts';
 
 const file = 'tools/containers/reference.yaml';
@@ -81,6 +81,44 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
       properties: expect.arrayContaining(['CL-10']),
     });
   }, 300_000);
+
+  /** How a download ends that one backend begins at another. */
+  async function download({ name }: ContainerCluster, by: number, from: number): Promise<string> {
+    const asked = `fetch('http://be${from}:9050/', { signal: AbortSignal.timeout(3000) })`;
+    const script = `${asked}.then(() => 'works', ({ name }) => (name === 'TimeoutError' ? 'hangs' : 'fails')).then(console.log)`;
+    const container = client.container.getById(`${name}-be${by}`);
+    return (await client.container.exec(container, ['node', '--eval', script])).stdout.trim();
+  }
+
+  test.runIf(hasPacketFilter)('stalls and fails downloads between backends, also after a restart', async () => {
+    const filtered = await startCluster({ ...definition, clones: { port: 9050, image: referenceImage } });
+    onTestFinished(filtered.close);
+    const { faults } = filtered;
+    const both = async () => [await download(filtered, 1, 2), await download(filtered, 2, 1)];
+    await faults.inject({ do: 'stallClones', backend: 'b1', on: true }, backend(1));
+    expect(await both()).toEqual(['hangs', 'works']);
+    await faults.inject({ do: 'crashBackend', backend: 'b1' }, backend(1));
+    await faults.inject({ do: 'failClones', backend: 'b1', on: true }, backend(1));
+    await faults.inject({ do: 'restartBackend', backend: 'b1' }, backend(1));
+    expect(await both()).toEqual(['hangs', 'fails']);
+    await faults.inject({ do: 'stallClones', backend: 'b1', on: false }, backend(1));
+    expect([...(await both()), await download(filtered, 2, 3)]).toEqual(['fails', 'fails', 'works']);
+    await faults.heal();
+    expect(await both()).toEqual(['works', 'works']);
+    expect(await leftOf(client, filtered.name)).toEqual([4, 1]);
+  });
+
+  test('goes on without faults of clones where no packet filter can be set', async () => {
+    const told: string[] = [];
+    // No filter takes such a port.
+    const clones = { port: 70_000, image: referenceImage };
+    const plain = await startCluster({ ...definition, clones }, (line) => void told.push(line));
+    onTestFinished(plain.close);
+    expect(told.at(-1)).toContain(
+      'clones cannot be stalled or made to fail here: the packet filter of be1 cannot be set',
+    );
+    expect([...plain.faults.commands]).toEqual(['crashBackend', 'restartBackend', 'heal']);
+  });
 
   test('does not heal a node that has ended by itself', async () => {
     await client.container.getById(`${cluster.name}-be2`).kill();

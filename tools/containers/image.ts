@@ -12,6 +12,10 @@ const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 /** The image that `images.yaml` beside this file names for all its containers. */
 export const referenceImage = 'tabletproof-reference:local';
 
+const PACKET_FILTER = '/usr/sbin/iptables-restore';
+/** Whether this machine has iptables, which the image then gets as well. */
+export const hasPacketFilter = existsSync(PACKET_FILTER);
+
 /**
  * Makes an image of this machine's Node.js and this package, without any registry: it serves the reference as an FE or
  * a backend, and the embedded S3 endpoint as a store.
@@ -23,6 +27,7 @@ export async function buildReferenceImage(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-image-'));
   try {
     copyNode(folder);
+    if (hasPacketFilter) copyPacketFilter(folder);
     copyPackage(join(folder, 'app'));
     await importFolder(folder);
   } finally {
@@ -32,13 +37,26 @@ export async function buildReferenceImage(): Promise<void> {
 
 /** The program with the libraries that it is linked to, and those that look up host names. */
 function copyNode(folder: string): void {
-  const linked = execFileSync('ldd', [process.execPath], { encoding: 'utf8' });
-  const libraries = [...linked.matchAll(/(\/\S+) \(0x/g)].map(([, path = '']) => path);
+  const libraries = librariesOf(process.execPath);
   for (const path of [...libraries, ...resolversBeside(libraries)]) copyFile(path, join(folder, path));
   copyFile(process.execPath, join(folder, 'usr/bin/node'));
   for (const name of ['etc', 'tmp']) mkdirSync(join(folder, name), { recursive: true });
   writeFileSync(join(folder, 'etc/passwd'), 'root:x:0:0:root:/:/usr/bin/node\n');
   writeFileSync(join(folder, 'etc/nsswitch.conf'), 'hosts: files dns\n');
+}
+
+/** With the matches and targets that it loads when a rule names them. */
+function copyPacketFilter(folder: string): void {
+  const libraries = librariesOf(PACKET_FILTER);
+  for (const path of [PACKET_FILTER, ...libraries]) copyFile(path, join(folder, path));
+  const beside = libraries.map((path) => join('/usr', dirname(path).replace(/^\/usr/, ''), 'xtables'));
+  for (const path of new Set(beside.filter(existsSync)))
+    cpSync(path, join(folder, path), { recursive: true, dereference: true });
+}
+
+function librariesOf(program: string): readonly string[] {
+  const linked = execFileSync('ldd', [program], { encoding: 'utf8' });
+  return [...linked.matchAll(/(\/\S+) \(0x/g)].map(([, path = '']) => path);
 }
 
 function resolversBeside(libraries: readonly string[]): readonly string[] {
