@@ -1,11 +1,14 @@
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { ContainerRuntimeClient } from 'testcontainers';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type ContainerCluster, startCluster } from '../../adapters/containers/cluster.ts';
 import { openRuntime } from '../../adapters/containers/runtime.ts';
 import { readClusterDefinition } from '../../fixtures/containers.ts';
+import { certified } from '../certified.ts';
 import { buildReferenceImage, hasPacketFilter, referenceImage } from './image.ts';
 import { certifiedUnderLoad } from './underLoad.ts';
 
@@ -118,6 +121,16 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
       'clones cannot be stalled or made to fail here: the packet filter of be1 cannot be set',
     );
     expect([...plain.faults.commands]).toEqual(['crashBackend', 'restartBackend', 'heal']);
+  });
+
+  test('that can do everything gets the default certificate', { tags: 'long', timeout: 3_600_000 }, async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-sound-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const target = `containers:${join(import.meta.dirname, 'shared-data.yaml')}`;
+    expect(await certified(folder, ['--target', target, '--runs', '20'])).toEqual({
+      code: 0,
+      verdict: expect.stringMatching(/^conforms: /),
+    });
   });
 
   test('does not heal a node that has ended by itself', async () => {
