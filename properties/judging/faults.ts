@@ -3,10 +3,10 @@ import { memoizedLatest } from '../../model/memo.ts';
 import { pairKey } from '../../model/pairKey.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { allTablets, backendName, placeOf } from './cluster.ts';
+import { allTablets, backendName, placeOf, tabletWithId } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
 import type { Step } from './property.ts';
-import { isBad } from './tablets.ts';
+import { has, isBad } from './tablets.ts';
 
 /** Whether no fault is in force and the command does nothing, so that only time changes anything. */
 export function areAbsent({ command, ledger }: Pick<Step, 'command' | 'ledger'>): boolean {
@@ -68,6 +68,16 @@ const latestPlace = memoizedLatest(placeOf);
 export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): boolean {
   if (ledger.lost.size === 0 || !ledger.lost.has(pairKey(latestPlace(tablet), backend))) return false;
   return tablet.replicas.some(({ ReplicaId }) => ledger.lostIds?.has(ReplicaId) ?? true);
+}
+
+/** Whether a replica that the kit has destroyed has left the tablet in this step. A release removes it by a report, without any task. */
+export function wasReportedAway({ isRunning, ledger, before, after }: Step, tabletId: string): boolean {
+  const was = isRunning === true ? tabletWithId(before, tabletId) : undefined;
+  const is = was && tabletWithId(after, tabletId);
+  if (was === undefined || is === undefined) return false;
+  return was.replicas.some(
+    (row) => !has(is, row.ReplicaId) && mayBeLost(ledger, was, backendName(before, row.BackendId)),
+  );
 }
 
 /**

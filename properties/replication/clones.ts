@@ -4,6 +4,7 @@ import {
   Cluster,
   convention,
   excuses,
+  Faults,
   implied,
   type Property,
   repairWatcher,
@@ -113,6 +114,7 @@ const mayHaveGone = excuses<[Step, TabletView, ReplicaStatusRow]>({
     Tasks.allIn(step.after).some(
       (task) => task.TabletId === tabletId && (Tasks.removesReplica(task) || Tasks.addsReplica(task)),
     ),
+  'a report has removed a lost replica': (step, { tabletId }) => Faults.wasReportedAway(step, tabletId),
   // A repair may remove a redundant replica before it is finished, and that may be the one that has just caught up.
   'the replica was redundant': (_, after, { BackendId }) =>
     Tablets.rowOn(after, BackendId) === undefined && after.replicas.length >= after.replicationNum,
@@ -137,6 +139,7 @@ function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletVie
 /** After a removal the replica on a backend may be another one than the task has met. */
 const followsRemoval = excuses<[Step, TabletView]>({
   'a replica was removed meanwhile': (step, tablet) => endedFor(step, tablet).some(Tasks.removesReplica),
+  'a report has removed a lost replica': (step, { tabletId }) => Faults.wasReportedAway(step, tabletId),
 });
 
 /** A removal need not be a task of its own: a clone may remove what it has made redundant. */

@@ -31,4 +31,7 @@ outages:
   - kill
   - pause
   - disconnect
+clones:
+  port: 8040
+  image: nicolaka/netshoot:v0.13
 startSeconds: 300
