@@ -45,6 +45,12 @@ export const commands: readonly CommandEntry[] = [
     load: async () => (await import('./commands/watch.ts')).defineWatch,
   },
   {
+    name: 'explain',
+    description: 'say why a cluster is stuck and what would end it, from pasted answers or by reading the cluster',
+    group: groups.judging,
+    load: async () => (await import('./commands/explain.ts')).defineExplain,
+  },
+  {
     name: 'replay',
     description: 'run counterexamples or other recorded cases again',
     group: groups.keeping,

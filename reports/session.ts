@@ -17,12 +17,15 @@ export function sessionLines({ session }: Pick<CampaignResult, 'session'>, tells
   ];
 }
 
+const explainHint = 'To learn why the cluster is stuck, give the same file to `tabletproof explain`.';
+
 /** What a session can say of the properties that have not failed. */
 export function sessionOutcome({ properties, verdict }: CampaignResult): readonly string[] {
   const passed = properties.filter((property) => property.verdict === 'pass').map(({ id }) => id);
   return [
     ...(passed.length === 0 ? [] : [`no violation of ${passed.join(', ')}`]),
     ...(verdict === 'unknown' ? ['A session can show violations, but it cannot certify a system.'] : []),
+    explainHint,
   ];
 }
 

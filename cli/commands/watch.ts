@@ -1,19 +1,18 @@
 import { type Command, Option } from 'commander';
-import { TargetError } from '../../adapters/adapter.ts';
-import { parseTarget, type Target } from '../../adapters/starrocks/connection/target.ts';
 import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import type { Context } from '../context.ts';
-import { ConfigurationError, UsageError } from '../errors.ts';
+import { ConfigurationError } from '../errors.ts';
 import { exitOf, exits } from '../exits.ts';
 import { type OutputOptions, withTime } from '../options.ts';
 import { secretsOf, targetBucketOptions } from '../s3Access.ts';
-import { PASSWORD_VARIABLE, redactor } from '../secrets.ts';
+import { redactor } from '../secrets.ts';
 import { formatValue, integerValue, profileValue, timeValue } from '../values.ts';
 import type { WatchEvent } from '../watching/events.ts';
 import { createLines } from '../watching/lines.ts';
 import { watchLoop } from '../watching/loop.ts';
 import { type Metrics, serveMetrics } from '../watching/metrics.ts';
+import { targetIn } from '../watching/target.ts';
 
 type WatchOptions = OutputOptions & {
   readonly target: string;
@@ -28,9 +27,6 @@ type WatchOptions = OutputOptions & {
 };
 
 const DEFAULT_INTERVAL = '15s';
-/** How long any one answer may take. */
-const TIMEOUT_MS = 10_000;
-
 /** `watch`: looks at a running StarRocks, which others use, and judges it without ever changing anything. */
 export function defineWatch(command: Command, context: Context): void {
   command
@@ -110,14 +106,6 @@ async function watchedBucket(env: Context['env']) {
   if (options === undefined) return undefined;
   const { createS3Store } = await import('../../adapters/objects/s3/store.ts');
   return { store: await createS3Store(options), name: options.bucket, secrets: secretsOf(options) };
-}
-
-function targetIn(url: string, env: Context['env']): Target {
-  try {
-    return parseTarget(url, env[PASSWORD_VARIABLE] ?? '', TIMEOUT_MS);
-  } catch (error) {
-    throw error instanceof TargetError ? new UsageError(error.message) : error;
-  }
 }
 
 function teller(

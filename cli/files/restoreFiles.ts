@@ -1,7 +1,9 @@
 import { type FileInside, filesInside } from '../../adapters/clusterSnapshotFile/inside.ts';
 import { leftoversIn } from '../../adapters/clusterSnapshotFile/leftovers.ts';
+import { unmountedIn } from '../../adapters/clusterSnapshotFile/mounts.ts';
 import { type ReadOptions, readClusterSnapshotFile } from '../../adapters/clusterSnapshotFile/read.ts';
 import { type PlacedFlaw, textFlaws } from '../../adapters/documents/document.ts';
+import { type ProfileName, profileNames } from '../../model/profile.ts';
 import type { CheckedFile } from './checkedFile.ts';
 
 const KIND = 'cluster snapshot file';
@@ -11,8 +13,27 @@ export function checkRestoreFile(text: string, options: ReadOptions): CheckedFil
   const read = readClusterSnapshotFile(text, options);
   const left = leftoversIn(text);
   const others = 'flaws' in read ? read.flaws.filter(({ line }) => left.flaws.every((each) => each.line !== line)) : [];
-  if ('flaws' in read || left.flaws.length > 0) return { flaws: inOrder([...left.flaws, ...others]) };
+  if ('flaws' in read || left.flaws.length > 0)
+    return { flaws: inOrder([...left.flaws, ...withProfiles(others, text, options)]) };
   return { kind: KIND, warnings: inOrder([...left.warnings, ...read.warnings]) };
+}
+
+/** Releases allow more than the documents do. A flaw that one of them does not have names the first such. */
+function withProfiles(flaws: readonly PlacedFlaw[], text: string, options: ReadOptions): readonly PlacedFlaw[] {
+  const under = flaws.length === 0 ? [] : profileNames.map((name) => ({ name, left: flawsUnder(name, text, options) }));
+  return flaws.map((flaw) => {
+    const allowing = under.find(
+      ({ left }) => !left.some(({ line, column }) => line === flaw.line && column === flaw.column),
+    );
+    return allowing === undefined
+      ? flaw
+      : { ...flaw, expected: `${flaw.expected}; --profile ${allowing.name} allows it` };
+  });
+}
+
+function flawsUnder(name: ProfileName, text: string, options: ReadOptions): readonly PlacedFlaw[] {
+  const read = readClusterSnapshotFile(text, { ...options, profile: { name } });
+  return 'flaws' in read ? read.flaws : [];
 }
 
 /** Checks every `cluster_snapshot.yaml` inside another file, with the lines of that one; undefined when there is none. */
@@ -22,7 +43,8 @@ export function checkRestoreFilesInside(outer: string, options: ReadOptions): Ch
   const checked = files.map((file) => checkInside(outer, file, options));
   const inner = checked.flatMap((each) => ('flaws' in each ? each.flaws : []));
   if (inner.length + own.length > 0) return { flaws: inOrder([...textFlaws(outer, own).flaws, ...inner]) };
-  return { kind: KIND, warnings: checked.flatMap((each) => ('kind' in each ? (each.warnings ?? []) : [])) };
+  const warnings = checked.flatMap((each) => ('kind' in each ? (each.warnings ?? []) : []));
+  return { kind: KIND, warnings: [...textFlaws(outer, unmountedIn(outer)).flaws, ...warnings] };
 }
 
 function checkInside(outer: string, { text, offset }: FileInside, options: ReadOptions): CheckedFile {

@@ -2,6 +2,7 @@ import type { Health } from '../../adapters/starrocks/bystander/sight.ts';
 import type { Failure, Verdict } from '../../properties/judging/index.ts';
 import { bystanderProperties, type Judgement } from '../../properties/watching/index.ts';
 import { worstOf } from '../exits.ts';
+import type { NamedCause } from './causes.ts';
 
 /** Something that must not be, as a look has shown it. */
 export interface Violation extends Pick<Failure, 'property' | 'kind' | 'message'> {
@@ -19,6 +20,8 @@ export interface LookEvent {
   readonly statements: number;
   readonly health?: Health;
   readonly violations: readonly Violation[];
+  /** What is wrong with the cluster, whether or not it keeps its promises; absent when nothing is. */
+  readonly problems?: readonly NamedCause[];
   /** Why nothing could be seen. */
   readonly reason?: string;
 }

@@ -1,5 +1,6 @@
 import type { Health } from '../../adapters/starrocks/bystander/sight.ts';
 import { counted, plain } from '../../reports/text.ts';
+import type { NamedCause } from './causes.ts';
 import type { EndEvent, LookEvent, WatchEvent } from './events.ts';
 
 /** Longest message of a target that is shown in a line. */
@@ -10,20 +11,41 @@ const MESSAGE_LENGTH = 500;
  */
 export function createLines(): (event: WatchEvent) => readonly string[] {
   let last = '';
+  let problems: readonly NamedCause[] = [];
   return (event) => {
-    if (event.event === 'end') return [endLine(event)];
+    if (event.event === 'end') return [endLine(event, problems)];
+    problems = event.problems ?? [];
     const state = stateOf(event);
-    const isNews = state !== last;
-    last = state;
+    const news = [state, ...problems.map(({ cause, ends }) => `${cause} ${ends}`)].join();
+    const told = news === last ? [] : [state, ...problems.map(causeText)];
+    last = news;
     const violations = event.violations.map(
       ({ property, kind, message }) => `${event.at} ${property} (${kind}): ${plain(message, MESSAGE_LENGTH)}`,
     );
-    return [...(isNews ? [`${event.at} ${state}`] : []), ...violations];
+    return [...told.map((line) => `${event.at} ${line}`), ...violations];
   };
 }
 
-function stateOf({ verdict, health, reason = '' }: LookEvent): string {
-  return health === undefined ? `${verdict}: ${plain(reason, MESSAGE_LENGTH)}` : `${verdict}: ${healthText(health)}`;
+const outlooks = {
+  'by itself': ' It ends by itself.',
+  'not by itself': ' It does not end by itself.',
+  unknown: '',
+} as const;
+
+function causeText({ cause, what, ends }: NamedCause): string {
+  return `${cause}: ${what}${outlooks[ends]}`;
+}
+
+/** A cluster may keep every promise and still not heal. */
+function verdictText(verdict: string, problems: readonly NamedCause[]): string {
+  if (verdict === 'fail' || problems.every(({ ends }) => ends === 'by itself')) return verdict;
+  return `${verdict}, but ${problems.some(({ ends }) => ends === 'not by itself') ? 'stuck' : 'unwell'}`;
+}
+
+function stateOf({ verdict, health, problems = [], reason = '' }: LookEvent): string {
+  return health === undefined
+    ? `${verdict}: ${plain(reason, MESSAGE_LENGTH)}`
+    : `${verdictText(verdict, problems)}: ${healthText(health)}`;
 }
 
 function healthText(health: Health): string {
@@ -38,7 +60,7 @@ function healthText(health: Health): string {
   return `${aliveBackends} of ${backends} backends alive, ${unhealthyTablets} of ${tablets} tablets unhealthy, ${tasks}`;
 }
 
-function endLine({ verdict, looks, blindLooks, statements }: EndEvent): string {
+function endLine({ verdict, looks, blindLooks, statements }: EndEvent, problems: readonly NamedCause[]): string {
   const blind = blindLooks === 0 ? '' : `, ${blindLooks} of them saw nothing`;
-  return `${verdict}: ${counted(looks, 'look')}${blind}, ${counted(statements, 'statement')}`;
+  return `${verdictText(verdict, problems)}: ${counted(looks, 'look')}${blind}, ${counted(statements, 'statement')}`;
 }

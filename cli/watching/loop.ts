@@ -3,6 +3,7 @@ import { TargetError } from '../../adapters/adapter.ts';
 import type { Bystander } from '../../adapters/starrocks/bystander/bystander.ts';
 import { type Judgement, lookAndJudge } from '../../properties/watching/index.ts';
 import type { Redact } from '../secrets.ts';
+import { createCauses } from './causes.ts';
 import {
   counted,
   type EndEvent,
@@ -33,9 +34,10 @@ export interface LoopOptions {
 export async function watchLoop(bystander: Bystander, options: LoopOptions): Promise<EndEvent> {
   const { intervalMs, timeLimitMs = Number.POSITIVE_INFINITY, isOnce, keepsWatching, signal, tell } = options;
   const startMs = performance.now();
+  const causesOf = createCauses(bystander, options.redact, signal);
   let tally = emptyTally;
   for (let nth = 1; !signal.aborted; nth += 1) {
-    const { event, judgement } = await lookOnce(bystander, options.redact);
+    const { event, judgement } = await lookOnce(bystander, options.redact, causesOf);
     tally = counted(tally, event, judgement);
     tell(event);
     const nextMs = nth * intervalMs;
@@ -53,21 +55,33 @@ interface Looked {
   readonly judgement: Judgement | undefined;
 }
 
-async function lookOnce(bystander: Bystander, redact: Redact): Promise<Looked> {
+async function lookOnce(
+  bystander: Bystander,
+  redact: Redact,
+  causesOf: ReturnType<typeof createCauses>,
+): Promise<Looked> {
   const before = bystander.statements();
   const cost = (): number => bystander.statements() - before;
   try {
     const { sight, judgement } = await lookAndJudge(bystander);
     const violations = violationsIn(judgement).map((each) => ({ ...each, message: redact(each.message) }));
     const verdict = verdictOf(judgement);
-    const event = { event: 'look', at: now(), verdict, statements: cost(), health: sight.health, violations } as const;
-    return { event, judgement };
+    const at = now();
+    const problems = await causesOf(sight.profile).catch(unlessAway);
+    const event = { event: 'look', at, verdict, statements: cost(), health: sight.health, violations } as const;
+    return { event: problems.length === 0 ? event : { ...event, problems }, judgement };
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;
     const reason = redact(error.message);
     const event = { event: 'look', at: now(), verdict: 'unknown', statements: cost(), violations: [], reason } as const;
     return { event, judgement: undefined };
   }
+}
+
+/** What a look has found stands, even if the cluster goes away while it is asked for causes. */
+function unlessAway(error: unknown): readonly never[] {
+  if (error instanceof TargetError) return [];
+  throw error;
 }
 
 function now(): string {

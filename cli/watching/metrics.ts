@@ -40,6 +40,7 @@ export async function serveMetrics(host: string, port: number): Promise<Metrics>
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers });
   const up = gauge('tabletproof_target_up', 'Whether the latest look has seen the target');
   const lastLook = gauge('tabletproof_last_look_timestamp_seconds', 'When the target was looked at last');
+  const stuck = gauge('tabletproof_stuck_problems', 'Problems that do not end by themselves');
   const looks = new Counter({
     name: 'tabletproof_looks_total',
     help: 'Looks at the target by their verdict',
@@ -71,6 +72,7 @@ export async function serveMetrics(host: string, port: number): Promise<Metrics>
     update: (event) => {
       up.set(event.health === undefined ? 0 : 1);
       lastLook.set(Date.parse(event.at) / 1000);
+      stuck.set(event.problems?.filter(({ ends }) => ends === 'not by itself').length ?? 0);
       looks.inc({ verdict: event.verdict });
       statements.inc(event.statements);
       for (const property of new Set(event.violations.map((each) => each.property))) violations.inc({ property });

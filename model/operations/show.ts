@@ -31,7 +31,7 @@ export type ShowCommand = Extract<
 >;
 
 /** What there is beside the state of a scenario: tables are defined alike, and backends have no labels. */
-const scenarioSurroundings: Surroundings = { layoutOf: scenarioLayout, locationOf: () => '' };
+export const scenarioSurroundings: Surroundings = { layoutOf: scenarioLayout, locationOf: () => '' };
 
 /** The id of a tablet, and of a backend, that does not exist. */
 const nothing = '0';

@@ -8,6 +8,9 @@ import { isStuck } from './shortcuts/stuckTasks.ts';
 import type { Partition, Task } from './state.ts';
 import { end, retry } from './tasks.ts';
 
+/** Why a task waits while the schema of its table changes. */
+export const ALTERING = 'table is in alter process';
+
 /** One round of the tablet scheduler (R09): every waiting task is visited, in order of priority. */
 export function scheduleTasks(draft: Draft): void {
   if (draft.state.pending.length === 0) return;
@@ -56,7 +59,7 @@ function visit(draft: Draft, waiting: Task): void {
   const task = visited(waiting, status, home.partition, draft.state.nowMs);
   if (task.type === 'BALANCE') moveReplica(draft, task, tablet, diagnosis, home);
   else if (home.table.altering && !draft.rules.repairsDuringSchemaChange(status)) {
-    retry(draft, task, `table is in alter process, but tablet status is ${status}`);
+    retry(draft, task, `${ALTERING}, but tablet status is ${status}`);
   } else repair(draft, task, tablet, home.partition);
 }
 

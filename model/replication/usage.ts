@@ -96,9 +96,13 @@ export function usedShareOf(state: State, { totalBytes, usedBytes, pathHash }: D
 /** How much a disk still takes within the profile's limit (scheduler.md#choosing-a-destination). */
 export function roomOf(state: State, disk: Disk): number {
   if (!disk.online) return -1;
-  const { share, reserveBytes } = state.config.diskLimit;
   const free = disk.totalBytes - disk.usedBytes - (state.usedBytes.get(disk.pathHash) ?? 0);
-  return Math.max(free - reserveBytes, free - (1 - share) * disk.totalBytes);
+  return roomWithin(state.config.diskLimit, free, disk.totalBytes);
+}
+
+/** How much a disk still takes within a limit; less than nothing when it is beyond both of its parts. */
+export function roomWithin({ share, reserveBytes }: State['config']['diskLimit'], free: number, total: number): number {
+  return Math.max(free - reserveBytes, free - (1 - share) * total);
 }
 
 /** What a tablet's replica takes on a backend; nothing where there is none. */

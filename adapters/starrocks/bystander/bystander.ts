@@ -1,7 +1,7 @@
 import type { Profile } from '../../../model/profile.ts';
 import { TargetError } from '../../adapter.ts';
 import type { Target } from '../connection/target.ts';
-import { overheard, type Wire } from '../connection/wire.ts';
+import { type Answer, overheard, type RowWidths, type Wire } from '../connection/wire.ts';
 import { configOf } from '../live/discovery.ts';
 import { frontendsOf, leaderConnections, versionOf } from '../live/frontends.ts';
 import { type ConfigInForce, expectKnownRelease, profileInForce, profileOfRelease } from '../live/profileInForce.ts';
@@ -18,6 +18,10 @@ export interface Bystander {
   lookAgain(): Promise<Sight>;
   /** How many statements were sent so far. */
   statements(): number;
+  /** The answers of the latest look, and those about the frontends and their configuration, by statement. */
+  heard(): ReadonlyMap<string, Answer>;
+  /** Sends a statement to the leader of the latest look. Rejects with a TargetError when there is none any more. */
+  readonly ask: Wire['ask'];
   close(): void;
 }
 
@@ -40,6 +44,8 @@ export function openBystander(target: Target, options: BystanderOptions = {}): B
   let statements = 0;
   let wire: Wire | undefined;
   let post: Post | undefined;
+  let heard = new Map<string, Answer>();
+  let heardFirst: ReadonlyMap<string, Answer> = new Map();
 
   function close(): void {
     wire?.close();
@@ -51,11 +57,15 @@ export function openBystander(target: Target, options: BystanderOptions = {}): B
     try {
       if (post === undefined) {
         const opened = await connect();
-        wire = overheard(opened, () => {
+        heard = new Map();
+        wire = overheard(opened, (sql, answer) => {
           statements += 1;
+          heard.set(sql, answer);
         });
         post = await postAt(wire, options);
+        heardFirst = heard;
       }
+      heard = new Map(heardFirst);
       return await post.look(again);
     } catch (error) {
       close();
@@ -63,7 +73,22 @@ export function openBystander(target: Target, options: BystanderOptions = {}): B
     }
   }
 
-  return { look: () => look(false), lookAgain: () => look(true), statements: () => statements, close };
+  async function ask(sql: string, widths?: RowWidths): Promise<Answer> {
+    if (wire === undefined) throw new TargetError('unable', 'no frontend has been reached yet');
+    return wire.ask(sql, widths).catch((error: unknown) => {
+      close();
+      throw error;
+    });
+  }
+
+  return {
+    look: () => look(false),
+    lookAgain: () => look(true),
+    statements: () => statements,
+    heard: () => heard,
+    ask,
+    close,
+  };
 }
 
 async function postAt(wire: Wire, { profile, databases, bucket }: BystanderOptions): Promise<Post> {

@@ -11,6 +11,9 @@ import { PATH_BUSY } from '../tasks.ts';
 import { roomOf, usedShareOf } from '../usage.ts';
 import { leastBy } from './leastBy.ts';
 
+/** Why a task waits whose new replica no backend can take. */
+export const NO_DESTINATION = 'unable to find dest path for new replica';
+
 /** A storage path that may take a replica. */
 export interface Path extends CloneEnd {
   readonly medium: Medium;
@@ -77,7 +80,7 @@ export function destinationsFor(
     const offered = isAny ? pathsFor(draft, backend, bytes) : [pathOn(draft, backend, tablet.medium, bytes, anyMedium)];
     for (const path of offered) if (path !== undefined) paths.push(path);
   }
-  if (paths.length === 0) return 'unable to find dest path for new replica';
+  if (paths.length === 0) return NO_DESTINATION;
   const free = keptOf(paths, (path) => isFree(draft, path, 'REPAIR'));
   if (free.length === 0) return PATH_BUSY;
   const suiting = keptOf(free, ({ medium }) => rules.suitsMedium(medium, tablet.medium));

@@ -6,6 +6,9 @@ import { PATH_BUSY } from '../tasks.ts';
 import { endOf } from './destinations.ts';
 import { leastBy } from './leastBy.ts';
 
+/** Why a task waits whose tablet has no replica to copy from. */
+export const NO_SOURCE = 'unable to find source replica';
+
 /** The replicas that have everything up to a version and can be copied from (R10). */
 export function healthyReplicas(draft: Draft, { replicas }: Tablet, version: number): readonly Replica[] {
   return keptOf(replicas, (replica) =>
@@ -27,7 +30,7 @@ export function sourcesFor(
   const healthy = keptOf(healthyReplicas(draft, tablet, version), ({ backendId }) =>
     rules.mayClone(backendId, destinationId),
   );
-  if (healthy.length === 0) return 'unable to find source replica';
+  if (healthy.length === 0) return NO_SOURCE;
   const isRanked = draft.state.config.replicaBy === 'rank';
   const staying = isRanked ? healthy.filter(({ state }) => state !== 'DECOMMISSION') : healthy;
   const sources = staying.length > 0 ? staying : healthy;

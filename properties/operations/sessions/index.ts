@@ -6,10 +6,12 @@ import { packetChecks } from './packets.ts';
 import { repairChecks } from './repairs.ts';
 import { slotChecks } from './slots.ts';
 import { sumChecks } from './sums.ts';
+import { timeoutChecks } from './timeouts.ts';
 
 export type { Answer, Condition, SessionCheck, Subject } from './answer.ts';
 export { eachAnswer, hasAllRows, hasColumns, isElided, LEFT_OUT } from './answer.ts';
 export { judgeRepeatedRepairs } from './repairs.ts';
+export { shownTimeoutMs } from './timeouts.ts';
 
 /** What the answers of a recorded session can prove broken about tablets, besides the form of answers. */
 export const tabletSessionChecks: readonly SessionCheck[] = [
@@ -19,5 +21,6 @@ export const tabletSessionChecks: readonly SessionCheck[] = [
   ...flagChecks,
   ...slotChecks,
   ...repairChecks,
+  ...timeoutChecks,
   ...balanceChecks,
 ];

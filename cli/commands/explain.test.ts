@@ -1,0 +1,173 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { afterAll, describe, expect, test } from 'vitest';
+import { useServer } from '../../adapters/testing/servers.ts';
+import { faultyTarget } from '../../adapters/testing/targets.ts';
+import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
+import type { ExplanationDocument } from '../../reports/explaining/document.ts';
+import { MOST_STATEMENTS } from '../../reports/explaining/inquiry.ts';
+import { exits } from '../exits.ts';
+import { certify, tabletproof, unwrapped } from '../testing/judging.ts';
+
+const brought = (name: string): string => join(import.meta.dirname, '../../fixtures/operators', name);
+const folder = mkdtempSync(join(tmpdir(), 'explain-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function documentFor(...args: readonly string[]): Promise<ExplanationDocument & { readonly code: number }> {
+  const { code, out } = await tabletproof(['explain', ...args, '--format', 'json']);
+  return { ...JSON.parse(out), code };
+}
+
+function fileWith(text: string): string {
+  const path = join(folder, `${readdirSync(folder).length}.txt`);
+  writeFileSync(path, text);
+  return path;
+}
+
+describe('what operators bring', () => {
+  test.each([
+    [
+      'decommission-never-ends',
+      /10013 cannot leave: 2 backends stay for 3 replicas, so the tasks find no destination.*CANCEL DECOMMISSION BACKEND "be13.example.com:9050"/s,
+    ],
+    [
+      'all-replicas-failed',
+      /51200 cannot be read or repaired: all 3 of its replicas have a failed version.*no queryable replica.*CAN LOSE DATA/s,
+    ],
+    ['clone-stuck-running', /has run for 3 h 40 min with a timeout of 3 min/],
+    [
+      'every-snapshot-job-fails',
+      /6 of 6 snapshot jobs have failed at the upload, and there is no snapshot to restore from.*upload image failed/s,
+    ],
+    [
+      'one-disk-full',
+      /One disk of each of the backends .* is 96 % full, above the limit for loads, while the whole backend is at 60 %.*has reached its capacity limit/s,
+    ],
+  ])('%s is explained', async (name, said) => {
+    const { code, out } = unwrapped(await tabletproof(['explain', brought(`why/${name}.txt`)]));
+    expect(out).toMatch(said);
+    expect(out).toMatch(/https:\/\/docs\.starrocks\.io.*^1 problem\./ms);
+    expect(code).toBe(1);
+  });
+
+  test.each([
+    ['why/clone-stuck-running.txt', 'SC-9'],
+    ['shapes/api-show-proc.json', 'SQL-9'],
+    ['shapes/dbeaver.json', 'SQL-5'],
+    ['shapes/quoted-rows.txt', 'SQL-5'],
+  ])('%s violates %s', async (name, property) => {
+    expect(await certify(`recording:${brought(name)}`)).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(` ${property}: `),
+    });
+  });
+
+  test('certify points to explain', async () => {
+    const said = await certify(`recording:${brought('why/one-disk-full.txt')}`);
+    expect(said).toMatchObject({ code: 2, out: expect.stringContaining('tabletproof explain') });
+  });
+
+  test('validate names the profile that allows a type, and warns of a file that is not mounted', async () => {
+    const [azure, values] = [brought('files/azure.yaml'), brought('files/values-not-mounted.yaml')];
+    expect((await tabletproof(['validate', azure])).out).toContain('--profile starrocks-3.4 allows it');
+    expect((await tabletproof(['validate', azure, '--profile', 'starrocks-3.4'])).code).toBe(0);
+    expect((await tabletproof(['validate', values])).out).toMatch(
+      /:3:5: warning: .*no cluster_snapshot.yaml is mounted/,
+    );
+  });
+});
+
+test.each(readdirSync(brought('frontend')))('the answers of a real frontend in %s have that cause', async (name) => {
+  const { problems } = await documentFor(brought(`frontend/${name}`));
+  expect(
+    problems
+      .filter(({ tabletCount, ends }) => tabletCount > 0 && ends !== 'by itself')
+      .map(({ cause }) => `${cause}.jsonl.gz`),
+  ).toEqual([name]);
+});
+
+describe('a text', () => {
+  test('without any answer does not tell, and is asked for one', async () => {
+    expect(await documentFor(fileWith('Our cluster is stuck, please help.\n'))).toMatchObject({
+      code: 2,
+      verdict: 'unknown',
+      doubts: [{ question: {} }],
+    });
+  });
+
+  test('that is empty or missing is an error', async () => {
+    expect((await tabletproof(['explain', fileWith('')])).code).toBe(exits.data);
+    expect((await tabletproof(['explain', join(folder, 'none.txt')])).code).toBe(exits.noInput);
+  });
+
+  test('with a line of a log is explained by the replicas that it lists', async () => {
+    const line =
+      'ERROR (pool-9|1) [OlapScanNode.add():363] no queryable replica found in tablet 67. visible version 9 replicas:';
+    const of = async (replicas: string) => (await documentFor(fileWith(`${line}${replicas}\n`))).problems;
+    expect(await of('1:9/-1/9/0:NORMAL:DEAD,2:7/9/7/0:NORMAL:ALIVE,')).toMatchObject([
+      { cause: 'source-on-dead-backend', tablets: [67] },
+    ]);
+    expect(await of('1:9/-1/9/0:NORMAL:ALIVE,')).toMatchObject([
+      { cause: 'undecided', messages: [expect.stringMatching(/^no queryable/)] },
+    ]);
+  });
+});
+
+describe('a cluster that has lost one backend of four and decommissions another', () => {
+  const { server, client } = useServer('documented-3.4');
+  const url = (port = server.port): string => `mysql://root@127.0.0.1:${port}/`;
+
+  test('is healthy before', async () => {
+    await client.query('CREATE DATABASE shop');
+    await client.query('CREATE TABLE shop.orders (k INT) DISTRIBUTED BY HASH(k) BUCKETS 44');
+    expect(await documentFor(url())).toMatchObject({ code: 0, verdict: 'healthy' });
+  });
+
+  test('is explained by few statements that only read', async () => {
+    const [leaving, lost] = (await client.query('SHOW BACKENDS')).rows.map(([, host, port]) => `"${host}:${port}"`);
+    await client.query(`ALTER SYSTEM DECOMMISSION BACKEND ${leaving}`);
+    await client.query(`ALTER SYSTEM DROP BACKEND ${lost} FORCE`);
+    await client.query('CALL chaos.advance(600)');
+    const sent: string[] = [];
+    const overheard = await faultyTarget(server, (sql) => (sent.push(sql) > 0 ? 'pass' : 'hang'));
+    const { code, problems } = await documentFor(url(overheard.port)).finally(() => overheard.close());
+    expect({ code, problems }).toMatchObject({
+      code: 1,
+      problems: [{ cause: 'too-few-backends', tabletCount: 44, ends: 'not by itself' }],
+    });
+    expect(
+      sent.filter((sql) => !/^(?:SHOW|ADMIN SHOW|SELECT|SET (?:time_zone|query_timeout|insert_timeout)) /.test(sql)),
+    ).toEqual([]);
+    expect(sent.length).toBeLessThan(MOST_STATEMENTS);
+  });
+
+  test('is explained for one tablet, and not for one that it does not have', async () => {
+    const [tablet] = await client.column('SHOW TABLET FROM shop.orders');
+    expect((await documentFor(url(), '--tablet', `${tablet}`)).problems).toMatchObject([
+      { cause: 'too-few-backends', tablets: [Number(tablet)] },
+    ]);
+    expect((await documentFor(url(), '--tablet', '5')).code).toBe(2);
+  });
+
+  test('is called stuck by watch, with the cause', async () => {
+    const { code, out } = await tabletproof(['watch', '--target', url(), '--once']);
+    expect(out).toMatch(
+      /Z pass, but stuck: 3 of 3 backends alive, 44 of 44 tablets unhealthy.*\n.*Z too-few-backends: Backend \d+ cannot leave.*\npass, but stuck: 1 look/,
+    );
+    expect(code).toBe(0);
+    const [look] = (await tabletproof(['watch', '--target', url(), '--once', '--format', 'json'])).out
+      .split('\n', 1)
+      .map((line) => JSON.parse(line));
+    expect(look).toMatchObject({ problems: [{ cause: 'too-few-backends' }] });
+    expect(new Ajv2020({ discriminator: true }).validate(watchSchema, look)).toBe(true);
+  });
+
+  test('is healthy again after the statement that is shown', async () => {
+    const { problems } = await documentFor(url());
+    await client.query(problems[0]?.remedies[0]?.[0]?.statements?.[0] ?? '');
+    await client.query('CALL chaos.advance(600)');
+    expect((await documentFor(url())).verdict).toBe('healthy');
+  });
+});

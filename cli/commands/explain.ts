@@ -1,0 +1,49 @@
+import type { Command } from 'commander';
+import type { Target } from '../../adapters/starrocks/connection/target.ts';
+import { type Profile, profileNames } from '../../model/profile.ts';
+import { documentOf, type ExplanationDocument } from '../../reports/explaining/document.ts';
+import { explain } from '../../reports/explaining/explain.ts';
+import { inquire } from '../../reports/explaining/inquiry.ts';
+import { type Context, print } from '../context.ts';
+import { exits } from '../exits.ts';
+import { informantOn } from '../explaining/informant.ts';
+import { explanationText } from '../explaining/text.ts';
+import { type OutputOptions, withFormat } from '../options.ts';
+import { redactor } from '../secrets.ts';
+import { integerValue, profileValue } from '../values.ts';
+import { targetIn } from '../watching/target.ts';
+
+type ExplainOptions = OutputOptions & { readonly tablet?: number; readonly profile?: Profile };
+
+const codes = { healthy: exits.conforms, problem: exits.violates, unknown: exits.unknown } as const;
+
+/** `explain SOURCE`: says what is wrong with a cluster, why, and what would end it. It changes nothing. */
+export function defineExplain(command: Command, context: Context): void {
+  command
+    .argument('<source>', 'a file with what a client has printed, - for standard input, or mysql://user@host:port/')
+    .option('--tablet <id>', 'explain this tablet only', integerValue('--tablet', 1, Number.MAX_SAFE_INTEGER))
+    .option(
+      '--profile <name>',
+      `whose rules hold (default: those of its release): ${profileNames.join(', ')}`,
+      profileValue,
+    );
+  withFormat(command).action(async (source: string, options: ExplainOptions) => {
+    const isUrl = /^[a-z]+:\/\//i.test(source);
+    const document = await (isUrl ? ofCluster(targetIn(source, context.env), options) : ofText(source, options));
+    print(context, options.format, document, () => explanationText(document));
+    context.exitWith(codes[document.verdict]);
+  });
+}
+
+async function ofText(path: string, { tablet: tabletId, profile }: ExplainOptions): Promise<ExplanationDocument> {
+  const { readTold } = await import('../explaining/told.ts');
+  return documentOf(explain({ ...readTold(path), tabletId, profile }), { redact: redactor([]), hasLines: true });
+}
+
+async function ofCluster(target: Target, { tablet: tabletId, profile }: ExplainOptions): Promise<ExplanationDocument> {
+  // The client is loaded only when it is needed.
+  const { leaderConnections } = await import('../../adapters/starrocks/live/frontends.ts');
+  const wire = await leaderConnections(target)();
+  const { explanation } = await inquire(informantOn(wire), { tabletId, profile }).finally(() => wire.close());
+  return documentOf(explanation, { redact: redactor([target.password]), hasLines: false });
+}

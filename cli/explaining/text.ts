@@ -1,0 +1,78 @@
+import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../reports/explaining/document.ts';
+import type { Step } from '../../reports/explaining/problem.ts';
+import { listed, sentence } from '../../reports/explaining/words.ts';
+import { counted } from '../../reports/text.ts';
+import { inert, wrapped } from '../terminal.ts';
+
+const INDENT = 12;
+
+/** An explanation for a terminal. Statements and links stay whole, so that they can be copied. */
+export function explanationText(document: ExplanationDocument): string {
+  const { problems, doubts, notes } = document;
+  const blocks = [
+    ...problems.map((problem, nth) => [wrapped(`${nth + 1}. ${problem.what}`, 3), ...problemLines(problem)]),
+    ...doubts.map(({ text, question }) => [wrapped(text, 0), ...questionLines(question)]),
+    ...notes.map((note) => [wrapped(`note: ${note}`)]),
+    [wrapped(verdictText(document))],
+  ];
+  return inert(blocks.map((lines) => lines.join('\n')).join('\n\n'));
+}
+
+function verdictText({ verdict, problems, seen, profile }: ExplanationDocument): string {
+  const looked = seen.length === 0 ? '' : ` Looked at ${listed(seen)}, by the rules of ${profile}.`;
+  if (verdict === 'healthy') return `healthy: nothing is wrong.${looked}`;
+  if (verdict === 'unknown') return `unknown: this does not tell whether anything is wrong.${looked}`;
+  const passing = problems.filter(({ ends }) => ends === 'by itself').length;
+  return `${counted(problems.length, 'problem')}${passing === 0 ? '' : `, ${passing} of which will pass`}.${looked}`;
+}
+
+/** Lines under one label. */
+function labelled(label: string, lines: readonly string[]): readonly string[] {
+  return lines.map((line, nth) => `${(nth === 0 ? `   ${label}` : '').padEnd(INDENT)}${line}`);
+}
+
+function flowing(text: string): string {
+  return wrapped(text, INDENT);
+}
+
+function problemLines(problem: ShownProblem): readonly string[] {
+  const { rows, messages, why, links, outlook, ends, remedies, holdsIf, question } = problem;
+  const holds = holdsIf.length === 0 ? [] : [flowing(`This holds if ${listed(holdsIf)}.`)];
+  const first = ends === 'by itself' ? 'sooner' : 'remedy';
+  return [
+    ...labelled(
+      'rows',
+      rows.flatMap((row, nth) => rowLines(row, rows[nth - 1])),
+    ),
+    ...labelled('message', messages.map(flowing)),
+    ...labelled('why', [flowing(why), ...links]),
+    ...labelled('outlook', [flowing(outlook), ...holds]),
+    ...remedies.flatMap((steps, nth) => labelled(nth === 0 ? first : 'or', steps.flatMap(stepLines))),
+    ...questionLines(question),
+  ];
+}
+
+function rowLines({ line, statement, cells }: ShownRow, before: ShownRow | undefined): readonly string[] {
+  const isFirst = before === undefined || before.line !== line || before.statement !== statement;
+  const source = [statement ?? 'the answer', ...(line === undefined ? [] : [`at line ${line}`])].join(' ');
+  const text = Object.entries(cells).map(([name, cell]) => `${name}=${cell.replaceAll(' ', '\u00A0')}`);
+  return [
+    ...(isFirst ? [flowing(`${source}:`)] : []),
+    `  ${wrapped(text.join(' '), INDENT + 4).replaceAll('\u00A0', ' ')}`,
+  ];
+}
+
+function stepLines({ text, statements = [], risk }: Step, nth: number): readonly string[] {
+  const warning = risk === undefined ? [] : [flowing(`THIS CAN LOSE DATA. ${risk}`)];
+  return [
+    flowing(sentence(nth === 0 ? text : `and ${text}`)),
+    ...statements.map((statement) => `  ${statement};`),
+    ...warning,
+  ];
+}
+
+function questionLines(question: ShownQuestion | undefined): readonly string[] {
+  return question === undefined
+    ? []
+    : labelled('next', [`${question.statement};`, flowing(`It tells ${question.tells}. Add its answer to the text.`)]);
+}

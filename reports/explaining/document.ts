@@ -1,0 +1,134 @@
+import { citationsOf } from '../story/citations.ts';
+import { plain } from '../text.ts';
+import type { Explanation } from './explain.ts';
+import type { Doubt, Outlook, Problem, Question, Quote, Step } from './problem.ts';
+import { distinct } from './words.ts';
+
+/** A row that shows a problem, with the cells that matter. */
+export interface ShownRow {
+  /** The line at which its answer begins; absent for a cluster. */
+  readonly line?: number;
+  readonly statement?: string;
+  readonly cells: Readonly<Record<string, string>>;
+}
+
+export type ShownQuestion = Pick<Question, 'statement' | 'tells'>;
+
+/** A problem as `--format json` prints it. */
+export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 'why'>, Pick<Outlook, 'ends'> {
+  readonly rows: readonly ShownRow[];
+  readonly messages: readonly string[];
+  readonly links: readonly string[];
+  readonly outlook: string;
+  readonly endsInSeconds?: number;
+  readonly remedies: readonly (readonly Step[])[];
+  readonly holdsIf: readonly string[];
+  readonly question?: ShownQuestion;
+  readonly tabletCount: number;
+  /** How many more have tasks that say the same. */
+  readonly alikeCount: number;
+  /** The first of them. */
+  readonly tablets: readonly number[];
+  readonly backends: readonly number[];
+}
+
+/** What `explain --format json` prints (docs/explain.md). */
+export interface ExplanationDocument extends Pick<Explanation, 'verdict' | 'profile' | 'seen' | 'notes'> {
+  readonly kind: 'tabletproof-explanation';
+  readonly problems: readonly ShownProblem[];
+  readonly doubts: readonly (Pick<Doubt, 'text'> & { readonly question?: ShownQuestion })[];
+}
+
+/** How the texts of a document are made. */
+export interface Showing {
+  /** Takes known secrets out. */
+  readonly redact: (text: string) => string;
+  /** Whether the answers stand at lines of a text. */
+  readonly hasLines: boolean;
+}
+
+const MOST = { rows: 7, messages: 2, statements: 5, tablets: 100 };
+
+/** A message about a storage volume may repeat its credentials. */
+const credentials =
+  /((?:secret|password|token|signature|sig|[_.]key)\w*["']? ?[=:] ?["']?)[^\s"'&,;]+|(:\/\/[^\s:/@]+:)[^\s/@]+(?=@)/gi;
+
+/** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
+export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {
+  const { verdict, profile, problems, doubts, seen, notes } = explanation;
+  const clean = (text: string): string => plain(redact(text).replace(credentials, '$1$2***'));
+  return {
+    kind: 'tabletproof-explanation',
+    verdict,
+    profile,
+    problems: problems.map((problem) => shownProblem(problem, clean, hasLines)),
+    doubts: doubts.map(({ text, questions }) => ({ text: clean(text), ...firstOf(questions, clean) })),
+    seen,
+    notes: notes.map(clean),
+  };
+}
+
+type Clean = (text: string) => string;
+
+function shownProblem(problem: Problem, clean: Clean, hasLines: boolean): ShownProblem {
+  const {
+    cause,
+    harm,
+    outlook,
+    messages = [],
+    remedies = [],
+    provisos = [],
+    questions = [],
+    tablets = [],
+    backends = [],
+  } = problem;
+  // Messages that differ only in their numbers say the same.
+  const different = messages.filter(
+    (text, nth) => nth < 1000 && messages.findIndex((other) => isAlike(text, other)) === nth,
+  );
+  return {
+    cause,
+    harm,
+    what: clean(problem.what),
+    rows: problem.quotes.slice(0, MOST.rows).map((quote) => shownRow(quote, clean, hasLines)),
+    messages: different.slice(0, MOST.messages).map(clean),
+    why: clean(problem.why),
+    links: distinct(citationsOf(problem.clauses).map(({ url }) => url)).slice(0, 2),
+    ends: outlook.ends,
+    outlook: outlook.text,
+    ...(outlook.inMs === undefined ? {} : { endsInSeconds: Math.round(outlook.inMs / 1000) }),
+    remedies: remedies.map((steps) => steps.map((step) => shownStep(step, clean))),
+    holdsIf: provisos.map(({ text }) => text),
+    ...firstOf(questions, clean),
+    tabletCount: tablets.length,
+    alikeCount: problem.alike?.length ?? 0,
+    tablets: tablets.slice(0, MOST.tablets).filter((id) => id > 0),
+    backends,
+  };
+}
+
+function isAlike(one: string, other: string): boolean {
+  return one.slice(0, 200).replace(/\d+/g, '') === other.slice(0, 200).replace(/\d+/g, '');
+}
+
+function shownStep({ statements = [], ...step }: Step, clean: Clean): Step {
+  const more = statements.length > MOST.statements ? `, with ${statements.length} statements such as these` : '';
+  return { ...step, text: `${step.text}${more}`, statements: statements.slice(0, MOST.statements).map(clean) };
+}
+
+function shownRow({ row, columns }: Quote, clean: Clean, hasLines: boolean): ShownRow {
+  const { line, sql } = row.sheet;
+  const cells = columns.flatMap((name) => {
+    const cell = row.text(name);
+    return cell === undefined ? [] : [[name, clean(cell)] as const];
+  });
+  return {
+    ...(hasLines ? { line } : {}),
+    ...(sql === undefined ? {} : { statement: clean(sql) }),
+    cells: Object.fromEntries(cells),
+  };
+}
+
+function firstOf([first]: readonly Question[], clean: Clean): { readonly question?: ShownQuestion } {
+  return first === undefined ? {} : { question: { statement: clean(first.statement), tells: first.tells } };
+}

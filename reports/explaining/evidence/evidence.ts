@@ -1,0 +1,128 @@
+import { profileOfRelease } from '../../../adapters/starrocks/live/profileInForce.ts';
+import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
+import { copyWith } from '../../../model/copyWith.ts';
+import { type Profile, profiles } from '../../../model/profile.ts';
+import { configOf } from '../../../model/replication/config.ts';
+import { configItems, parsed } from '../../../model/replication/configItems.ts';
+import type { Config } from '../../../model/replication/state.ts';
+import { backendsIn, backendsSheet, disksIn, type SeenBackend, type SeenDisk } from './backends.ts';
+import { type Catalog, catalogIn } from './homes.ts';
+import { type LooseLine, type Message, messagesIn, replicasInMessages } from './messages.ts';
+import { has, type Row, rowsWith, type Sheet, sheetsIn } from './sheets.ts';
+import { type SeenTablet, tabletsIn } from './tablets.ts';
+import { type Scheduler, schedulerIn } from './tasks.ts';
+
+/** What somebody has been told by a cluster. */
+export interface Told {
+  readonly answers: readonly SessionAnswer[];
+  readonly loose?: readonly LooseLine[];
+  /** Whose rules hold; those of the release that the answers name when absent. */
+  readonly profile?: Profile | undefined;
+  /** The one tablet that is of interest. */
+  readonly tabletId?: number | undefined;
+}
+
+/** What `SHOW PROC '/statistic'` and the paths below it tell. */
+export interface Statistic {
+  /** The rows of databases, or that of the sums where it stands alone; empty when it was not shown. */
+  readonly rows: readonly Row[];
+  /** Of all databases; undefined unless all were shown. */
+  readonly tablets: number | undefined;
+  readonly unhealthy: number;
+  /** Those that were named. */
+  readonly unhealthyIds: ReadonlySet<number>;
+}
+
+/** Everything that the answers say, by subject. Nothing in it is concluded. */
+export interface Evidence extends Scheduler {
+  readonly sheets: readonly Sheet[];
+  /** The release that the answers name. */
+  readonly version: string | undefined;
+  /** The profile, with the settings that were shown. */
+  readonly config: Config;
+  /** The rows of those settings, by their present names. */
+  readonly settings: ReadonlyMap<string, Row>;
+  readonly backends: readonly SeenBackend[];
+  /** Whether those are all backends of the cluster. */
+  readonly hasAllBackends: boolean;
+  readonly disks: readonly SeenDisk[];
+  readonly catalog: Catalog;
+  readonly tablets: ReadonlyMap<number, SeenTablet>;
+  readonly statistic: Statistic;
+  readonly messages: readonly Message[];
+}
+
+export function evidenceOf({ answers, loose = [], profile }: Told): Evidence {
+  const messages = messagesIn(answers, loose);
+  const sheets = [...sheetsIn(answers), ...replicasInMessages(messages)].sort((one, other) => one.line - other.line);
+  const version = rowsWith(sheets, 'Alive', 'Version')
+    .find((row) => row.word('Version') !== undefined)
+    ?.word('Version');
+  const settings = settingsIn(sheets);
+  const config = configWith(profile ?? profileFor(version ?? ''), settings);
+  const [list, disks, catalog] = [backendsSheet(sheets), disksIn(sheets), catalogIn(sheets)];
+  const backends = backendsIn(list, disks);
+  const tablets = tabletsIn(sheets, catalog, config.defaultReplicationNum);
+  const hasAllBackends =
+    list?.isWhole === true && list.rows.length === backends.length && !livesElsewhere(tablets, backends);
+  const known = { sheets, version, config, settings, backends, hasAllBackends, disks, catalog, tablets, messages };
+  return { ...known, ...schedulerIn(sheets, list, config), statistic: statisticIn(sheets) };
+}
+
+/** No profile describes a release before 3.4, and that of 3.4 is nearest. */
+function profileFor(version: string): Profile {
+  return /^(?:[12]\.\d|3\.[0-3]\.)/.test(version) ? profiles['starrocks-3.4'] : profileOfRelease(version);
+}
+
+/** A replica on a living backend that is not listed proves that the list was cut. */
+function livesElsewhere(tablets: Evidence['tablets'], backends: readonly SeenBackend[]): boolean {
+  const listed = new Set(backends.map(({ id }) => id));
+  return [...tablets.values()].some(({ replicas }) =>
+    replicas.some(({ backendId, liveness }) => liveness === 'alive' && !listed.has(backendId)),
+  );
+}
+
+function settingsIn(sheets: readonly Sheet[]): ReadonlyMap<string, Row> {
+  const rows = new Map(rowsWith(sheets, 'Key', 'Value').map((row) => [row.text('Key'), row]));
+  return new Map(
+    configItems.flatMap(({ name, alias = name }) => {
+      const row = rows.get(name) ?? rows.get(alias);
+      return row === undefined ? [] : [[name, row] as const];
+    }),
+  );
+}
+
+function configWith(profile: Profile, settings: ReadonlyMap<string, Row>): Config {
+  return configItems.reduce((config, { name, type, least, isOurs, change }) => {
+    const text = settings.get(name)?.word('Value');
+    const value = text === undefined || isOurs ? undefined : parsed(type, text);
+    return value === undefined || Number(value) < Math.max(0, least) ? config : copyWith(config, change(config, value));
+  }, configOf(profile));
+}
+
+/** The value of a setting, as it was shown or by default. */
+export function settingOf(config: Config, name: string): string {
+  return configItems.find((item) => item.name === name)?.value(config) ?? '';
+}
+
+function statisticIn(sheets: readonly Sheet[]): Statistic {
+  const sheet = sheets.findLast((each) => has(each, 'UnhealthyTabletNum'));
+  const shown = sheet?.rows ?? [];
+  const [total, databases] = [shown.filter(isTotal), shown.filter((row) => !isTotal(row))];
+  const sum = (name: string): number =>
+    Math.max(...[total, databases].map((rows) => rows.reduce((all, row) => all + (row.id(name) ?? 0), 0)));
+  const isLegible = (row: Row): boolean => row.id('UnhealthyTabletNum') !== undefined;
+  const hasAll = total.some(isLegible) || (sheet?.isWhole === true && shown.length > 0 && shown.every(isLegible));
+  const lists = new Map(rowsWith(sheets, 'UnhealthyTablets').map((row) => [row.sheet.path ?? row.sheet.line, row]));
+  const named = [...lists.values()].flatMap((row) => row.text('UnhealthyTablets')?.match(/\d{1,15}/g) ?? []);
+  return {
+    rows: databases.length > 0 ? databases : total,
+    tablets: hasAll ? sum('TabletNum') : undefined,
+    unhealthy: Math.max(sum('UnhealthyTabletNum'), sheet === undefined ? named.length : 0),
+    unhealthyIds: new Set(named.map(Number)),
+  };
+}
+
+function isTotal(row: Row): boolean {
+  return row.text('DbId') === 'Total';
+}

@@ -1,0 +1,152 @@
+import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
+import { memoizedByValue } from '../../../model/memo.ts';
+import { procPathIn } from '../../../model/operations/tabletById.ts';
+import { bool, bytes, time } from '../../../model/views/columns.ts';
+import { isElided } from '../../../properties/operations/index.ts';
+
+type Cells = readonly (string | null)[];
+
+/** The few names that the code asks for, again for every row. */
+const lowerCase = memoizedByValue((name: string) => name.toLowerCase());
+const namesIn = memoizedByValue((group: string) => group.toLowerCase().split('|'));
+
+/** An answer with rows. Its columns say what it is about, because the statement may have been left out. */
+export interface Sheet {
+  /** Where it begins in the text; for a cluster, how many answers came before it. */
+  readonly line: number;
+  readonly sql: string | undefined;
+  /** What SHOW PROC has asked for. */
+  readonly path: string | undefined;
+  /** The places of its columns, by their names in lower case. */
+  readonly places: ReadonlyMap<string, number>;
+  readonly rows: readonly Row[];
+  /** Nothing shows that rows were left out, by the statement or by whoever copied them. */
+  readonly isWhole: boolean;
+}
+
+/** A row of which any cell may be missing, masked or illegible. Such a cell is undefined, never a guess. */
+export class Row {
+  readonly sheet: Sheet;
+  readonly #cells: Cells;
+
+  constructor(sheet: Sheet, cells: Cells) {
+    this.sheet = sheet;
+    this.#cells = cells;
+  }
+
+  /** The first of these columns that it has, as it stands. Releases differ in what they call some. */
+  text(...names: readonly string[]): string | undefined {
+    for (const name of names) {
+      const cell = this.#cells[this.sheet.places.get(lowerCase(name)) ?? -1];
+      if (cell !== undefined && cell !== null && cell !== '') return cell;
+    }
+    return undefined;
+  }
+
+  /** The same, unless it was masked or shortened. */
+  word(...names: readonly string[]): string | undefined {
+    const cell = this.text(...names);
+    return cell === undefined || isElided(cell) ? undefined : cell;
+  }
+
+  whole(...names: readonly string[]): number | undefined {
+    const cell = this.text(...names) ?? '';
+    return /^-?\d{1,15}$/.test(cell) ? Number(cell) : undefined;
+  }
+
+  /** The id of something that exists. */
+  id(...names: readonly string[]): number | undefined {
+    const id = this.whole(...names);
+    return id === undefined || id < 0 ? undefined : id;
+  }
+
+  flag(...names: readonly string[]): boolean | undefined {
+    return bool.decode(this.text(...names) ?? null)?.value;
+  }
+
+  bytes(...names: readonly string[]): number | undefined {
+    const shown = this.text(...names);
+    if (shown === undefined) return undefined;
+    // Older releases leave out the zero before the point, and the unit of nothing.
+    const cell = shown.replace(/^\./, '0.').replace(/^(0\.0+)$/, '$1 B');
+    return this.whole(...names) ?? bytes.decode(cell)?.value;
+  }
+
+  /** A percentage, as a part of 1. */
+  share(...names: readonly string[]): number | undefined {
+    const [, percent] = /^(\d{1,3}(?:\.\d+)?) ?%?$/.exec(this.text(...names) ?? '') ?? [];
+    return percent === undefined ? undefined : Number(percent) / 100;
+  }
+
+  moment(...names: readonly string[]): number | undefined {
+    const cell = this.text(...names);
+    return cell === undefined ? undefined : (time.decode(cell.slice(0, 19).replace('T', ' '))?.value ?? undefined);
+  }
+}
+
+/** The answers that have rows, or none. */
+export function sheetsIn(answers: readonly SessionAnswer[]): readonly Sheet[] {
+  // Thousands of answers have the same few heads.
+  const placesIn = memoizedByValue(
+    (head: string) =>
+      new Map(
+        head
+          .toLowerCase()
+          .split('\n')
+          .map((name, nth) => [name, nth]),
+      ),
+  );
+  return answers.flatMap(({ rows, columns = [], ...answer }) => {
+    const names = columns.map((column) => (typeof column === 'string' ? column : column.name).replaceAll('\n', ' '));
+    return rows === undefined ? [] : [sheetOf(answer, placesIn(names.join('\n')), rows)];
+  });
+}
+
+function sheetOf({ line, sql, gap }: SessionAnswer, places: Sheet['places'], cells: readonly Cells[]): Sheet {
+  const rows: Row[] = [];
+  const sheet = {
+    line,
+    sql,
+    path: procPathIn(sql ?? '')?.replace(/\/$/, ''),
+    places,
+    rows,
+    isWhole: gap === undefined && !leavesOut(sql ?? '', cells.length),
+  };
+  for (const row of cells) rows.push(new Row(sheet, row));
+  return sheet;
+}
+
+function leavesOut(sql: string, rows: number): boolean {
+  const [, limit = Number.POSITIVE_INFINITY] = /\bLIMIT\s+(?:\d+\s*,\s*)?(\d+)/i.exec(sql) ?? [];
+  return /\bWHERE\b/i.test(sql) || rows >= Number(limit);
+}
+
+/** Whether it has one column of each group. The names in a group are divided by bars. */
+export function has({ places }: Sheet, ...groups: readonly string[]): boolean {
+  return groups.every((group) => namesIn(group).some((name) => places.has(name)));
+}
+
+/** The rows of all answers that have these columns. */
+export function rowsWith(sheets: readonly Sheet[], ...groups: readonly string[]): readonly Row[] {
+  return sheets.flatMap((sheet) => (has(sheet, ...groups) ? sheet.rows : []));
+}
+
+/** The latest moment in these columns; undefined when they have none. */
+export function latestIn(rows: readonly Row[], ...names: readonly string[]): number | undefined {
+  const latest = rows.reduce(
+    (most, row) => Math.max(most, ...names.map((name) => row.moment(name) ?? most)),
+    Number.NEGATIVE_INFINITY,
+  );
+  return Number.isFinite(latest) ? latest : undefined;
+}
+
+/** The members that have the same key, in their order. Those without a key are left out. */
+export function grouped<Key, T>(members: Iterable<T>, keyOf: (member: T) => Key | undefined): Map<Key, [T, ...T[]]> {
+  const groups = new Map<Key, [T, ...T[]]>();
+  for (const member of members) {
+    const key = keyOf(member);
+    if (key === undefined) continue;
+    if (groups.get(key)?.push(member) === undefined) groups.set(key, [member]);
+  }
+  return groups;
+}

@@ -1,0 +1,77 @@
+import { shownLengthMs } from '../../../model/snapshot/interval.ts';
+import type { Evidence } from './evidence.ts';
+import { has, latestIn, type Row, rowsWith, type Sheet } from './sheets.ts';
+
+/** What the views of snapshots tell. */
+export interface Snapshots {
+  /** The oldest first; undefined when they were not shown. */
+  readonly jobs: readonly Row[] | undefined;
+  readonly listed: readonly Row[] | undefined;
+  readonly status: Row | undefined;
+  /** The row of the newest snapshot that has finished. */
+  readonly newest: Row | undefined;
+  /** It is at least so late. */
+  readonly nowMs: number;
+  /** Whether something else than these views tells the time. */
+  readonly hasClock: boolean;
+  readonly intervalMs: number;
+  readonly isIntervalShown: boolean;
+}
+
+export const intervalName = 'automated_cluster_snapshot_interval_seconds';
+
+/** Where SHOW has a time zone of its own, its times may lie so far from those of the views of snapshots (statements.md#answers). */
+const ZONES_MS = 20 * 3_600_000;
+
+/** Undefined when the text has nothing about snapshots. */
+export function snapshotsIn(evidence: Evidence): Snapshots | undefined {
+  const { sheets, config, settings } = evidence;
+  const jobs = rowsOf(sheets, 'cluster_snapshot_jobs', 'SNAPSHOT_NAME|JOB_ID', 'STATE', 'CREATED_TIME|ERROR_MESSAGE');
+  const listed = rowsOf(sheets, 'cluster_snapshots', 'SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME');
+  const status = rowsWith(sheets, 'Enabled', 'LastSnapshotTime|Interval').at(-1);
+  if (jobs === undefined && listed === undefined && status === undefined) return undefined;
+  const ownMs =
+    latestIn([...(jobs ?? []), ...(listed ?? [])], 'CREATED_TIME', 'FINISHED_TIME') ?? Number.NEGATIVE_INFINITY;
+  const clockMs = clockIn(evidence) ?? Number.NEGATIVE_INFINITY;
+  const shownMs = shownLengthMs(status?.text('Interval') ?? '');
+  const isIntervalShown = shownMs !== undefined || settings.has(intervalName);
+  const [last, before] = jobs?.toReversed() ?? [];
+  const seenMs =
+    last === undefined || before === undefined || isIntervalShown ? 0 : createdMs(last) - createdMs(before);
+  return {
+    jobs,
+    listed,
+    status,
+    newest: listed?.at(-1) ?? jobs?.findLast((row) => row.text('STATE') === 'FINISHED'),
+    nowMs: Math.max(ownMs, clockMs),
+    hasClock: Number.isFinite(clockMs) && clockMs >= ownMs,
+    intervalMs: shownMs ?? Math.max(config.snapshotIntervalMs, seenMs),
+    isIntervalShown,
+  };
+}
+
+/** A client prints no columns where there is no row, so that only the statement tells whose answer that is. */
+function rowsOf(sheets: readonly Sheet[], table: string, ...columns: readonly string[]): readonly Row[] | undefined {
+  const isEmpty = ({ rows, isWhole, sql = '' }: Sheet): boolean =>
+    rows.length === 0 && isWhole && sql.toLowerCase().split(/\W/).includes(table);
+  const sheet = sheets.findLast((each) => has(each, ...columns) || isEmpty(each));
+  return sheet?.rows.toSorted((one, other) => createdMs(one) - createdMs(other));
+}
+
+export function createdMs(row: Row): number {
+  return row.moment('CREATED_TIME') ?? 0;
+}
+
+/** The answer to SELECT NOW(), or else the latest heartbeat of any node. */
+function clockIn({ sheets, config }: Evidence): number | undefined {
+  const clocks = sheets.flatMap(({ places, rows }) =>
+    [...places.keys()]
+      .filter((name) => /^(?:now|current_timestamp|localtime)/.test(name))
+      .flatMap((name) => latestIn(rows, name) ?? []),
+  );
+  const heartbeatMs = latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat');
+  return (
+    clocks.at(-1) ??
+    (heartbeatMs === undefined ? undefined : heartbeatMs - (config.showsTimesIn === 'session' ? 0 : ZONES_MS))
+  );
+}

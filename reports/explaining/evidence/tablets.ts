@@ -1,0 +1,138 @@
+import { type ReplicaState, replicaStates } from '../../../model/replication/decisions/healthFacts.ts';
+import type { ReplicaVersions } from '../../../model/replication/decisions/versions.ts';
+import { type Catalog, type Home, homeOfSheet, tabletOfPath } from './homes.ts';
+import { grouped, has, type Row, type Sheet } from './sheets.ts';
+
+/** What a row tells of the backend of its replica. `unavailable`: it is dead, is leaving or is gone. */
+export type Liveness = 'alive' | 'dead' | 'leaving' | 'dropped' | 'unavailable';
+
+/** A replica, as one of the views of replicas shows it. */
+export interface SeenReplica extends Pick<ReplicaVersions, 'version' | 'lastFailedVersion'> {
+  readonly row: Row;
+  readonly backendId: number;
+  readonly state: ReplicaState;
+  readonly bad: boolean;
+  /** An operator has called it bad. */
+  readonly setBadForce: boolean;
+  readonly liveness: Liveness | undefined;
+}
+
+/** A tablet of which replicas were shown. */
+export interface SeenTablet {
+  readonly id: number;
+  readonly home: Home;
+  readonly sheet: Sheet;
+  /** With those that stand for missing replicas. */
+  readonly rows: readonly Row[];
+  readonly replicas: readonly SeenReplica[];
+  /** How many rows stand for missing replicas. */
+  readonly missing: number;
+  /** No replica was left out. */
+  readonly isWhole: boolean;
+  /** Where its own rows tell. */
+  readonly visibleVersion: number | undefined;
+}
+
+/** More than any tablet has. A wrong number in a text must not keep the model busy without end. */
+export const MOST_REPLICAS = 32;
+
+/** Stands for the id of a tablet whose replicas were copied without anything that names it. */
+export const UNNAMED = 0;
+
+/**
+ * Each tablet as the most telling of its answers shows it, and of equal ones the latest.
+ *
+ * @param usualReplicas with so many rows a tablet is whole, even if rows of its answer were left out.
+ */
+export function tabletsIn(
+  sheets: readonly Sheet[],
+  { homes, named }: Catalog,
+  usualReplicas: number,
+): Map<number, SeenTablet> {
+  const tablets = new Map<number, SeenTablet>();
+  for (const sheet of sheets.filter(listsReplicas)) {
+    const [above, isComplete] = [named(homeOfSheet(sheet)), showsAllReplicas(sheet)];
+    for (const [id, rows] of grouped(sheet.rows, tabletIdIn)) {
+      const known = tablets.get(id);
+      const home = homes.get(id) ?? (known?.home.table === undefined ? above : known.home);
+      const seen = tabletOf(id, home, rows, isComplete || rows.length >= usualReplicas);
+      tablets.set(id, known === undefined || worthOf(seen) >= worthOf(known) ? seen : { ...known, home });
+    }
+  }
+  return tablets;
+}
+
+function listsReplicas(sheet: Sheet): boolean {
+  return has(sheet, 'BackendId', 'Version|Status', 'ReplicaId|TabletId|LstFailedVersion') && !has(sheet, 'Alive');
+}
+
+/** Without its statement, a list of statuses that has no OK may have been filtered. */
+function showsAllReplicas(sheet: Sheet): boolean {
+  const mayBeFiltered = sheet.sql === undefined && has(sheet, 'Status');
+  return sheet.isWhole && (!mayBeFiltered || sheet.rows.some((row) => row.text('Status') === 'OK'));
+}
+
+function tabletIdIn(row: Row): number | undefined {
+  if (has(row.sheet, 'TabletId')) return row.id('TabletId');
+  const urls = row.sheet.rows.slice(0, 20).map((each) => each.text('MetaUrl') ?? '');
+  const [, inUrl = UNNAMED] = /\/header\/(\d{1,15})/.exec(urls.join(' ')) ?? [];
+  return tabletOfPath(row.sheet.path) ?? Number(inUrl);
+}
+
+/** SHOW TABLET FROM does not say which replicas are bad. */
+function worthOf({ isWhole, sheet }: SeenTablet): number {
+  return 2 * Number(isWhole) + Number(has(sheet, 'IsBad'));
+}
+
+function tabletOf(id: number, home: Home, rows: readonly [Row, ...Row[]], hasAllRows: boolean): SeenTablet {
+  const listed = rows.filter((row) => row.whole('BackendId') !== -1 && row.text('Status') !== 'MISSING');
+  const replicas = listed.map(replicaIn).filter((replica) => replica !== undefined);
+  return {
+    id,
+    home,
+    sheet: rows[0].sheet,
+    rows,
+    replicas,
+    missing: has(rows[0].sheet, 'Status') ? rows.length - listed.length : 0,
+    isWhole: hasAllRows && replicas.length === listed.length && rows.length <= MOST_REPLICAS && !hasTwins(replicas),
+    // The column holds the visible version (statements.md#admin-show-replica-status).
+    visibleVersion: listed[0]?.id('CommittedVersion'),
+  };
+}
+
+function hasTwins(replicas: readonly SeenReplica[]): boolean {
+  return new Set(replicas.map(({ backendId }) => backendId)).size < replicas.length;
+}
+
+function replicaIn(row: Row): SeenReplica | undefined {
+  const [backendId, version] = [row.id('BackendId'), row.whole('Version')];
+  const lastFailedVersion = row.whole('LastFailedVersion', 'LstFailedVersion');
+  if (backendId === undefined || version === undefined || lastFailedVersion === undefined) return undefined;
+  const bad = row.flag('IsBad') === true;
+  const shownState = row.text('State');
+  return {
+    row,
+    backendId,
+    version,
+    lastFailedVersion,
+    state: replicaStates.find((state) => state === shownState) ?? 'NORMAL',
+    bad,
+    setBadForce: bad && row.flag('IsSetBadForce') === true,
+    liveness: livenessIn(row, bad),
+  };
+}
+
+const inMessages: ReadonlyMap<string, Liveness> = new Map([
+  ['ALIVE', 'alive'],
+  ['DEAD', 'dead'],
+  ['DECOMM', 'leaving'],
+  ['NIL', 'dropped'],
+]);
+
+/** DEAD is also the status of a bad replica, and then says nothing of its backend. */
+function livenessIn(row: Row, bad: boolean): Liveness | undefined {
+  const status = row.word('Status');
+  if (status === undefined) return inMessages.get(row.text('Backend') ?? '');
+  if (status !== 'DEAD') return 'alive';
+  return bad ? undefined : 'unavailable';
+}

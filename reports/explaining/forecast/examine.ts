@@ -1,0 +1,87 @@
+import type { Evidence } from '../evidence/evidence.ts';
+import { grouped } from '../evidence/sheets.ts';
+import type { SeenTablet } from '../evidence/tablets.ts';
+import { type Cause, type Harm, harms } from '../problem.ts';
+import { distinct } from '../words.ts';
+import type { Case } from './cases.ts';
+import { type Forecast, forecastOf } from './forecast.ts';
+import { createReadings, type Readings } from './readings.ts';
+
+/** A tablet with something wrong, and what the model makes of each way to read its rows. */
+export interface Examined extends Readings {
+  readonly tablet: SeenTablet;
+  readonly forecasts: readonly Forecast[];
+  /** The cause that all readings have; otherwise `undecided`. */
+  readonly cause: Cause;
+  /** The least harm that they have. */
+  readonly harm: Harm;
+}
+
+/** What became of the tablets of which all replicas were shown. */
+export interface Examination {
+  readonly unwell: readonly Examined[];
+  readonly well: ReadonlySet<number>;
+}
+
+/** Asks the model about every tablet of which all replicas were shown. Tablets that are alike are one question. */
+export function examine(evidence: Evidence): Examination {
+  const [readingsOf, forecast] = [createReadings(evidence), createForecasts(evidence)];
+  const unwell: Examined[] = [];
+  const well = new Set<number>();
+  for (const tablet of evidence.tablets.values()) {
+    if (!tablet.isWhole) continue;
+    const readings = readingsOf(tablet);
+    const forecasts = readings.cases.map(forecast);
+    if (forecasts[0] === undefined) well.add(tablet.id);
+    else
+      unwell.push(
+        examined(
+          tablet,
+          readings,
+          forecasts.filter((each) => each !== undefined),
+        ),
+      );
+  }
+  return { unwell, well };
+}
+
+function examined(tablet: SeenTablet, readings: Readings, forecasts: readonly Forecast[]): Examined {
+  const [cause = 'undecided', ...others] = distinct(forecasts.map((each) => each.cause));
+  const harm = harms.findLast((each) => forecasts.some((forecast) => forecast.harm === each)) ?? 'weakened';
+  return {
+    cases: readings.cases,
+    gaps: readings.gaps,
+    tablet,
+    forecasts,
+    cause: others.length > 0 ? 'undecided' : cause,
+    harm,
+  };
+}
+
+/** Backends that live, stay, have room and a host of their own may change places. */
+function createForecasts({ config, backends }: Evidence): (given: Case) => Forecast | undefined {
+  const onHost = grouped(backends, ({ host, id }) => host ?? id);
+  const special = backends.filter(({ host, id, space, disks }) => {
+    const isFilling = space !== undefined && space.freeBytes < space.totalBytes * (1.02 - config.diskLimit.share);
+    return isFilling || disks.some(({ isOnline }) => !isOnline) || (onHost.get(host ?? id)?.length ?? 0) > 1;
+  });
+  const apart = new Set(special.map(({ id }) => id));
+  const known = new Map<string, Forecast | undefined>();
+  return (given) => {
+    const key = keyOf(given, apart);
+    if (!known.has(key)) known.set(key, forecastOf(given, config));
+    return known.get(key);
+  };
+}
+
+function keyOf(given: Case, apart: ReadonlySet<number>): string {
+  const { backends, replicas, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads } = given;
+  const places = replicas.map(({ backendId, version, lastFailedVersion, state, bad, setBadForce }) => {
+    const backend = backends.find(({ id }) => id === backendId);
+    const isNamed = setBadForce || waitingLoads > 0 || apart.has(backendId);
+    const isUsual = backend?.alive === true && !backend.decommissioned && !isNamed;
+    const place = isUsual ? '' : `${backendId} ${backend?.alive} ${backend?.decommissioned}`;
+    return `${place} ${version} ${lastFailedVersion} ${state} ${bad} ${setBadForce}`;
+  });
+  return [backends.length, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads, places].join();
+}

@@ -1,0 +1,97 @@
+import { profiles } from '../../../model/profile.ts';
+import type { Cause, Step } from '../problem.ts';
+import { settingStep } from '../remedies.ts';
+import { percentText } from '../words.ts';
+import { fewest } from './fewest.ts';
+import { type Layout, picksMoves, type Store } from './moves.ts';
+
+/** Something that could be otherwise. If the balancer picks a move without it, it was in the way. */
+export interface Hindrance {
+  readonly cause: Cause;
+  readonly why: string;
+  readonly step: Step;
+  readonly remove: (layout: Layout) => Layout;
+}
+
+export const switchName = 'tablet_sched_disable_balance';
+
+export const switchedOff: Hindrance = {
+  cause: 'balance-off',
+  why: `But ${switchName} is true.`,
+  step: settingStep('switch balancing on', switchName, 'false'),
+  remove: withConfig({ disableBalance: false }),
+};
+
+function withConfig(changed: Partial<Layout['config']>): Hindrance['remove'] {
+  return (layout) => ({ ...layout, config: { ...layout.config, ...changed } });
+}
+
+function withStores(change: (store: Store) => Partial<Store>): Hindrance['remove'] {
+  return (layout) => ({ ...layout, stores: layout.stores.map((store) => ({ ...store, ...change(store) })) });
+}
+
+/** The fewest hindrances without which the model picks a move; none if it picks none even without all. */
+export function hindrancesIn(layout: Layout, emptiest: number): readonly Hindrance[] {
+  const helps = (removed: readonly Hindrance[]): boolean =>
+    picksMoves(removed.reduce((changed, { remove }) => remove(changed), layout));
+  const all = candidates(layout, emptiest);
+  const alone = all.find((one) => helps([one]));
+  if (alone !== undefined) return [alone];
+  return helps(all) ? fewest(all, helps) : [];
+}
+
+/** What makes a difference real comes before the thresholds, which can be lowered until anything moves. */
+function candidates({ config }: Layout, emptiest: number): readonly Hindrance[] {
+  const usual = profiles[config.name];
+  const finer =
+    config.loadScoreThreshold > usual.loadScoreThreshold
+      ? usual.loadScoreThreshold
+      : Number((config.loadScoreThreshold / 5).toPrecision(2));
+  const measure =
+    config.balanceBy === 'loadScore'
+      ? 'one load score lies above their average and one below it, each by'
+      : 'the use of disks differs by';
+  return [
+    switchedOff,
+    {
+      cause: 'balance-off',
+      why: 'But tablet_sched_max_balancing_tablets allows no move.',
+      step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', String(usual.maxBalancingTablets)),
+      remove: withConfig({ maxBalancingTablets: usual.maxBalancingTablets }),
+    },
+    {
+      cause: 'other-medium',
+      why: `But backend ${emptiest} has no disk of the medium on which the others keep their replicas.`,
+      step: {
+        act: 'other',
+        text: 'give it a disk of that medium, or correct the medium in storage_root_path of its be.conf',
+      },
+      remove: withStores(() => ({ medium: 'HDD' })),
+    },
+    {
+      cause: 'nothing-can-move',
+      why: 'But while disks are even or less than half full, it evens out only the numbers of replicas within each partition, and the partitions have too few tablets to be uneven.',
+      step: {
+        act: 'other',
+        text: 'give the tables more buckets, or wait until new partitions and fuller disks even it out',
+      },
+      remove: (layout) => ({ ...layout, hasSmallPartitions: false }),
+    },
+    {
+      cause: 'below-threshold',
+      why: `But it evens out the use of disks only once the fullest is ${percentText(config.diskSafeThreshold)} full.`,
+      step: settingStep('let it begin sooner', 'tablet_sched_balance_load_disk_safe_threshold', '0.05'),
+      remove: withConfig({ diskSafeThreshold: 0.05 }),
+    },
+    {
+      cause: 'below-threshold',
+      why: `But it acts only when ${measure} more than ${percentText(config.loadScoreThreshold)}.`,
+      step: settingStep(
+        'let it act on smaller differences',
+        'tablet_sched_balance_load_score_threshold',
+        String(finer),
+      ),
+      remove: withConfig({ loadScoreThreshold: finer }),
+    },
+  ];
+}

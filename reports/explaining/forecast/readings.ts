@@ -1,0 +1,175 @@
+import { concatMap } from '../../../model/lists.ts';
+import { memoized } from '../../../model/memo.ts';
+import { ALTERING } from '../../../model/replication/scheduler.ts';
+import { mediumNamed } from '../evidence/backends.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { type Home, mayBeSame, type Placed, type Unpublished } from '../evidence/homes.ts';
+import { type Liveness, MOST_REPLICAS, type SeenReplica, type SeenTablet } from '../evidence/tablets.ts';
+import { says } from '../evidence/tasks.ts';
+import { distinct } from '../words.ts';
+import { type Case, caseReplica } from './cases.ts';
+import type { BackendState } from './cluster.ts';
+
+/** What the text leaves open about a tablet. */
+export type Gap = 'backends' | 'replicationNum' | 'writeQuorum' | 'tableState';
+
+/** The cases that the rows of a tablet may stand for. A cause is named only if all of them have it. */
+export interface Readings {
+  readonly cases: readonly [Case, ...Case[]];
+  readonly gaps: readonly Gap[];
+}
+
+/** What the text tells of the partition of a tablet. */
+interface Surroundings {
+  readonly partitions: readonly Placed[];
+  readonly writeQuorum: Case['writeQuorum'] | undefined;
+  readonly tableState: string | undefined;
+  readonly unpublished: readonly Unpublished[];
+}
+
+/** Finds the readings of tablets. Many have one home, which is looked up once. */
+export function createReadings(evidence: Evidence): (tablet: SeenTablet) => Readings {
+  const known = new Map<string, Surroundings>();
+  const keyOf = memoized((home: Home) => JSON.stringify(home));
+  return (tablet) => {
+    const surroundings = known.get(keyOf(tablet.home)) ?? surroundingsOf(evidence, tablet.home);
+    known.set(keyOf(tablet.home), surroundings);
+    return readingsOf(evidence, tablet, surroundings);
+  };
+}
+
+function surroundingsOf({ catalog }: Evidence, home: Home): Surroundings {
+  const at = <T extends Placed>(all: readonly T[]): readonly T[] => all.filter((each) => mayBeSame(each.home, home));
+  const named = <T extends Placed>(all: readonly T[]): readonly T[] =>
+    at(all).filter((each) => isNamedIn(each.home, home));
+  return {
+    partitions: at(catalog.partitions),
+    writeQuorum: named(catalog.quorums).at(-1)?.writeQuorum,
+    tableState: named(catalog.tables).at(-1)?.row.word('State'),
+    unpublished: at(catalog.unpublished ?? []),
+  };
+}
+
+function isNamedIn(one: Home, other: Home): boolean {
+  return (
+    (one.table !== undefined && other.table !== undefined) || (one.tableId !== undefined && other.tableId !== undefined)
+  );
+}
+
+function agreed<T>(values: readonly T[]): T | undefined {
+  return distinct(values).length === 1 ? values[0] : undefined;
+}
+
+function readingsOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Readings {
+  // The model begins an unfinished clone anew.
+  const seen = tablet.replicas.filter(({ state }) => state !== 'CLONE');
+  const shownNum = agreed(around.partitions.map(({ row }) => row.id('ReplicationNum', 'REPLICATION_NUM')));
+  const wanted = tablet.missing > 0 ? tablet.replicas.length + tablet.missing : shownNum;
+  // Named one by one, because spreading takes several times the time and the memory.
+  const { replicas, writeQuorum, altering, medium, bytes, waitingLoads } = caseOf(evidence, tablet, seen, around);
+  const [first, ...others] = concatMap(
+    wanted === undefined ? numbersFor(evidence, tablet, seen) : [wanted],
+    (replicationNum) =>
+      clustersFor(evidence, seen).map((backends) => ({
+        replicas,
+        writeQuorum,
+        altering,
+        medium,
+        bytes,
+        waitingLoads,
+        backends,
+        replicationNum: Math.min(replicationNum, MOST_REPLICAS),
+      })),
+  );
+  if (first === undefined) throw new RangeError('every tablet has a reading');
+  const gaps: readonly (Gap | false)[] = [
+    !evidence.hasAllBackends && 'backends',
+    wanted === undefined && 'replicationNum',
+    around.writeQuorum === undefined && 'writeQuorum',
+    around.tableState === undefined && 'tableState',
+  ];
+  return { cases: [first, ...others], gaps: gaps.filter((gap) => gap !== false) };
+}
+
+function caseOf(evidence: Evidence, tablet: SeenTablet, seen: readonly SeenReplica[], around: Surroundings) {
+  const visibleVersion = visibleVersionOf(tablet, seen, around);
+  const task = evidence.tasks.get(tablet.id)?.at(-1);
+  const saidAltering = task !== undefined && says(task, ALTERING);
+  const medium = agreed(around.partitions.map(({ row }) => row.text('StorageMedium'))) ?? task?.row.text('Medium');
+  const isAhead = tablet.visibleVersion !== undefined && seen.some(({ version }) => version > visibleVersion);
+  return {
+    replicas: seen.map((replica) => caseReplica(replica, visibleVersion)),
+    writeQuorum: around.writeQuorum ?? 'MAJORITY',
+    altering: around.tableState === undefined ? saidAltering : around.tableState !== 'NORMAL',
+    medium: mediumNamed(medium) ?? 'HDD',
+    // Up to the next power of two, so that tablets of about one size are one case.
+    bytes: 2 ** Math.ceil(Math.log2(Math.max(1, ...seen.map(({ row }) => row.bytes('DataSize') ?? 0)))),
+    waitingLoads:
+      evidence.catalog.unpublished === undefined
+        ? Number(isAhead)
+        : waitingLoadsOf(tablet, around, visibleVersion, isAhead),
+  };
+}
+
+/** Rows of a whole table do not name their partition. Then the version that waits must be theirs, and no other partition's. */
+function waitingLoadsOf(
+  { home }: SeenTablet,
+  { partitions, unpublished }: Surroundings,
+  visibleVersion: number,
+  isAhead: boolean,
+): number {
+  const own = unpublished.filter((each) => each.visibleVersion === visibleVersion);
+  const alike = partitions.filter(({ row }) => row.id('VisibleVersion', 'VISIBLE_VERSION') === visibleVersion);
+  const isSure = home.partition !== undefined || isAhead || alike.length <= own.length;
+  return own[0] === undefined || !isSure ? 0 : Math.min(2, own[0].committedVersion - visibleVersion);
+}
+
+/** Loads go on between two statements. So a version that was shown later is believed only as far as a replica has it. */
+function visibleVersionOf(
+  tablet: SeenTablet,
+  seen: readonly SeenReplica[],
+  { partitions, unpublished }: Surroundings,
+): number {
+  const newest = Math.max(1, ...seen.map(({ version }) => version));
+  const shown =
+    agreed(partitions.map(({ row }) => row.id('VisibleVersion', 'VISIBLE_VERSION'))) ??
+    agreed(unpublished.map(({ visibleVersion }) => visibleVersion)) ??
+    newest;
+  const wasEarlier = partitions.length > 0 && partitions.every(({ row }) => row.sheet.line < tablet.sheet.line);
+  return tablet.visibleVersion ?? (wasEarlier ? shown : Math.min(shown, newest));
+}
+
+/** A replica too many is removed at once, so that a tablet is taken to want those that it has. More than usual may be one too many. */
+function numbersFor({ config, tasks }: Evidence, { id }: SeenTablet, seen: readonly SeenReplica[]): readonly number[] {
+  const staying = seen.filter(({ state }) => state !== 'DECOMMISSION').length;
+  const task = tasks.get(id)?.at(-1);
+  const isSurplus = task?.status === 'REDUNDANT' && task.state === 'PENDING' && staying === seen.length;
+  const own = Math.max(1, isSurplus ? staying - 1 : staying);
+  return own > config.defaultReplicationNum ? [own, own - 1] : [own];
+}
+
+/** Without the whole list of backends there may or may not be a spare one, and one that is shown as DEAD may be leaving or gone. */
+function clustersFor(
+  { backends, hasAllBackends }: Evidence,
+  seen: readonly SeenReplica[],
+): readonly Case['backends'][] {
+  if (hasAllBackends) return [backends];
+  const unlisted = seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
+  const isOpen = unlisted.some(({ liveness }) => liveness === 'unavailable');
+  const meanings: readonly Liveness[] = isOpen ? ['dead', 'leaving', 'dropped'] : ['dead'];
+  return meanings.flatMap((meaning) => {
+    const holders = unlisted.flatMap(({ backendId, liveness }) =>
+      holder(backendId, liveness === 'unavailable' ? meaning : liveness),
+    );
+    return [
+      [...backends, ...holders],
+      [...backends, ...holders, ...spares],
+    ];
+  });
+}
+
+const spares: readonly BackendState[] = [-2, -3, -4].map((id) => ({ id, alive: true, decommissioned: false }));
+
+function holder(id: number, liveness: Liveness | undefined): readonly BackendState[] {
+  return liveness === 'dropped' ? [] : [{ id, alive: liveness !== 'dead', decommissioned: liveness === 'leaving' }];
+}

@@ -1,0 +1,93 @@
+import type { SessionAnswer } from '../../fixtures/runs/session.ts';
+import { mediums } from '../../model/replication/decisions/clusterLoad.ts';
+
+import { evidenceOf, type Told } from './evidence/evidence.ts';
+
+import { type Explanation, explain } from './explain.ts';
+import type { Question } from './problem.ts';
+import * as questions from './questions.ts';
+
+/** What a cluster has answered to one statement. */
+export type Reply = Pick<SessionAnswer, 'columns' | 'rows' | 'error'>;
+
+/** A cluster that can be asked. */
+export interface Informant {
+  ask(sql: string): Promise<Reply>;
+  /** Waits before a statement is repeated. */
+  pause(): Promise<void>;
+}
+
+/** No inquiry sends more statements, however large the cluster is and however much is wrong with it. */
+export const MOST_STATEMENTS = 50;
+
+/** Of so many databases and backends the details are asked for before anything is explained. */
+const MOST_OF_A_KIND = 6;
+
+const configuration = 'ADMIN SHOW FRONTEND CONFIG';
+
+/** The statistic comes after the backends and before the lists, so that a repair which ends meanwhile is in one of them. */
+const ofTablets: readonly Question[] = [
+  questions.backendsQuestion,
+  questions.statisticQuestion,
+  ...(['pending', 'running', 'history'] as const).map(questions.tasksQuestion),
+  ...mediums.map(questions.loadQuestion),
+  questions.versionsQuestion,
+];
+const ofSnapshots = [
+  questions.snapshotsQuestion,
+  questions.jobsQuestion,
+  questions.switchQuestion,
+  questions.clockQuestion,
+];
+
+/** What an inquiry has found, and the answers that it rests on. */
+export interface Inquiry {
+  readonly explanation: Explanation;
+  readonly answers: readonly SessionAnswer[];
+}
+
+/** Explains a cluster: asks for the overviews, and then whatever the explanation would ask of an operator. */
+export async function inquire(informant: Informant, wishes: Pick<Told, 'profile' | 'tabletId'> = {}): Promise<Inquiry> {
+  const answers: SessionAnswer[] = [];
+  const ask = async (sql: string): Promise<void> => {
+    answers.push({ ...(await informant.ask(sql)), sql, line: answers.length + 1 });
+  };
+  for (const sql of ['SHOW FRONTENDS', configuration]) await ask(sql);
+  for (const { statement } of sharesData(answers) ? ofSnapshots : ofTablets) await ask(statement);
+  for (const { statement } of detailQuestions(answers)) await ask(statement);
+  for (;;) {
+    const explanation = explain({ ...wishes, answers });
+    const next = nextQuestions(explanation, answers).slice(0, MOST_STATEMENTS - answers.length);
+    if (next.length === 0) return { explanation, answers };
+    if (next.some(({ isRepeated }) => isRepeated)) await informant.pause();
+    for (const { statement } of next) await ask(statement);
+  }
+}
+
+/** Which tablets are unhealthy, and the disks: only their list shows that one is lost. The smallest backends may have lost one. */
+function detailQuestions(answers: readonly SessionAnswer[]): readonly Question[] {
+  const evidence = evidenceOf({ answers });
+  const living = evidence.backends.filter(({ alive }) => alive);
+  const smallestFirst = living.toSorted((one, other) => (one.space?.totalBytes ?? 0) - (other.space?.totalBytes ?? 0));
+  const disks = smallestFirst.map(({ id }) => questions.disksQuestion(id));
+  const unhealthy = evidence.statistic.unhealthy > 0 ? questions.unhealthyQuestions(evidence) : [];
+  return [...unhealthy.slice(0, MOST_OF_A_KIND), ...disks.slice(0, MOST_OF_A_KIND)];
+}
+
+function sharesData(answers: readonly SessionAnswer[]): boolean {
+  return answers.some(({ rows = [] }) => rows.some((row) => row[0] === 'run_mode' && row.includes('shared_data')));
+}
+
+/** One for each problem and doubt. Checks come only when no question is left. */
+function nextQuestions({ problems, doubts }: Explanation, answers: readonly SessionAnswer[]): readonly Question[] {
+  const times = (statement: string): number => answers.filter(({ sql }) => sql === statement).length;
+  const isOpen = ({ statement, isRepeated }: Question): boolean => times(statement) < (isRepeated ? 2 : 1);
+  const firstOpen = (own: readonly Question[] = []): readonly Question[] =>
+    own
+      .flatMap((question) => [{ ...question, statement: question.wider ?? question.statement }, question])
+      .filter(isOpen)
+      .slice(0, 1);
+  const asked = [...problems, ...doubts].flatMap((each) => firstOpen(each.questions));
+  const firsts = asked.length > 0 ? asked : problems.flatMap(({ checks }) => firstOpen(checks));
+  return [...new Map(firsts.map((question) => [question.statement, question])).values()];
+}

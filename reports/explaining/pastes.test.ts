@@ -1,0 +1,316 @@
+import { expect, test } from 'vitest';
+import { readPasted } from '../../fixtures/pasted/read.ts';
+import type { Exchange } from '../../fixtures/pasted/testing/printing.ts';
+import { documentOf, type ExplanationDocument } from './document.ts';
+import { explain } from './explain.ts';
+import { pasteOf } from './testing/reference.ts';
+
+/* Pastes in the shape of public threads, with few columns. Their answers are model-labelled. */
+
+function answer(sql: string, head: string, ...rows: readonly string[]): Exchange {
+  return { sql, columns: head.split(','), rows: rows.map((row) => row.split(',')) };
+}
+
+function explained(...exchanges: readonly Exchange[]): ExplanationDocument {
+  const { answers } = readPasted('paste', pasteOf(exchanges));
+  return documentOf(explain({ answers }), { redact: (text) => text, hasLines: true });
+}
+
+const NOW = '2026-05-06 12:00:00';
+
+interface Backend {
+  readonly tablets?: number;
+  /** Of 1000 GB. */
+  readonly data?: number;
+  readonly other?: number;
+  readonly fullest?: number;
+  readonly deadSince?: string;
+  readonly leaves?: true;
+}
+
+function backends(...all: readonly Backend[]): Exchange {
+  const rows = all.map(
+    ({ tablets = 900, data = 300, other = 0, fullest = (data + other) / 10, deadSince, leaves }, nth) =>
+      [
+        nth + 1,
+        `be${nth + 1}`,
+        9050,
+        '2026-05-01 08:00:00',
+        deadSince ?? NOW,
+        deadSince === undefined,
+        leaves === true,
+        tablets,
+        `${data}.000 GB`,
+        `${1000 - data - other}.000 GB`,
+        '1000.000 GB',
+        `${(data + other) / 10} %`,
+        `${fullest} %`,
+        '3.5.2-abc',
+      ].join(),
+  );
+  const head =
+    'BackendId,IP,HeartbeatPort,LastStartTime,LastHeartbeat,Alive,SystemDecommissioned,TabletNum,DataUsedCapacity,AvailCapacity,TotalCapacity,UsedPct,MaxDiskUsedPct,Version';
+  return answer('SHOW BACKENDS', head, ...rows);
+}
+
+const three = backends({}, {}, {});
+const oneDead = backends({}, {}, { deadSince: '2026-05-04 12:00:00' });
+const withEmpty = backends({}, {}, {}, { tablets: 0, data: 0 });
+
+const statistic = (tablets: number, replicas: number, unhealthy: number, partitions = 10): Exchange =>
+  answer(
+    "SHOW PROC '/statistic'",
+    'DbId,DbName,PartitionNum,TabletNum,ReplicaNum,UnhealthyTabletNum',
+    `7,shop,${partitions},${tablets},${replicas},${unhealthy}`,
+    `Total,1,${partitions},${tablets},${replicas},${unhealthy}`,
+  );
+
+const setting = (name: string, value: string): Exchange =>
+  answer(`ADMIN SHOW FRONTEND CONFIG LIKE '${name}'`, 'Key,Value,Type', `${name},${value},boolean`);
+
+const status = (where: string, ...rows: readonly string[]): Exchange =>
+  answer(
+    `ADMIN SHOW REPLICA STATUS FROM shop.orders${where}`,
+    'TabletId,BackendId,Version,LastFailedVersion,CommittedVersion,IsBad,IsSetBadForce,State,Status',
+    ...rows,
+  );
+const ok = (backend: number, version = 9): string => `50,${backend},${version},-1,9,false,false,NORMAL,OK`;
+const dead = (backend: number): string => `50,${backend},9,-1,9,false,false,NORMAL,DEAD`;
+
+const tasks = (list: string, ...rows: readonly string[]): Exchange =>
+  answer(
+    `SHOW PROC '/cluster_balance/${list}_tablets'`,
+    'TabletId,Type,Status,State,SrcBe,DestBe,Timeout,LstSched,Finished,FailedRunning,ErrMsg',
+    ...rows,
+  );
+const waiting = (message: string, tablet = 50): string =>
+  `${tablet},REPAIR,REPLICA_MISSING,PENDING,-1,-1,0,${NOW},NULL,0,${message}`;
+const busy = {
+  ...tasks('pending', waiting('')),
+  rows: [[...waiting('').split(',').slice(0, -1), 'path busy, wait for next round']],
+};
+const running = (type: string): Exchange => tasks('running', `51,${type},HEALTHY,RUNNING,1,4,180000,${NOW},NULL,0,`);
+const ended = (from: string, to: string, failures: number, message: string): string =>
+  `50,REPAIR,VERSION_INCOMPLETE,CANCELLED,1,3,180000,2026-05-06 ${from},2026-05-06 ${to},${failures},${message}`;
+
+const disks = (...rows: readonly string[]): Exchange =>
+  answer(
+    "SHOW PROC '/backends/1'",
+    'RootPath,DataUsedCapacity,AvailCapacity,TotalCapacity,State,StorageMedium,TabletNum',
+    ...rows,
+  );
+
+const jobs = (...rows: readonly string[]): Exchange =>
+  answer(
+    'SELECT * FROM information_schema.cluster_snapshot_jobs',
+    'SNAPSHOT_NAME,JOB_ID,CREATED_TIME,STATE,ERROR_MESSAGE',
+    ...rows.map((row, nth) => `s${nth},${nth},2026-05-${row}`),
+  );
+const snapshots = (...days: readonly string[]): Exchange =>
+  answer(
+    'SELECT * FROM information_schema.cluster_snapshots',
+    'SNAPSHOT_NAME,SNAPSHOT_TYPE,CREATED_TIME',
+    ...days.map((day) => `s,AUTOMATED,2026-05-${day}`),
+  );
+const clock = answer('select now()', 'now()', NOW);
+
+/** A name, the answers, the causes or else the verdict, and a part of the statement that is asked for first. */
+const cases: readonly (readonly [string, readonly Exchange[], string, string?])[] = [
+  ['a healthy cluster', [three, statistic(900, 2700, 0)], 'healthy'],
+  ['backends alone', [three], 'unknown', '/statistic'],
+  ['sound replicas alone', [status('', ok(1), ok(2), ok(3))], 'unknown', '/statistic'],
+  ['a number of unhealthy tablets', [statistic(900, 2700, 44)], 'undecided', '/statistic/7'],
+  ['a dead backend alone', [oneDead], 'backend-dead', '/statistic'],
+  [
+    'a dead one of three, with three replicas each',
+    [oneDead, statistic(900, 2700, 900)],
+    'too-few-backends',
+    '/statistic/7',
+  ],
+  ['the same with replicas', [oneDead, status('', ok(1), ok(2), dead(3))], 'too-few-backends', 'SHOW PARTITIONS'],
+  ['a DEAD replica without backends', [status('', ok(1), ok(2), dead(3))], 'undecided', 'SHOW BACKENDS'],
+  [
+    'filtered replicas',
+    [three, status(" WHERE STATUS != 'OK'", '50,3,7,9,9,false,false,NORMAL,VERSION_ERROR')],
+    'undecided',
+    'SHOW TABLET 50',
+  ],
+  ['the only replica on a dead backend', [oneDead, status('', dead(3))], 'source-on-dead-backend'],
+  ['the only replica is bad', [status('', '50,3,9,-1,9,true,false,NORMAL,DEAD')], 'no-complete-replica'],
+  ['one of three has published', [three, status('', ok(1, 10), ok(2), ok(3))], 'load-not-published', 'SHOW PARTITIONS'],
+  [
+    'a version that waits, seen once',
+    [
+      answer(
+        'SELECT * FROM information_schema.partitions_meta',
+        'TABLE_NAME,PARTITION_NAME,VISIBLE_VERSION,NEXT_VERSION',
+        'orders,p1,9,11',
+      ),
+    ],
+    'unknown',
+    'partitions_meta',
+  ],
+  [
+    'a committed transaction',
+    [
+      answer(
+        "SHOW PROC '/transactions/7/running'",
+        'TransactionId,TransactionStatus,ErrMsg',
+        '5,COMMITTED,publish on tablet 50 failed.',
+      ),
+    ],
+    'undecided',
+    'SHOW TABLET 50',
+  ],
+  [
+    'a decommission with tasks only',
+    [backends({}, {}, { leaves: true }), tasks('pending', waiting('unable to find dest path for new replica'))],
+    'too-few-backends',
+    'SHOW TABLET 50',
+  ],
+  [
+    'no destination on full disks',
+    [
+      backends({ data: 920 }, { data: 920 }, { data: 920 }),
+      tasks('pending', waiting('unable to find dest path for new replica')),
+    ],
+    'no-room',
+    'SHOW TABLET 50',
+  ],
+  [
+    'a decommission with nothing unhealthy',
+    [backends({}, {}, {}, { leaves: true, tablets: 8, data: 1 }), statistic(900, 2700, 0), tasks('pending')],
+    'recycle-bin',
+    'colocation_group',
+  ],
+  [
+    'an emptied backend',
+    [backends({}, {}, {}, { leaves: true, tablets: 0, data: 0 }), setting('drop_backend_after_decommission', 'false')],
+    'backend-kept',
+  ],
+  ['repairs behind others', [busy, running('REPAIR')], 'slots-busy', 'history_tablets'],
+  [
+    'slots that nobody uses',
+    [
+      busy,
+      tasks('running'),
+      answer("SHOW PROC '/cluster_balance/working_slots'", 'BeId,PathHash,AvailSlots,TotalSlots', '1,77,0,8'),
+    ],
+    'slots-leaked',
+  ],
+  [
+    'clones that time out',
+    [tasks('history', ended('11:50:00', '11:53:01', 0, ''), ended('11:54:00', '11:57:01', 0, ''))],
+    'clones-time-out',
+  ],
+  [
+    'one clone that has failed',
+    [tasks('history', ended('11:50:00', '11:50:02', 1, 'no space'))],
+    'undecided',
+    'history_tablets',
+  ],
+  [
+    'clones that failed long ago',
+    [
+      three,
+      statistic(900, 2700, 0),
+      tasks('history', ended('01:50:00', '01:50:02', 1, 'x'), ended('01:51:00', '01:51:02', 1, 'x')),
+    ],
+    'healthy',
+  ],
+  ['an empty backend alone', [withEmpty], 'undecided', 'CONFIG'],
+  ['an empty backend, balancing off', [withEmpty, setting('disable_balance', 'true')], 'balance-off'],
+  ['an empty backend, with moves', [withEmpty, running('BALANCE')], 'balance-under-way', 'history_tablets'],
+  [
+    'an empty backend, one bucket each',
+    [backends({ data: 5 }, { data: 5 }, { data: 5 }, { tablets: 0, data: 0 }), statistic(900, 2700, 0, 900)],
+    'nothing-can-move',
+    'CONFIG',
+  ],
+  [
+    'uneven below half',
+    [backends({ data: 450 }, { data: 200 }, { data: 300 }, { data: 300 }), statistic(1200, 3600, 0)],
+    'below-threshold',
+    'CONFIG',
+  ],
+  [
+    'uneven, each has every tablet',
+    [backends({ data: 800 }, { data: 400 }, { data: 400 }), statistic(900, 2700, 0)],
+    'nothing-can-move',
+  ],
+  ['uneven by trash', [backends({ other: 400 }, {}, {})], 'other-files'],
+  ['uneven disks by their sums', [backends({ fullest: 70 }, {}, {})], 'undecided', '/backends/1'],
+  [
+    'uneven disks, balancing off',
+    [
+      disks('/a,800 GB,200 GB,1000 GB,ONLINE,HDD,500', '/b,10 GB,990 GB,1000 GB,ONLINE,HDD,9'),
+      setting('tablet_sched_disable_balance', 'true'),
+    ],
+    'balance-off',
+  ],
+  [
+    'disks of two media',
+    [
+      three,
+      statistic(900, 2700, 0),
+      disks('/a,80 GB,20 GB,100 GB,ONLINE,SSD,400', '/b,220 GB,680 GB,900 GB,ONLINE,HDD,500'),
+    ],
+    'healthy',
+  ],
+  ['a disk that is offline', [disks('/a,0 B,1 B,1 B,OFFLINE,HDD,0')], 'disk-offline'],
+  [
+    'fresh snapshots',
+    [jobs('06 11:45:00,EXPIRED,', '06 11:55:00,FINISHED,'), snapshots('06 11:55:00'), clock],
+    'healthy',
+  ],
+  ['a snapshot alone', [snapshots('01 11:55:00')], 'unknown', 'cluster_snapshot_jobs'],
+  [
+    'an old snapshot',
+    [jobs('01 11:45:00,EXPIRED,', '01 11:55:00,FINISHED,'), snapshots('01 11:55:00'), clock],
+    'snapshot-overdue',
+    'CONFIG',
+  ],
+  [
+    'an old snapshot and failures',
+    [jobs('01 11:45:00,FINISHED,', '06 11:45:00,ERROR,no image', '06 11:55:00,ERROR,no image')],
+    'snapshot-jobs-fail',
+  ],
+  ['a job that hangs', [jobs('01 11:45:00,FINISHED,', '01 11:55:00,UPLOADING,'), clock], 'snapshot-job-hangs'],
+  ['the same without a clock', [jobs('01 11:45:00,FINISHED,', '01 11:55:00,UPLOADING,')], 'unknown', 'NOW()'],
+  ['no snapshot', [jobs(), snapshots()], 'undecided', 'ADMIN SHOW AUTOMATED'],
+];
+
+test.for(cases)('%s', ([, exchanges, expected, asked]) => {
+  const { verdict, problems, doubts } = explained(...exchanges);
+  expect(problems.map(({ cause }) => cause).join() || verdict).toBe(expected);
+  expect([...problems, ...doubts][0]?.question?.statement).toEqual(
+    asked === undefined ? undefined : expect.stringContaining(asked),
+  );
+});
+
+test('a thousand tablets with one cause are one problem', () => {
+  const rows = Array.from({ length: 1_000 }, (_, nth) =>
+    [ok(1), ok(2), dead(3)].map((row) => row.replace('50', `${100 + nth}`)),
+  );
+  expect(explained(oneDead, status('', ...rows.flat())).problems).toMatchObject([
+    { cause: 'too-few-backends', tabletCount: 1_000 },
+  ]);
+});
+
+test('the worst comes first, and what can lose data says so', () => {
+  const { problems } = explained(backends({ other: 400 }, {}, {}), status('', '50,3,9,-1,9,true,true,NORMAL,DEAD'));
+  expect(problems.map(({ cause }) => cause)).toEqual(['no-complete-replica', 'other-files']);
+  expect(problems[0]?.remedies).toMatchObject([[{ act: 'mark as ok', risk: expect.stringContaining('damage') }]]);
+});
+
+test('of colocate groups it says that it does not know them', () => {
+  const { notes } = explained(tasks('pending', waiting('').replace('REPLICA_MISSING', 'COLOCATE_MISMATCH')));
+  expect(notes).toEqual([expect.stringContaining('does not know them')]);
+});
+
+test('credentials and control characters in a message are not shown', () => {
+  const { problems } = explained(
+    jobs('06 11:45:00,ERROR,put https://u:hush@s/c?sig=hush&a=1 aws.s3.secret_key=hush \u0007'),
+  );
+  expect(problems[0]?.messages).toEqual(['put https://u:***@s/c?sig=***&a=1 aws.s3.secret_key=***']);
+});

@@ -1,0 +1,159 @@
+import type { ClauseId } from '../../model/clauses.ts';
+import type { Row } from './evidence/sheets.ts';
+
+/** Every cause that is told apart. Scripts may rely on these names. `undecided`: the text shows a problem, but not its cause. */
+export const causes = [
+  'no-complete-replica',
+  'source-on-dead-backend',
+  'too-few-backends',
+  'no-free-backend',
+  'no-room',
+  'schema-change',
+  'clones-fail',
+  'clones-time-out',
+  'clone-overdue',
+  'slots-busy',
+  'slots-leaked',
+  'waits-for-loads',
+  'repair-under-way',
+  'load-not-published',
+  'backend-dead',
+  'decommission-under-way',
+  'backend-kept',
+  'recycle-bin',
+  'disk-full',
+  'disk-offline',
+  'balance-under-way',
+  'balance-off',
+  'below-threshold',
+  'other-medium',
+  'other-files',
+  'nothing-can-move',
+  'snapshot-jobs-fail',
+  'snapshot-job-hangs',
+  'snapshots-off',
+  'snapshot-overdue',
+  'undecided',
+] as const;
+export type Cause = (typeof causes)[number];
+
+/** What a problem does to the users of a cluster, the worst first. */
+export const harms = ['unreadable', 'unrestorable', 'unwritable', 'invisible', 'weakened', 'uneven'] as const;
+export type Harm = (typeof harms)[number];
+
+/** A statement whose answer would tell more. It only reads. */
+export interface Question {
+  readonly statement: string;
+  /** What the answer tells, to follow "It tells". */
+  readonly tells: string;
+  /** One that tells the same of more tablets, but that not every client can show. */
+  readonly wider?: string;
+  /** It is asked a second time, some seconds after the first. */
+  readonly isRepeated?: true;
+}
+
+/** Something that an operator can do. */
+export type Act =
+  | 'start backends'
+  | 'cancel decommission'
+  | 'add backends'
+  | 'free disks'
+  | 'end schema change'
+  | 'mend backends'
+  | 'mark as ok'
+  | 'fewer replicas'
+  | 'lower quorum'
+  | 'drop backends'
+  | 'change setting'
+  | 'restart leader'
+  | 'other';
+
+/** One step of a remedy. Its statements are shown and never run. */
+export interface Step {
+  readonly act: Act;
+  readonly text: string;
+  readonly backends?: readonly number[];
+  /** How many backends are to be added, or how many replicas are to stay. */
+  readonly count?: number;
+  readonly statements?: readonly string[];
+  /** How it can lose data. */
+  readonly risk?: string;
+}
+
+/** Steps that end a problem if all of them are taken. */
+export type Remedy = readonly Step[];
+
+/** Whether a problem ends by itself. */
+export interface Outlook {
+  readonly ends: 'by itself' | 'not by itself' | 'unknown';
+  readonly text: string;
+  /** About when, where that can be told. */
+  readonly inMs?: number;
+}
+
+/** A row with the columns that matter. */
+export interface Quote {
+  readonly row: Row;
+  readonly columns: readonly string[];
+}
+
+/** What the text does not show, and has been taken for granted. */
+export interface Proviso {
+  /** To follow "This holds if". */
+  readonly text: string;
+  readonly question: Question;
+}
+
+/** One thing that is wrong, for however many tablets. */
+export interface Problem {
+  readonly cause: Cause;
+  readonly harm: Harm;
+  readonly what: string;
+  readonly quotes: readonly Quote[];
+  /** In the cluster's own words. */
+  readonly messages?: readonly string[];
+  readonly why: string;
+  readonly clauses: readonly ClauseId[];
+  readonly outlook: Outlook;
+  /** Any one of them ends it. */
+  readonly remedies?: readonly Remedy[];
+  readonly provisos?: readonly Proviso[];
+  /** What would decide its cause or its outlook, the most telling first. */
+  readonly questions?: readonly Question[];
+  /** What the problem does not hang on, but a program that can ask at no cost should know as well. */
+  readonly checks?: readonly Question[];
+  readonly tablets?: readonly number[];
+  /** Further tablets whose tasks say the same. Their replicas were not shown, so that the cause is not claimed for them. */
+  readonly alike?: readonly number[];
+  readonly backends?: readonly number[];
+}
+
+/** Something that may or may not be a problem. */
+export interface Doubt {
+  readonly text: string;
+  readonly questions: readonly Question[];
+}
+
+/** What was found about one subject. */
+export type Finding = Problem | Doubt;
+
+export function isProblem(finding: Finding): finding is Problem {
+  return 'cause' in finding;
+}
+
+export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };
+export const untold: Outlook = { ends: 'unknown', text: 'The text does not tell whether it ends by itself.' };
+
+export function quotesOf(rows: readonly Row[], ...columns: readonly string[]): readonly Quote[] {
+  return rows.map((row) => ({ row, columns }));
+}
+
+/** A proviso with the first of these questions; none if nothing is left to ask. */
+export function provided(text: string, [question]: readonly Question[]): readonly Proviso[] {
+  return question === undefined ? [] : [{ text, question }];
+}
+
+/** The tablets that these problems speak of. */
+export function tabletsTold(problems: readonly Problem[]): ReadonlySet<number> {
+  return new Set(problems.flatMap(({ tablets = [], alike = [] }) => [...tablets, ...alike]));
+}

@@ -1,0 +1,193 @@
+import { referenceRules } from '../../../model/replication/rules.ts';
+import { counted } from '../../text.ts';
+import type { SeenBackend } from '../evidence/backends.ts';
+import { type Evidence, settingOf } from '../evidence/evidence.ts';
+import type { Row } from '../evidence/sheets.ts';
+import { allTasks, isOpen } from '../evidence/tasks.ts';
+import { type Problem, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
+import { colocateQuestion, settingsQuestion, unhealthyQuestions, unseenTasks } from '../questions.ts';
+import { stepOf } from '../remedies.ts';
+import { agreeing, backendsText, durationText, sentence } from '../words.ts';
+import { tabletRules } from './rules.ts';
+import { backendColumns } from './tablets.ts';
+import { hostsLeft, shortageText } from './tabletWords.ts';
+
+/** Dead and leaving backends, unless a problem with tablets has told of them. */
+export function backendProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
+  const known = new Set(told.flatMap(({ cause, backends = [] }) => (cause === 'repair-under-way' ? [] : backends)));
+  const others = evidence.backends.filter(({ id }) => !known.has(id));
+  const dead = others.filter(({ alive, decommissioned }) => !alive && !decommissioned);
+  const empty = others.filter(({ decommissioned, replicas }) => decommissioned && replicas === 0);
+  const leaving = others.filter(({ decommissioned, replicas }) => decommissioned && replicas !== 0);
+  const shortage = evidence.tablets.size === 0 ? shortageProblem(evidence, [...dead, ...leaving]) : undefined;
+  const each = [
+    ...(dead.length > 0 ? [deadProblem(evidence, dead)] : []),
+    ...(leaving.length > 0 ? [leavingProblem(evidence, leaving, told)] : []),
+  ];
+  return [
+    ...(shortage === undefined ? each : [shortage]),
+    ...(empty.length > 0 ? [emptiedProblem(evidence, empty)] : []),
+  ];
+}
+
+function shownBy(backends: readonly SeenBackend[]) {
+  return {
+    harm: 'weakened',
+    quotes: quotesOf(
+      backends.map(({ row }) => row),
+      ...backendColumns,
+    ),
+    messages: backends.map(({ row }) => row.text('ErrMsg') ?? ''),
+    backends: backends.map(({ id }) => id),
+  } as const;
+}
+
+function areText(ids: readonly number[], what: string): string {
+  return `${backendsText(ids)} ${agreeing(ids.length, 'is', 'are')} ${what}`;
+}
+
+/** What gives tablets with so many replicas enough backends. */
+export function shortageRemedies(evidence: Evidence, wanted: number): readonly Remedy[] {
+  const lacking = wanted - hostsLeft(evidence);
+  const dead = evidence.backends.filter(({ alive, decommissioned }) => !alive && !decommissioned).map(({ id }) => id);
+  const leaving = evidence.backends.filter(({ alive, decommissioned }) => alive && decommissioned).map(({ id }) => id);
+  const measures = [
+    ...(dead.length >= lacking ? [{ act: 'start backends', backends: dead } as const] : []),
+    ...(leaving.length >= lacking ? [{ act: 'cancel decommission', backends: leaving } as const] : []),
+    { act: 'add backends', backends: [], count: lacking } as const,
+  ];
+  return measures.map((measure) => [stepOf(evidence, measure, [])]);
+}
+
+/** Without any replica: a partition asks for more than there are hosts, or the tablets of a database have more on average. */
+function shortageProblem(evidence: Evidence, failing: readonly SeenBackend[]): Problem | undefined {
+  const asking = evidence.catalog.partitions.map(({ row }) => ({
+    row,
+    wanted: row.id('ReplicationNum', 'REPLICATION_NUM') ?? 0,
+  }));
+  const having = evidence.statistic.rows.map((row) => ({ row, wanted: replicasEach(row) }));
+  const short = [...asking, ...having].find(({ wanted }) => wanted > hostsLeft(evidence));
+  if (short === undefined || failing.length === 0 || !evidence.hasAllBackends) return undefined;
+  const shown = shownBy(failing);
+  return {
+    ...shown,
+    cause: 'too-few-backends',
+    what: shortageText(evidence, {
+      replicas: counted(short.wanted, 'replica'),
+      flaws: areText(shown.backends, 'dead'),
+    }),
+    quotes: [
+      ...shown.quotes,
+      ...quotesOf([short.row], 'PartitionName', 'ReplicationNum', 'DbName', 'TabletNum', 'ReplicaNum'),
+    ],
+    ...tabletRules['too-few-backends'],
+    outlook: stuck,
+    remedies: shortageRemedies(evidence, short.wanted),
+    provisos: asking.includes(short)
+      ? []
+      : provided('the tablets are meant to have as many replicas as they have', unhealthyQuestions(evidence)),
+  };
+}
+
+/** Rounded down, so that some surplus replicas do not count. */
+function replicasEach(row: Row): number {
+  const [tablets = 0, replicas = 0] = [row.id('TabletNum'), row.id('ReplicaNum')];
+  return tablets === 0 ? 0 : Math.floor(replicas / tablets);
+}
+
+function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem {
+  const shown = shownBy(dead);
+  const downMs = dead[0]?.downMs;
+  const since = downMs === undefined || dead.length > 1 ? '' : `, and has been silent for ${durationText(downMs)}`;
+  const toleranceMs = evidence.config.backendDownToleranceMs;
+  const when = toleranceMs === 0 ? 'They' : `Once it has been silent for ${durationText(toleranceMs)}, they`;
+  const limit = evidence.hasAllBackends ? `, for tablets with up to ${counted(hostsLeft(evidence), 'replica')}` : '';
+  const holdsSome = dead.some(({ replicas }) => replicas !== 0);
+  return {
+    ...shown,
+    cause: 'backend-dead',
+    what: sentence(areText(shown.backends, `dead${since}`)),
+    why: `Replicas on a dead backend are neither read nor written. ${when} are made anew on other backends${limit}.`,
+    clauses: ['R08'],
+    outlook: { ends: 'not by itself', text: 'The frontend does not start a backend, and does not drop a dead one.' },
+    remedies: [[stepOf(evidence, { act: 'start backends', backends: shown.backends }, [])]],
+    questions: holdsSome && evidence.tablets.size === 0 ? unhealthyQuestions(evidence) : [],
+  };
+}
+
+const leaves = 'A backend that is decommissioned leaves when all its replicas have been made anew on other backends.';
+
+function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], told: readonly Problem[]): Problem {
+  const shown = shownBy(leaving);
+  const left = leaving.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
+  const what = sentence(
+    areText(
+      shown.backends,
+      `being decommissioned${left === 0 ? '' : `, with ${counted(left, 'replica')} still there`}`,
+    ),
+  );
+  const base = { ...shown, what, why: leaves, clauses: ['R08', 'R11'] } as const;
+  const { statistic, config } = evidence;
+  if (told.length > 0) {
+    const ends = told.every(({ outlook }) => outlook.ends === 'by itself') ? 'by itself' : 'unknown';
+    return {
+      ...base,
+      cause: 'decommission-under-way',
+      outlook: { ends, text: 'It ends when the repairs of its tablets do.' },
+    };
+  }
+  const isBusy = allTasks(evidence).some((task) => isOpen(task) || task.agoMs < 3 * config.checkerIntervalMs);
+  const questions = [...unhealthyQuestions(evidence), ...unseenTasks(evidence, 'pending', 'running', 'history')];
+  if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy)
+    return { ...base, cause: 'undecided', outlook: untold, questions };
+  const inMs = Number(settingOf(config, 'catalog_trash_expire_second')) * 1000;
+  return {
+    ...base,
+    cause: 'recycle-bin',
+    why: `${leaves} No tablet of any database is unhealthy, so these belong to dropped tables or partitions in the recycle bin.`,
+    outlook: {
+      ends: 'by itself',
+      inMs,
+      text: `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped.`,
+    },
+    remedies: [
+      [
+        {
+          ...stepOf(evidence, { act: 'drop backends', backends: shown.backends }, []),
+          risk: 'What lies only there cannot be recovered from the bin any more.',
+        },
+      ],
+    ],
+    provisos: [
+      ...provided('no surplus replica waits for its removal', unseenTasks(evidence, 'pending')),
+      ...provided('none of them belongs to a colocate group', [colocateQuestion]),
+    ],
+  };
+}
+
+function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Problem {
+  const shown = shownBy(empty);
+  const name = 'drop_backend_after_decommission';
+  const what = sentence(areText(shown.backends, 'decommissioned and empty, but still listed'));
+  const remedies = [[stepOf(evidence, { act: 'drop backends', backends: shown.backends }, [])]];
+  const base = {
+    ...shown,
+    harm: 'uneven',
+    what,
+    why: `An empty backend is dropped after its decommission only while ${name} is true.`,
+    clauses: ['R11'],
+    remedies,
+  } as const;
+  if (!referenceRules.leaves(0, evidence.config.dropsDecommissioned))
+    return { ...base, cause: 'backend-kept', outlook: stuck };
+  const provisos = evidence.settings.has(name)
+    ? []
+    : provided(`${name} is true`, [settingsQuestion(name, 'whether that is so')]);
+  const inMs = evidence.config.statisticsIntervalMs;
+  return {
+    ...base,
+    cause: 'decommission-under-way',
+    outlook: { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` },
+    provisos,
+  };
+}

@@ -1,0 +1,191 @@
+import { referenceRules } from '../../../model/replication/rules.ts';
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { has, type Row } from '../evidence/sheets.ts';
+import { allTasks } from '../evidence/tasks.ts';
+import { type Outlook, type Problem, provided, quotesOf, stuck, untold } from '../problem.ts';
+import { slotsQuestion, tasksQuestion, unseenTasks } from '../questions.ts';
+import { restartLeader, settingStep, stepOf } from '../remedies.ts';
+import { agreeing, backendsText, distinct, durationText, sentence, tabletsText } from '../words.ts';
+import type { Obstacle } from './obstacles.ts';
+import { taskColumns } from './tablets.ts';
+
+/** The tablets that have one kind of obstacle. */
+export type Obstacles = readonly [Obstacle, ...Obstacle[]];
+
+/** What every problem with tasks has. */
+export function shownBy(obstacles: Obstacles, columns: readonly string[] = taskColumns) {
+  const tasks = obstacles.map(({ task }) => task);
+  return {
+    harm: tasks.every(({ isMove }) => isMove) ? 'uneven' : 'weakened',
+    quotes: quotesOf(
+      tasks.slice(0, 3).map(({ row }) => row),
+      ...columns,
+    ),
+    messages: tasks.map(({ message }) => message),
+    tablets: tasks.map(({ tabletId }) => tabletId),
+  } as const;
+}
+
+export function overdueProblem(_evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles, ['TabletId', 'State', 'SrcBe', 'DestBe', 'Timeout', 'LstSched', 'LstVisit']);
+  const { ranMs = 0, timeoutMs = 0, tabletId } = obstacles[0].task;
+  const more =
+    obstacles.length === 1
+      ? ''
+      : `, and ${obstacles.length - 1} more ${agreeing(obstacles.length - 1, 'is', 'are')} overdue too`;
+  return {
+    ...shown,
+    cause: 'clone-overdue',
+    what: sentence(
+      `the clone of tablet ${tabletId} has run for ${durationText(ranMs)} with a timeout of ${durationText(timeoutMs)}${more}`,
+    ),
+    why: 'A clone that has not reported within its timeout is given up, so that the tablet can get a new task. This scheduler has not done that, which breaks the property SC-9. Meanwhile the task keeps its slots, and the tablet gets no other.',
+    clauses: ['R28'],
+    outlook: stuck,
+    remedies: [
+      [
+        {
+          act: 'other',
+          text: 'make the scheduler forget all its tasks',
+          statements: ['ALTER SYSTEM CLEAN TABLET SCHEDULER QUEUE'],
+        },
+      ],
+      [restartLeader],
+    ],
+  };
+}
+
+/** So many failures, and no success beside them, are no accident, even if each tablet has had only one. */
+const MANY = 10;
+
+const triedAgain: Outlook = {
+  ends: 'not by itself',
+  text: 'It is tried again without end, and fails again until the backend is mended.',
+};
+
+export function failingProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles, ['TabletId', 'State', 'SrcBe', 'DestBe', 'Timeout', 'Finished']);
+  const failed = obstacles.flatMap((obstacle) => obstacle.failed);
+  const timesOut = obstacles[0].kind === 'timeouts';
+  const backends = suspectsOf(
+    failed.map(({ row, destination }) => (timesOut ? [destination] : [row.id('SrcBe'), destination])),
+  );
+  const verb = `${agreeing(failed.length, 'has', 'have')} ${timesOut ? 'timed out' : 'failed'}`;
+  const where = backends.length === 0 ? '' : `, ${timesOut ? 'on' : 'from or to'} ${backendsText(backends)}`;
+  const what = sentence(`${counted(failed.length, 'clone')} of ${tabletsText(shown.tablets)} ${verb}${where}`);
+  const why = `A backend copies the replica, and reports when it is done. If it ${timesOut ? 'has not reported within the timeout' : 'reports an error'}, the task is given up, and the checker makes a new one. Only the backend knows more.`;
+  const base = { ...shown, what, why, clauses: ['R10', 'R28'], backends } as const;
+  const hasSuccess = allTasks(evidence).some(({ state, ranMs }) => state === 'FINISHED' && ranMs !== undefined);
+  if (failed.length === obstacles.length && (failed.length < MANY || hasSuccess)) {
+    const tells = 'whether the next clone has failed too, if you ask again in some minutes';
+    return {
+      ...base,
+      cause: 'undecided',
+      outlook: untold,
+      questions: [{ ...tasksQuestion('history'), tells, isRepeated: true }],
+    };
+  }
+  const longer = String(Math.ceil((4 * (obstacles[0].task.timeoutMs ?? 0)) / 1000));
+  const slow = settingStep(
+    'if the copying is only slow, give it more time',
+    'tablet_sched_min_clone_task_timeout_sec',
+    longer,
+  );
+  const mend = stepOf(evidence, { act: 'mend backends', backends }, []);
+  return {
+    ...base,
+    cause: timesOut ? 'clones-time-out' : 'clones-fail',
+    outlook: triedAgain,
+    remedies: [timesOut ? [mend, slow] : [mend]],
+  };
+}
+
+/** The backends that had a part in every one of these clones; all that had any, if there is none. */
+function suspectsOf(ends: readonly (readonly (number | undefined)[])[]): readonly number[] {
+  const all = distinct(ends.flat()).filter((id) => id !== undefined);
+  const common = all.filter((id) => ends.every((own) => own.includes(id)));
+  return common.length > 0 ? common : all;
+}
+
+export function slotsProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles);
+  const rule =
+    'A clone takes one slot on the disk of its source, and one on that of its destination. A task that finds none waits.';
+  const waiting = `the repair of ${tabletsText(shown.tablets)} waits for a clone slot`;
+  const running = allTasks(evidence).filter(({ state }) => state === 'RUNNING');
+  const leaked = evidence.lists.get('running')?.isWhole === true && running.length === 0 ? fullPaths(evidence) : [];
+  if (leaked.length > 0) {
+    const quotes = [...quotesOf(leaked.slice(0, 3), 'BeId', 'PathHash', 'AvailSlots', 'TotalSlots'), ...shown.quotes];
+    const what = sentence(
+      `${waiting}, and ${counted(leaked.length, 'disk')} ${agreeing(leaked.length, 'has', 'have')} none free although no clone runs`,
+    );
+    const why = `${rule} Both slots must come back when the clone ends. These have not, which breaks the property SL-2.`;
+    return {
+      ...shown,
+      cause: 'slots-leaked',
+      what,
+      quotes,
+      why,
+      clauses: ['R29'],
+      outlook: stuck,
+      remedies: [[restartLeader]],
+    };
+  }
+  const base = { ...shown, what: sentence(waiting), why: rule, clauses: ['R29', 'R30'] } as const;
+  if (running.length === 0)
+    return {
+      ...base,
+      cause: 'undecided',
+      outlook: untold,
+      questions: [...unseenTasks(evidence, 'running'), slotsQuestion],
+    };
+  const more = String(referenceRules.clampSlots(2 * slotsPerPath(evidence)));
+  const sooner = settingStep(
+    'allow more clones at a time, which puts more load on the disks',
+    'tablet_sched_slot_num_per_path',
+    more,
+  );
+  const provisos = provided('the clones succeed', unseenTasks(evidence, 'history'));
+  return {
+    ...base,
+    cause: 'slots-busy',
+    outlook: byPace(evidence, obstacles.length + running.length),
+    remedies: [[sooner]],
+    provisos,
+  };
+}
+
+function slotRows({ sheets }: Evidence): readonly Row[] {
+  return sheets.findLast((sheet) => has(sheet, 'AvailSlots', 'TotalSlots'))?.rows ?? [];
+}
+
+function slotsPerPath(evidence: Evidence): number {
+  return slotRows(evidence)[0]?.id('TotalSlots') ?? evidence.config.slotsPerPath;
+}
+
+function fullPaths(evidence: Evidence): readonly Row[] {
+  return slotRows(evidence).filter(
+    (row) =>
+      !referenceRules.hasFreeSlot({ available: row.whole('AvailSlots') ?? 1, total: row.whole('TotalSlots') ?? 1 }),
+  );
+}
+
+/** When so many tasks will be done, at the pace that the history of the last hour shows. */
+export function byPace(evidence: Evidence, open: number): Outlook {
+  const done = allTasks(evidence).filter(
+    ({ state, ranMs, agoMs }) => state === 'FINISHED' && ranMs !== undefined && agoMs < 3_600_000,
+  );
+  const spanMs = done.reduce((most, { agoMs, ranMs = 0 }) => Math.max(most, agoMs + ranMs), 0);
+  if (done.length < 2 || spanMs === 0)
+    return {
+      ends: 'by itself',
+      text: 'It ends by itself, as fast as the backends copy. The text does not show that pace.',
+    };
+  const inMs = (open * spanMs) / done.length;
+  return {
+    ends: 'by itself',
+    inMs,
+    text: `It ends by itself. At the pace of the last ${done.length} clones, the tasks that are listed take about ${durationText(inMs)}.`,
+  };
+}

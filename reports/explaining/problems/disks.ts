@@ -1,0 +1,194 @@
+import type { Config } from '../../../model/replication/state.ts';
+import { roomWithin } from '../../../model/replication/usage.ts';
+import { counted } from '../../text.ts';
+import type { SeenBackend } from '../evidence/backends.ts';
+import { type Evidence, settingOf } from '../evidence/evidence.ts';
+import type { Row } from '../evidence/sheets.ts';
+import { type Doubt, type Finding, type Outlook, type Problem, quotesOf, stuck } from '../problem.ts';
+import { disksQuestion } from '../questions.ts';
+import { agreeing, backendsText, distinct, listed, percentText, sentence } from '../words.ts';
+
+type Limit = Config['diskLimit'];
+
+/** A disk that was shown, or the fullest one of a backend whose disks were not. */
+interface Filled {
+  readonly row: Row;
+  readonly backend: SeenBackend | undefined;
+  readonly path: string | undefined;
+  readonly share: number;
+  /** At most. */
+  readonly totalBytes: number;
+}
+
+const columns = [
+  'BackendId',
+  'RootPath',
+  'State',
+  'UsedPct',
+  'MaxDiskUsedPct',
+  'TotalUsedPct',
+  'OtherUsedCapacity',
+  'AvailCapacity',
+];
+
+/** Disks that are full or offline, unless a problem with tablets has told of them. */
+export function diskFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
+  const known = new Set(told.flatMap(({ cause, backends = [] }) => (cause === 'no-room' ? backends : [])));
+  const offline = evidence.disks.filter(({ isOnline, backendId = -1 }) => !isOnline && !known.has(backendId));
+  return [...fullFindings(evidence, known), ...(offline.length === 0 ? [] : [offlineProblem(offline)])];
+}
+
+function fullFindings(evidence: Evidence, known: ReadonlySet<number>): readonly Finding[] {
+  const [filled, soft, hard] = [filledIn(evidence), evidence.config.diskLimit, hardLimitOf(evidence.config)];
+  const refusing = hard === undefined ? [] : filled.filter((disk) => isBeyond(disk, hard));
+  if (hard !== undefined && refusing.length > 0) return [fullProblem(refusing, hard, 'loads')];
+  const untold = filled.filter(({ backend }) => !known.has(backend?.id ?? -1));
+  const closed = untold.filter((disk) => isBeyond(disk, soft));
+  const mayRefuse = hard !== undefined && closed.some(({ share }) => share > hard.share);
+  const more = mayRefuse ? ` Loads are refused too once it has less than ${gibText(hard)} free.` : '';
+  if (closed.length > 0) return [fullProblem(closed, soft, 'new replicas', more)];
+  return doubtsOf(untold.filter(({ path, share }) => path === undefined && share > soft.share));
+}
+
+function doubtsOf(disks: readonly Filled[]): readonly Doubt[] {
+  const ids = idsOf(disks);
+  const text = `${sentence(`${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full`)} Whether it still takes data depends on its size.`;
+  return ids.length === 0 ? [] : [{ text, questions: ids.map(disksQuestion) }];
+}
+
+function idsOf(disks: readonly Filled[]): readonly number[] {
+  return distinct(disks.flatMap(({ backend }) => backend?.id ?? []));
+}
+
+function filledIn({ disks, backends }: Evidence): readonly Filled[] {
+  const shown = disks
+    .filter(({ isOnline, totalBytes }) => isOnline && totalBytes > 0)
+    .map(({ row, path, backendId, totalBytes, freeBytes }) => ({
+      row,
+      path,
+      totalBytes,
+      share: 1 - freeBytes / totalBytes,
+      backend: backends.find(({ id }) => id === backendId),
+    }));
+  const fullest = backends.flatMap((backend) => {
+    const { row, space, alive } = backend;
+    const share = row.share('MaxDiskUsedPct', 'UsedPct');
+    // One disk holds no more than all of them together.
+    const totalBytes =
+      space === undefined
+        ? Number.MAX_SAFE_INTEGER
+        : Math.min(space.totalBytes, (space.totalBytes - space.freeBytes) / (share || 1));
+    return share === undefined || !alive || backend.disks.length > 0
+      ? []
+      : [{ row, backend, path: undefined, share, totalBytes }];
+  });
+  return [...shown, ...fullest];
+}
+
+function isBeyond({ share, totalBytes }: Filled, limit: Limit): boolean {
+  return share >= limit.share && roomWithin(limit, (1 - share) * totalBytes, totalBytes) <= 0;
+}
+
+/** Only releases refuse loads for it (loads.md#planning). */
+function hardLimitOf(config: Config): Limit | undefined {
+  const [percent = 0, reserveBytes = 0] = ['percent', 'reserve_bytes'].map((name) =>
+    Number(settingOf(config, `storage_usage_hard_limit_${name}`)),
+  );
+  return config.name.startsWith('documented') ? undefined : { share: percent / 100, reserveBytes };
+}
+
+const onlyByMoves: Outlook = {
+  ends: 'unknown',
+  text: 'It ends by itself only if balancing moves replicas from there to an emptier disk of the same medium.',
+};
+
+function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 'new replicas', more = ''): Problem {
+  const backends = idsOf(disks);
+  const beyond =
+    limit.reserveBytes === 0
+      ? 'has no room'
+      : `is more than ${percentText(limit.share)} full and has less than ${gibText(limit)} free`;
+  const stops =
+    stopped === 'loads'
+      ? 'A load is refused when one disk that it would write to'
+      : 'No new replica is put on a disk that';
+  return {
+    cause: 'disk-full',
+    harm: stopped === 'loads' ? 'unwritable' : 'weakened',
+    what: sentence(
+      `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full, above the limit for ${stopped}${wholeText(disks)}`,
+    ),
+    quotes: quotesOf(
+      disks.map(({ row }) => row),
+      ...columns,
+    ),
+    why: `${stops} ${beyond}.${more} The limit holds for each disk, however much room the others have.`,
+    clauses: stopped === 'loads' ? ['R02', 'R23'] : ['R08'],
+    outlook: onlyByMoves,
+    remedies: [
+      [
+        {
+          act: 'free disks',
+          backends,
+          text: 'make room on those disks: remove other files and the trash of the backend, or enlarge them',
+        },
+      ],
+    ],
+    questions: idsOf(disks.filter(({ path }) => path === undefined)).map(disksQuestion),
+    backends,
+  };
+}
+
+function gibText({ reserveBytes }: Limit): string {
+  return `${Math.round(reserveBytes / 2 ** 30)} GiB`;
+}
+
+function disksText(disks: readonly Filled[]): string {
+  const [ids, paths] = [idsOf(disks), distinct(disks.flatMap(({ path }) => path ?? []))];
+  const of =
+    ids.length === 0 ? '' : ` of ${ids.length > 1 && paths.length === 0 ? 'each of the ' : ''}${backendsText(ids)}`;
+  if (paths.length === 0) return `one disk${of} is`;
+  return `${agreeing(disks.length, 'the disk', 'the disks')} ${listed(paths)}${of} ${agreeing(disks.length, 'is', 'are')}`;
+}
+
+function rangeText(shares: readonly number[]): string {
+  return distinct([Math.min(...shares), Math.max(...shares)].map(percentText)).join(' to ');
+}
+
+/** Operators look at the sum, and wonder. */
+function wholeText(disks: readonly Filled[]): string {
+  const shares = disks.flatMap(({ backend, share }) => {
+    const whole = backend?.row.share('UsedPct') ?? share;
+    return whole < share - 0.05 ? [whole] : [];
+  });
+  return shares.length < disks.length ? '' : `, while the whole backend is at ${rangeText(shares)}`;
+}
+
+function offlineProblem(disks: Evidence['disks']): Problem {
+  const backends = distinct(disks.flatMap(({ backendId }) => backendId ?? []));
+  const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
+  return {
+    cause: 'disk-offline',
+    harm: 'weakened',
+    what: sentence(
+      `${counted(disks.length, 'disk')}${of} ${agreeing(disks.length, 'is', 'are')} not online: ${listed(distinct(disks.map(({ path }) => path)))}`,
+    ),
+    quotes: quotesOf(
+      disks.map(({ row }) => row),
+      ...columns,
+    ),
+    why: 'A disk that is not online takes no replica. Those that it had are made anew on other disks.',
+    clauses: ['R08'],
+    outlook: stuck,
+    remedies: [
+      [
+        {
+          act: 'free disks',
+          backends,
+          text: 'replace the disk, or take it out of storage_root_path, and restart the backend',
+        },
+      ],
+    ],
+    backends,
+  };
+}

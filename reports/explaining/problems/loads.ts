@@ -1,0 +1,89 @@
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { mayBeSame, type Unpublished } from '../evidence/homes.ts';
+import { tabletNamedIn } from '../evidence/messages.ts';
+import { latestIn, type Row, rowsWith } from '../evidence/sheets.ts';
+import { type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
+import { quorumQuestions, replicaQuestions, statusQuestions, versionsQuestion } from '../questions.ts';
+import { agreeing, distinct, listed, sentence } from '../words.ts';
+import { tabletRules } from './rules.ts';
+
+/** Publishing takes moments, or the five seconds that a slow backend is waited for. */
+const SLOW_MS = 60_000;
+
+/** Loads that are committed and not visible, unless a problem with tablets has told why. */
+export function loadFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
+  const explained = told.filter(({ harm }) => harm !== 'weakened' && harm !== 'uneven');
+  const homes = distinct(
+    explained.flatMap(({ tablets = [] }) => tablets.flatMap((id) => evidence.tablets.get(id)?.home ?? [])),
+  );
+  const waiting = (evidence.catalog.unpublished ?? []).filter(
+    ({ home }) => !homes.some((each) => mayBeSame(each, home)),
+  );
+  const [lasting, transactions] = [
+    waiting.filter(({ isLasting }) => isLasting),
+    homes.length > 0 ? [] : lateTransactions(evidence),
+  ];
+  const named = distinct(transactions.flatMap((row) => tabletNamedIn(row.text('ErrMsg') ?? '') ?? []));
+  const questions = [
+    ...replicaQuestions(evidence, named),
+    ...waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each)),
+  ];
+  if (lasting.length + transactions.length > 0)
+    return [{ ...lateProblem(lasting, transactions), tablets: named, questions: [...questions, versionsQuestion] }];
+  if (waiting.length === 0) return [];
+  const again = {
+    ...versionsQuestion,
+    tells: 'whether the same version still waits, if you ask again after some seconds',
+    isRepeated: true,
+  } as const;
+  return [{ text: `${partitionsText(waiting)} On a busy cluster that lasts only a moment.`, questions: [again] }];
+}
+
+function questionsOf(evidence: Evidence, { home }: Unpublished): readonly Question[] {
+  const shown = [...evidence.tablets.values()].find((tablet) => tablet.isWhole && mayBeSame(tablet.home, home));
+  return [...statusQuestions(home), ...(shown === undefined ? [] : quorumQuestions(evidence, shown.id))];
+}
+
+function lateTransactions({ sheets, backends }: Evidence): readonly Row[] {
+  const rows = rowsWith(sheets, 'TransactionId', 'TransactionStatus');
+  const nowMs =
+    latestIn([...rows, ...backends.map(({ row }) => row)], 'LastHeartbeat', 'PrepareTime', 'CommitTime') ?? 0;
+  return rows.filter((row) => {
+    const isLate = row.text('ErrMsg') !== undefined || nowMs - (row.moment('CommitTime') ?? nowMs) > SLOW_MS;
+    return row.text('TransactionStatus') === 'COMMITTED' && isLate;
+  });
+}
+
+function partitionsText(partitions: readonly Unpublished[]): string {
+  const names = partitions.map(({ home }) =>
+    [home.database, home.table, home.partition].filter((part) => part !== undefined).join('.'),
+  );
+  return sentence(
+    `${agreeing(names.length, 'the partition', 'the partitions')} ${listed(names)} ${agreeing(names.length, 'has', 'have')} a committed version that is not visible`,
+  );
+}
+
+function lateProblem(partitions: readonly Unpublished[], transactions: readonly Row[]): Problem {
+  const loads = sentence(
+    `${counted(transactions.length, 'load')} ${agreeing(transactions.length, 'is', 'are')} committed and not visible`,
+  );
+  return {
+    cause: 'undecided',
+    harm: 'invisible',
+    what: partitions.length > 0 ? partitionsText(partitions) : loads,
+    quotes: [
+      ...quotesOf(
+        partitions.map(({ row }) => row),
+        'TABLE_NAME',
+        'PARTITION_NAME',
+        'VISIBLE_VERSION',
+        'NEXT_VERSION',
+      ),
+      ...quotesOf(transactions, 'TransactionId', 'TransactionStatus', 'CommitTime'),
+    ],
+    messages: transactions.map((row) => row.text('ErrMsg') ?? ''),
+    ...tabletRules['load-not-published'],
+    outlook: untold,
+  };
+}

@@ -1,0 +1,97 @@
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import type { SeenTablet } from '../evidence/tablets.ts';
+import type { Examination } from '../forecast/examine.ts';
+import { type Finding, type Problem, type Question, quotesOf, tabletsTold, untold } from '../problem.ts';
+import {
+  backendsQuestion,
+  partitionQuestions,
+  replicaQuestions,
+  unhealthyQuestions,
+  unseenTasks,
+} from '../questions.ts';
+import { agreeing, distinct, sentence, tabletsText } from '../words.ts';
+import { tabletRules } from './rules.ts';
+import { replicaColumns } from './tablets.ts';
+import { flawOf } from './tabletWords.ts';
+
+/** Tablets that something calls unwell, and that no other problem accounts for. */
+export function unexplainedTablets(
+  evidence: Evidence,
+  { well }: Examination,
+  told: readonly Problem[],
+): readonly Finding[] {
+  const { statistic, messages } = evidence;
+  const explained = tabletsTold(told);
+  const flawed = [...evidence.tablets.values()].filter(
+    (tablet) => !tablet.isWhole && !explained.has(tablet.id) && isFlawed(evidence, tablet),
+  );
+  // Only an answer below the error shows that it is over.
+  const isOver = (id: number, line: number): boolean =>
+    well.has(id) && (evidence.tablets.get(id)?.sheet.line ?? 0) > line;
+  const failing = distinct(
+    messages.flatMap(({ tabletId: id, line }) =>
+      id === undefined || explained.has(id) || isOver(id, line) ? [] : [id],
+    ),
+  );
+  const named = distinct([...failing, ...flawed.map(({ id }) => id), ...statistic.unhealthyIds]).filter(
+    (id) => !explained.has(id),
+  );
+  const count = Math.max(named.length, statistic.unhealthy - explained.size);
+  if (count <= 0) return [];
+  const questions = questionsOf(evidence, named, well);
+  const more = counted(count, explained.size > 0 ? 'more tablet' : 'tablet');
+  if (told.length > 0 && failing.length === 0)
+    return [
+      {
+        text: `${more} ${agreeing(count, 'is', 'are')} unhealthy. The cause may be the same, but the replicas were not all shown.`,
+        questions,
+      },
+    ];
+  const rows = statistic.rows.filter((row) => (row.id('UnhealthyTabletNum') ?? 0) > 0);
+  const unhealthy = `${count === named.length ? tabletsText(named) : counted(count, 'tablet')} ${agreeing(count, 'is', 'are')} unhealthy`;
+  const problem: Problem = {
+    cause: 'undecided',
+    harm: 'weakened',
+    what: sentence(failing.length > 0 ? `a statement has failed at ${tabletsText(failing)}` : unhealthy),
+    quotes: [
+      ...quotesOf(rows, 'DbName', 'TabletNum', 'UnhealthyTabletNum'),
+      ...quotesOf(
+        flawed.flatMap((tablet) => tablet.rows),
+        ...replicaColumns,
+      ),
+    ],
+    ...tabletRules.undecided,
+    outlook: untold,
+    questions,
+    tablets: named,
+  };
+  return [problem];
+}
+
+function isFlawed(evidence: Evidence, { replicas, missing, rows, visibleVersion = 0 }: SeenTablet): boolean {
+  const isCalledSo = rows.some((row) => (row.word('Status') ?? 'OK') !== 'OK' && row.text('State') !== 'CLONE');
+  return (
+    missing > 0 ||
+    isCalledSo ||
+    replicas.some((replica) => flawOf(evidence, replica, replica.version < visibleVersion) !== undefined)
+  );
+}
+
+/** Where all replicas look well, one is missing, or is bad in a view that does not say so, or lies on a backend that was not shown. */
+function questionsOf(evidence: Evidence, named: readonly number[], well: ReadonlySet<number>): readonly Question[] {
+  const [seeming, unseen] = [named.filter((id) => well.has(id)), named.filter((id) => !well.has(id))];
+  const hidden = seeming.filter(
+    (id) => evidence.tablets.get(id)?.sheet.sql === undefined || !evidence.tablets.get(id)?.sheet.places.has('isbad'),
+  );
+  const isDead = unseen.some((id) => evidence.tablets.get(id)?.rows.some((row) => row.text('Status') === 'DEAD'));
+  const backends = evidence.hasAllBackends ? [] : [backendsQuestion];
+  return [
+    ...(seeming.length > 0 || isDead ? backends : []),
+    ...replicaQuestions(evidence, [...hidden, ...unseen]),
+    ...seeming.slice(0, 20).flatMap((id) => partitionQuestions(evidence, id)),
+    ...unhealthyQuestions(evidence),
+    ...unseenTasks(evidence, 'pending', 'history'),
+    ...backends,
+  ];
+}

@@ -1,0 +1,196 @@
+import { referenceJobRules } from '../../../model/snapshot/jobRules.ts';
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import type { Row } from '../evidence/sheets.ts';
+import { createdMs, intervalName, type Snapshots } from '../evidence/snapshots.ts';
+import { type Finding, type Problem, provided, type Question, quotesOf, type Step, stuck, untold } from '../problem.ts';
+import { clockQuestion, jobsQuestion, settingsQuestion, snapshotsQuestion, switchQuestion } from '../questions.ts';
+import { agreeing, durationText, sentence } from '../words.ts';
+
+const jobColumns = ['JOB_ID', 'CREATED_TIME', 'STATE'];
+
+/** A checkpoint and its upload take minutes at most. */
+const HANGS_MS = 1_800_000;
+
+/** Snapshots that fail, hang, are switched off or are too old. */
+export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
+  const { jobs = [], status } = seen;
+  if (status?.flag('Enabled') === false) return [offProblem(seen, status)];
+  const failed = failedAtEnd(jobs);
+  const [running] = jobs.slice(-1).filter(isUnfinished);
+  if (running !== undefined && seen.nowMs - createdMs(running) > HANGS_MS) return [hangingProblem(seen, running)];
+  if (failed.length > 0) return [failingProblem(seen, failed)];
+  if (running === undefined) return lateFindings(evidence, seen);
+  const text = `The latest snapshot job, of ${running.text('CREATED_TIME')}, has not ended. The text does not tell how long ago that is.`;
+  return seen.hasClock ? [] : [{ text, questions: [clockQuestion] }];
+}
+
+function isUnfinished(job: Row): boolean {
+  return ['INITIALIZING', 'SNAPSHOTING', 'UPLOADING'].includes(job.text('STATE') ?? '');
+}
+
+function failedAtEnd(jobs: readonly Row[]): readonly Row[] {
+  const ended = jobs.filter((job) => !isUnfinished(job));
+  return ended.slice(ended.findLastIndex((job) => job.text('STATE') !== referenceJobRules.stateOfFailed()) + 1);
+}
+
+/** What is left to restore from, to follow "and". */
+function leftText({ newest, listed, nowMs, hasClock }: Snapshots): string {
+  if (newest === undefined)
+    return listed === undefined ? 'none that is listed has finished' : 'there is no snapshot to restore from';
+  const ageMs = nowMs - createdMs(newest);
+  return `the newest snapshot is ${ageMs > 0 ? `${hasClock ? '' : 'at least '}${durationText(ageMs)} old` : `of ${newest.text('CREATED_TIME')}`}`;
+}
+
+function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
+  const { jobs = [], listed, newest, intervalMs } = seen;
+  const messages = failed.toReversed().map((row) => row.text('ERROR_MESSAGE') ?? '');
+  const atUpload = messages.every((message) => /\bupload/i.test(message));
+  const last = `the last ${failed.length === 1 ? 'snapshot job' : `${failed.length} snapshot jobs`}`;
+  const count =
+    failed.length === jobs.length && jobs.length > 1
+      ? `${failed.length} of ${counted(jobs.length, 'snapshot job')}`
+      : last;
+  const text = `mend what the message names${atUpload ? ': the leader FE must be able to write to the storage volume' : '; fe.log of the leader has more'}`;
+  const every = `A new job starts every ${durationText(intervalMs)}`;
+  return {
+    cause: 'snapshot-jobs-fail',
+    harm: 'unrestorable',
+    what: sentence(
+      `${count} ${agreeing(failed.length, 'has', 'have')} failed${atUpload ? ' at the upload' : ''}, and ${leftText(seen)}`,
+    ),
+    quotes: quotesOf(failed.toReversed().slice(0, 3), ...jobColumns),
+    messages,
+    why: 'A job makes a checkpoint, and uploads its image to the storage volume. Only a job that has finished leaves a snapshot, and the one before stays until then.',
+    clauses: ['S03', 'S09'],
+    outlook:
+      failed.length > 1
+        ? { ends: 'not by itself', text: `${every}, and fails too while the error lasts.` }
+        : { ends: 'unknown', text: `${every}. It ends with the next one, unless the error lasts.` },
+    remedies: [[{ act: 'other', text }]],
+    questions: listed === undefined && newest === undefined ? [snapshotsQuestion] : [],
+  };
+}
+
+function hangingProblem(seen: Snapshots, job: Row): Problem {
+  return {
+    cause: 'snapshot-job-hangs',
+    harm: 'unrestorable',
+    what: sentence(
+      `a snapshot job is still ${job.text('STATE')} after ${durationText(seen.nowMs - createdMs(job))}, and ${leftText(seen)}`,
+    ),
+    quotes: quotesOf([job], ...jobColumns, 'DETAIL_INFO'),
+    messages: [job.text('ERROR_MESSAGE') ?? ''],
+    why: 'Only one job runs at a time. So no new snapshot is made until this one ends.',
+    clauses: ['S03', 'S09'],
+    outlook: {
+      ends: 'unknown',
+      text: 'It ends by itself only if the checkpoint or the upload does. fe.log of the leader shows which it waits for.',
+    },
+    remedies: [
+      [
+        {
+          act: 'restart leader',
+          text: 'restart the leader FE: a new leader ends the job as failed, and starts the next one',
+        },
+      ],
+    ],
+  };
+}
+
+const switchOn: Step = {
+  act: 'other',
+  text: 'switch them on',
+  statements: ['ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON'],
+};
+const schedule = {
+  harm: 'unrestorable',
+  why: 'While automated snapshots are on, a job starts once in each interval. They are off until somebody switches them on.',
+  clauses: ['S02', 'S03'],
+} as const;
+
+function offProblem(seen: Snapshots, status: Row): Problem {
+  const what = sentence(
+    `automated snapshots are switched off${seen.listed === undefined ? '' : `, and ${leftText(seen)}`}`,
+  );
+  return {
+    ...schedule,
+    cause: 'snapshots-off',
+    what,
+    quotes: quotesOf([status], 'Enabled'),
+    outlook: stuck,
+    remedies: [[switchOn]],
+  };
+}
+
+function openQuestions({ jobs, status }: Snapshots): readonly Question[] {
+  return [...(jobs === undefined ? [jobsQuestion] : []), ...(status === undefined ? [switchQuestion] : [])];
+}
+
+function lateFindings({ config }: Evidence, seen: Snapshots): readonly Finding[] {
+  const { jobs, status, newest, nowMs, intervalMs } = seen;
+  const lastMs = newest === undefined ? status?.moment('LastSnapshotTime') : createdMs(newest);
+  if (lastMs === undefined) return [noneFinding(seen)];
+  const facts = {
+    onSinceMs: lastMs,
+    leaderSinceMs: lastMs,
+    lastStartedMs: lastMs,
+    lastStartedHereMs: lastMs,
+    lastFailed: false,
+  };
+  // A new leader waits a whole interval before its first job, and the job takes a while.
+  const dueMs = referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
+  if (referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs, dueMs }))
+    return [lateProblem(seen, nowMs - lastMs)];
+  const text = 'The text does not tell how old the snapshot is, nor whether later jobs have failed.';
+  return jobs === undefined && !seen.hasClock ? [{ text, questions: [jobsQuestion, clockQuestion] }] : [];
+}
+
+function noneFinding(seen: Snapshots): Finding {
+  if (seen.listed === undefined)
+    return { text: 'The text shows no finished snapshot.', questions: [snapshotsQuestion] };
+  const [none, questions] = [
+    { ...schedule, what: 'There is no snapshot to restore from.', quotes: [] },
+    openQuestions(seen),
+  ];
+  if (questions.length > 0)
+    return {
+      ...none,
+      cause: 'undecided',
+      outlook: untold,
+      questions,
+      remedies: [[{ ...switchOn, text: 'if they are off, switch them on' }]],
+    };
+  const text = `Snapshots are on, so the next job starts within ${durationText(seen.intervalMs)}.`;
+  return { ...none, cause: 'snapshot-overdue', outlook: { ends: 'by itself', inMs: seen.intervalMs, text } };
+}
+
+function lateProblem(seen: Snapshots, ageMs: number): Problem {
+  const { jobs, listed, status, newest } = seen;
+  const interval = durationText(seen.intervalMs);
+  const what = sentence(
+    `the newest snapshot is ${durationText(ageMs)} old, although one is due every ${interval}${jobs === undefined ? '' : ', and no job has started since'}`,
+  );
+  const provisos = seen.isIntervalShown
+    ? []
+    : provided(`the interval is ${interval}`, [settingsQuestion(intervalName, 'the interval')]);
+  const late = {
+    ...schedule,
+    what,
+    quotes: quotesOf([newest ?? status ?? []].flat(), 'SNAPSHOT_NAME', 'CREATED_TIME', 'LastSnapshotTime'),
+    provisos,
+  };
+  // OFF takes the snapshots away, so that one which is still listed shows that they are on.
+  if (jobs === undefined || (status === undefined && listed === undefined))
+    return { ...late, cause: 'undecided', outlook: untold, questions: openQuestions(seen) };
+  const restart: Step = {
+    act: 'restart leader',
+    text: 'see in fe.log whether the leader FE restarts more often than the interval; if it does not, its scheduler hangs, so restart it',
+  };
+  return {
+    ...late,
+    cause: 'snapshot-overdue',
+    outlook: { ends: 'not by itself', text: 'Several jobs have been left out, so do not count on the next one.' },
+    remedies: [[restart]],
+  };
+}

@@ -1,0 +1,159 @@
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import type { SeenReplica } from '../evidence/tablets.ts';
+import { VISIBLE } from '../forecast/cases.ts';
+import type { Examined } from '../forecast/examine.ts';
+import type { Harm } from '../problem.ts';
+import { agreeing, backendsText, distinct, sentence, tabletsText } from '../words.ts';
+
+/** Tablets with one cause, the worst first. */
+export type Group = readonly [Examined, ...Examined[]];
+
+const harmTexts: Partial<Record<Harm, string>> = {
+  unreadable: ', and queries fail',
+  unwritable: ', and loads miss their write quorum',
+  invisible: ', and a committed load is not visible',
+};
+
+function harmText(group: Group): string {
+  const [{ harm }] = group;
+  const harmed = group.filter((each) => each.harm === harm).length;
+  const text = harmTexts[harm];
+  return text === undefined ? '' : `${text}${harmed < group.length ? ` in ${harmed} of them` : ''}`;
+}
+
+/** What is wrong with these tablets, in one sentence.  `full`: the backends that lack room. */
+export function whatOf(evidence: Evidence, group: Group, full: readonly number[]): string {
+  const [{ cause }] = group;
+  const ids = group.map(({ tablet }) => tablet.id);
+  const [tablets, harm, flaws] = [tabletsText(ids), harmText(group), flawsText(evidence, group)];
+  switch (cause) {
+    case 'no-complete-replica':
+    case 'source-on-dead-backend':
+      return sentence(`${tablets} cannot be read or repaired: ${flaws}`);
+    case 'too-few-backends': {
+      const wanted = Math.max(...distinct(group.map(({ cases }) => cases[0].replicationNum)));
+      return shortageText(evidence, { ids, replicas: counted(wanted, 'replica'), harm, flaws });
+    }
+    case 'no-room':
+      return sentence(
+        `${tablets} cannot be repaired${harm}: ${flaws}; no working disk of ${backendsText(full)} has room for a new one`,
+      );
+    case 'no-free-backend':
+      return sentence(`${tablets} cannot be repaired${harm}: ${flaws}; no backend is free for a new one`);
+    case 'schema-change':
+      return sentence(`${tablets} cannot be repaired while the table is being altered${harm}: ${flaws}`);
+    case 'load-not-published':
+      return sentence(
+        `a committed load does not become visible, as it lacks its quorum in ${tablets}: ${unpublishedText(group) ?? flaws}`,
+      );
+    default:
+      return sentence(`${tablets} ${agreeing(ids.length, 'needs', 'need')} a repair${harm}: ${flaws}`);
+  }
+}
+
+function unpublishedText(group: Group): string | undefined {
+  const lacking = group.flatMap(({ cases: [{ replicas }] }) => replicas.filter(({ version }) => version <= VISIBLE));
+  const ids = distinct(lacking.map(({ backendId }) => backendId));
+  return ids.length === 0 ? undefined : `${backendsText(ids)} ${agreeing(ids.length, 'has', 'have')} not published it`;
+}
+
+/** Tablets that need more backends than there are. */
+interface Shortage {
+  readonly ids?: readonly number[];
+  readonly replicas: string;
+  readonly harm?: string;
+  readonly flaws?: string;
+}
+
+export function shortageText(evidence: Evidence, { ids = [], replicas, harm = '', flaws }: Shortage): string {
+  const leaving = evidence.backends
+    .filter(({ decommissioned, replicas: held }) => decommissioned && held !== 0)
+    .map(({ id }) => id);
+  const hosts = hostsLeft(evidence);
+  const left = counted(hosts, hosts < staying(evidence).length ? 'host' : 'backend');
+  const tablets = ids.length === 0 ? 'tablets' : tabletsText(ids);
+  if (leaving.length > 0)
+    return sentence(
+      `${backendsText(leaving)} cannot leave: ${left} ${agreeing(hosts, 'stays', 'stay')} for ${replicas}, so the tasks find no destination${harm}`,
+    );
+  return sentence(
+    `${tablets} cannot be repaired${harm}: ${flaws === undefined ? '' : `${flaws}; `}only ${left} ${agreeing(hosts, 'is', 'are')} left for ${replicas}`,
+  );
+}
+
+function staying({ backends }: Evidence): Evidence['backends'] {
+  return backends.filter(({ alive, decommissioned }) => alive && !decommissioned);
+}
+
+/** On how many hosts replicas can be put. */
+export function hostsLeft(evidence: Evidence): number {
+  return distinct(staying(evidence).map(({ host, id }) => host ?? id)).length;
+}
+
+/** What can ail a replica, said of one and of several. */
+const flawTexts = {
+  bad: ['is bad', 'are bad'],
+  unavailable: ['is shown as DEAD', 'are shown as DEAD'],
+  failed: ['has a failed version', 'have a failed version'],
+  behind: ['lacks a visible version', 'lack a visible version'],
+  leaving: ['has to leave', 'have to leave'],
+} as const;
+type Flaw = keyof typeof flawTexts | 'dead' | 'dropped';
+
+/** What ails the replicas of these tablets, kind by kind. */
+function flawsText(evidence: Evidence, group: Group): string {
+  const flaws = new Map<Flaw, Set<number>>();
+  for (const each of group) {
+    for (const [flaw, backendId] of flawsOf(evidence, each))
+      flaws.set(flaw, (flaws.get(flaw) ?? new Set()).add(backendId));
+  }
+  const texts = [...flaws].map(([flaw, ids]) => flawText(flaw, [...ids], group));
+  const surplus = group.map(({ cases: [{ replicas, replicationNum }] }) => replicas.length - replicationNum);
+  const counts = [
+    surplus.some((more) => more < 0) && 'a replica is missing',
+    texts.length === 0 && surplus.some((more) => more > 0) && 'there is a replica too many',
+  ];
+  return (
+    [...texts, ...counts.filter((text) => text !== false)].join('; ') ||
+    `the checker says ${group[0].forecasts[0]?.status}`
+  );
+}
+
+function flawText(flaw: Flaw, ids: readonly number[], group: Group): string {
+  if (flaw === 'dead') return `${backendsText(ids)} ${agreeing(ids.length, 'is', 'are')} dead`;
+  if (flaw === 'dropped') return `${backendsText(ids)} ${agreeing(ids.length, 'was', 'were')} dropped`;
+  const [ofOne, ofSeveral] = flawTexts[flaw];
+  if (group.length > 1) return `replicas on ${backendsText(ids)} ${ofSeveral}`;
+  if (ids.length === 1) return `the replica on ${backendsText(ids)} ${ofOne}`;
+  return `${ids.length === group[0].tablet.replicas.length ? `all ${ids.length} of its replicas` : `the replicas on ${backendsText(ids)}`} ${ofSeveral}`;
+}
+
+function flawsOf(
+  evidence: Evidence,
+  { tablet, cases: [{ replicas }] }: Examined,
+): readonly (readonly [Flaw, number])[] {
+  return tablet.replicas.flatMap((replica) => {
+    const isBehind = replicas.some(({ backendId, version }) => backendId === replica.backendId && version < VISIBLE);
+    const flaw = flawOf(evidence, replica, isBehind);
+    return flaw === undefined ? [] : [[flaw, replica.backendId] as const];
+  });
+}
+
+/** The worst that can be said of a replica. Of an unfinished clone nothing is expected yet. */
+export function flawOf(
+  { backends, hasAllBackends }: Evidence,
+  replica: SeenReplica,
+  isBehind: boolean,
+): Flaw | undefined {
+  const backend = backends.find(({ id }) => id === replica.backendId);
+  const liveness = backend === undefined ? replica.liveness : undefined;
+  if (replica.state === 'CLONE') return undefined;
+  if ((hasAllBackends && backend === undefined) || liveness === 'dropped') return 'dropped';
+  if (replica.bad) return 'bad';
+  if (backend?.alive === false || liveness === 'dead') return 'dead';
+  if (liveness === 'unavailable') return 'unavailable';
+  if (replica.lastFailedVersion > 0) return 'failed';
+  if (isBehind) return 'behind';
+  return backend?.decommissioned === true || liveness === 'leaving' ? 'leaving' : undefined;
+}

@@ -1,0 +1,223 @@
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { grouped } from '../evidence/sheets.ts';
+import type { SeenTask } from '../evidence/tasks.ts';
+import type { Examined } from '../forecast/examine.ts';
+import type { Measure } from '../forecast/forecast.ts';
+import type { Gap } from '../forecast/readings.ts';
+import {
+  harms,
+  type Outlook,
+  type Problem,
+  type Proviso,
+  provided,
+  type Question,
+  type Quote,
+  quotesOf,
+  stuck,
+  untold,
+} from '../problem.ts';
+import {
+  backendsQuestion,
+  disksQuestion,
+  partitionQuestions,
+  quorumQuestions,
+  replicaQuestions,
+  tableQuestions,
+  unseenTasks,
+} from '../questions.ts';
+import { lastResorts, stepOf } from '../remedies.ts';
+import { distinct, durationText } from '../words.ts';
+import { tabletRuleOf } from './rules.ts';
+import { type Group, whatOf } from './tabletWords.ts';
+
+export const replicaColumns = [
+  'TabletId',
+  'BackendId',
+  'Version',
+  'LastFailedVersion',
+  'LstFailedVersion',
+  'IsBad',
+  'Status',
+];
+export const backendColumns = ['BackendId', 'Alive', 'SystemDecommissioned', 'TabletNum', 'LastHeartbeat'];
+export const taskColumns = ['TabletId', 'Status', 'State', 'FailedSched'];
+
+/**
+ * One problem for each cause that the model has found.
+ *
+ * @param unseen the latest tasks of tablets whose replicas were not shown. Those that say the same as the task of an examined one go with it.
+ */
+export function tabletProblems(
+  evidence: Evidence,
+  unwell: readonly Examined[],
+  unseen: readonly SeenTask[],
+): readonly Problem[] {
+  const worstFirst = unwell.toSorted((one, other) => harms.indexOf(one.harm) - harms.indexOf(other.harm));
+  const groups = [...grouped(worstFirst, ({ cause }) => cause).values()];
+  const alike = grouped(unseen, wordsOf);
+  const said = groups.map((group) => distinct(tasksOf(evidence, group).flatMap((task) => wordsOf(task) ?? [])));
+  return groups.map((group, nth) => {
+    const own = said[nth]?.filter((words) => said.every((others, at) => at === nth || !others.includes(words))) ?? [];
+    return problemOf(
+      evidence,
+      group,
+      own.flatMap((words) => alike.get(words) ?? []),
+    );
+  });
+}
+
+/** Releases add the replicas of the tablet to some messages. A task that has not been tried says nothing yet. */
+function wordsOf({ status, message }: SeenTask): string | undefined {
+  return message === '' ? undefined : `${status} ${message.replace(/\d.*/s, '')}`;
+}
+
+function tasksOf({ tasks }: Evidence, group: Group): readonly SeenTask[] {
+  return group.flatMap(({ tablet }) => tasks.get(tablet.id)?.at(-1) ?? []).filter(({ state }) => state !== 'FINISHED');
+}
+
+function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[]): Problem {
+  const [{ cause, harm }] = group;
+  const examined = group.map(({ tablet }) => tablet);
+  const [tablets, more] = [examined.map(({ id }) => id), alike.map(({ tabletId }) => tabletId)];
+  const cures = curesOf(group);
+  const backends = distinct([...cures.flat().flatMap((measure) => measure.backends), ...failingHolders(group)]);
+  const remedies = cures.map((cure) => cure.map((measure) => stepOf(evidence, measure, examined)));
+  const [tasks, rule] = [tasksOf(evidence, group), tabletRuleOf(cause)];
+  const others = more.length === 0 ? '' : ` The tasks of ${counted(more.length, 'more tablet')} say the same.`;
+  return {
+    cause,
+    harm,
+    what: whatOf(evidence, group, cures.flat().find(({ act }) => act === 'free disks')?.backends ?? []),
+    quotes: quotesFor(evidence, group, backends, tasks),
+    messages: [
+      ...tasks.map(({ message }) => message),
+      ...evidence.backends.flatMap(({ id, row }) => (backends.includes(id) ? (row.text('ErrMsg') ?? []) : [])),
+    ],
+    ...rule,
+    why: `${rule.why}${others}`,
+    outlook: outlookOf(evidence, group),
+    remedies: cause === 'no-complete-replica' && remedies.length === 0 ? lastResorts : remedies,
+    provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
+    questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
+    checks: [...about(evidence, group, 'tableState', tableQuestions), ...replicaQuestions(evidence, more)],
+    tablets,
+    alike: more,
+    backends,
+  };
+}
+
+function failingHolders(group: Group): readonly number[] {
+  return group.flatMap(({ cases: [{ backends, replicas }] }) =>
+    backends
+      .filter(
+        ({ id, alive, decommissioned }) =>
+          (!alive || decommissioned) && replicas.some(({ backendId }) => backendId === id),
+      )
+      .map(({ id }) => id),
+  );
+}
+
+function quotesFor(
+  { backends }: Evidence,
+  [{ tablet, cause }]: Group,
+  ids: readonly number[],
+  tasks: readonly SeenTask[],
+): readonly Quote[] {
+  const concerned = backends.filter(({ id }) => ids.includes(id)).map(({ row }) => row);
+  const columns = cause === 'no-room' ? ['BackendId', 'Alive', 'AvailCapacity', 'MaxDiskUsedPct'] : backendColumns;
+  return [
+    ...quotesOf(concerned.slice(0, 3), ...columns),
+    ...quotesOf(tablet.rows, ...replicaColumns),
+    ...quotesOf(
+      tasks.slice(0, 2).map(({ row }) => row),
+      ...taskColumns,
+    ),
+  ];
+}
+
+/** The cures that help every one of the tablets, in every reading. If there is none, all that each needs, together. */
+function curesOf(group: Group): readonly (readonly Measure[])[] {
+  const needy = distinct(group.flatMap(({ forecasts }) => forecasts)).filter(({ inMs }) => inMs === undefined);
+  const byActs = grouped(
+    needy.flatMap(({ cures }) => cures),
+    (cure) => cure.map(({ act }) => act).join(),
+  );
+  const common = [...byActs.values()].filter((cures) => cures.length === needy.length);
+  if (common.length > 0) return common.map((cures) => merged(cures.flat()));
+  const isCurable = needy.length > 0 && needy.every(({ cures }) => cures.length > 0) && group[0].cause !== 'undecided';
+  return isCurable ? [merged(needy.flatMap(({ cures }) => cures[0] ?? []))] : [];
+}
+
+function merged(measures: readonly Measure[]): readonly Measure[] {
+  return [...grouped(measures, ({ act }) => act).values()].map((same) => ({
+    ...same[0],
+    backends: distinct(same.flatMap(({ backends }) => backends)),
+    count: Math.max(...distinct(same.map(({ count = 1 }) => count))),
+  }));
+}
+
+function outlookOf({ config }: Evidence, group: Group): Outlook {
+  const times = distinct(group.flatMap(({ forecasts }) => forecasts.map(({ inMs }) => inMs)));
+  if (times.every((ms) => ms === undefined)) return stuck;
+  if (times.includes(undefined)) return untold;
+  const inMs = Math.max(...times.map((ms = 0) => ms));
+  const copying = `Copying adds to that: each disk takes ${config.slotsPerPath} clones at a time.`;
+  return { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}. ${copying}` };
+}
+
+function questionsOf(evidence: Evidence, [{ tablet, gaps }]: Group): readonly Question[] {
+  return [
+    ...(gaps.includes('backends') ? [backendsQuestion] : []),
+    ...(gaps.includes('replicationNum') ? partitionQuestions(evidence, tablet.id) : []),
+    ...unseenTasks(evidence, 'pending', 'history'),
+  ];
+}
+
+/** The questions about the first tablet that has this gap. */
+function about(
+  evidence: Evidence,
+  group: Group,
+  gap: Gap,
+  questionsFor: (evidence: Evidence, id: number) => readonly Question[],
+): readonly Question[] {
+  const lacking = group.find(({ gaps }) => gaps.includes(gap));
+  return lacking === undefined ? [] : questionsFor(evidence, lacking.tablet.id);
+}
+
+/** What could be otherwise without the text showing it, and would change the outcome. */
+function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
+  const [{ cause, harm, cases }] = group;
+  if (harm === 'unreadable') return [];
+  const heals = cause === 'repair-under-way';
+  const makesReplica =
+    heals && group.some(({ forecasts }) => forecasts.some(({ status }) => status !== 'VERSION_INCOMPLETE'));
+  return [
+    ...provided(
+      'the backends are alive',
+      about(evidence, group, 'backends', () => [backendsQuestion]),
+    ),
+    ...provided('the clones succeed', heals ? unseenTasks(evidence, 'history', 'pending', 'running') : []),
+    ...provided(
+      `the partition asks for ${counted(cases[0].replicationNum, 'replica')}`,
+      about(evidence, group, 'replicationNum', partitionQuestions),
+    ),
+    ...provided(
+      'the write quorum is MAJORITY',
+      harm === 'weakened' ? [] : about(evidence, group, 'writeQuorum', quorumQuestions),
+    ),
+    ...provided(
+      'the table is not being altered',
+      makesReplica ? about(evidence, group, 'tableState', tableQuestions) : [],
+    ),
+    ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
+  ];
+}
+
+/** The sums of a backend do not tell whether one of its disks has room, once the fullest one is at the limit. */
+function unseenDisks({ backends, config }: Evidence): readonly Question[] {
+  const filling = backends.filter(
+    ({ row, disks }) => disks.length === 0 && (row.share('MaxDiskUsedPct') ?? 0) >= config.diskLimit.share,
+  );
+  return filling.map(({ id }) => disksQuestion(id));
+}

@@ -1,0 +1,208 @@
+import { pathsFor } from '../../../model/replication/choices/destinations.ts';
+import { isAvailable } from '../../../model/replication/state.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { grouped } from '../evidence/sheets.ts';
+import { backendOf, clusterOf, opened } from '../forecast/cluster.ts';
+import { type Problem, provided, type Question, stuck, untold } from '../problem.ts';
+import { backendsQuestion, disksQuestion, replicaQuestions, unseenTasks } from '../questions.ts';
+import { stepOf } from '../remedies.ts';
+import { backendsText, sentence, tabletsText } from '../words.ts';
+import { shortageRemedies } from './backends.ts';
+import { byPace, failingProblem, type Obstacles, overdueProblem, shownBy, slotsProblem } from './clones.ts';
+import { type Obstacle, type ObstacleKind, ofClones } from './obstacles.ts';
+import { readable, tabletRules } from './rules.ts';
+import { hostsLeft, shortageText } from './tabletWords.ts';
+
+const problemsByKind: Readonly<Record<ObstacleKind, (evidence: Evidence, obstacles: Obstacles) => Problem>> = {
+  overdue: overdueProblem,
+  timeouts: failingProblem,
+  failures: failingProblem,
+  slots: slotsProblem,
+  destination: destinationProblem,
+  source: sourceProblem,
+  altering: alteringProblem,
+  loads: loadsProblem,
+  other: undecidedProblem,
+  none: underWayProblem,
+};
+
+/** What the tasks tell by themselves, one problem for each kind of obstacle. */
+export function taskProblems(evidence: Evidence, obstacles: readonly Obstacle[]): readonly Problem[] {
+  const kinds = grouped(obstacles, ({ kind }) => kind);
+  // Tasks that wait behind clones which do not end, or run beside them, have no cause of their own.
+  const first = [...ofClones, 'slots' as const].find((kind) => kinds.has(kind));
+  const isBehind = (kind: ObstacleKind): boolean =>
+    first !== undefined && kind !== first && (kind === 'slots' || kind === 'none');
+  const behind = obstacles.filter(({ kind }) => isBehind(kind)).map(({ task }) => task.tabletId);
+  return [...kinds].flatMap(([kind, same]) => {
+    if (isBehind(kind)) return [];
+    const found = problemsByKind[kind](evidence, same);
+    const problem = {
+      ...found,
+      checks: replicaQuestions(evidence, unseenAmong(evidence, [...(found.tablets ?? []), ...behind])),
+    };
+    if (kind !== first || behind.length === 0) return [problem];
+    const why = `${problem.why} The repair of ${tabletsText(behind)} needs the same slots.`;
+    return [{ ...problem, why, alike: behind }];
+  });
+}
+
+function unseenAmong({ tablets }: Evidence, ids: readonly number[]): readonly number[] {
+  return ids.filter((id) => tablets.get(id)?.isWhole !== true);
+}
+
+/** The way to the replicas of these tablets, and then to the disks, which is all that a task depends on. */
+function questionsOf(evidence: Evidence, ids: readonly number[]): readonly Question[] {
+  const unseen = unseenAmong(evidence, ids);
+  const diskless = evidence.backends.filter(({ alive, disks }) => alive && disks.length === 0);
+  return [
+    ...(evidence.hasAllBackends ? [] : [backendsQuestion]),
+    ...replicaQuestions(evidence, unseen),
+    ...diskless.map(({ id }) => disksQuestion(id)),
+  ];
+}
+
+function undecidedProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles);
+  const what = sentence(`the repair of ${tabletsText(shown.tablets)} cannot be carried out`);
+  return {
+    ...shown,
+    cause: 'undecided',
+    what,
+    ...tabletRules.undecided,
+    outlook: untold,
+    questions: questionsOf(evidence, shown.tablets),
+  };
+}
+
+/** From here on a disk may be too full for a large replica. */
+const FILLING = 0.8;
+
+/** A backend that could take any replica, and does not take this one, has one of its tablet already. */
+function destinationProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const undecided = undecidedProblem(evidence, obstacles);
+  const { tablets: ids = [], questions = [] } = undecided;
+  const finds = `the repair of ${tabletsText(ids)} finds no backend that can take a new replica`;
+  const why =
+    'A new replica needs a backend that is alive, is not leaving, has room, and has no replica of the tablet on its host.';
+  const open = { ...undecided, what: sentence(finds), why, clauses: ['R01', 'R08'] } as const;
+  if (!evidence.hasAllBackends || ids.some((id) => evidence.tablets.get(id)?.isWhole === true)) return open;
+  const decided = { ...open, outlook: stuck, questions: [] };
+  const full = allIfFull(evidence);
+  if (full.length > 0) {
+    const remedies = [[stepOf(evidence, { act: 'free disks', backends: full }, [])]];
+    const provisos = provided('one of them has no replica of the tablet yet', questions);
+    return {
+      ...decided,
+      cause: 'no-room',
+      what: sentence(`${finds}: no disk of ${backendsText(full)} has room`),
+      remedies,
+      provisos,
+      backends: full,
+    };
+  }
+  const failing = evidence.backends.filter(({ alive, decommissioned }) => !alive || decommissioned).map(({ id }) => id);
+  const mayBeFull = evidence.backends.some(
+    ({ id, row }) => !failing.includes(id) && (row.share('MaxDiskUsedPct') ?? 1) >= FILLING,
+  );
+  if (mayBeFull || failing.length === 0) return open;
+  const wanted = hostsLeft(evidence) + 1;
+  return {
+    ...decided,
+    cause: 'too-few-backends',
+    what: shortageText(evidence, { ids, replicas: `at least ${wanted} replicas` }),
+    ...tabletRules['too-few-backends'],
+    remedies: shortageRemedies(evidence, wanted),
+    provisos: provided(
+      'each backend that stays has a working disk, and so a replica of these tablets already',
+      questions,
+    ),
+    backends: failing,
+  };
+}
+
+/** The backends that are alive and stay, if the model finds room on none of them. */
+function allIfFull({ config, backends }: Evidence): readonly number[] {
+  const draft = opened(
+    clusterOf(
+      config,
+      backends.map((backend) => backendOf(backend, 'HDD')),
+      [],
+    ),
+  );
+  const available = draft.state.backends.filter(isAvailable);
+  return available.some((backend) => pathsFor(draft, backend, 1).length > 0) ? [] : available.map(({ id }) => id);
+}
+
+function sourceProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const undecided = undecidedProblem(evidence, obstacles);
+  const what = sentence(
+    `no replica of ${tabletsText(undecided.tablets ?? [])} can be copied from, and so none can be read`,
+  );
+  return {
+    ...undecided,
+    harm: 'unreadable',
+    what,
+    why: `${readable} The replicas show whether one can come back.`,
+    clauses: ['R10'],
+    outlook: stuck,
+  };
+}
+
+function alteringProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles);
+  const what = sentence(`${tabletsText(shown.tablets)} cannot be repaired while the table is being altered`);
+  const remedies = [[stepOf(evidence, { act: 'end schema change', backends: [] }, [])]];
+  const provisos = provided('nothing else stands in the way', replicaQuestions(evidence, shown.tablets));
+  return {
+    ...shown,
+    cause: 'schema-change',
+    what,
+    ...tabletRules['schema-change'],
+    outlook: stuck,
+    remedies,
+    provisos,
+  };
+}
+
+function loadsProblem({ catalog }: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles);
+  return {
+    ...shown,
+    cause: 'waits-for-loads',
+    what: sentence(`a surplus replica of ${tabletsText(shown.tablets)} is not removed until earlier loads have ended`),
+    why: 'A replica that has been replaced goes only when every load has ended that may still write to it.',
+    clauses: ['R11'],
+    outlook: {
+      ends: (catalog.unpublished ?? []).length > 0 ? 'unknown' : 'by itself',
+      text: 'It ends when those loads have become visible, have failed or have timed out.',
+    },
+    remedies: [
+      [
+        {
+          act: 'other',
+          text: 'find the oldest running load of the database, and finish or cancel it',
+          statements: ["SHOW PROC '/transactions/<database>/running'"],
+        },
+      ],
+    ],
+  };
+}
+
+function underWayProblem(evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles);
+  const untried = obstacles.filter(({ task }) => task.state !== 'RUNNING').map(({ task }) => task.tabletId);
+  const provisos = [
+    ...provided('the clones succeed', unseenTasks(evidence, 'history')),
+    ...provided('those that wait find a source and a destination', replicaQuestions(evidence, untried)),
+  ];
+  const what = sentence(`the repair of ${tabletsText(shown.tablets)} is under way`);
+  return {
+    ...shown,
+    cause: 'repair-under-way',
+    what,
+    ...tabletRules['repair-under-way'],
+    outlook: byPace(evidence, obstacles.length),
+    provisos,
+  };
+}

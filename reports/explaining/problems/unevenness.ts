@@ -1,0 +1,141 @@
+import { referenceRules } from '../../../model/replication/rules.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { grouped, has, type Row } from '../evidence/sheets.ts';
+import { emptySpace, type Store, storesIn } from '../forecast/moves.ts';
+import { percentText, sentence } from '../words.ts';
+
+/** Something that an operator would call uneven. Whether the cluster does too is for the model to say. */
+export interface Unevenness {
+  readonly between: 'backends' | 'disks';
+  readonly what: string;
+  readonly rows: readonly Row[];
+  /** What could be evened out. Empty where the disks were not shown. */
+  readonly stores: readonly Store[];
+  /** The backend that should get more, or whose disks differ. */
+  readonly backendId: number;
+  /** The backend that is fuller, if that is only because of other files than replicas. */
+  readonly cluttered?: number | undefined;
+}
+
+/** One difference between backends, and one between the disks of a backend. */
+export function unevennessIn(evidence: Evidence): readonly Unevenness[] {
+  const stores = storesIn(evidence);
+  const media = [...grouped(stores, ({ medium }) => medium ?? 'HDD').values()];
+  const acrossBackends = [
+    ...byCount(stores, ''),
+    ...media.flatMap((same) => byUse(same, stores)),
+    ...ofTable(evidence, stores),
+  ];
+  const withinOne = [...grouped(stores, ({ backendId, medium }) => `${backendId} ${medium}`).values()].flatMap(
+    betweenDisks,
+  );
+  return [...acrossBackends.slice(0, 1), ...[...withinOne, ...bySums(evidence, stores)].slice(0, 1)];
+}
+
+/** Shares that differ by less are even, whatever is configured: a high threshold is a reason for unevenness, not a denial of it. */
+const SPREAD = 0.1;
+
+function extremes<T>(
+  members: readonly T[],
+  amountOf: (member: T) => number,
+): readonly [least?: T | undefined, most?: T | undefined] {
+  const sorted = members.toSorted((one, other) => amountOf(one) - amountOf(other));
+  return [sorted[0], sorted.at(-1)];
+}
+
+function summed(stores: readonly Store[]): readonly Store[] {
+  return [...grouped(stores, ({ backendId }) => backendId).values()].map((own) => {
+    const sum = (part: 'totalBytes' | 'freeBytes' | 'dataBytes' | 'replicas'): number =>
+      own.reduce((all, store) => all + store[part], 0);
+    return {
+      ...own[0],
+      totalBytes: sum('totalBytes'),
+      freeBytes: sum('freeBytes'),
+      dataBytes: sum('dataBytes'),
+      replicas: sum('replicas'),
+    };
+  });
+}
+
+function shareOf({ totalBytes, freeBytes }: Store): number {
+  return 1 - freeBytes / totalBytes;
+}
+
+/** A backend with less than half of the average, unless its disks are as full as the others. */
+function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
+  const backends = summed(stores);
+  const [least, most] = extremes(backends, ({ replicas }) => replicas);
+  if (least === undefined || most === undefined || most.replicas - least.replicas < 2) return [];
+  const average = backends.reduce((sum, { replicas }) => sum + replicas, 0) / backends.length;
+  const isAsFull = least.dataBytes > 0 && shareOf(least) >= shareOf(most);
+  if (referenceRules.classifyLoad(least.replicas, average, 0.5) !== 'LOW' || isAsFull) return [];
+  const few = least.replicas === 0 ? `has no replica${of}` : `has only ${least.replicas} replicas${of}`;
+  const what = sentence(`backend ${least.backendId} ${few}, while backend ${most.backendId} has ${most.replicas}`);
+  return [{ between: 'backends', what, rows: [least.row, most.row], stores, backendId: least.backendId }];
+}
+
+function clutteredOf(least: Store, most: Store): number | undefined {
+  return most.dataBytes / most.totalBytes - least.dataBytes / least.totalBytes <= SPREAD / 2
+    ? most.backendId
+    : undefined;
+}
+
+function byUse(same: readonly Store[], stores: readonly Store[]): readonly Unevenness[] {
+  const [least, most] = extremes(summed(same), shareOf);
+  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
+  const what = sentence(
+    `backend ${most.backendId} is ${percentText(shareOf(most))} full, and backend ${least.backendId} only ${percentText(shareOf(least))}`,
+  );
+  return [
+    {
+      between: 'backends',
+      what,
+      rows: [most.row, least.row],
+      stores,
+      backendId: least.backendId,
+      cluttered: clutteredOf(least, most),
+    },
+  ];
+}
+
+/** ADMIN SHOW REPLICA DISTRIBUTION lists every backend, also those that can take nothing. */
+function ofTable({ sheets, backends }: Evidence, stores: readonly Store[]): readonly Unevenness[] {
+  const rows = sheets.findLast((sheet) => has(sheet, 'BackendId', 'ReplicaNum', 'Percent|Graph'))?.rows ?? [];
+  const counts = rows.flatMap((row) => {
+    const [backendId, replicas] = [row.id('BackendId'), row.id('ReplicaNum')];
+    const store = stores.find((each) => each.backendId === backendId);
+    if (backendId === undefined || replicas === undefined || (backends.length > 0 && store === undefined)) return [];
+    return [{ ...emptySpace, row, backendId, replicas, path: undefined, medium: store?.medium }];
+  });
+  return byCount(counts, ' of the table');
+}
+
+function betweenDisks(disks: readonly Store[]): readonly Unevenness[] {
+  const [least, most] = extremes(disks, shareOf);
+  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
+  const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
+  const what = sentence(
+    `${on}the disk ${most.path} is ${percentText(shareOf(most))} full, and ${least.path} only ${percentText(shareOf(least))}`,
+  );
+  return [
+    {
+      between: 'disks',
+      what,
+      rows: [most.row, least.row],
+      stores: disks,
+      backendId: most.backendId,
+      cluttered: clutteredOf(least, most),
+    },
+  ];
+}
+
+function bySums({ backends }: Evidence, stores: readonly Store[]): readonly Unevenness[] {
+  return backends.flatMap(({ id, row, disks }) => {
+    const [whole = 1, fullest = 0] = [row.share('UsedPct'), row.share('MaxDiskUsedPct')];
+    if (disks.length > 0 || fullest - whole <= SPREAD || !stores.some(({ backendId }) => backendId === id)) return [];
+    const what = sentence(
+      `one disk of backend ${id} is ${percentText(fullest)} full, while the whole backend is at ${percentText(whole)}`,
+    );
+    return [{ between: 'disks', what, rows: [row], stores: [], backendId: id } as const];
+  });
+}

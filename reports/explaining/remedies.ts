@@ -1,0 +1,124 @@
+import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
+import { counted } from '../text.ts';
+import type { Evidence } from './evidence/evidence.ts';
+import type { SeenTablet } from './evidence/tablets.ts';
+import type { Measure } from './forecast/forecast.ts';
+import type { Step } from './problem.ts';
+import { tableOf } from './questions.ts';
+import { backendsText, distinct } from './words.ts';
+
+/** What the model was made to do, as an operator does it to these tablets. */
+export function stepOf(
+  evidence: Evidence,
+  measure: Omit<Measure, 'commands' | 'cause'>,
+  tablets: readonly SeenTablet[],
+): Step {
+  const { act, backends, count = 1 } = measure;
+  const [step, them] = [{ act, backends }, backendsText(backends)];
+  switch (act) {
+    case 'start backends':
+      return { ...step, text: `start ${them} again` };
+    case 'cancel decommission':
+      return {
+        ...step,
+        text: `keep ${them}`,
+        statements: [`CANCEL DECOMMISSION BACKEND ${addressesOf(evidence, backends)}`],
+      };
+    case 'add backends':
+      return {
+        act,
+        count,
+        text: `add ${counted(count, 'backend')} on ${count === 1 ? 'a host of its own' : 'hosts of their own'}`,
+        statements: [`ALTER SYSTEM ADD BACKEND ${ANY_ADDRESS}`],
+      };
+    case 'free disks':
+      return {
+        ...step,
+        text: `make room on the disks of ${them}, or give ${backends.length === 1 ? 'it' : 'them'} new ones`,
+      };
+    case 'end schema change':
+      return {
+        act,
+        text: 'wait for the change of the table to end, or cancel it',
+        statements: onTables(tablets, (table) => `CANCEL ALTER TABLE COLUMN FROM ${table}`),
+      };
+    case 'mark as ok':
+      return {
+        ...step,
+        text: 'take back the marks that an operator has set',
+        statements: tablets.flatMap(unmarking),
+        risk: 'If a replica was marked because it is damaged, the damage is read and copied.',
+      };
+    case 'fewer replicas':
+      return {
+        act,
+        count,
+        text: `ask for ${counted(count, 'replica')} only`,
+        statements: onTables(
+          tablets,
+          (table) => `ALTER TABLE ${table} MODIFY PARTITION (*) SET ("replication_num" = "${count}")`,
+        ),
+        risk: 'It removes replicas, so that fewer failures lose the data.',
+      };
+    case 'lower quorum':
+      return {
+        act,
+        text: 'let one replica be enough, and set the quorum back once the load is visible',
+        statements: onTables(tablets, (table) => `ALTER TABLE ${table} SET ("write_quorum" = "ONE")`),
+        risk: 'Until the others are repaired, a load may lie on one backend only.',
+      };
+    case 'drop backends':
+      return {
+        ...step,
+        text: `drop ${them}`,
+        statements: [`ALTER SYSTEM DROP BACKEND ${addressesOf(evidence, backends)}`],
+      };
+    default:
+      return { ...step, text: `look for the error in be.WARNING of ${them}, and mend it or restart the backend` };
+  }
+}
+
+const ANY_ADDRESS = '"<host>:<heartbeat port>"';
+
+function addressesOf({ backends }: Evidence, ids: readonly number[]): string {
+  const addresses = ids.map((id) => {
+    const backend = backends.find((each) => each.id === id);
+    const port = backend?.row.id('HeartbeatPort');
+    return backend?.host === undefined || port === undefined ? ANY_ADDRESS : doubleQuoted(`${backend.host}:${port}`);
+  });
+  return addresses.join(', ');
+}
+
+function onTables(tablets: readonly SeenTablet[], statementFor: (table: string) => string): readonly string[] {
+  const tables = distinct(tablets.map(({ home }) => home)).map((home) => tableOf(home) ?? '<table>');
+  return distinct(tables.length === 0 ? ['<table>'] : tables).map(statementFor);
+}
+
+function unmarking({ id, replicas }: SeenTablet): readonly string[] {
+  const marked = replicas.filter(({ setBadForce }) => setBadForce);
+  const properties = marked.map(({ backendId }) => `"tablet_id" = "${id || '<id>'}", "backend_id" = "${backendId}"`);
+  return properties.map((replica) => `ADMIN SET REPLICA STATUS PROPERTIES (${replica}, "status" = "ok")`);
+}
+
+export function settingStep(text: string, name: string, value: string): Step {
+  return { act: 'change setting', text, statements: [`ADMIN SET FRONTEND CONFIG ("${name}" = "${value}")`] };
+}
+
+/** For a scheduler whose memory is wrong: only the leader has its tasks and slots. */
+export const restartLeader: Step = {
+  act: 'restart leader',
+  text: 'restart the leader FE, which forgets all tasks and slots; this is a fault of StarRocks, so report it too',
+};
+
+/** For data of which no complete copy is left. No rule of the cluster brings it back. */
+export const lastResorts: readonly (readonly Step[])[] = [
+  [{ act: 'other', text: 'restore the partition from a backup, or load it anew from its source' }],
+  [
+    {
+      act: 'other',
+      text: 'give up the data of the partition, so that the rest of the table can be read',
+      statements: ['TRUNCATE TABLE <table> PARTITION (<partition>)'],
+      risk: 'All rows of the partition are lost.',
+    },
+  ],
+];

@@ -1,0 +1,178 @@
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { effort } from '../../adapters/testing/effort.ts';
+import { plainDisk } from '../../model/plainCluster.ts';
+import { type ProfileName, profiles } from '../../model/profile.ts';
+import type { State } from '../../model/replication/state.ts';
+import { initialState } from '../../model/replication/step.ts';
+import type { Command, DiskSpec } from '../../model/scenario.ts';
+import { testCluster } from '../../model/snapshot/testing/cluster.ts';
+import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views/snapshot.ts';
+import { columnsIn, encodeRow } from '../../model/views/view.ts';
+import { type Explanation, explain } from './explain.ts';
+import type { Cause } from './problem.ts';
+import { jobsQuestion, snapshotsQuestion } from './questions.ts';
+import { allStatements, commandsOf, inquired, minutes, pasted, played } from './testing/reference.ts';
+import { scenarios, settled, unwellIn } from './testing/stuck.ts';
+import { type Trial, trialOf } from './testing/trial.ts';
+
+describe('of the reference after drawn misfortunes', { tags: 'long' }, () => {
+  const drawn = () => fc.sample(scenarios, 50 * effort).map(settled);
+
+  function expectRight(trials: readonly Trial[]): void {
+    expect(trials.flatMap(({ wrongCauses }) => wrongCauses)).toEqual([]);
+    expect(trials.flatMap(({ vainRemedies }) => vainRemedies)).toEqual([]);
+  }
+
+  test.each([
+    ['its printed views', async (state: State) => pasted(state, allStatements(state))],
+    ['an inquiry', inquired],
+  ])(
+    '%s name the true cause of 95 in 100 stuck states, never a wrong one, and remedies that help',
+    async (_how, explained) => {
+      const states = drawn();
+      const trials = await Promise.all(states.map(async (state) => trialOf(state, await explained(state))));
+      const stuck = trials.filter(({ isStuck }) => isStuck);
+      expectRight(trials);
+      expect(stuck.length).toBeGreaterThan(states.length / 3);
+      expect(stuck.filter(({ isNamed }) => isNamed).length).toBeGreaterThanOrEqual(0.95 * stuck.length);
+      expect(stuck.reduce((sum, { triedRemedies }) => sum + triedRemedies, 0)).toBeGreaterThan(stuck.length);
+    },
+  );
+
+  test('a part of its views is never called healthy, and names no wrong cause without saying what that rests on', () => {
+    const states = drawn().filter((state) => unwellIn(state).length > 0);
+    const parts = fc.sample(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), states.length);
+    states.forEach((state, nth) => {
+      const statements = allStatements(state).filter(
+        (sql, at) => sql === "SHOW PROC '/statistic'" || /partitions_meta/.test(sql) || parts[nth]?.[at],
+      );
+      const explanation = pasted(state, statements);
+      const sure = explanation.problems.filter(({ provisos = [] }) => provisos.length === 0);
+      expect(explanation.verdict).not.toBe('healthy');
+      expect(trialOf(state, { ...explanation, problems: sure }).wrongCauses).toEqual([]);
+    });
+  });
+});
+
+test('the trial notices a wrong cause and a remedy that does not help', async () => {
+  const state = played(filled('documented-3.4', 3), [{ do: 'crashBackend', backend: 'b1' }, minutes(5)]);
+  const right = await inquired(state);
+  const changed = (change: object): Explanation => ({
+    ...right,
+    problems: right.problems.map((problem) => ({ ...problem, ...change })),
+  });
+  expect(trialOf(state, right)).toMatchObject({ isNamed: true, wrongCauses: [], vainRemedies: [], triedRemedies: 3 });
+  expect(trialOf(state, changed({ cause: 'no-room' })).wrongCauses).toHaveLength(1);
+  expect(trialOf(state, changed({ cause: 'undecided' })).isNamed).toBe(false);
+  expect(
+    trialOf(state, changed({ remedies: [[{ act: 'add backends', count: 0, text: '' }]] })).vainRemedies,
+  ).toHaveLength(1);
+});
+
+/** A cluster with one loaded table. */
+function filled(
+  profile: ProfileName,
+  backends: number,
+  table: object = {},
+  disks: readonly DiskSpec[] = [plainDisk],
+): State {
+  const topology = { backends: Array.from({ length: backends }, (_, nth) => ({ name: `b${nth + 1}`, disks })) };
+  const defined = {
+    do: 'createTable',
+    table: 't1',
+    replicationNum: 3,
+    partitions: ['p1'],
+    buckets: 12,
+    ...table,
+  } as const;
+  return played(initialState(profiles[profile], topology), [
+    defined,
+    { do: 'load', load: 'l1', table: 't1', partitions: defined.partitions },
+    minutes(5),
+  ]);
+}
+
+function causesOf({ problems }: Explanation): readonly Cause[] {
+  return problems.map(({ cause }) => cause);
+}
+
+const bothKinds = ['documented-3.4', 'starrocks-main'] as const;
+
+test.each(bothKinds)('a healthy cluster of %s is called healthy', async (profile) => {
+  for (const state of [filled(profile, 3), filled(profile, 5, {}, [plainDisk, plainDisk])]) {
+    expect(await inquired(state)).toMatchObject({ verdict: 'healthy', doubts: [] });
+    expect(pasted(state, allStatements(state), 'vertical')).toMatchObject({ verdict: 'healthy', doubts: [] });
+  }
+});
+
+test('a repair ends about when it is said to', () => {
+  const state = played(filled('starrocks-main', 4), [{ do: 'crashBackend', backend: 'b1' }, minutes(5)]);
+  const repair = pasted(state, allStatements(state)).problems.find(({ cause }) => cause === 'repair-under-way');
+  const seconds = (repair?.outlook.inMs ?? 0) / 1000;
+  const holds = (waited: number) =>
+    played(state, [{ do: 'advance', seconds: waited }]).holdings.get(state.backends[0]?.id ?? 0)?.size;
+  expect([holds(seconds - 240), holds(seconds + 60)]).toEqual([9, 0]);
+});
+
+describe('a new backend that stays empty', () => {
+  const add: Command = { do: 'addBackend', backend: 'b99' };
+  const set = (name: string, value: string): Command => ({ do: 'setConfig', name, value });
+  const heldByNew = (state: State): number => state.holdings.get(state.backends.at(-1)?.id ?? 0)?.size ?? 0;
+
+  test.each([
+    ['documented-3.4', 3, set('tablet_sched_disable_balance', 'true'), 'balance-off'],
+    ['starrocks-main', 3, set('disable_balance', 'true'), 'balance-off'],
+    ['starrocks-main', 3, set('tablet_sched_max_balancing_tablets', '0'), 'balance-off'],
+    ['documented-3.4', 3, set('tablet_sched_balance_load_score_threshold', '0.9'), 'below-threshold'],
+    ['documented-3.4', 12, minutes(1), 'below-threshold'],
+  ] as const)(
+    'under %s with %i backends, after %j: %s, and the remedy fills it',
+    async (profile, backends, command, cause) => {
+      const state = played(filled(profile, backends, { buckets: 4 * backends }), [command, add, minutes(20)]);
+      const explanation = await inquired(state);
+      const steps = explanation.problems[0]?.remedies?.[0] ?? [];
+      expect([heldByNew(state), causesOf(explanation)]).toEqual([0, [cause]]);
+      expect(
+        heldByNew(played(state, [...steps.flatMap((step) => commandsOf(state, step)), minutes(10)])),
+      ).toBeGreaterThan(0);
+    },
+  );
+
+  test.each([
+    ['other-medium', filled('starrocks-main', 3, { medium: 'SSD' }, [{ ...plainDisk, medium: 'SSD' }])],
+    ['nothing-can-move', filled('starrocks-main', 3, { buckets: 1, partitions: ['p1', 'p2', 'p3', 'p4', 'p5', 'p6'] })],
+  ] as const)('%s', async (cause, start) => {
+    const state = played(start, [add, minutes(20)]);
+    expect([heldByNew(state), causesOf(await inquired(state))]).toEqual([0, [cause]]);
+  });
+
+  test.each(bothKinds)('is being filled under %s when it has only just come', async (profile) => {
+    expect(causesOf(await inquired(played(filled(profile, 3), [add])))).toEqual(['balance-under-way']);
+  });
+});
+
+test.each(bothKinds)('snapshots of %s are healthy, fail while the store does, and are healthy again', (profile) => {
+  const cluster = testCluster(profile);
+  const explained = (...commands: readonly Command[]): Explanation => {
+    cluster.ok(...commands, { do: 'advance', seconds: 7_500 });
+    const { snapshots = [], jobs = [] } = cluster.look();
+    const own = profiles[profile];
+    const answers = [
+      {
+        sql: snapshotsQuestion.statement,
+        columns: columnsIn(clusterSnapshotsView, own),
+        rows: snapshots.map((row) => encodeRow(clusterSnapshotsView, row, own)),
+      },
+      {
+        sql: jobsQuestion.statement,
+        columns: columnsIn(clusterSnapshotJobsView, own),
+        rows: jobs.map((row) => encodeRow(clusterSnapshotJobsView, row, own)),
+      },
+    ];
+    return explain({ answers: answers.map((answer, line) => ({ ...answer, line })), profile: own });
+  };
+  expect(explained({ do: 'enableSnapshots', volume: 'v1' }).verdict).toBe('healthy');
+  expect(causesOf(explained({ do: 'breakStore', on: true }))).toEqual(['snapshot-jobs-fail']);
+  expect(explained({ do: 'breakStore', on: false }).verdict).toBe('healthy');
+});

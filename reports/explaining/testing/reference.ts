@@ -1,0 +1,181 @@
+import { parseStatement, type Statement } from '../../../adapters/server/sql/index.ts';
+import { readPasted } from '../../../fixtures/pasted/read.ts';
+import { type Exchange, type layouts, printed } from '../../../fixtures/pasted/testing/printing.ts';
+import type { Answer } from '../../../model/operations/answer.ts';
+import { tabletsIn } from '../../../model/operations/lookup.ts';
+import { showProc } from '../../../model/operations/proc.ts';
+import { replicaStatus } from '../../../model/operations/replicaStatus.ts';
+import { scenarioSurroundings } from '../../../model/operations/show.ts';
+import { tabletById } from '../../../model/operations/tabletById.ts';
+import { configItems } from '../../../model/replication/configItems.ts';
+import { referenceRules } from '../../../model/replication/rules.ts';
+import type { State } from '../../../model/replication/state.ts';
+import { step } from '../../../model/replication/step.ts';
+import type { Command, ResultSet } from '../../../model/scenario.ts';
+import { type Explanation, explain } from '../explain.ts';
+import { inquire } from '../inquiry.ts';
+import type { Step } from '../problem.ts';
+import { versionsQuestion } from '../questions.ts';
+
+/** The reference after these commands. Those that it refuses change nothing. */
+export function played(start: State, commands: readonly Command[]): State {
+  return commands.reduce((state, command) => step(referenceRules, state, command, () => 0).state, start);
+}
+
+export function minutes(count: number): Command {
+  return { do: 'advance', seconds: 60 * count };
+}
+
+/** What the reference shows for a statement; undefined when it refuses it. */
+export function shownFor(state: State, sql: string): ResultSet | undefined {
+  if (sql === versionsQuestion.statement) return versionsIn(state);
+  if (sql.startsWith('ADMIN SHOW FRONTEND CONFIG'))
+    return { columns: ['Key', 'Value'], rows: configItems.map(({ name, value }) => [name, value(state.config)]) };
+  const [, named] = /^SHOW CREATE TABLE .*`(\w+)`$/.exec(sql) ?? [];
+  const table = state.tables.find(({ name }) => name === named);
+  if (table !== undefined)
+    return {
+      columns: ['Table', 'Create Table'],
+      rows: [[table.name, `PROPERTIES ("write_quorum" = "${table.writeQuorum}")`]],
+    };
+  const parsed = parseStatement(sql === 'SHOW BACKENDS' ? "SHOW PROC '/backends'" : sql, []);
+  const answer = parsed.ok ? answerTo(state, parsed.statement) : undefined;
+  return answer?.kind === 'listed' ? answer.result : undefined;
+}
+
+function answerTo(state: State, statement: Statement): Answer | undefined {
+  const shown = { state, rules: referenceRules, planted: referenceRules, surroundings: scenarioSurroundings };
+  if (statement.kind === 'showProc') return showProc(shown, statement.path);
+  if (statement.kind === 'showTablet') return tabletById(shown, statement.tabletId);
+  if (statement.kind !== 'adminShowReplicaStatus') return undefined;
+  const { database, table } = statement.table;
+  return replicaStatus(shown, { database: database ?? '', table, partitions: statement.partitions?.names });
+}
+
+function versionsIn({ tables }: State): ResultSet {
+  const rows = tables.flatMap(({ database, name, partitions }) =>
+    partitions.map((each) =>
+      [database, name, each.name, each.id, each.visibleVersion, each.committedVersion + 1].map(String),
+    ),
+  );
+  return {
+    columns: ['DB_NAME', 'TABLE_NAME', 'PARTITION_NAME', 'PARTITION_ID', 'VISIBLE_VERSION', 'NEXT_VERSION'],
+    rows,
+  };
+}
+
+/** Explains the reference as a cluster is explained. */
+export async function inquired(state: State): Promise<Explanation> {
+  const ask = async (sql: string) => shownFor(state, sql) ?? { error: { errno: 1064, message: 'refused' } };
+  return (await inquire({ ask, pause: async () => undefined }, { profile: state.profile })).explanation;
+}
+
+/** What a thorough operator asks for. */
+export function allStatements({ backends, databases, tables }: State): readonly string[] {
+  const procs = [
+    ...backends.map(({ id }) => `/backends/${id}`),
+    '/statistic',
+    ...databases.flatMap(({ id }) => [`/statistic/${id}`, `/dbs/${id}`]),
+    ...['pending', 'running', 'history'].map((list) => `/cluster_balance/${list}_tablets`),
+  ];
+  const ofTables = tables.flatMap(({ database, name, partitions }) => [
+    `SHOW CREATE TABLE \`${database}\`.\`${name}\``,
+    `SHOW PROC '/dbs/${database}/${name}/partitions'`,
+    ...partitions.map(
+      (partition) => `ADMIN SHOW REPLICA STATUS FROM ${database}.${name} PARTITION (${partition.name})`,
+    ),
+  ]);
+  return [
+    'ADMIN SHOW FRONTEND CONFIG',
+    'SHOW BACKENDS',
+    ...procs.map((path) => `SHOW PROC '${path}'`),
+    versionsQuestion.statement,
+    ...ofTables,
+  ];
+}
+
+/** The text that a client prints for these answers. */
+export function pasteOf(exchanges: readonly Exchange[], layout: keyof typeof layouts = 'table'): Buffer {
+  return Buffer.from(`${exchanges.flatMap((exchange) => printed(exchange, 'mysql', layout)).join('\n')}\n`);
+}
+
+/** Explains what a client prints when it sends these statements to the reference. */
+export function pasted(
+  state: State,
+  statements: readonly string[],
+  layout: keyof typeof layouts = 'table',
+): Explanation {
+  const exchanges = statements.flatMap((sql) => {
+    const result = shownFor(state, sql);
+    // A client that survives the short rows of missing replicas shows NULL for the cells that they lack.
+    return result === undefined
+      ? []
+      : [
+          {
+            sql,
+            columns: result.columns,
+            rows: result.rows.map((row) => result.columns.map((_, nth) => row[nth] ?? null)),
+          },
+        ];
+  });
+  return explain({ answers: readPasted('paste', pasteOf(exchanges, layout)).answers, profile: state.profile });
+}
+
+/** What an operator does who follows a step. */
+export function commandsOf(
+  state: State,
+  { act, backends: ids = [], count = 1, statements = [] }: Step,
+): readonly Command[] {
+  const backends = state.backends.filter(({ id }) => ids.includes(id));
+  const tables = state.tables
+    .filter(({ name }) => statements.some((sql) => sql.includes(`\`${name}\``)))
+    .map(({ name }) => name);
+  switch (act) {
+    case 'start backends':
+      return backends.map(({ name }) => ({ do: 'restartBackend', backend: name }));
+    case 'cancel decommission':
+      return backends.map(({ name }) => ({ do: 'cancelDecommission', backend: name }));
+    case 'drop backends':
+      return backends.map(({ name }) => ({ do: 'dropBackend', backend: name }));
+    case 'add backends':
+      return Array.from({ length: count }, (_, nth) => ({ do: 'addBackend', backend: `b${50 + nth}` }));
+    case 'free disks':
+      return backends.flatMap(({ name: backend, disks }) =>
+        disks.map(({ online }, disk) =>
+          online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
+        ),
+      );
+    case 'mend backends':
+      return backends.flatMap(({ name: backend }) =>
+        (['failClones', 'stallClones', 'stallPublish'] as const).map((fault) => ({ do: fault, backend, on: false })),
+      );
+    case 'end schema change':
+      return tables.map((table) => ({ do: 'endSchemaChange', table }));
+    case 'fewer replicas':
+      return tables.map((table) => ({ do: 'alterReplicationNum', table, replicationNum: count }));
+    case 'lower quorum':
+      return tables.map((table) => ({ do: 'alterWriteQuorum', table, writeQuorum: 'ONE' }));
+    case 'change setting':
+      return statements.map((sql) => {
+        const [, name = '', , value = ''] = sql.split('"');
+        return { do: 'setConfig', name, value };
+      });
+    case 'mark as ok':
+      return statements.flatMap((sql) => unmarking(state, sql));
+    default:
+      return [];
+  }
+}
+
+function unmarking(state: State, sql: string): readonly Command[] {
+  const [tabletId, backendId] = (sql.match(/\d+/g) ?? []).map(Number);
+  const backend = state.backends.find(({ id }) => id === backendId)?.name ?? '';
+  return state.tables.flatMap(({ name: table, partitions }) =>
+    partitions.flatMap((partition) => {
+      const bucket = tabletsIn(state, partition).findIndex(({ id }) => id === tabletId);
+      return bucket < 0
+        ? []
+        : [{ do: 'setReplicaStatus', table, partition: partition.name, bucket, backend, status: 'ok' } as const];
+    }),
+  );
+}

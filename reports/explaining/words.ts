@@ -1,0 +1,48 @@
+import { counted } from '../text.ts';
+
+/** So many are named before the rest is counted. */
+const NAMED = 4;
+
+/** For example `10011, 10012 and 10013`. */
+export function listed(members: readonly (string | number)[]): string {
+  const named = members.length > NAMED + 1 ? [...members.slice(0, NAMED), `${members.length - NAMED} more`] : members;
+  return named.length < 2 ? named.join('') : `${named.slice(0, -1).join(', ')} and ${named.at(-1)}`;
+}
+
+/** For example `backend 10011` and `backends 10011 and 10012`. */
+export function backendsText(ids: readonly number[]): string {
+  return `${ids.length === 1 ? 'backend' : 'backends'} ${listed(ids)}`;
+}
+
+/** One tablet by its id, if it has one, and several by their number. */
+export function tabletsText(ids: readonly number[]): string {
+  if (ids.length !== 1) return counted(ids.length, 'tablet');
+  return ids[0] === 0 ? 'the tablet' : `tablet ${ids[0]}`;
+}
+
+/** The verb that agrees with so many. */
+export function agreeing(count: number, one: string, several: string): string {
+  return count === 1 ? one : several;
+}
+
+/** For example `40 s`, `3 min`, `3 h 40 min` and `4 days`. */
+export function durationText(ms: number): string {
+  const minutes = Math.round(ms / 60_000);
+  if (ms < 90_000) return `${Math.max(1, Math.round(ms / 1000))} s`;
+  if (minutes < 60) return `${minutes} min`;
+  if (minutes >= 48 * 60) return `${Math.round(minutes / (24 * 60))} days`;
+  return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? '' : ` ${minutes % 60} min`}`;
+}
+
+export function percentText(share: number): string {
+  return `${Math.round(share * 100)} %`;
+}
+
+/** With a capital at its start and a full stop at its end. */
+export function sentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}
+
+export function distinct<T>(members: readonly T[]): readonly T[] {
+  return [...new Set(members)];
+}
