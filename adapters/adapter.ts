@@ -103,6 +103,13 @@ export interface TabletView {
   readonly missing: number;
 }
 
+/** Something that a backend has seen of one tablet, where the kit plays the backends. */
+export type Sighting = { readonly tabletId: string; readonly backendId: string } & (
+  | { readonly saw: 'holds' | 'read'; readonly version: number }
+  | { readonly saw: 'cloneOrder'; readonly version: number; readonly sourceId: string }
+  | { readonly saw: 'cloned' | 'dropped' }
+);
+
 /** What a client sees of the system at one moment. What did not change is the same object as before. */
 export interface Observation {
   /** The target's clock in milliseconds since the scenario's start. */
@@ -128,6 +135,11 @@ export interface Observation {
   readonly hints: readonly HintRow[];
   /** Load statistics by medium, as SHOW PROC '/cluster_balance/cluster_load_stat/<medium>' shows them. */
   readonly load: Readonly<Record<Medium, readonly LoadRow[]>>;
+  /**
+   * What the backends have seen since the observation before, in order, and until after the views were read. Absent unless they are the
+   * kit's own.
+   */
+  readonly witnessed?: readonly Sighting[];
   /** What is seen of a shared-data cluster; everything above but the time is empty then. */
   readonly sharedData?: SharedDataView;
 }
@@ -161,6 +173,12 @@ export interface AsyncSession {
   close(): Promise<void>;
 }
 
+/**
+ * Stands for scenarios that share a running cluster and all that befalls it. They hold the same commands of {@link clusterKinds} in the same
+ * order, and each of those is carried out once, when all have come to it. All are opened at once.
+ */
+export type Crowd = object;
+
 interface Described {
   /** As it is named in reports; carries no secret. */
   readonly target: string;
@@ -182,14 +200,18 @@ interface Described {
 
 export interface SyncAdapter extends Described {
   readonly mode: 'sync';
-  open(topology: Topology, commands?: readonly Command[]): SyncSession;
+  open(topology: Topology, commands?: readonly Command[], crowd?: Crowd): SyncSession;
   law(call: LawCall): unknown;
 }
 
 export interface AsyncAdapter extends Described {
   readonly mode: 'async';
+  /** Scenarios of a crowd may hold commands about the whole cluster. Elsewhere a crowd keeps to its tables. */
+  readonly sharesFaults?: boolean;
+  /** Each starts one more system like this one, or gives the one that it has started. They end with this one. */
+  readonly spares?: readonly (() => Promise<AsyncAdapter>)[];
   /** @param commands those that will be applied, where they are known: a target may spare what they do not need */
-  open(topology: Topology, commands?: readonly Command[]): Promise<AsyncSession>;
+  open(topology: Topology, commands?: readonly Command[], crowd?: Crowd): Promise<AsyncSession>;
   law(call: LawCall): Promise<unknown>;
   close(): Promise<void>;
 }
@@ -243,6 +265,27 @@ export const ownTableKinds: readonly CommandKind[] = [
   'cancelRepair',
   ...showKinds,
   'advance',
+];
+
+/** Commands that affect every scenario on a cluster. */
+export const clusterKinds: readonly CommandKind[] = [
+  'crashBackend',
+  'restartBackend',
+  'addBackend',
+  'dropBackend',
+  'decommissionBackend',
+  'cancelDecommission',
+  'failWrites',
+  'failClones',
+  'stallClones',
+  'stallPublish',
+  'repeatReports',
+  'failDisk',
+  'replaceDisk',
+  'fillDisk',
+  'changeLeader',
+  'setConfig',
+  'heal',
 ];
 
 /** Statements about the volumes, objects and rows of a cluster with shared data. */

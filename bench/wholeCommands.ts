@@ -16,6 +16,8 @@ export interface CommandEffort {
   readonly against?: string;
   /** The command line of the program that is judged over `stdio:`; the example in Python when absent. */
   readonly program?: string;
+  /** The folder of a StarRocks frontend. It is judged once, for a fixed time, so its figure is the number of commands. */
+  readonly frontend?: string;
   readonly onPhase: (phase: string) => void;
 }
 
@@ -53,11 +55,17 @@ const tellsUsage = `data:text/javascript,${encodeURIComponent(`
 export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
   const invocations = invocationsOf(effort);
   const rounds = Array.from({ length: effort.repeats }, () => invocations.map((each) => timed(each, effort)));
-  return (rounds[0] ?? []).map((first) => {
+  const medians = (rounds[0] ?? []).map((first) => {
     const same = rounds.flat().filter(({ name }) => name === first.name);
     const middle = (key: 'wallS' | 'processorS'): number => Math.round(100 * median(same.map((it) => it[key]))) / 100;
     return { ...first, wallS: middle('wallS'), processorS: middle('processorS') };
   });
+  if (effort.frontend === undefined) return medians;
+  const options = ['--target', `frontend:${effort.frontend}`, '--time', '5m'];
+  return [
+    ...medians,
+    timed({ name: 'frontend, five minutes', clone: thisClone, options }, { onPhase: effort.onPhase }),
+  ];
 }
 
 function invocationsOf({ against, program }: CommandEffort): readonly Invocation[] {
@@ -82,7 +90,10 @@ function invocationsOf({ against, program }: CommandEffort): readonly Invocation
   ];
 }
 
-function timed({ name, clone, options = [], cores }: Invocation, { runs, onPhase }: CommandEffort): CommandTime {
+function timed(
+  { name, clone, options = [], cores }: Invocation,
+  { runs, onPhase }: Pick<CommandEffort, 'runs' | 'onPhase'>,
+): CommandTime {
   onPhase(name);
   const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
   const size = runs === undefined ? [] : ['--runs', String(runs)];

@@ -2,7 +2,7 @@ import type { CampaignResult } from '../properties/campaign/index.ts';
 import { reachedText } from './situations.ts';
 import { counted, plain } from './text.ts';
 
-type Extent = Pick<CampaignResult, 'situations' | 'leftOut' | 'remarks' | 'bailed'>;
+type Extent = Pick<CampaignResult, 'situations' | 'reach' | 'leftOut' | 'remarks' | 'bailed'>;
 
 /** How far a run went, in short phrases that stand beside its verdict; none when there is nothing to add to that. */
 export function extentPhrases(result: Extent): readonly string[] {

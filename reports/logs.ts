@@ -1,9 +1,9 @@
 import { lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { BACKENDS_LOG, FRONTEND_LOG } from '../adapters/frontend/logs.ts';
+import { logsOf, MOST_FRONTENDS } from '../adapters/frontend/logs.ts';
 
 /** The files that a target may write into the folder of the report, from the moment it opens until it closes. */
-export const logNames: readonly string[] = [FRONTEND_LOG, BACKENDS_LOG];
+export const logNames: readonly string[] = Array.from({ length: MOST_FRONTENDS }, (_, nth) => logsOf(nth + 1)).flat();
 
 /** How each log looked when a run of this process began, by its path. */
 const atStart = new Map<string, string | undefined>();

@@ -66,6 +66,7 @@ export interface Report extends Pick<CampaignResult, 'bailed' | 'leftOut' | 'rem
   readonly session?: SessionAccount;
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
+  readonly reach?: CampaignResult['reach'];
 }
 
 /**
@@ -100,6 +101,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(deviations === undefined ? {} : { deviations: reportedDeviations(deviations) }),
     ...(result.session === undefined ? {} : { session: result.session }),
     ...(result.situations === undefined ? {} : { situations: result.situations }),
+    ...(result.reach === undefined ? {} : { reach: result.reach }),
     ...(bailed === undefined ? {} : { bailed }),
     ...(leftOut === undefined ? {} : { leftOut }),
     ...(remarks === undefined ? {} : { remarks: remarks.map((remark) => clip(remark, MESSAGE_LENGTH)) }),

@@ -2,15 +2,23 @@ import type { CampaignResult, SituationResult } from '../properties/campaign/ind
 import { counted, markdown, markdownTable } from './text.ts';
 
 /** How many situations of the plan a run has reached; nothing for a target without a plan. */
-export function reachedText({ situations = [] }: Pick<CampaignResult, 'situations'>): readonly string[] {
+export function reachedText({
+  situations = [],
+  reach,
+}: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
   if (situations.length === 0) return [];
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const part = reached === situations.length ? 'all' : `only ${reached} of`;
-  return [`put to the test in ${part} ${counted(situations.length, 'situation')} that the kit sets up`];
+  return [
+    `put to the test in ${part} ${counted(situations.length, 'situation')} that the kit sets up${reach === undefined ? '' : `, and in ${shareText(reach)}`}`,
+  ];
 }
 
 /** Which core promises were put to the test on a running cluster, and why the others were not. */
-export function situationLines({ situations = [] }: Pick<CampaignResult, 'situations'>): readonly string[] {
+export function situationLines({
+  situations = [],
+  reach,
+}: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
   if (situations.length === 0) return [];
   const reached = situations.filter(({ reason }) => reason === undefined);
   const tested = groups(reached, ({ subject }) => subject).map(([subject, each]) => `${subject} (${each.length})`);
@@ -20,7 +28,24 @@ export function situationLines({ situations = [] }: Pick<CampaignResult, 'situat
     ...groups(missed, ({ reason = '' }) => reason).map(
       ([reason, each]) => `not put to the test, as ${reason}: ${named(each)}`,
     ),
+    ...(reach === undefined ? [] : [reachLine(reach)]),
   ];
+}
+
+type Reach = NonNullable<CampaignResult['reach']>;
+
+/** So many of the combinations that were not met are named. The file `report.json` has all. */
+const MOST_NAMED = 12;
+
+function shareText({ known, missed }: Reach): string {
+  return `${Math.floor((100 * (known - missed.length)) / known)} % of ${known} combinations`;
+}
+
+function reachLine(reach: Reach): string {
+  const { missed } = reach;
+  const some = missed.filter((_, nth) => nth % Math.ceil(missed.length / MOST_NAMED) === 0);
+  const met = `met ${shareText(reach)} of commands, conditions of tablets and faults that the reference has shown`;
+  return some.length === 0 ? met : `${met}; among the others: ${some.join('; ')}`;
 }
 
 /** The same as a table with a row for each situation. */

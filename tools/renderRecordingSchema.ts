@@ -109,6 +109,14 @@ const sharedData = record(
     restoreState: { enum: ['restoring', 'finished'] },
   },
 );
+const sighted = { tabletId: text, backendId: text };
+const sighting = {
+  oneOf: [
+    record({ ...sighted, saw: { enum: ['holds', 'read'] }, version: number }),
+    record({ ...sighted, saw: { const: 'cloneOrder' }, version: number, sourceId: text }),
+    record({ ...sighted, saw: { enum: ['cloned', 'dropped'] } }),
+  ],
+};
 const seen = record(
   { touched: arrayOf(index) },
   {
@@ -123,6 +131,7 @@ const seen = record(
     slots: rowsOf(slotsView),
     hints: rowsOf(hintsView),
     load: record({ HDD: rowsOf(loadView), SSD: rowsOf(loadView) }),
+    witnessed: arrayOf(sighting),
     sharedData,
   },
 );
@@ -180,7 +189,11 @@ const lines: Readonly<Record<string, Schema>> = {
     { answer: true, broke },
     'A question to a pure decision, and the answer if the target gave one.',
   ),
-  topology: record({ run, topology: { $ref: `${scenario}#/$defs/topology` } }, {}, 'A scenario begins.'),
+  topology: record(
+    { run, topology: { $ref: `${scenario}#/$defs/topology` } },
+    { spare: run },
+    'A scenario begins, perhaps on one of the further clusters.',
+  ),
   command: record(
     { command: { $ref: `${scenario}#/$defs/command` }, run, choices, outcome },
     {},

@@ -9,15 +9,17 @@ import type { OnAnswer, Wire } from '../starrocks/connection/wire.ts';
 import { connectLive, type LiveOptions } from '../starrocks/live/adapter.ts';
 import { frontendsOf, leaderConnections, versionOf } from '../starrocks/live/frontends.ts';
 import { awaitHealth } from '../starrocks/live/health.ts';
+import { counting } from '../starrocks/live/homes.ts';
 import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
 import { expectVacant } from './attached.ts';
 import { addedConfiguration, ownConfiguration, PATIENT_PLANNER } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { Keeper } from './keeper.ts';
 import { type Launch, launchConfined, launchOpenly } from './launch.ts';
-import type { Logs } from './logs.ts';
+import { type Logs, MOST_FRONTENDS } from './logs.ts';
 import { faultsOf, ownerOf } from './owner.ts';
 import { dismiss, membersOf, Shaper } from './shaper.ts';
+import { withSpares } from './spares.ts';
 import { startBy } from './started.ts';
 
 /** Where a frontend comes from: a folder with `bin`, `conf` and `lib`, an image, or the URL of one that runs on this machine. */
@@ -29,6 +31,8 @@ export interface FrontendOptions {
   readonly profile?: Profile;
   /** Lines that are added to its `fe.conf`. */
   readonly configuration?: readonly string[];
+  /** How many frontends a campaign runs side by side, up to three; one when absent. */
+  readonly frontends?: number;
   /** Where `frontend.log` and `backends.log` are kept; nowhere when absent. */
   readonly logFolder?: string;
   /** The run waits for a debugger on this port of the loopback, and no statement times out for an hour. */
@@ -80,10 +84,29 @@ export async function startFrontend(
   options: FrontendOptions = {},
 ): Promise<FrontendAdapter> {
   const from = typeof source === 'string' ? { folder: source } : source;
+  const numbers = counting();
+  const first = await startOne(from, { ...options, numbers }, 1);
+  const isWatched = 'url' in from || options.debugPort !== undefined || options.isKept === true;
+  // Nobody waits for the others, and a recording has room for the statements of one.
+  const { onProgress: _, onAnswer: __, tell: ___, ...quiet } = options;
+  const count = isWatched ? 1 : Math.min(MOST_FRONTENDS, options.frontends ?? 1);
+  return withSpares(first, count - 1, (nth, signal) => startOne(from, { ...quiet, numbers, signal }, nth + 1));
+}
+
+/** Those of one frontend among several. */
+interface OneOptions extends FrontendOptions, Pick<LiveOptions, 'numbers'> {
+  /** Ends it while it starts. */
+  readonly signal?: AbortSignal;
+}
+
+async function startOne(from: FrontendSource, options: OneOptions, nth: number): Promise<FrontendAdapter> {
   const added = addedConfiguration(options.configuration ?? [], 'the configuration');
   options.onProgress?.('starting the frontend');
-  const keeper = await Keeper.start(await launchFor(from), options.logFolder);
+  const keeper = await Keeper.start(await launchFor(from), options.logFolder, nth);
+  const stop = (): void => void keeper.close();
+  options.signal?.addEventListener('abort', stop);
   try {
+    options.signal?.throwIfAborted();
     const reached = 'url' in from ? await attach(from.url, options) : await start(keeper, from, added, options);
     const adapter = await adapterOn(keeper, reached, options);
     if (options.debugPort !== undefined) await awaitDebugger(keeper, options.debugPort, options.tell ?? (() => {}));
@@ -91,6 +114,8 @@ export async function startFrontend(
   } catch (error) {
     await keeper.close();
     throw error;
+  } finally {
+    options.signal?.removeEventListener('abort', stop);
   }
 }
 
@@ -133,11 +158,7 @@ async function attach(url: string, { password = '' }: FrontendOptions): Promise<
   return { target };
 }
 
-async function adapterOn(
-  keeper: Keeper,
-  { target, restart }: Reached,
-  options: FrontendOptions,
-): Promise<FrontendAdapter> {
+async function adapterOn(keeper: Keeper, { target, restart }: Reached, options: OneOptions): Promise<FrontendAdapter> {
   const shaper = new Shaper(keeper, options.endMs);
   options.onProgress?.('starting the backends');
   const version = await onLeader(target, (wire) => populate(wire, shaper));

@@ -27,13 +27,14 @@ export class Keeper {
   /**
    * Starts a keeper.
    * @param logFolder where the logs stay; they go with the keeper when it is undefined
+   * @param nth which frontend of the run it holds
    * @throws TargetError when it does not come up
    */
-  static async start(launch: Launch, logFolder: string | undefined): Promise<Keeper> {
+  static async start(launch: Launch, logFolder: string | undefined, nth = 1): Promise<Keeper> {
     const folder = mkdtempSync(join(tmpdir(), 'tabletproof-keeper-'));
     const server = createServer();
     try {
-      const logs = new Logs(logFolder ?? folder, logFolder !== undefined);
+      const logs = new Logs(logFolder ?? folder, logFolder !== undefined, nth);
       await once(server.listen(socketsIn(folder).orders), 'listening');
       const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
       const launched = await launch({ folder, logFiles: logs.files });

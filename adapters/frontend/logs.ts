@@ -6,6 +6,15 @@ export const FRONTEND_LOG = 'frontend.log';
 /** And that of the backends. */
 export const BACKENDS_LOG = 'backends.log';
 
+/** One process judges all frontends of a run, and keeps up with no more. */
+export const MOST_FRONTENDS = 3;
+
+/** The logs of the nth frontend of a run, from 1: those of the second are `frontend-2.log` and `backends-2.log`. */
+export function logsOf(nth: number): readonly [frontend: string, backends: string] {
+  const named = (name: string): string => (nth === 1 ? name : name.replace('.', `-${nth}.`));
+  return [named(FRONTEND_LOG), named(BACKENDS_LOG)];
+}
+
 /** So much of the end of a log is searched: a few minutes of a busy frontend. */
 const TAIL_BYTES = 16 * 1024 * 1024;
 /** So many lines are told of an exception, or of what came last, and so much of each. */
@@ -24,10 +33,12 @@ export class Logs {
   /**
    * Begins both anew.
    * @param isKept whether the folder outlasts the run
+   * @param nth which frontend of the run they are of
    */
-  constructor(folder: string, isKept: boolean) {
+  constructor(folder: string, isKept: boolean, nth = 1) {
+    const [frontend, backends] = logsOf(nth);
     mkdirSync(folder, { recursive: true });
-    this.files = [resolve(join(folder, FRONTEND_LOG)), resolve(join(folder, BACKENDS_LOG))];
+    this.files = [resolve(join(folder, frontend)), resolve(join(folder, backends))];
     const flags = constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC | constants.O_NOFOLLOW;
     this.#open = [openSync(this.files[0], flags), openSync(this.files[1], flags)];
     this.#isKept = isKept;

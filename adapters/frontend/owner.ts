@@ -30,12 +30,14 @@ export function faultsOf(keeper: Keeper, restart: (() => Promise<void>) | undefi
 export function ownerOf(keeper: Keeper, shaper: Shaper, login: Login): Owner {
   return {
     shape: (wire, topology, commands) => shaper.shape(wire, topology, commands),
+    enlist: (wire, topology) => shaper.enlist(wire, topology),
     startBackend: async () => {
       const { host, port } = await keeper.order('startBackend', [plainDisk]);
       return `${host}:${port}`;
     },
     beginLoad: (load) => keeper.order('beginLoad', { ...load, ...login }),
     endLoad: (database, label, how) => keeper.order('endLoad', { database, label, how }),
+    sightings: (tabletIds) => keeper.order('sightings', tabletIds),
     vouch: () => vouchBy(keeper.notOffered),
   };
 }

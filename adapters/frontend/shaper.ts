@@ -2,6 +2,7 @@ import type { BackendSpec, Command, Medium, Topology } from '../../model/scenari
 import { type BackendRow, backendsView, loadView } from '../../model/views/replication.ts';
 import { compareIds } from '../observing/look.ts';
 import { askRows, mustDo } from '../starrocks/connection/ask.ts';
+import { turns } from '../starrocks/connection/inTurn.ts';
 import type { Wire } from '../starrocks/connection/wire.ts';
 import { eventually } from '../starrocks/live/patience.ts';
 import { rowsIfAny } from '../starrocks/views/capacityReader.ts';
@@ -20,7 +21,7 @@ type Member = Pick<BackendRow, 'BackendId' | 'IP' | 'HeartbeatPort' | 'SystemDec
 export class Shaper {
   readonly #keeper: Keeper;
   readonly #endMs: number;
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = turns();
   /** The backends for whose statistics the frontend has had its time. */
   #awaitedInVain = '';
 
@@ -32,13 +33,11 @@ export class Shaper {
 
   /** Adds, drops and equips backends. Scenarios that run side by side have the same topology, and ask in turn. */
   shape(wire: Wire, topology: Topology, commands: readonly Command[] | undefined): Promise<void> {
-    const shaped = this.#last.then(async () => {
+    return this.#inTurn(async () => {
       const disks = await this.enlist(wire, topology);
       // A frontend that has just started has none for 20 s, which the first scenarios can use.
       if (mayClone(commands) || (await capacitiesIn(wire, 'HDD')).size > 0) await this.#awaitStatistics(wire, disks);
     });
-    this.#last = shaped.catch(() => undefined);
-    return shaped;
   }
 
   /**

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { TargetError } from '../../adapters/adapter.ts';
 import { addedConfiguration } from '../../adapters/frontend/configuration.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../adapters/frontend/frontend.ts';
-import { FRONTEND_LOG } from '../../adapters/frontend/logs.ts';
+import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/logs.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
 import { profileOfRelease, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
@@ -16,7 +16,7 @@ import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
-const parameterNames = ['conf', 'debug', 'keep'];
+const parameterNames = ['conf', 'debug', 'frontends', 'keep'];
 
 /** A real StarRocks frontend, whose backends the kit plays. */
 export const frontendTargets: TargetKind = {
@@ -56,10 +56,11 @@ function isImage(place: string): boolean {
 function parametersIn(parameters: URLSearchParams) {
   const unknown = [...parameters.keys()].find((name) => !parameterNames.includes(name));
   if (unknown !== undefined) throw unknownName('parameter of the target', unknown, parameterNames);
-  const debug = parameters.get('debug');
+  const [debug, frontends] = [parameters.get('debug'), parameters.get('frontends')];
   return {
     conf: parameters.get('conf'),
     isKept: parameters.has('keep'),
+    ...(frontends === null ? {} : { frontends: integerValue('frontends', 1, MOST_FRONTENDS)(frontends) }),
     ...(debug === null ? {} : { debugPort: integerValue('debug', 1, 65_535)(debug) }),
   };
 }

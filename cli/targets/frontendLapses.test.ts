@@ -19,6 +19,8 @@ async function judgedWith(refusals: number) {
     startBackend: unused,
     beginLoad: unused,
     endLoad: unused,
+    enlist: async () => undefined,
+    sightings: async () => [],
     vouch: () => vouchBy(notOffered),
   };
   const objecting: Property = {

@@ -1,4 +1,4 @@
-import { type Adapter, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
 import type { Command, CommandKind } from '../../model/scenario.ts';
 import type { OpenTarget } from './target.ts';
 
@@ -7,6 +7,8 @@ export function withoutCommands(target: OpenTarget, without: readonly CommandKin
   return without.length === 0 ? target : { ...target, adapter: limited(target.adapter, without) };
 }
 
+function limited(adapter: AsyncAdapter, without: readonly CommandKind[]): AsyncAdapter;
+function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter;
 function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
   const capabilities = new Set([...adapter.capabilities].filter((each) => !without.some((kind) => kind === each)));
   const expectAllowed = ({ do: kind }: Command): void => {
@@ -32,8 +34,9 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
   return {
     ...adapter,
     capabilities,
-    open: async (topology, commands) => {
-      const session = await adapter.open(topology, commands);
+    spares: (adapter.spares ?? []).map((start) => async () => limited(await start(), without)),
+    open: async (topology, commands, crowd) => {
+      const session = await adapter.open(topology, commands, crowd);
       return {
         prepare: async (command) => {
           expectAllowed(command);

@@ -80,7 +80,7 @@ export const historyProperties: readonly Property[] = [
         say.exercised();
         if (task.State === 'UNEXPECTED')
           say.violated('ended unexpectedly', `the task of tablet ${task.TabletId} ended UNEXPECTED: ${task.ErrMsg}`, {
-            backendJustLeft: hasJustLeft(step),
+            backendJustLeft: hasJustLeft(step, task),
           });
       }
     },
@@ -88,7 +88,10 @@ export const historyProperties: readonly Property[] = [
 ];
 
 /** Whether a backend has left during the step, or so shortly before that the load statistics still had it. */
-function hasJustLeft({ before, after }: Step): boolean {
+function hasJustLeft({ before, after }: Step, { ErrMsg }: TaskRow): boolean {
+  // Among many other scenarios the statistics are not read, and only the exception tells.
+  if (before.load.HDD.length + before.load.SSD.length === 0 && /getBackend\(long\)" is null/.test(ErrMsg ?? ''))
+    return true;
   const known = [
     ...before.backends.map(({ id }) => id),
     ...[...before.load.HDD, ...before.load.SSD].map(({ BeId }) => BeId),

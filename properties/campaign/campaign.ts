@@ -36,8 +36,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
     addEarlier(gathered, earlier);
     await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
-  const situations = search?.situations ?? [];
-  return { ...resultOf(options, gathered), ...(situations.length === 0 ? {} : { situations }) };
+  return { ...resultOf(options, gathered), ...search?.account };
 }
 
 /** Repeats what is in doubt, and shrinks what counts. Shrinking meets further failures, which are followed up in their turn. */

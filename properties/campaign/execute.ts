@@ -1,4 +1,4 @@
-import { type Adapter, type Observation, TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import { type Adapter, type Crowd, type Observation, TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import { type Failure, type Judge, newJudge, type Property } from '../judging/index.ts';
@@ -59,6 +59,7 @@ export function runSync(
  *
  * @param endMs when the scenario is broken off: the command that is under way then is the last one.
  * @param isForeseen whether the target may work ahead of the judge. Not where `onStep` stops the run.
+ * @param crowd those with which it shares the cluster.
  */
 export async function runAsync(
   adapter: Extract<Adapter, { mode: 'async' }>,
@@ -67,8 +68,9 @@ export async function runAsync(
   onStep?: OnStep,
   endMs: EndMs = never,
   isForeseen = false,
+  crowd?: Crowd,
 ): Promise<void> {
-  const opened = await adapter.open(scenario.topology, scenario.commands);
+  const opened = await adapter.open(scenario.topology, scenario.commands, crowd);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const crashes = isStill ? undefined : crashesOn(adapter);

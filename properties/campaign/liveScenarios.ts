@@ -1,25 +1,28 @@
-import { type SyncAdapter, UnrestError } from '../../adapters/adapter.ts';
-import type { Topology } from '../../model/scenario.ts';
+import { type Adapter, type AsyncAdapter, type SyncAdapter, UnrestError } from '../../adapters/adapter.ts';
+import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
+import { CROWD_SIZE, drawCluster, drawCrowd } from './crowds/crowd.ts';
+import { Steering } from './crowds/steering.ts';
 import { coverageGuided, type Seek } from './generator/coverageGuided.ts';
-import { drawFaultless } from './generator/faultless.ts';
 import type { Random } from './generator/random.ts';
 import { seeded, seededForRun } from './generator/seeded.ts';
 import type { WalkOptions } from './generator/walk.ts';
 import { jobsOf } from './jobs.ts';
-import { inLanes } from './lanes.ts';
 import { backlogsFor, type Episode, episodeOf } from './plan/episodes.ts';
 import { Plan, type Play } from './plan/plan.ts';
-import type { SituationResult } from './plan/progress.ts';
-import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
+import type { Follow } from './plan/progress.ts';
+import { judgeCrowd, judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
 import { tallyOf } from './tally.ts';
 import { isOver } from './timeLimit.ts';
+import type { CampaignResult } from './types.ts';
 
-/** So many scenarios without faults share the cluster at a time, for this part of the time after the plan. */
-const SIDE_BY_SIDE = 12;
-const SHARED_TIME = 0.4;
-/** They come in batches, at whose end the cluster waits for the slowest. */
-const BATCH = 4 * SIDE_BY_SIDE;
+/** After the plan, crowds have the first cluster for this part of the time. */
+const CROWDED_TIME = 0.5;
+
+/** A target that takes any backends gets others after so many crowds. The change costs it up to 20 s. */
+const CROWDS_A_CLUSTER = 3;
+/** A new leader takes as long as half a crowd, so only one in so many may have one. */
+const CROWDS_A_LEADER = 5;
 
 /** After so many chosen scenarios, episodes that have missed their moment are played again, and one of the slow ones has its turn. */
 const REPLAY_EVERY = 4;
@@ -36,7 +39,7 @@ const RUNS_KEPT = 100;
 
 /**
  * The search on a target whose time passes by itself. The plan comes first. After it a chosen scenario has the cluster to itself, and
- * the next one is chosen meanwhile. Between two of them, scenarios without faults run side by side.
+ * the next one is chosen meanwhile. Between two of them a crowd has its turn. Further clusters get crowds from the start.
  */
 export class LiveSearch {
   readonly #underway: Underway;
@@ -44,6 +47,14 @@ export class LiveSearch {
   readonly #seek: Seek;
   readonly #plan: Plan | undefined;
   readonly #backlogs: Episode[];
+  readonly #steering: Steering;
+  /** Crowds take their chance from below this number, runs from above it. */
+  readonly #firstDraw: number;
+  /** How many crowds were drawn for each cluster. */
+  readonly #crowds = new Map<number, number>();
+  /** The first of them ends the search. */
+  readonly #errors: unknown[] = [];
+  #begun = 0;
   #turn = 0;
 
   constructor(underway: Underway, reference: SyncAdapter) {
@@ -56,6 +67,8 @@ export class LiveSearch {
     const random = gathered.runs === 0 ? seeded(options.seed) : seededForRun(options.seed, gathered.runs);
     this.#underway = underway;
     this.#random = random;
+    this.#steering = new Steering(reference, options.profile);
+    this.#firstDraw = -1 - gathered.runs;
     const seekOn = (where: WalkOptions): Seek =>
       coverageGuided({ ...where, length }, reference, judged.filter(isChosen), this.#isExercised);
     const { topology: _, ...anywhere } = drawing;
@@ -72,17 +85,27 @@ export class LiveSearch {
     return this.#runsLeft() > 0;
   }
 
-  /** What became of the situations of the plan. */
-  get situations(): readonly SituationResult[] {
-    return this.#plan?.results() ?? [];
+  /** What became of the situations of the plan, and how far the crowds have come. */
+  get account(): Pick<CampaignResult, 'situations' | 'reach'> {
+    const [situations, { reach }] = [this.#plan?.results() ?? [], this.#steering];
+    return { ...(situations.length === 0 ? {} : { situations }), ...(reach === undefined ? {} : { reach }) };
   }
 
   /**
    * Judges scenarios until their number or their time is reached. It can be called again when there is more time.
    *
-   * @throws TargetError when the conversation breaks.
+   * @throws TargetError when the conversation breaks; the scenarios that are under way still end and clean up.
    */
   async run(): Promise<void> {
+    const { adapter } = this.#underway.options;
+    const spares = adapter.mode === 'async' ? (adapter.spares ?? []) : [];
+    const works = [this.#onFirst(), ...spares.map((start, nth) => this.#onSpare(start, nth + 1))];
+    await Promise.all(works.map((work) => work.catch((error: unknown) => this.#errors.push(error))));
+    if (this.#errors.length > 0) throw this.#errors[0];
+  }
+
+  async #onFirst(): Promise<void> {
+    const { adapter } = this.#underway.options;
     await this.#playOpenEpisodes();
     // What has missed its moment gets a second chance at once.
     await this.#playOpenEpisodes();
@@ -93,16 +116,25 @@ export class LiveSearch {
       const next = this.#runsLeft() > 1 ? this.#seek(this.#random) : undefined;
       [chosen] = await Promise.all([next, this.#play([{ scenario: chosen }])]);
       if (this.#turn % REPLAY_EVERY === 0) await this.#playOpenEpisodes();
-      while (this.#runsToSpare() > 0 && sharing.isBelow(SHARED_TIME)) await sharing.spend(() => this.#playFaultless());
+      while (this.#runsToSpare() > 0 && sharing.isBelow(CROWDED_TIME))
+        await sharing.spend(async () => this.#playCrowd(adapter, await this.#drawCrowd(0)));
       if (this.#turn % BACKLOG_EVERY === 0) await this.#play(this.#backlogs.splice(0, 1));
     }
+  }
+
+  /** Nothing but crowds. Each is drawn while the one before runs. */
+  async #onSpare(start: () => Promise<AsyncAdapter>, nth: number): Promise<void> {
+    if (this.#runsToSpare() <= 0) return;
+    let [adapter, crowd] = await Promise.all([start(), this.#drawCrowd(nth)]);
+    while (this.#runsToSpare() > 0)
+      [crowd] = await Promise.all([this.#drawCrowd(nth), this.#playCrowd(adapter, crowd)]);
   }
 
   readonly #isExercised = (id: string): boolean => (this.#underway.gathered.exercised.get(id) ?? 0) > 0;
 
   #runsLeft(): number {
-    const { options, gathered } = this.#underway;
-    return isOver(scenariosEnd(this.#underway)) ? 0 : options.runs - gathered.runs;
+    const isEnded = this.#errors.length > 0 || isOver(scenariosEnd(this.#underway));
+    return isEnded ? 0 : this.#underway.options.runs - Math.max(this.#begun, this.#underway.gathered.runs);
   }
 
   #runsToSpare(): number {
@@ -113,14 +145,52 @@ export class LiveSearch {
     for (const plays of this.#plan?.pass(this.#isExercised) ?? []) await this.#play(plays);
   }
 
-  #playFaultless(): Promise<void> {
-    const drawing = walkOptionsOf(this.#underway.options);
-    const length = Math.min(BATCH, this.#runsToSpare());
-    return this.#play(Array.from({ length }, () => ({ scenario: drawFaultless(drawing, this.#random) })));
+  /** @param nth of the cluster that it is for, from 0 */
+  async #drawCrowd(nth: number): Promise<readonly Scenario[]> {
+    const { options } = this.#underway;
+    const { adapter } = options;
+    const count = this.#crowds.get(nth) ?? 0;
+    this.#crowds.set(nth, count + 1);
+    const chanceFor = (turn: number): Random => seededForRun(options.seed, this.#firstDraw - 1_000_000 * nth - turn);
+    const topology = drawCluster(adapter, chanceFor(count - (count % CROWDS_A_CLUSTER)));
+    if (topology === undefined) return [];
+    const isLeaderKept = count % CROWDS_A_LEADER !== 1;
+    const drawing = {
+      ...walkOptionsOf(options),
+      capabilities: new Set([...adapter.capabilities].filter((each) => each !== 'changeLeader' || !isLeaderKept)),
+      topology,
+      sharesFaults: adapter.mode === 'async' && adapter.sharesFaults === true,
+    };
+    return drawCrowd(drawing, CROWD_SIZE, this.#steering, chanceFor(count));
   }
 
-  #play(plays: readonly Play[]): Promise<void> {
-    return judgeTogether(this.#underway, plays.slice(0, Math.max(0, this.#runsLeft())));
+  async #playCrowd(adapter: Adapter, scenarios: readonly Scenario[]): Promise<void> {
+    const members = scenarios.slice(0, Math.max(0, this.#runsToSpare())).map((scenario) => this.#begin({ scenario }));
+    await judgeCrowd(this.#underway, members, adapter);
+    saveCheckpoint(this.#underway);
+  }
+
+  /** All begin at once. When one breaks off, the others still end and clean up. */
+  async #play(plays: readonly Play[]): Promise<void> {
+    const judge = async (play: Play): Promise<void> => {
+      const { scenario, run, follow } = this.#begin(play);
+      await judgeScenario(this.#underway, scenario, run, follow).catch((error: unknown) => {
+        if (!(error instanceof UnrestError)) this.#errors.push(error);
+      });
+      if (this.#errors.length === 0) saveCheckpoint(this.#underway);
+    };
+    await Promise.all(plays.slice(0, Math.max(0, this.#runsLeft())).map(judge));
+  }
+
+  /** Gives a scenario its number, and has the steering learn from it. */
+  #begin({ scenario, follow }: Play) {
+    this.#begun = Math.max(this.#begun, this.#underway.gathered.runs) + 1;
+    const steer = this.#steering.follow();
+    const both: Follow = (...step) => {
+      follow?.(...step);
+      steer(...step);
+    };
+    return { scenario, run: this.#begun, follow: both };
   }
 }
 
@@ -141,20 +211,6 @@ function timeShare() {
 /** A snapshot covers the whole cluster, so scenarios on shared data would disturb each other. */
 function canShare(topology: Topology | undefined): boolean {
   return topology !== undefined && topology.sharedData === undefined;
-}
-
-/** When one scenario breaks off, the others still end and clean up before the campaign does. */
-async function judgeTogether(underway: Underway, plays: readonly Play[]): Promise<void> {
-  const first = underway.gathered.runs + 1;
-  const errors: unknown[] = [];
-  await inLanes(SIDE_BY_SIDE, plays.entries(), async ([nth, { scenario, follow }]) => {
-    if (errors.length > 0 || isOver(scenariosEnd(underway))) return;
-    await judgeScenario(underway, scenario, first + nth, follow).catch((error: unknown) => {
-      if (!(error instanceof UnrestError)) errors.push(error);
-    });
-    if (errors.length === 0) saveCheckpoint(underway);
-  });
-  if (errors.length > 0) throw errors[0];
 }
 
 /** Of the numbered jobs only the laws exist here, and those are done. */

@@ -1,4 +1,4 @@
-import { UnreliableError, UnrestError } from '../../adapters/adapter.ts';
+import { type Adapter, type Crowd, UnreliableError, UnrestError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Judge, Property } from '../judging/index.ts';
 import { judgeOf } from './deviations/knowingJudge.ts';
@@ -68,6 +68,15 @@ function endByTime(underway: Underway): EndMs {
   return adapter.capabilities.has('virtualTime') ? endMs : endMs - Math.min(mostMs, share * timeLimitMs);
 }
 
+/** A scenario, and its number in the campaign. */
+type Played = Pick<Found, 'scenario' | 'run'>;
+
+/** Where a scenario runs: by itself on the target, unless this says otherwise. */
+interface Place {
+  readonly adapter?: Adapter;
+  readonly crowd?: Crowd;
+}
+
 /**
  * Runs a scenario on the target and gathers what it shows. If that is a failure which must come again to count, the scenario is played
  * again at once, in its own place among those that run side by side. Each repetition is a run like any other.
@@ -83,16 +92,51 @@ export async function judgeScenario(
   run: number,
   follow?: Follow,
 ): Promise<Judge> {
-  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), (by, before, after) => {
-    follow?.(by, before, after);
-    return undefined;
-  });
+  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), neverStopping(follow));
   await repeatWhileInDoubt(underway, { scenario, run });
   return judge;
 }
 
-/** A scenario, and its number in the campaign. */
-type Played = Pick<Found, 'scenario' | 'run'>;
+/**
+ * Runs scenarios as a crowd. Those whose failures must come again make up the next crowd, each with all its repetitions at once.
+ *
+ * @param adapter the cluster that they share.
+ * @throws TargetError when the conversation breaks; all of them still end and clean up first.
+ */
+export async function judgeCrowd(
+  underway: Underway,
+  members: readonly (Played & { readonly follow: Follow })[],
+  adapter: Adapter,
+): Promise<void> {
+  const [first, second] = [
+    { adapter, crowd: {} },
+    { adapter, crowd: {} },
+  ];
+  const endMs = scenariosEnd(underway);
+  await allEnded(members.map(({ follow, ...played }) => play(underway, played, endMs, neverStopping(follow), first)));
+  if (underway.gathered.bailed || isOver(shrinkingEnd(underway))) return;
+  const repetitions = members.flatMap(({ scenario, run }) => {
+    const doubts = openDoubts(underway, scenario);
+    const length = doubts.length === 0 ? 0 : FOR_A_DOUBT.runs;
+    return Array.from({ length }, () => repeat(underway, { scenario, run }, doubts, second));
+  });
+  await allEnded(repetitions);
+}
+
+async function allEnded(works: readonly Promise<unknown>[]): Promise<void> {
+  for (const ended of await Promise.allSettled(works)) if (ended.status === 'rejected') nothingIfRestless(ended.reason);
+}
+
+function neverStopping(follow: Follow | undefined) {
+  return (...step: Parameters<Follow>): undefined => void follow?.(...step);
+}
+
+/** The failures of this scenario that wait for a repetition. */
+function openDoubts({ gathered }: Underway, scenario: Scenario): readonly Found[] {
+  return [...gathered.found.values()].filter(
+    (found) => found.scenario === scenario && isInDoubt(found) && runsOf(found) < FOR_A_DOUBT.runs,
+  );
+}
 
 /**
  * Gives the failures in doubt the repetitions that they have not had yet, as far as there is time. Those that had none come first.
@@ -112,10 +156,8 @@ function runsOf({ repetition }: Found): number {
 async function repeatWhileInDoubt(underway: Underway, played: Played): Promise<void> {
   const { options, gathered } = underway;
   const untilMs = endAfter(options.timeLimitMs && options.timeLimitMs * FOR_A_DOUBT.share);
-  const isOpen = (found: Found): boolean =>
-    found.scenario === played.scenario && isInDoubt(found) && runsOf(found) < FOR_A_DOUBT.runs;
   for (let nth = 0; nth < FOR_A_DOUBT.runs; nth += 1) {
-    const doubts = [...gathered.found.values()].filter(isOpen);
+    const doubts = openDoubts(underway, played.scenario);
     if (doubts.length === 0 || gathered.bailed || isOver(Math.min(untilMs, shrinkingEnd(underway)))) return;
     await repeat(underway, played, doubts);
   }
@@ -125,13 +167,16 @@ async function repeatWhileInDoubt(underway: Underway, played: Played): Promise<v
  * Plays a scenario again until these failures have shown, or to its end: what time brings about shows at another step in each run. It
  * was the chance of a failure if it got as far as the first time, and the property had something to judge.
  */
-async function repeat(underway: Underway, played: Played, doubts: readonly Found[]): Promise<void> {
+async function repeat(underway: Underway, played: Played, doubts: readonly Found[], place?: Place): Promise<void> {
   const { judged, gathered } = underway;
   let steps = 0;
-  const { exercised } = await play(underway, played, shrinkingEnd(underway), ({ failures }) => {
+  const untilShown = ({ failures }: Judge): 'stop' | undefined => {
     steps += 1;
     return doubts.every(({ failure }) => failures.some((other) => isSame(other, failure))) ? 'stop' : undefined;
-  }).catch(nothingIfRestless);
+  };
+  const { exercised } = await play(underway, played, shrinkingEnd(underway), untilShown, place).catch(
+    nothingIfRestless,
+  );
   for (const { failure } of doubts) {
     const found = gathered.found.get(findingKey(failure));
     const wasJudged = (exercised[judged.findIndex(({ id }) => id === failure.property)] ?? 0) > 0;
@@ -140,7 +185,7 @@ async function repeat(underway: Underway, played: Played, doubts: readonly Found
   }
 }
 
-/** Views that never stand still end one repetition only. */
+/** Views that never stand still end one scenario only. */
 function nothingIfRestless(error: unknown): Pick<Judge, 'exercised'> {
   if (error instanceof UnrestError) return { exercised: new Uint32Array() };
   throw error;
@@ -151,8 +196,8 @@ async function play(
   played: Played,
   endMs: EndMs,
   follow: (...step: Parameters<Follow>) => 'stop' | undefined,
+  { adapter = underway.options.adapter, crowd }: Place = {},
 ): Promise<Judge> {
-  const { adapter } = underway.options;
   const { scenario } = played;
   underway.options.onScenario?.();
   const judge = judgeOf(underway.options, underway.judged);
@@ -161,13 +206,13 @@ async function play(
   const weigh = weighing(underway.options, underway.gathered);
   const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, played, weigh);
   const onStep: OnStep = (command, outcome, before, after) => {
-    const wish = follow(judge, before, after);
+    const wish = follow(judge, before, after, command);
     note(command, outcome, before, after);
     return watch?.() ?? wish;
   };
   try {
     if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-    else await runAsync(adapter, scenario, judge, onStep, endMs, true);
+    else await runAsync(adapter, scenario, judge, onStep, endMs, true, crowd);
   } catch (error) {
     if (!(error instanceof UnreliableError)) gather(underway, played, judge, steps, weigh);
     throw error;

@@ -61,7 +61,8 @@ export function stepsInRealTime(crashes: Crashes): TakeStep {
     const before = await session.observe();
     judge.pass(earlier, before);
     const outcome = await session.apply(command, choices);
-    if (isUnknowable(command, outcome)) return undefined;
+    // Nobody commits a load whose beginning has failed, for whatever reason.
+    if (command.do !== 'beginLoad' && isUnknowable(command, outcome)) return undefined;
     const seen = await session.observe();
     const judged = crashes.openIfUnnoticed(command, outcome, before);
     const isBlurred = hasIntervened(command, before, seen);

@@ -285,6 +285,12 @@ export interface TraceStep {
   readonly changes: readonly string[];
 }
 
+/** How much a run has met of the combinations of commands, conditions of tablets and faults that the reference has shown to exist. */
+export interface Reach {
+  readonly known: number;
+  readonly missed: readonly string[];
+}
+
 export interface CampaignResult {
   readonly verdict: 'conforms' | 'violates' | 'unknown';
   readonly target: string;
@@ -300,6 +306,8 @@ export interface CampaignResult {
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
+  /** Absent where no scenario was chosen by it. */
+  readonly reach?: Reach;
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;
   /** How much of a recorded session was read and judged; absent for other targets. */

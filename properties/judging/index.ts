@@ -47,6 +47,7 @@ export {
 export { isSafety } from './safety.ts';
 export {
   canBeWhole,
+  factsOfUnrepaired,
   hasRoomOnEveryDisk,
   hindersRepairs,
   isHeldBack,
@@ -72,3 +73,4 @@ export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
 export { mayHaveSuccessor, Twins } from './twins.ts';
+export { witnessing } from './witnessed.ts';

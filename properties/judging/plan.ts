@@ -42,11 +42,13 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
   const lenient = new ByCommand<Entry<Step>>();
   const tasks: Entry<Step>[] = [];
   const seen: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand() };
+  const witnesses: Entry<Step>[] = [];
   const both: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand() };
   properties.forEach((property, nth) => {
     if (!holdsIn(profile, property)) return;
     if (property.form === 'law' || property.of === 'sharedData') return;
     const say = sayOf(property, nth);
+    if (property.witness !== undefined) witnesses.push({ judge: property.witness(), property, say });
     if (property.form === 'outcome' && property.allowsForTime === true)
       lenient.add({ judge: property.judge, property, say }, property.on);
     if (property.form === 'outcome') outcomes.add({ judge: property.judge, property, say }, property.on);
@@ -62,12 +64,14 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
     judge: (step) => {
       judgeOutcome(step);
       judgeDuties(both, step);
+      if (step.after.witnessed !== undefined) judgeEach(witnesses, step);
     },
     judgeOutcome,
     judgeSeen: (step) => {
       declineBlurred(outcomes.of(step.command.do));
       judgeEach(lenient.of(step.command.do), step);
       judgeDuties(seen, step);
+      if (step.after.witnessed !== undefined) judgeEach(witnesses, step);
     },
   };
 }

@@ -70,6 +70,8 @@ interface Described extends Based {
    * by one answer that contradicts itself. For example `conclusive: ['acknowledged load is gone']`, or `conclusive: true`.
    */
   readonly conclusive?: true | readonly string[];
+  /** Judges the same promise once more, where the backends tell what they see; gives a fresh watcher for each run. */
+  readonly witness?: () => Watcher;
 }
 
 /** Judges a pure decision of the target. */

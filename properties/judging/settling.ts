@@ -8,7 +8,7 @@ import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
 import * as Limits from './limits.ts';
-import type { Say, Step, Watcher } from './property.ts';
+import type { Facts, Say, Step, Watcher } from './property.ts';
 import * as Tablets from './tablets.ts';
 
 /**
@@ -138,13 +138,18 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves, first }: Quiet
   say.violated(
     kind,
     `${Tablets.describe(tablet)} should be healthy by now, but has ${tablet.missing} replicas missing and these: ${replicas}`,
-    {
-      onlySourceLeaves:
-        Tablets.completeRows(tablet).every(({ State }) => State === 'DECOMMISSION') &&
-        Tablets.completeRows(tablet).length > 0,
-      anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
-    },
+    factsOfUnrepaired(tablet),
   );
+}
+
+/** What tells apart why a tablet is not repaired. */
+export function factsOfUnrepaired(tablet: TabletView): Facts {
+  const sources = Tablets.completeRows(tablet);
+  return {
+    onlySourceLeaves: sources.length > 0 && sources.every(({ State }) => State === 'DECOMMISSION'),
+    anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
+    tooFewReplicas: tablet.replicas.filter((row) => row.Status === 'OK').length < tablet.replicationNum,
+  };
 }
 
 const isKeptUnhealthy = excuses<[step: Step, tablet: TabletView, first: Step]>({

@@ -109,7 +109,7 @@ function judgeStart(step: Step, say: Say): void {
   const backend = namedBackend(step);
   if (backend?.decommissioned !== false) return;
   const left = roomsIn(step).filter(({ id, alive }) => alive && id !== backend.id).length;
-  const needed = Math.max(1, mostReplicas(before));
+  const needed = Math.max(1, mostReplicas(before), neededByOthers(step));
   if (isStartExcused(say, step, left, needed)) return;
   say.exercised();
   if (outcome.kind === 'refused')
@@ -117,6 +117,12 @@ function judgeStart(step: Step, say: Say): void {
       backend.alive ? 'refused' : 'refused for a dead backend',
       `${backend.name} cannot be decommissioned although ${left} others are left and no tablet needs more than ${needed}: ${outcome.message}`,
     );
+}
+
+/** No look shows the tables of others, so a refusal is believed that says how many replicas one of them needs. */
+function neededByOthers({ outcome, before }: Step): number {
+  const isShared = before.backends.some(({ foreignReplicas = 0 }) => foreignReplicas > 0);
+  return isShared && outcome.kind === 'refused' ? Number(/requires (\d+) replicas/.exec(outcome.message)?.[1] ?? 0) : 0;
 }
 
 /** Dead backends count here: a system may expect them back. */

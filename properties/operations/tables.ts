@@ -136,18 +136,22 @@ function judgeOrder(say: Say, { command, rows, matching }: Page, from: number, t
   if (keys.length === 0) return;
   if (keys.some(({ column }) => column === undefined))
     return void say.skipped?.('no other view has the column that orders the rows');
-  const sorted = [...matching].sort((left, right) => {
-    for (const { column, descending } of keys) {
-      const by = column === undefined ? 0 : compare(String(left[column]), String(right[column]));
-      if (by !== 0) return descending ? -by : by;
-    }
-    return 0;
-  });
+  const sortedBy = (order: typeof compare): readonly ReplicaStatusRow[] =>
+    matching.toSorted((left, right) => {
+      for (const { column, descending } of keys) {
+        const by = column === undefined ? 0 : order(String(left[column]), String(right[column]));
+        if (by !== 0) return descending ? -by : by;
+      }
+      return 0;
+    });
   const byKey = new Map(matching.map((row) => [replicaKey(row), row]));
   const valuesOf = (row: ReplicaStatusRow | undefined): string =>
     keys.map(({ column }) => (column === undefined ? '' : String(row?.[column]))).join(' ');
-  const expected = sorted.slice(from, to).map(valuesOf);
+  const [expected = [], byLife = []] = [compare, compareAsEnum].map((order) =>
+    sortedBy(order).slice(from, to).map(valuesOf),
+  );
   const shown = rows.map((row) => valuesOf(byKey.get(shownKey(row))));
+  if (shown.every((values, nth) => values === byLife[nth])) return;
   const wrong = shown.findIndex((values, nth) => values !== expected[nth]);
   if (wrong >= 0)
     say.violated(
@@ -159,6 +163,13 @@ function judgeOrder(say: Say, { command, rows, matching }: Page, from: number, t
 function compare(left: string, right: string): number {
   if (!isNumber(left) || !isNumber(right)) return Number(left > right) - Number(left < right);
   return Number(BigInt(left) > BigInt(right)) - Number(BigInt(left) < BigInt(right));
+}
+
+/** Nothing says how states are ordered. A release goes by the order in which it declares them, not by their letters. */
+function compareAsEnum(left: string, right: string): number {
+  const declared = ['NORMAL', 'ROLLUP', 'SCHEMA_CHANGE', 'CLONE', 'ALTER', 'DECOMMISSION'];
+  const [one, other] = [declared.indexOf(left), declared.indexOf(right)];
+  return one < 0 || other < 0 ? compare(left, right) : one - other;
 }
 
 function isNumber(text: string): boolean {

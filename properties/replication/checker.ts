@@ -11,6 +11,7 @@ import {
   declines,
   excuses,
   Faults,
+  factsOfUnrepaired,
   implied,
   Limits,
   type Property,
@@ -137,6 +138,7 @@ function judgeWaiting(step: Step, say: Say, tablet: TabletView, sinceMs: number)
     say.violated(
       'never queued',
       `${Tablets.describe(tablet)} has been unhealthy for ${waitedMs / 1000} s and has no task`,
+      factsOfUnrepaired(tablet),
     );
   return !hasTask;
 }

@@ -17,6 +17,7 @@ import {
 } from '../judging/index.ts';
 import { type Contents, lostFrom } from './loading.ts';
 import { quorumOf } from './quorum.ts';
+import { finishedClones } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 
@@ -68,6 +69,8 @@ export const cloneProperties: readonly Property[] = [
     id: 'CL-6',
     title: 'a clone that reports less than the version of its task is not accepted',
     clauses: ['R10', 'R11'],
+    witness: finishedClones,
+    conclusive: ['finished without success'],
     basis: implied(
       'Automatic replica repair',
       'a clone repairs a lag, so a replica that is still below its version is not repaired',
@@ -164,7 +167,9 @@ function judgeReplacement(step: Step, say: Say, before: TabletView, after: Table
     if (followsRemoval(say, step, after)) return;
     say.exercised();
     const was = Tablets.rowOn(before, DestBe);
-    if (was !== undefined && was.State !== 'CLONE' && !mayBeTrimmed(say, step, after, DestBe)) {
+    // A replica whose data is gone leaves the catalog without a task.
+    const isGone = Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.after, DestBe));
+    if (was !== undefined && was.State !== 'CLONE' && !isGone && !mayBeTrimmed(say, step, after, DestBe)) {
       say.violated(
         'backend reused',
         `the new replica of ${Tablets.describe(after)} is on ${Cluster.backendName(step.after, DestBe)}, which had one already`,

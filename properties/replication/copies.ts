@@ -15,6 +15,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { isVisible, lostFrom, targetOf } from './loading.ts';
+import { recordedVersions } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['readReplica'] } as const;
 
@@ -55,8 +56,9 @@ export const copyProperties: readonly TabletProperty[] = [
     id: 'CL-10',
     title: 'a replica really holds the version that is recorded of it',
     clauses: ['R05', 'R10'],
+    witness: recordedVersions,
     basis: implied('Automatic replica repair', 'a backend copies the files first and updates the metadata then'),
-    conclusive: ['recorded but not there', 'rows twice'],
+    conclusive: ['recorded but not there', 'rows twice', 'version never held'],
     form: 'outcome',
     on: ['readReplica'],
     judge: (step, say) => {

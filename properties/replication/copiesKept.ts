@@ -104,9 +104,8 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
   const removals = Tasks.endedFor(step.after, after.tabletId).filter(
     (task) => task.State === 'FINISHED' && Tasks.removesReplica(task),
   );
-  const removed = before.replicas.filter(
-    (row) => row.State !== 'CLONE' && !Tablets.has(after, row.ReplicaId) && !mayBeStruckOff(say, step, before, row),
-  );
+  const gone = before.replicas.filter((row) => row.State !== 'CLONE' && !Tablets.has(after, row.ReplicaId));
+  const removed = gone.filter((row) => !mayBeStruckOff(say, step, before, row));
   if (removals.length === 0 && removed.length === 0) return;
   say.exercised();
   if (removed.length > removals.length + clonesThatReplace(step, before)) {
@@ -119,7 +118,7 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
   if (
     !forced &&
     removed.length > 0 &&
-    after.replicas.length < Math.min(before.replicationNum, before.replicas.length)
+    after.replicas.length + gone.length - removed.length < Math.min(before.replicationNum, before.replicas.length)
   ) {
     say.violated(
       removed.every((row) => mayBeGivenUp(step, before, row)) ? 'lost replica removed first' : 'removed below N',

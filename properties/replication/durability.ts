@@ -1,6 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { Cluster, Faults, implied, type Say, type Step, type TabletProperty, Tablets } from '../judging/index.ts';
 import { type Contents, lostFrom } from './loading.ts';
+import { readOrders } from './witnesses.ts';
 
 /** What holds beyond single mechanisms: acknowledged data stays readable (R02, R12). */
 export const durabilityProperties: readonly TabletProperty[] = [
@@ -8,6 +9,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
     id: 'DU-1',
     title: 'what was acknowledged can be read as long as one backend that holds it lives',
     clauses: ['R02', 'R05', 'R12'],
+    witness: readOrders,
     basis: implied(
       'Automatic replica repair',
       'a load that succeeded is stored and visible, and queries run during a repair',
@@ -15,7 +17,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
     level: 'must',
     suite: 'replication',
     needs: ['query'],
-    conclusive: ['acknowledged load is gone'],
+    conclusive: ['acknowledged load is gone', 'read where the version never was'],
     form: 'outcome',
     on: ['query'],
     judge: (step, say) => {

@@ -24,6 +24,7 @@ import {
 } from '../judging/index.ts';
 import { judgeLastCopy, judgeNeededCopies, judgeRemovals } from './copiesKept.ts';
 import { watchDestinations } from './destinations.ts';
+import { cloneOrders, dropOrders } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 
@@ -108,6 +109,8 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-13',
     title: 'a clone copies from a replica that is alive, not bad and complete for the version of the task',
     clauses: ['R10'],
+    witness: cloneOrders,
+    conclusive: ['source never held the version'],
     basis: stated('Automatic replica repair', 'a clone copies from a healthy replica', 'R10'),
     basisOfKinds: {
       'source behind a committed load': convention(
@@ -142,6 +145,8 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-15',
     title: 'the scheduler never removes the last complete replica of a tablet',
     clauses: ['R11', 'R12'],
+    witness: dropOrders,
+    conclusive: ['last copy dropped'],
     basis: implied(
       'Automatic replica repair',
       'only redundant replicas are removed, and the last complete one is not redundant',

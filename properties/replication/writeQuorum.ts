@@ -22,6 +22,7 @@ import {
 } from './loading.ts';
 import { loadVersionProperties } from './loadVersions.ts';
 import { knownQuorums } from './quorum.ts';
+import { visibleVersions } from './witnesses.ts';
 import { writeQuorumLaws } from './writeQuorumLaws.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -35,6 +36,8 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-3',
     title: 'a load that succeeded has its data on a write quorum of every tablet that it wrote',
     clauses: ['R02', 'R03'],
+    witness: visibleVersions,
+    conclusive: ['visible though never held'],
     basis: stated('Write quorum', 'a write succeeds only when a quorum of replicas has acknowledged it', 'R03'),
     basisOfKinds: {
       'visible below quorum': convention(

@@ -47,7 +47,8 @@ export function sessionsIn(
       answers.push(answer);
     } else if ('topology' in line) {
       nth += 1;
-      if (!wanted.has(nth)) continue;
+      // The statements in a recording are those of the first cluster.
+      if (!wanted.has(nth) || line.spare !== undefined) continue;
       const session = { startedAt: head.startedAt, before: new Map(latest), exchanges: [] };
       readings.set(line.run, { session, nth, read: answers.length, nowMs: 0 });
     } else if ('run' in line) enter(readings.get(line.run), line, answers);

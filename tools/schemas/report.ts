@@ -250,6 +250,12 @@ const report = described(
         listOf(situation),
       ),
     ),
+    reach: optional(
+      described(
+        'How many combinations of commands, conditions of tablets and faults the reference has shown to exist, and those that the target has not met.',
+        closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
+      ),
+    ),
     session: optional(session),
     unconfirmed: optional(
       described('Failures that may be accidents of timing, and have not come again.', listOf(unconfirmed)),

@@ -117,6 +117,7 @@ export class Agent {
     const identity = { tabletId, partitionId, schemaHash: schema.hash };
     const tablet = storage.tablets.get(tabletId) ?? new Tablet(identity, storage.diskFor(medium), newCopy(0));
     storage.tablets.set(tabletId, tablet);
+    this.#life.surroundings.witness.holds(this.#life.machine, tablet);
     return { tablets: [tablet.info()] };
   }
 
@@ -125,7 +126,8 @@ export class Agent {
     const { tablets } = this.#life.machine.storage;
     if (tablets.has(tabletId) && this.#running.get(taskTypes.clone)?.has(tabletId) === true)
       throw new Refusal('DROP tablet skipped because CLONE task is in progress');
-    tablets.delete(tabletId);
+    if (tablets.delete(tabletId))
+      this.#life.surroundings.witness.note(this.#life.machine, tabletId, { saw: 'dropped' });
     return {};
   }
 

@@ -7,6 +7,7 @@ import { callOn, type Surroundings } from './machine.ts';
 import { Refusal } from './refusal.ts';
 import { Storage } from './storage.ts';
 import { StreamLoads } from './streamLoads.ts';
+import { Witness } from './witness.ts';
 
 /** A frontend keeps two replicas of a tablet off one host, so each backend has an address of its own on the loopback. */
 const hosts = Array.from({ length: 250 }, (_, nth) => `127.0.0.${nth + 2}`);
@@ -14,13 +15,14 @@ const hosts = Array.from({ length: 250 }, (_, nth) => `127.0.0.${nth + 2}`);
 /** All backends that are played for one frontend. */
 export class Backends {
   readonly loads: StreamLoads;
+  readonly witness = new Witness();
   readonly #all = new Map<string, Backend>();
   readonly #exchanges = new ById<Exchange>();
   readonly #surroundings: Surroundings;
   #started = 0;
 
-  constructor(surroundings: Omit<Surroundings, 'peers'>) {
-    this.#surroundings = { ...surroundings, peers: this.#all };
+  constructor(surroundings: Omit<Surroundings, 'peers' | 'witness'>) {
+    this.#surroundings = { ...surroundings, peers: this.#all, witness: this.witness };
     let leader: Address | undefined;
     this.loads = new StreamLoads(this.#surroundings, async (method, argument) => {
       leader = [...this.#all.values()].find((backend) => backend.leader !== undefined)?.leader ?? leader;

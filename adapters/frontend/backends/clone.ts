@@ -8,14 +8,28 @@ import { type Disk, ROW_BYTES, Tablet } from './tablet.ts';
 
 /** Copies a tablet from another backend, or the versions that the local one lacks (storage/task/engine_clone_task.cpp). */
 export async function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
+  const { machine, surroundings } = life;
+  const { tabletId, isLocal, pathHash } = request;
+  const result = await (isLocal === true
+    ? migrate(life, tabletId, machine.storage.diskAt(pathHash))
+    : fetchCopy(life, request));
+  surroundings.witness.note(machine, tabletId, { saw: 'cloned' });
+  return result;
+}
+
+async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult> {
   const { storage } = life.machine;
-  if (request.isLocal === true) return migrate(life, request.tabletId, storage.diskAt(request.pathHash));
+  const { witness, peers } = life.surroundings;
   const startMs = performance.now();
   const version = request.version ?? 0;
+  const sourceId = peers.get(request.sources[0]?.host ?? '')?.id;
+  if (sourceId !== undefined)
+    witness.note(life.machine, request.tabletId, { saw: 'cloneOrder', version, sourceId: String(sourceId) });
   const local = storage.tablets.get(request.tabletId);
   const missing = local === undefined ? undefined : missingVersions(local.copy, bounded(version));
   const formerBytes = local?.bytes ?? 0;
   const tablet = local !== undefined && missing?.length === 0 ? local : await download(life, request, local, missing);
+  if (tablet === local || tablet.copy.version >= version) witness.holds(life.machine, tablet);
   // _set_tablet_info
   if (tablet.copy.version < version) throw new Refusal('new version less than committed version');
   storage.tablets.set(request.tabletId, tablet);

@@ -116,6 +116,7 @@ function storedRows(nodeId: number, { life, instance }: Running): readonly Row[]
   const ranges = [instance.ranges.get(nodeId) ?? [], ...(instance.rangesOfDrivers?.get(nodeId)?.values() ?? [])];
   return ranges.flat().flatMap(({ range: { tablet: wanted } }) => {
     if (wanted === undefined) return [];
+    life.surroundings.witness.note(life.machine, wanted.tabletId, { saw: 'read', version: Number(wanted.version) });
     const tablet = life.machine.storage.tablets.get(wanted.tabletId);
     if (tablet === undefined) throw new Refusal(`failed to get tablet. tablet_id=${wanted.tabletId}`);
     return tablet.rowsAt(Number(wanted.version)).map((row): Row => JSON.parse(row));

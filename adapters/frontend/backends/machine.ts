@@ -2,6 +2,7 @@ import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
 import type { Storage } from './storage.ts';
 import type { Switches } from './switches.ts';
+import type { Witness } from './witness.ts';
 
 /** A backend as its own tasks and the other backends see it. */
 export interface Machine {
@@ -18,6 +19,7 @@ export interface Surroundings {
   readonly network: Network;
   /** All backends, by their hosts. */
   readonly peers: ReadonlyMap<string, Machine>;
+  readonly witness: Witness;
   /** How long a clone takes. */
   readonly cloneMs: number;
   /** How often a backend reports by itself. */

@@ -3,9 +3,10 @@ import type { Life } from './machine.ts';
 
 /** Gives the rows of a transaction their versions, and tells those of all tablets of its partitions (agent/publish_version.cpp). */
 export async function publish(
-  { machine: { storage, switches }, signal }: Life,
+  { machine, surroundings, signal }: Life,
   { transactionId, partitions, isSynchronous }: PublishRequest,
 ): Promise<TaskResult> {
+  const { storage, switches } = machine;
   await switches.outwait('stallPublish', signal);
   const due = new Map(partitions.map(({ partitionId, version }) => [partitionId, version]));
   const targets = [...storage.tablets].flatMap(([tabletId, tablet]) => {
@@ -13,6 +14,7 @@ export async function publish(
     return version === undefined ? [] : [{ tabletId, tablet, version }];
   });
   const published = targets.filter(({ tablet, version }) => tablet.publish(transactionId, version));
+  for (const { tablet } of published) surroundings.witness.holds(machine, tablet);
   // A tablet that lags counts as failed only if the backend had nothing at all to publish.
   const judged = isSynchronous === true && published.length === 0 ? targets : [];
   const failed = judged.filter(({ tablet, version }) => tablet.copy.version < version);

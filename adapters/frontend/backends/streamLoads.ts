@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Outcome } from '../../../model/scenario.ts';
+import { turns } from '../../starrocks/connection/inTurn.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import { type Status, statusCodes } from '../messages/common.ts';
 import { loadTxnBegin, loadTxnCommit, loadTxnRollback, streamLoadPut } from '../messages/frontendService.ts';
@@ -32,6 +33,8 @@ const COMMIT_MS = 4_000;
 export class StreamLoads {
   readonly #surroundings: Surroundings;
   readonly #call: Life['call'];
+  /** A frontend mixes up loads that begin at once with one label, also in different databases (StreamLoadMgr.java, addLoadTask). */
+  readonly #inTurn = turns();
   /** By database and label. */
   readonly #open = new Map<string, Transaction>();
 
@@ -44,7 +47,7 @@ export class StreamLoads {
   async begin({ database, table, label, partitions, rows }: TwoStepLoad, login: Login): Promise<Outcome> {
     const loadId = { hi: randomBytes(8).readBigInt64BE(), lo: randomBytes(8).readBigInt64BE() };
     const loader = { ...login, database, table, loadId };
-    const begun = await this.#call(loadTxnBegin, { ...loader, label });
+    const begun = await this.#inTurn(() => this.#call(loadTxnBegin, { ...loader, label }));
     if (begun.status.code !== statusCodes.ok) return refused(begun.status);
     const transaction = {
       ...loader,

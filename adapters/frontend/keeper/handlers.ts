@@ -23,6 +23,7 @@ export function handlersFor(frontend: Pick<FrontendProcess, 'start'>, backends: 
         throw error;
       }),
     heal: () => backends.heal().then(nothing),
+    sightings: async (tabletIds) => backends.witness.handOver(tabletIds),
     beginLoad: ({ user, password, ...load }) => backends.loads.begin(load, { user, password }),
     endLoad: ({ database, label, how }) => backends.loads.end(database, label, how),
   };

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Command, DiskSpec, Outcome } from '../../../model/scenario.ts';
+import type { Sighting } from '../../adapter.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import type { Login } from '../backends/streamLoads.ts';
 import type { Address } from '../wire/network.ts';
@@ -24,6 +25,7 @@ export interface Orders {
   /** @returns why nothing has happened; null when it has */
   inject(fault: { readonly command: Command; readonly host: string; readonly tabletId?: number }): string | null;
   heal(nothing: null): null;
+  sightings(tabletIds: readonly string[]): readonly Sighting[];
   beginLoad(load: TwoStepLoad & Login): Outcome;
   endLoad(load: Pick<TwoStepLoad, 'database' | 'label'> & { readonly how: 'commitLoad' | 'abortLoad' }): Outcome;
 }

@@ -5,6 +5,7 @@ import type { Life, Machine, Surroundings } from '../backends/machine.ts';
 import { Storage } from '../backends/storage.ts';
 import { Switches } from '../backends/switches.ts';
 import { Tablet } from '../backends/tablet.ts';
+import { Witness } from '../backends/witness.ts';
 import { MemoryNetwork } from './memoryNetwork.ts';
 
 /** A backend without ports, which a test can stop. */
@@ -24,6 +25,7 @@ export function threeMachines(disks: readonly DiskSpec[] = [plainDisk]) {
   const surroundings: Surroundings = {
     network: new MemoryNetwork([], () => Buffer.of(0)),
     peers: new Map(machines.map((each) => [each.host, each])),
+    witness: new Witness(),
     cloneMs: 0,
     reportMs: 0,
     log: () => undefined,

@@ -1,12 +1,14 @@
 import type { Profile } from '../../../model/profile.ts';
-import type { CommandKind } from '../../../model/scenario.ts';
+import type { Command, CommandKind, Topology } from '../../../model/scenario.ts';
 import { type AsyncAdapter, TargetError } from '../../adapter.ts';
+import { turns } from '../connection/inTurn.ts';
 import { createPool, type Pool, withWire } from '../connection/pool.ts';
 import { sharedViews } from '../connection/sharedViews.ts';
 import { nameOfTarget, type Target } from '../connection/target.ts';
 import type { OnAnswer, Wire } from '../connection/wire.ts';
 import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
 import { capabilitiesFor } from './capabilities.ts';
+import { type Company, companiesOn } from './company.ts';
 import { type Discovery, discover, isAloneOn, isSharedOn } from './discovery.ts';
 import type { FaultInjector } from './faultInjector.ts';
 import { readyFaults } from './faults/readyFaults.ts';
@@ -55,6 +57,8 @@ export interface LiveOptions {
   readonly memoryFolder?: string;
   /** Where a cluster with shared data keeps it, as the kit reaches it; such a cluster is judged by it. */
   readonly bucket?: TargetBucket;
+  /** Gives each scenario the number of its database, where several clusters take part in one run. */
+  readonly numbers?: () => number;
   /** Told in short lines what was found and chosen. */
   readonly tell?: (line: string) => void;
   /** Told of every statement and its answer; both may hold secrets. */
@@ -100,7 +104,7 @@ async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOp
   const isAlone = await isAloneOn(wire);
   // Before anything is tuned: with a shorter interval somebody's snapshot would be replaced at once.
   if (await isSharedOn(wire)) await expectSnapshotsFree(wire, isAlone, options);
-  const homes = newHomes(clock() / 1000);
+  const homes = newHomes(clock() / 1000, options.numbers);
   const journal = isTuned || memory !== undefined ? new Journal(homes.run) : undefined;
   const run = { pool, clock, homes, journal, tell };
   let presence: Presence | undefined;
@@ -158,7 +162,12 @@ async function siteOn(
   const permissions = { faults, isAlone, isShared, mayConfigure: mayChange, hasObservers, seesRecycleBin };
   const capabilities = capabilitiesFor({ ...permissions, isOwned: owner !== undefined });
   const known = bucket === undefined ? {} : { bucket };
-  const common = { leftovers: newLeftovers(profile.slotsPerPath, tell), shareViews: sharedViews(), tell };
+  const common = {
+    leftovers: newLeftovers(profile.slotsPerPath, tell),
+    shareViews: sharedViews(),
+    inTurn: turns(),
+    tell,
+  };
   return { pool, clock, homes, faults, owner, profile, capabilities, journal, isAlone, discovery, ...common, ...known };
 }
 
@@ -194,6 +203,12 @@ function adapterOn(
   close: () => Promise<void>,
 ): AsyncAdapter {
   const { profile, capabilities, discovery } = site;
+  const companyOf = companiesOn(site);
+  const openIn = (company: Company, wanted: Topology, commands: readonly Command[] | undefined) =>
+    openLiveSession(site, wanted, commands, company.join()).catch((error: unknown) => {
+      company.leave();
+      throw error;
+    });
   return {
     mode: 'async',
     target,
@@ -202,13 +217,13 @@ function adapterOn(
     // What becomes of replicas depends on moments that neither foresees; there what is promised has shown more.
     ...(discovery.topology.sharedData === undefined ? {} : { behaviour: discovery.behaviour }),
     topology: discovery.topology,
-    ...(site.owner === undefined ? {} : { takesAnyTopology: true }),
+    ...(site.owner === undefined ? {} : { takesAnyTopology: true, sharesFaults: true }),
     capabilities,
     refusalOf,
-    open: async (wanted, commands) =>
+    open: async (wanted, commands, crowd) =>
       sessions.follow(
         wanted.sharedData === undefined
-          ? await openLiveSession(site, wanted, commands)
+          ? await openIn(companyOf(crowd), wanted, commands)
           : await openLiveSharedSession(site, wanted, bucketOf(site)),
       ),
     law: async ({ law }) => {

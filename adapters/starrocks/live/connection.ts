@@ -16,8 +16,8 @@ export class LiveConnection {
   #wire: Wire;
   #beside: Wire[] = [];
 
-  constructor(site: Site, wire: Wire) {
-    this.config = new ConfigKeeper(site);
+  constructor(site: Site, wire: Wire, config = new ConfigKeeper(site)) {
+    this.config = config;
     this.#site = site;
     this.#wire = wire;
   }
@@ -29,11 +29,11 @@ export class LiveConnection {
   }
 
   /** Several connections as one, over which views are read at once. */
-  async openForReading(): Promise<Wire> {
+  async openForReading(isCrowded = false): Promise<Wire> {
     const wire = await this.open();
     this.#beside = this.#beside.filter((each) => each.isOpen());
     while (this.#beside.length < BESIDE) this.#beside.push(await this.#site.pool.take());
-    return this.#site.shareViews(spread([wire, ...this.#beside]));
+    return this.#site.shareViews(spread([wire, ...this.#beside]), isCrowded);
   }
 
   /** The system was started anew: this connection takes the place of the one before. */
@@ -66,11 +66,14 @@ export class LiveConnection {
     return outcome;
   }
 
-  /** Puts the configuration back and leaves the connection to the next scenario. */
-  async leave(clean: (wire: Wire) => Promise<void>): Promise<void> {
+  /**
+   * Leaves the connection to the next scenario.
+   * @param isLast whether nobody else goes by the configuration, so that it is put back
+   */
+  async leave(clean: (wire: Wire) => Promise<void>, isLast = true): Promise<void> {
     for (const each of this.#beside.splice(0)) this.#site.pool.give(each);
     const wire = await this.open();
-    await this.config.restore(wire);
+    if (isLast) await this.config.restore(wire);
     await clean(wire);
     this.#site.pool.give(wire);
   }

@@ -32,12 +32,12 @@ export interface Homes {
 /**
  * The databases of a run that begins.
  * @param nowSeconds the target's clock, in seconds since 1970
+ * @param numbers gives those of the scenarios
  */
-export function newHomes(nowSeconds: number): Homes {
+export function newHomes(nowSeconds: number, numbers = counting()): Homes {
   const start = Math.floor(nowSeconds).toString(36).padStart(START_LENGTH, '0');
   const run = `${start}${randomBytes(3).toString('hex')}`;
   const prefix = prefixOf(run);
-  let made = 0;
   let probed = 0;
   let signed: { readonly name: string; readonly seconds: number } | undefined;
   return {
@@ -47,10 +47,7 @@ export function newHomes(nowSeconds: number): Homes {
       probed += 1;
       return `${prefix}0_${probed}`;
     },
-    next: () => {
-      made += 1;
-      return `${prefix}${made}`;
-    },
+    next: () => `${prefix}${numbers()}`,
     sign: async (wire, seconds) => {
       const before = signed;
       if (before !== undefined && seconds - before.seconds < SIGN_SECONDS) return;
@@ -64,6 +61,15 @@ export function newHomes(nowSeconds: number): Homes {
       for (const name of own.sort((left, right) => Number(isSign(left)) - Number(isSign(right))))
         await dropDatabase(wire, name);
     },
+  };
+}
+
+/** Gives 1, 2, 3 and so on. */
+export function counting(): () => number {
+  let given = 0;
+  return () => {
+    given += 1;
+    return given;
   };
 }
 

@@ -2,6 +2,7 @@ import type { ResultSet } from '../../../model/scenario.ts';
 import type { SlotsRow, TaskRow } from '../../../model/views/replication.ts';
 import { taskEarlier } from '../../observing/timeZone.ts';
 import type { SqlLook } from '../views/look.ts';
+import { replicasIn } from './stillness.ts';
 
 /** Takes out of what a look shows of the whole cluster everything that is not about the scenario's own tablets. */
 export class OwnPart {
@@ -112,8 +113,7 @@ function inOrder(slots: readonly SlotsRow[], isInOrder: (path: SlotsRow) => bool
 /** What backends have beside the tables that were looked at: every cluster has tables of its own. */
 function foreignReplicasIn({ backends, tables }: SqlLook): ReadonlyMap<string, number> {
   const own = new Map<string, number>();
-  const replicas = tables.flatMap(({ partitions }) => partitions).flatMap(({ tablets }) => tablets);
-  for (const { BackendId } of replicas.flatMap((tablet) => tablet.replicas)) {
+  for (const { BackendId } of replicasIn({ tables })) {
     own.set(BackendId, (own.get(BackendId) ?? 0) + 1);
   }
   return new Map(backends.map(({ BackendId, TabletNum }) => [BackendId, TabletNum - (own.get(BackendId) ?? 0)]));

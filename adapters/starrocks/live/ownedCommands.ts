@@ -1,4 +1,5 @@
 import type { BeginLoad, Command, Outcome } from '../../../model/scenario.ts';
+import type { Sighting } from '../../adapter.ts';
 import type { Names } from '../names.ts';
 import type { Owner } from './owner.ts';
 
@@ -10,6 +11,7 @@ export class OwnedCommands {
   readonly #names: Names;
   /** Labels of the loads that were begun and have not ended. */
   readonly #open = new Set<string>();
+  #witnessed: readonly Sighting[] = [];
 
   constructor(owner: Owner, names: Names) {
     this.expectNoLapse = owner.vouch();
@@ -33,6 +35,13 @@ export class OwnedCommands {
       default:
         return undefined;
     }
+  }
+
+  /** What the backends have seen of these tablets since the last time; the same object as then if that is nothing. */
+  async witnessed(tablets: ReadonlySet<string>): Promise<readonly Sighting[]> {
+    const news = await this.#owner.sightings([...tablets]);
+    if (news.length > 0) this.#witnessed = news;
+    return this.#witnessed;
   }
 
   /** A load that stays open would keep every later scenario from removing a replica. */

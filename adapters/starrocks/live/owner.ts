@@ -1,4 +1,5 @@
 import type { Command, CommandKind, Outcome, Topology } from '../../../model/scenario.ts';
+import type { Sighting } from '../../adapter.ts';
 import type { Wire } from '../connection/wire.ts';
 
 /** What only the owner of the backends can have in a scenario, beside faults. */
@@ -26,12 +27,16 @@ export interface TwoStepLoad {
 export interface Owner {
   /** Makes the cluster what a scenario begins with. No other scenario runs unless it has the same topology and leaves it so. */
   shape(wire: Wire, topology: Topology, commands: readonly Command[] | undefined): Promise<void>;
+  /** The same, without waiting until the statistics of the frontend show it. */
+  enlist(wire: Wire, topology: Topology): Promise<unknown>;
   /** Starts an empty backend, and gives the address by which it can be added. */
   startBackend(): Promise<string>;
   /** Writes a load, which keeps its label. */
   beginLoad(load: TwoStepLoad): Promise<Outcome>;
   /** Commits or aborts it. */
   endLoad(database: string, label: string, how: 'commitLoad' | 'abortLoad'): Promise<Outcome>;
+  /** What the backends have seen of these tablets since they were last asked, in order. */
+  sightings(tabletIds: readonly string[]): Promise<readonly Sighting[]>;
   /** Gives a function that throws an `UnreliableError` if the backends have failed from now on where real ones would not. */
   vouch(): () => void;
 }

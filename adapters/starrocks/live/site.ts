@@ -1,5 +1,6 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { Capability } from '../../adapter.ts';
+import type { InTurn } from '../connection/inTurn.ts';
 import type { Pool } from '../connection/pool.ts';
 import type { Wire } from '../connection/wire.ts';
 import type { TargetBucket } from '../privateCluster/sharedDataSession.ts';
@@ -33,7 +34,9 @@ export interface Site {
   /** What scenarios have left behind. */
   readonly leftovers: Leftovers;
   /** Lets scenarios that run side by side read the views of the whole cluster together. */
-  readonly shareViews: (wire: Wire) => Wire;
+  readonly shareViews: (wire: Wire, isCrowded?: boolean) => Wire;
+  /** Begins each piece of work when those before it have ended. */
+  readonly inTurn: InTurn;
   /** Tells the user something in one line. */
   readonly tell: (line: string) => void;
   /** What was shortened for the run, which a frontend forgets that is started anew. */

@@ -22,6 +22,8 @@ export interface Views {
   glance(): Promise<SqlLook>;
   /** Reads the history, up to 1,000 wide rows, and the disks, one statement a backend. */
   readCostly(): Promise<void>;
+  /** Others change the cluster all the time, so that only the scenario's own part is compared. */
+  readonly isCrowded?: boolean;
 }
 
 /** Takes consistent looks at a cluster that does not stand still, with as few statements as possible. */
@@ -43,7 +45,7 @@ export class SteadyLooks {
   /** Notes that a command is about to be sent. */
   noteCommand(effect: 'reads' | 'changes'): void {
     this.#fresh = undefined;
-    if (effect === 'changes') this.#full = undefined;
+    if (effect === 'changes' && this.#views.isCrowded !== true) this.#full = undefined;
   }
 
   /**
@@ -54,15 +56,25 @@ export class SteadyLooks {
     const fresh = this.#fresh;
     this.#fresh = undefined;
     if (fresh !== undefined && this.#now() - fresh.atMs < MOMENT_MS) return fresh.look;
-    const first = await this.#views.glance();
-    const look = this.#isUnchanged(first) ? first : await this.#confirmed(first);
+    const look = await this.#read();
     this.#fresh = { look, atMs: this.#now() };
     return look;
   }
 
+  async #read(): Promise<SqlLook> {
+    const full = this.#full;
+    // Where statements are dear, the last look serves as the first of the two glances that must agree.
+    if (this.#views.isCrowded === true && full !== undefined && this.#now() - full.atMs >= IDLE_MS)
+      return this.#confirmed(full.look);
+    const first = await this.#views.glance();
+    return this.#isUnchanged(first) ? first : this.#confirmed(first);
+  }
+
   #isUnchanged(look: SqlLook): boolean {
     const full = this.#full;
-    return full !== undefined && this.#now() - full.atMs < IDLE_MS && isIdle(look) && isSameMoment(full.look, look);
+    if (full === undefined || this.#now() - full.atMs >= IDLE_MS) return false;
+    if (this.#views.isCrowded === true) return hasSameOwnPart(full.look, look);
+    return isIdle(look) && isSameMoment(full.look, look);
   }
 
   #isBelievable(look: SqlLook): boolean {

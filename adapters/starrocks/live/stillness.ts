@@ -1,4 +1,5 @@
 import type { BackendRow, ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
+import type { PartitionLook, TabletLook } from '../../observing/look.ts';
 import { sameElements } from '../../observing/same.ts';
 import type { SqlLook } from '../views/look.ts';
 
@@ -82,6 +83,39 @@ export function isAtRest(
   );
 }
 
+/**
+ * A look without the tablets that cannot become healthy, and without their tasks: no copy is left to clone from, there are too few
+ * backends for their replicas, or a load of their table can never be published (loads.md#publication). Hints are left out too, since such
+ * a tablet keeps its own.
+ */
+export function withoutHopeless(look: SqlLook, lost: ReadonlySet<string>): Resting {
+  const members = new Set(look.backends.map(({ BackendId }) => BackendId));
+  const isHopeful = ({ replicas }: TabletLook, { replicationNum, visibleVersion }: PartitionLook): boolean =>
+    replicationNum <= members.size &&
+    replicas.some(
+      (row) => members.has(row.BackendId) && !lost.has(row.ReplicaId) && !isBad(row) && row.Version >= visibleVersion,
+    );
+  const isBlocked = (partition: PartitionLook): boolean => {
+    const rows = partition.tablets.flatMap(({ replicas }) => replicas);
+    const isWaiting = rows.some(({ Version }) => Version > partition.visibleVersion);
+    const hasMissed = rows.some(({ LastFailedVersion }) => LastFailedVersion > partition.visibleVersion);
+    return hasMissed || (isWaiting && !partition.tablets.every((tablet) => isHopeful(tablet, partition)));
+  };
+  const tables = look.tables
+    .filter(({ partitions }) => !partitions.some(isBlocked))
+    .map((table) => ({
+      ...table,
+      partitions: table.partitions.map((each) => ({
+        ...each,
+        tablets: each.tablets.filter((tablet) => isHopeful(tablet, each)),
+      })),
+    }));
+  const kept = new Set(replicasIn({ tables }).map(({ TabletId }) => TabletId));
+  const isKept = ({ TabletId }: TaskRow): boolean => kept.has(TabletId);
+  const [pending, running] = [look.pending.filter(isKept), look.running.filter(isKept)];
+  return { ...look, tables, pending, running, scheduled: look.scheduled.filter((id) => kept.has(id)), hints: [] };
+}
+
 /** Whether the balancer has a reason to move a replica: a live backend holds two more of some partition than another. */
 export function isSkewed({ backends, tables }: SqlLook): boolean {
   const live = backends.filter(({ Alive }) => Alive);
@@ -108,13 +142,24 @@ export function looseEnds({ pending, running, scheduled, slots }: SqlLook): read
   return [...scheduled.filter((id) => !listed.has(id)), ...paths];
 }
 
+/** The replicas of all tablets. */
+export function replicasIn({ tables }: Pick<SqlLook, 'tables'>): readonly ReplicaStatusRow[] {
+  return tables
+    .flatMap(({ partitions }) => partitions)
+    .flatMap(({ tablets }) => tablets.flatMap((each) => each.replicas));
+}
+
 /** Whether the scheduler has no task and no hint. */
 export function isIdle({ pending, running, scheduled, hints }: Work): boolean {
   return pending.length + running.length + scheduled.length + hints.length === 0;
 }
 
 function isSound(row: ReplicaStatusRow, visibleVersion: number): boolean {
-  const { Status, State, IsBad, Version, CommittedVersion } = row;
-  const isGood = Status === 'OK' && State === 'NORMAL' && IsBad.toLowerCase() !== 'true';
+  const { Status, State, Version, CommittedVersion } = row;
+  const isGood = Status === 'OK' && State === 'NORMAL' && !isBad(row);
   return isGood && Version === visibleVersion && CommittedVersion <= visibleVersion;
+}
+
+function isBad({ IsBad }: ReplicaStatusRow): boolean {
+  return IsBad.toLowerCase() === 'true';
 }

@@ -32,7 +32,11 @@ export class CapacityReader {
   #isStale = true;
   readonly #arrange: Arrange;
 
-  constructor(arrange: Arrange) {
+  readonly #media: readonly Medium[];
+
+  /** @param media those whose load statistics are read */
+  constructor(arrange: Arrange, media: readonly Medium[] = ['HDD', 'SSD']) {
+    this.#media = media;
     this.#arrange = arrange;
   }
 
@@ -48,7 +52,7 @@ export class CapacityReader {
     const disks = backends.map(({ BackendId: id }) =>
       read(async () => [id, await this.#lookAtDisks(wire, id)] as const),
     );
-    const media = (['HDD', 'SSD'] as const).map((medium) => read(() => this.#lookAtLoad(wire, medium)));
+    const media = this.#media.map((medium) => read(() => this.#lookAtLoad(wire, medium)));
     const [found, [HDD = [], SSD = []]] = await Promise.all([Promise.all(disks), Promise.all(media)]);
     this.#last = { disks: new Map(found), load: unlessEqual(this.#last.load, { HDD, SSD }) };
     this.#isStale = false;

@@ -16,6 +16,8 @@ import { TableReader } from './tableReader.ts';
 /** Milliseconds since the scenario's start, as the target counts them. */
 export type Clock = (wire: Wire) => Promise<number>;
 
+const noSlots: SqlLook['slots'] = [];
+
 /** Reads a target through its documented statements; what did not change since the look before is the same object. */
 export class Reader {
   readonly #backends = createRowReader(backendsView, neededOfBackends);
@@ -28,7 +30,10 @@ export class Reader {
   readonly #capacity: CapacityReader;
   readonly #home: string;
   readonly #clock: Clock;
+  readonly #isCrowded: boolean;
   #databaseId: string | undefined;
+  /** Kept in a crowd, where each statement counts, until the scenario changes something. */
+  #listed: readonly Readonly<Record<'TableId' | 'TableName' | 'State', string>>[] | undefined;
   #tableReaders = new Map<string, TableReader>();
   #tables: readonly TableLook[] = [];
   #ended: SqlLook['history'] = [];
@@ -38,15 +43,23 @@ export class Reader {
   /**
    * @param home the database in which the tables of the scenario are
    * @param clock what tells the time since the scenario's start
+   * @param isCrowded many other scenarios run meanwhile. Slots and load statistics say nothing then, and are not read
    */
-  constructor(home: string = SCENARIO_DATABASE, clock: Clock = virtualTime, arrange: Arrange = (disks) => disks) {
-    this.#capacity = new CapacityReader(arrange);
+  constructor(
+    home: string = SCENARIO_DATABASE,
+    clock: Clock = virtualTime,
+    arrange: Arrange = (disks) => disks,
+    isCrowded = false,
+  ) {
+    this.#capacity = new CapacityReader(arrange, isCrowded ? [] : undefined);
+    this.#isCrowded = isCrowded;
     this.#home = home;
     this.#clock = clock;
   }
 
   /** Properties of tables change by ALTER TABLE and the like only; whoever sends one says so here. */
   forgetProperties(): void {
+    this.#listed = undefined;
     for (const table of this.#tableReaders.values()) table.forgetProperties();
   }
 
@@ -109,7 +122,7 @@ export class Reader {
       read(() => balance(wire, 'pending_tablets', this.#pending)),
       read(() => balance(wire, 'running_tablets', this.#running)),
       read(readHistory),
-      read(() => balance(wire, 'working_slots', this.#slots)),
+      this.#isCrowded ? noSlots : read(() => balance(wire, 'working_slots', this.#slots)),
       read(() => rowsIfAny(wire, "SHOW PROC '/cluster_balance/priority_repair'", this.#hints)),
       read(() => askTexts(wire, "SHOW PROC '/cluster_balance/all_tablets'")),
     ]);
@@ -125,7 +138,8 @@ export class Reader {
 
   async #lookAtTables(wire: Wire): Promise<readonly TableLook[]> {
     this.#databaseId ??= await databaseId(wire, this.#home);
-    const rows = await proc(wire, `/dbs/${this.#databaseId}`, this.#tableRows);
+    const rows = this.#listed ?? (await proc(wire, `/dbs/${this.#databaseId}`, this.#tableRows));
+    if (this.#isCrowded && rows.every(({ State }) => State === 'NORMAL')) this.#listed = rows;
     this.#tableReaders = new Map(
       rows.map(({ TableId: id, TableName: name }) => [
         id,
@@ -134,7 +148,9 @@ export class Reader {
     );
     const read = readingsOn(wire);
     const looks = rows.map(({ TableId, State }) =>
-      read(async () => this.#tableReaders.get(TableId)?.look(wire, State !== 'NORMAL')),
+      read(async () =>
+        this.#tableReaders.get(TableId)?.[this.#isCrowded ? 'glimpse' : 'look'](wire, State !== 'NORMAL'),
+      ),
     );
     const tables = (await Promise.all(looks)).filter((table) => table !== undefined);
     // Ids only grow, so the order of the first partitions' ids is the order in which the tables were made.

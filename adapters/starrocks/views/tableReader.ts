@@ -56,6 +56,20 @@ export class TableReader {
   }
 
   /**
+   * Looks at the replicas alone, and at the rest only if they have changed. That does where statements are dear: nothing changes a
+   * partition but ALTER TABLE and a new version, which the replicas show.
+   */
+  async glimpse(wire: Wire, altering: boolean): Promise<TableLook> {
+    const last = this.#last;
+    if (last === undefined || last.altering !== altering || this.#properties === undefined)
+      return this.look(wire, altering);
+    const tablets = await this.#lookAtTablets(wire);
+    if ([...tablets].every(([id, tablet]) => this.#tablets.get(id) === tablet)) return last;
+    this.#tablets = tablets;
+    return this.#assembled(await this.#lookAtPartitions(wire), this.#properties, altering);
+  }
+
+  /**
    * Looks at the table. Rejects with a TargetError when an answer cannot be understood.
    * @param altering whether its schema is being changed, which the list of tables says
    */
@@ -68,11 +82,15 @@ export class TableReader {
     }
     this.#properties ??= await this.#lookAtProperties(wire);
     this.#tablets = await this.#lookAtTablets(wire);
+    return this.#assembled(partitions, this.#properties, altering);
+  }
+
+  #assembled(partitions: readonly PartitionRow[], properties: TableProperties, altering: boolean): TableLook {
     const looks = partitions.map((partition) => this.#partitionLook(partition));
     this.#last = unlessEqual(this.#last, {
       name: this.#name,
-      ...this.#properties,
-      medium: mediumOf(partitions) ?? this.#properties.medium,
+      ...properties,
+      medium: mediumOf(partitions) ?? properties.medium,
       altering,
       partitions: unlessSame(this.#last?.partitions ?? [], looks),
     });

@@ -1,10 +1,11 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { type Facts, Folders } from '../../judging/index.ts';
+import { watchReplaced } from './replaced.ts';
 import { watchRevived } from './revived.ts';
 
 /** Facts about a run, which hold for all of its failures while they last. The others are noted by the property that fails. */
-export const situations: readonly string[] = ['revivedReplica', 'afterDoubtfulRestore'];
+export const situations: readonly string[] = ['revivedReplica', 'replacedUnderLoad', 'afterDoubtfulRestore'];
 
 /** Told of each step; gives the facts about the run that hold in it. A step without a command is time that has passed by itself. */
 export type SituationWatcher = (before: Observation, after: Observation, command?: Command) => Facts;
@@ -12,12 +13,17 @@ export type SituationWatcher = (before: Observation, after: Observation, command
 /** Follows one run. */
 export function watchSituation(): SituationWatcher {
   const hasRevived = watchRevived();
+  const isReplaced = watchReplaced();
   let wasDamaged = false;
   let afterDoubtfulRestore = false;
   return (before, after, command) => {
     wasDamaged ||= command !== undefined && mayDamageSnapshots(command);
     afterDoubtfulRestore ||= command?.do === 'restore' && (wasDamaged || isDoubtful(command, before));
-    return { revivedReplica: hasRevived(before, after), afterDoubtfulRestore };
+    return {
+      revivedReplica: hasRevived(before, after),
+      replacedUnderLoad: isReplaced(before, after, command),
+      afterDoubtfulRestore,
+    };
   };
 }
 

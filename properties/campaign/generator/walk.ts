@@ -2,7 +2,7 @@ import { tabletRuns } from '../../../model/replication/recall.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
 import { initialState, step } from '../../../model/replication/step.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
 import { type Drawn, follow } from './course.ts';
 import { drillOf } from './drills.ts';
 import { drawPlan, type Plan, type PlanOptions } from './plan.ts';
@@ -50,8 +50,18 @@ export function walkDrill(options: WalkOptions, random: Random, turn: number): S
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
 }
 
-function walkTablets(plan: Plan, options: PlanOptions, random: Random): Drawn {
-  const { profile, capabilities } = options;
+/**
+ * Follows a plan through the model of replicated tablets.
+ * @param end gives the commands with which it settles
+ */
+export function walkTablets(
+  plan: Plan,
+  options: PlanOptions,
+  random: Random,
+  end = (state: State, _soFar: readonly Command[]): readonly Command[] =>
+    settling(state, plan.suite, options.capabilities),
+): Drawn {
+  const { profile } = options;
   const machine = {
     start: initialState(profile, plan.topology),
     step: step.bind(undefined, referenceRules),
@@ -62,8 +72,8 @@ function walkTablets(plan: Plan, options: PlanOptions, random: Random): Drawn {
     options,
     machine,
     random,
-    ({ state, take }) => {
-      for (const command of settling(state, plan.suite, capabilities)) take(command);
+    ({ state, commands, take }) => {
+      for (const command of end(state, commands)) take(command);
     },
     hasNoBackend,
   );

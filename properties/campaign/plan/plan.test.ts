@@ -9,7 +9,6 @@ import { propertiesOf } from '../../catalog.ts';
 import { missingFor, newJudge } from '../../judging/index.ts';
 import { failsOnSoundSystem } from '../accusations.ts';
 import { runSync } from '../execute.ts';
-import { drawFaultless } from '../generator/faultless.ts';
 import { seeded } from '../generator/seeded.ts';
 import { backlogsFor, episodeOf, planFor } from './episodes.ts';
 import { Plan } from './plan.ts';
@@ -48,8 +47,8 @@ function played(setting: Setting = {}) {
 
   for (const { scenario, follow } of [...plan.pass(() => true)].flat()) {
     const judge = newJudge(judged, options.profile);
-    runSync(memoryAdapter(options.profile, setting.mutant), scenario, judge, (_command, _outcome, before, after) => {
-      follow?.(judge, before, after);
+    runSync(memoryAdapter(options.profile, setting.mutant), scenario, judge, (command, _outcome, before, after) => {
+      follow?.(judge, before, after, command);
       return undefined;
     });
     failed.push(...judge.failures.map(({ property }) => property));
@@ -120,10 +119,9 @@ test('scenarios that share a cluster touch nothing but their own tables', () => 
   const options = optionsOf({});
   const random = seeded(1);
   const together = planFor(options.topology).first.filter((group) => group.length > 1);
-  const commands = [
-    ...Array.from({ length: 30 }, () => drawFaultless(options, random)),
-    ...together.flat().map((author) => episodeOf(author, options, options.topology, random).scenario),
-  ].flatMap((scenario) => scenario.commands);
+  const commands = together
+    .flat()
+    .flatMap((author) => episodeOf(author, options, options.topology, random).scenario.commands);
   const others = new Set(commands.filter((command) => !('table' in command)).map((command) => command.do));
   expect([...others].sort()).toEqual(['advance', 'showProc']);
 });

@@ -1,4 +1,5 @@
 import type { Observation } from '../../../adapters/adapter.ts';
+import type { Command } from '../../../model/scenario.ts';
 import type { Judge, Property } from '../../judging/index.ts';
 import type { Episode } from './episodes.ts';
 import { type Situation, type Stage, type Subject, subjects } from './situation.ts';
@@ -14,7 +15,7 @@ export interface SituationResult {
 }
 
 /** Told of each step of a scenario once it is judged. */
-export type Follow = (judge: Judge, before: Observation, after: Observation) => void;
+export type Follow = (judge: Judge, before: Observation, after: Observation, command: Command) => void;
 
 /** What is known of a situation so far. */
 interface Standing {

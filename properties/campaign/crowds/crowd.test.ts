@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { type Capability, clusterKinds, ownTableKinds } from '../../../adapters/adapter.ts';
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { profiles } from '../../../model/profile.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { propertiesOf } from '../../catalog.ts';
+import { newJudge } from '../../judging/index.ts';
+import { runSync } from '../execute.ts';
+import { seeded } from '../generator/seeded.ts';
+import { naming } from './circumstances.ts';
+import { drawCrowd } from './crowd.ts';
+import { drawMember } from './members.ts';
+import { Steering } from './steering.ts';
+import { drawWeather } from './weather.ts';
+
+const profile = { ...profiles['documented-3.4'], checkerIntervalMs: 1_000, heartbeatIntervalMs: 1_000 };
+const reference = memoryAdapter(profile);
+const capabilities = new Set<Capability>([...reference.capabilities].filter((each) => each !== 'virtualTime'));
+const options = { profile, suite: 'replication,operations', length: 60, capabilities, topology: plainCluster(4) };
+
+function aboutCluster({ commands }: Scenario) {
+  return commands.filter((command) => clusterKinds.includes(command.do));
+}
+
+function crowdOf(size: number, seed: number, sharesFaults = true, steering = new Steering(reference, profile)) {
+  return drawCrowd({ ...options, sharesFaults }, size, steering, seeded(seed));
+}
+
+test.each([1, 2])(
+  'all of a crowd meet the same faults in the same order, and differ otherwise (seed %i)',
+  async (seed) => {
+    const [first = expect.unreachable(), ...others] = await crowdOf(3, seed);
+    expect(aboutCluster(first).length).toBeGreaterThan(4);
+    expect(others.map(aboutCluster)).toEqual(others.map(() => aboutCluster(first)));
+    expect(others).not.toContainEqual(first);
+  },
+);
+
+test('where faults cannot be shared, a crowd keeps to its tables', async () => {
+  const kinds = new Set((await crowdOf(2, 1, false)).flatMap(({ commands }) => commands.map((command) => command.do)));
+  expect([...kinds].filter((kind) => !ownTableKinds.includes(kind))).toEqual([]);
+});
+
+test('members accuse the reference of nothing', { tags: 'long' }, () => {
+  const random = seeded(1);
+  for (let nth = 0; nth < 60; nth += 1) {
+    const judge = newJudge(propertiesOf(['replication', 'operations', 'balancing']), profile);
+    runSync(reference, drawMember(options, drawWeather(options.topology, capabilities, random), random), judge);
+    expect(judge.failures).toEqual([]);
+  }
+});
+
+test('steered crowds meet more than as many that are drawn blindly, and the reach counts what the target has met', {
+  tags: 'long',
+}, async () => {
+  const [steering, random] = [new Steering(reference, profile), seeded(1)];
+  const blind = new Set<string>();
+  const judge = newJudge([], profile);
+  const play = (scenario: Scenario, follow: ReturnType<Steering['follow']>): void =>
+    runSync(
+      reference,
+      scenario,
+      newJudge([], profile),
+      (command, _, before, after) => void follow(judge, before, after, command),
+    );
+  for (let seed = 1; seed <= 4; seed += 1) {
+    const crowd = await crowdOf(8, seed, true, steering);
+    if (seed === 1) expect(steering.reach?.missed.length).toBe(steering.reach?.known);
+    for (const scenario of crowd) play(scenario, steering.follow());
+    const weather = drawWeather(options.topology, capabilities, random);
+    for (const namesOf of crowd.map(naming))
+      play(drawMember(options, weather, random), (_, before, after, command) => {
+        for (const name of namesOf(command, before, after)) blind.add(name);
+      });
+  }
+  const { known, missed } = steering.reach ?? expect.unreachable();
+  expect(known - missed.length).toBeGreaterThan(1.1 * blind.size);
+});

@@ -1,0 +1,123 @@
+import { clusterKinds } from '../../../adapters/adapter.ts';
+import { nameOf } from '../../../model/replication/names.ts';
+import type { State } from '../../../model/replication/state.ts';
+import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
+import { settleMs } from '../../judging/index.ts';
+import { type Letter, type Weights, weighed } from '../generator/alphabet.ts';
+import { backendLetters } from '../generator/draws/backends.ts';
+import { loadLetters } from '../generator/draws/loads.ts';
+import { statementLetters } from '../generator/draws/statements.ts';
+import { createTableLetter, tableLetters } from '../generator/draws/tables.ts';
+import { advanceFor } from '../generator/draws/time.ts';
+import { oneIn, type Random } from '../generator/random.ts';
+import { type WalkOptions, walkTablets } from '../generator/walk.ts';
+import type { Weather } from './weather.ts';
+
+/** Commands of a member's own in each phase, before it lets time pass. */
+const OWN_COMMANDS = 6;
+/** Nobody waits longer for one command, whatever intervals a system is configured with. */
+const LONGEST_SECONDS = 60;
+
+const createTable = createTableLetter({
+  most: 2,
+  partitions: ['p1', 'p2'],
+  buckets: { least: 1, most: 4 },
+  crowdedOneIn: 30,
+  mostReplicas: 4,
+  mediumOneIn: 10,
+  rowBytes: [],
+});
+
+const weights: Weights = {
+  advance: 3,
+  load: 16,
+  query: 8,
+  readReplica: 5,
+  beginLoad: 4,
+  commitLoad: 8,
+  abortLoad: 2,
+  createTable: 2,
+  dropTable: 1,
+  alterWriteQuorum: 2,
+  alterReplicationNum: 5,
+  setReplicaStatus: 7,
+  loseReplica: 1,
+  compact: 2,
+  repairTable: 3,
+  cancelRepair: 2,
+  showReplicaStatus: 3,
+  showReplicaDistribution: 2,
+  showTablets: 4,
+  showTablet: 2,
+  showStatistic: 1,
+  showProc: 1,
+};
+
+const ownLetters = weighed(
+  [advanceFor([1]), createTable, ...loadLetters, ...tableLetters, ...backendLetters, ...statementLetters].map(
+    (letter) => [letter.kind, letter] as const,
+  ),
+  weights,
+);
+
+/** Leaves its place to any letter that is enabled. */
+const anyLetter: Letter = { ...advanceFor([1]), isEnabled: () => false };
+
+function given(command: Command): Letter {
+  return { kind: command.do, isEnabled: () => true, draw: () => command };
+}
+
+/** Draws a scenario that lives through a weather, with tables of its own. It ends with time for every repair, and reads them. */
+export function drawMember(
+  options: WalkOptions & { readonly topology: Topology },
+  weather: Weather,
+  random: Random,
+): Scenario {
+  const { profile, suite, capabilities, topology } = options;
+  const seconds = (ms: number): number => Math.min(LONGEST_SECONDS, Math.ceil(ms / 1000));
+  const pause = advanceFor([seconds(profile.schedulerIntervalMs)]);
+  const own = Array.from({ length: OWN_COMMANDS }, () => anyLetter);
+  const opening = weather.flatMap((commands, phase) => [
+    ...commands.map(given),
+    ...(phase === 0 ? [createTable, ...own.slice(0, OWN_COMMANDS / 2)] : []),
+    ...(phase > 0 && phase < weather.length - 1 ? [...own, pause] : []),
+  ]);
+  const plan = { topology, opening, letters: lettersFor(options, random), length: opening.length };
+  const untilRepaired = seconds(settleMs(profile, profile.cloneTimeoutMinMs) + 4 * profile.checkerIntervalMs);
+  const end = (state: State, soFar: readonly Command[]): readonly Command[] =>
+    [...commits(soFar), ...endOf(state, untilRepaired)].filter((command) => capabilities.has(command.do));
+  const drawn = walkTablets({ ...plan, suite: 'replication', settles: true }, options, random, end);
+  return { profile: profile.name, suite, ...drawn };
+}
+
+/** Half of the members do without some kinds of commands, so that others get room. */
+function lettersFor({ capabilities }: WalkOptions, random: Random): readonly Letter[] {
+  const able = ownLetters.filter(({ kind }) => capabilities.has(kind) && !clusterKinds.includes(kind));
+  if (oneIn(random, 2)) return able;
+  const spared = new Set([...new Set(able.map(({ kind }) => kind))].filter(() => oneIn(random, 3)));
+  return able.filter(({ kind }) => ['load', 'createTable', 'advance'].includes(kind) || !spared.has(kind));
+}
+
+/** The target may have begun a load that the reference has refused. One that stays open keeps replicas from being removed. */
+function commits(commands: readonly Command[]): readonly Command[] {
+  const open = new Set<string>();
+  for (const command of commands) {
+    if (command.do === 'beginLoad') open.add(command.load);
+    if (command.do === 'commitLoad' || command.do === 'abortLoad') open.delete(command.load);
+  }
+  return [...open].map((load) => ({ do: 'commitLoad', load }));
+}
+
+function endOf(state: State, seconds: number): readonly Command[] {
+  const tables = state.tables.map((table) => ({
+    table: nameOf(table),
+    partitions: table.partitions.map(({ name }) => name),
+  }));
+  return [
+    { do: 'advance', seconds },
+    ...tables.flatMap(({ table, partitions }): Command[] => [
+      { do: 'load', load: `last_${table}`, table, partitions },
+      { do: 'query', table },
+    ]),
+  ];
+}

@@ -1,0 +1,112 @@
+import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { pairKey } from '../../model/pairKey.ts';
+import { at } from '../../model/vector.ts';
+import { Cluster, Faults, Tablets, Tasks, type Watcher, witnessing } from '../judging/index.ts';
+
+/** The promises that can be judged by what the backends have seen. None of these depends on the moment of a look. */
+
+/** No view shows a replica with a version that its backend has never held. */
+export function recordedVersions(): Watcher {
+  return witnessing({
+    look: (soFar, { after, ledger }, say) => {
+      for (const tablet of touchedIn(after)) {
+        for (const { BackendId, Version } of tablet.replicas.filter((row) => row.Version > 1)) {
+          const [held, backend] = [soFar.highest(tablet.tabletId, BackendId), Cluster.backendName(after, BackendId)];
+          // A backend that has lost the tablet tells of no failure when a load is published.
+          if (Faults.mayBeLost(ledger, tablet, backend)) continue;
+          say.exercised();
+          if (held >= Version) continue;
+          const shown = `${Tablets.describe(tablet)} is recorded with version ${Version} on ${backend}`;
+          say.violated('version never held', `${shown}, which has never held more than ${held}`);
+        }
+      }
+    },
+  });
+}
+
+/** Some backend has held each version that is visible. */
+export function visibleVersions(): Watcher {
+  return witnessing({
+    look: (soFar, { after, ledger }, say) => {
+      for (const tablet of touchedIn(after).filter(({ visibleVersion }) => visibleVersion > 1)) {
+        if (after.backends.some(({ name }) => Faults.mayBeLost(ledger, tablet, name))) continue;
+        if (soFar.highest(tablet.tabletId) >= tablet.visibleVersion) continue;
+        const shown = `version ${tablet.visibleVersion} of ${Tablets.describe(tablet)} is visible`;
+        say.violated('visible though never held', `${shown}, but no backend has ever held it`);
+      }
+    },
+  });
+}
+
+/** A clone is ordered from a backend that has held its version. */
+export function cloneOrders(): Watcher {
+  return witnessing({
+    event: (order, soFar, { after, ledger }, say) => {
+      const tablet = Cluster.tabletWithId(after, order.tabletId);
+      if (order.saw !== 'cloneOrder' || tablet === undefined) return;
+      const source = Cluster.backendName(after, order.sourceId);
+      if (Faults.mayBeLost(ledger, tablet, source)) return;
+      say.exercised();
+      const held = soFar.highest(order.tabletId, order.sourceId);
+      if (held >= order.version) return;
+      const told = `${Cluster.backendName(after, order.backendId)} was told to clone version ${order.version} of ${Tablets.describe(tablet)}`;
+      say.violated('source never held the version', `${told} from ${source}, which has never held more than ${held}`);
+    },
+  });
+}
+
+/** A query is sent to backends that have held its version, also where the frontend would try another one. */
+export function readOrders(): Watcher {
+  return witnessing({
+    event: (read, soFar, { command, after, ledger }, say) => {
+      const tablet = Cluster.tabletWithId(after, read.tabletId);
+      if (read.saw !== 'read' || command.do !== 'query' || tablet === undefined) return;
+      const [held, backend] = [
+        soFar.highest(read.tabletId, read.backendId),
+        Cluster.backendName(after, read.backendId),
+      ];
+      if (held >= read.version || Faults.mayBeLost(ledger, tablet, backend)) return;
+      const asked = `a query asked ${backend} for version ${read.version} of ${Tablets.describe(tablet)}`;
+      say.violated('read where the version never was', `${asked}, but it has never held more than ${held}`);
+    },
+  });
+}
+
+/** The only copy of the visible version is not dropped while its table stays, unless somebody has called it bad. */
+export function dropOrders(): Watcher {
+  return witnessing({
+    event: ({ saw, tabletId, backendId }, soFar, { before, after, ledger }, say) => {
+      const tablet = Cluster.tabletWithId(before, tabletId);
+      if (saw !== 'dropped' || tablet === undefined || Cluster.tabletWithId(after, tabletId) === undefined) return;
+      say.exercised();
+      const [keeper, ...others] = soFar.keepers(tabletId, tablet.visibleVersion);
+      const backend = Cluster.backendName(after, backendId);
+      if (keeper !== backendId || others.length > 0 || Faults.mayBeLost(ledger, tablet, backend)) return;
+      if (ledger.statusSet.has(Cluster.partitionKey(tablet.table, tablet.partition))) return;
+      const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
+      say.violated('last copy dropped', `${backend} was told to drop ${copy}`);
+    },
+  });
+}
+
+/** No more clones are filed as FINISHED than have succeeded. */
+export function finishedClones(): Watcher {
+  const filed = new Map<string, number>();
+  return witnessing({
+    look: (soFar, { after }, say) => {
+      for (const { TabletId, DestBe } of after.ended.filter(Tasks.isFinishedClone)) {
+        const [key, tablet] = [pairKey(TabletId, DestBe), Cluster.tabletWithId(after, TabletId)];
+        filed.set(key, (filed.get(key) ?? 0) + 1);
+        if (tablet === undefined) continue;
+        say.exercised();
+        if ((filed.get(key) ?? 0) <= soFar.clones(TabletId, DestBe)) continue;
+        const clone = `a clone of ${Tablets.describe(tablet)} to ${Cluster.backendName(after, DestBe)}`;
+        say.violated('finished without success', `${clone} is filed as FINISHED, but has not succeeded there`);
+      }
+    },
+  });
+}
+
+function touchedIn({ touched, tablets }: Observation): readonly TabletView[] {
+  return touched.flatMap((index) => at(tablets, index) ?? []);
+}
