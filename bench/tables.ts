@@ -52,12 +52,14 @@ function commandTable(times: readonly CommandTime[]): string {
       { head: 'whole command' },
       { head: 'wall, s', align: 'right' },
       { head: 'processor, s', align: 'right' },
+      { head: 'commands', align: 'right' },
       { head: 'commands/s', align: 'right' },
     ],
     times.map(({ name, wallS, processorS, commands }) => [
       name,
       wallS.toFixed(1),
       processorS.toFixed(1),
+      grouped(commands),
       grouped(Math.round(commands / wallS)),
     ]),
   );

@@ -122,12 +122,12 @@ it('a system that shows itself in plain rows is judged like any other', { tags: 
   expect(verdicts(plain)).toEqual(verdicts(direct));
 });
 
-/** The reference without all that a system may leave out: it counts no attempts, lists no hints, and decides for itself. */
+/** The reference without what a certificate does not need: it counts no attempts, and decides for itself. */
 function sparingSystem(memory: SyncAdapter): PlainSystem<WireShown> {
   const uncounted = ({ FailedSched: _, ...task }: WireTask): WireTask => task;
   const spared = (shown: WireShown): WireShown => {
     if ('sharedData' in shown) return shown;
-    const { hints: _, pending, running, history, ...rest } = shown;
+    const { pending, running, history, ...rest } = shown;
     return {
       ...rest,
       pending: pending.map(uncounted),
