@@ -64,12 +64,14 @@ export async function inquire(informant: Informant, wishes: Pick<Told, 'profile'
   }
 }
 
-/** Which tablets are unhealthy, and the disks: only their list shows that one is lost. The smallest backends may have lost one. */
+/** Which tablets are unhealthy, and the disks: only their list shows that one is lost. Dead and small backends are likeliest to have lost one. */
 function detailQuestions(answers: readonly SessionAnswer[]): readonly Question[] {
   const evidence = evidenceOf({ answers });
-  const living = evidence.backends.filter(({ alive }) => alive);
-  const smallestFirst = living.toSorted((one, other) => (one.space?.totalBytes ?? 0) - (other.space?.totalBytes ?? 0));
-  const disks = smallestFirst.map(({ id }) => questions.disksQuestion(id));
+  const inOrder = evidence.backends.toSorted(
+    (one, other) =>
+      Number(one.alive) - Number(other.alive) || (one.space?.totalBytes ?? 0) - (other.space?.totalBytes ?? 0),
+  );
+  const disks = inOrder.map(({ id }) => questions.disksQuestion(id));
   const unhealthy = evidence.statistic.unhealthy > 0 ? questions.unhealthyQuestions(evidence) : [];
   return [...unhealthy.slice(0, MOST_OF_A_KIND), ...disks.slice(0, MOST_OF_A_KIND)];
 }
