@@ -22,6 +22,9 @@ const settings: Readonly<Record<string, number | string | boolean>> = {
   enable_statistic_collect: false,
   enable_statistic_collect_on_first_load: false,
   enable_task_history_archive: false,
+  // From 23:00 on it would have the replicas compared, which the backends do not know. Equal hours mean never.
+  consistency_check_start_time: 4,
+  consistency_check_end_time: 4,
   // Nor does it spend time on looking at itself.
   proc_profile_cpu_enable: false,
   proc_profile_mem_enable: false,
