@@ -131,8 +131,12 @@ describe('no import goes round the linter', () => {
 
   test.each([
     ['import types', /(?<!await |\.)\bimport\s*\(/, []],
-    // The user's own adapter and the examples are no modules of any room.
-    ['computed specifiers', /(?<!\.)\bimport\s*\(\s*(?!')/, ['cli/targets/loadModule.ts', 'tools/examples.test.ts']],
+    // The user's own adapter, the examples and the mutated copy of the model are no modules of any room.
+    [
+      'computed specifiers',
+      /(?<!\.)\bimport\s*\(\s*(?!')/,
+      ['cli/targets/loadModule.ts', 'tools/examples.test.ts', 'tools/mechanical/instrument.ts'],
+    ],
     ['require', /\brequire\s*\(/, []],
   ])('%s', (_what, form, allowed) => {
     expect(sources.filter((path) => form.test(readFileSync(join(root, path), 'utf8')))).toEqual(allowed);

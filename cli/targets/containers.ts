@@ -19,7 +19,7 @@ const known: Readonly<Record<string, ClusterDefinition>> = {
 /** A cluster that the kit starts in containers, breaks, and removes. */
 export const containerTargets: TargetKind = {
   scheme: 'containers',
-  forms: ['containers:starrocks@VERSION', 'containers:FOLDER', 'containers:FILE.yaml'],
+  forms: ['containers:starrocks@VERSION', 'containers:FOLDER|FILE.yaml'],
   parse: (text) => {
     const [, name = '', version] = /^containers:(.*?)(?:@([\w.-]+))?$/s.exec(text) ?? [];
     if (/\.(?:ya?ml|json)$/i.test(name))

@@ -104,14 +104,15 @@ function withTasks(pending: readonly TaskRow[], ended: readonly TaskRow[] = [], 
 describe('a tablet may have two tasks of one moment', () => {
   const low: TaskRow = { ...task, OrigPrio: 'LOW', DynmPrio: 'LOW' };
   const high: TaskRow = { ...task, OrigPrio: 'LOW', DynmPrio: 'HIGH' };
+  const urgent: TaskRow = { ...low, DynmPrio: 'VERY_HIGH' };
   const over = { ...task, State: 'FINISHED' };
   const cancel: Command = { do: 'cancelRepair', table: 't1' };
 
   test.each<[string, Command, Observation, Observation, readonly string[]]>([
     ['SQL-15', advance(1), withTasks([task, task]), withTasks([task], [over]), []],
     ['SQL-15', advance(1), withTasks([task]), withTasks([task], [over]), ['ended and open']],
-    ['CK-4', hint('t2'), withTasks([low, high]), withTasks([low, high]), []],
-    ['CK-4', hint('t2'), withTasks([low, low]), withTasks([low, high]), ['others raised']],
+    ['CK-4', hint('t2'), withTasks([low, urgent]), withTasks([low, urgent]), []],
+    ['CK-4', hint('t2'), withTasks([low, low]), withTasks([low, urgent]), ['others raised']],
     ['CK-7', cancel, withTasks([task, task]), withTasks([task]), ['task ended']],
     ['SC-5', advance(1), withTasks([low, high]), withTasks([low, high]), []],
     ['SC-5', advance(1), withTasks([low, low]), withTasks([low, high]), ['rises too far']],

@@ -107,10 +107,10 @@ testPairs([
     wait(400, '1:EXPIRED', { snapshots: [] }),
     wait(400, '1:DELETED'),
   ),
-  pair('SN-8: finished though OFF', [...finished, off('1:FINISHED')], wait(400, '1:FINISHED'), wait(400, '1:DELETED')),
+  pair('SN-8: finished though OFF', [...finished, off('1:EXPIRED')], wait(400, '1:FINISHED'), wait(400, '1:DELETED')),
   pair(
     'SN-8: job not marked after OFF',
-    [...finished, off('1:FINISHED')],
+    [...finished, off('1:EXPIRED')],
     wait(60, '1:FINISHED'),
     wait(60, '1:DELETED'),
   ),

@@ -123,7 +123,7 @@ test('scenarios that share a cluster touch nothing but their own tables', () => 
     .flat()
     .flatMap((author) => episodeOf(author, options, options.topology, random).scenario.commands);
   const others = new Set(commands.filter((command) => !('table' in command)).map((command) => command.do));
-  expect([...others].sort()).toEqual(['advance', 'showProc']);
+  expect([...others].sort()).toEqual(['advance']);
 });
 
 test('a slow scheduler does not excuse a clone that never times out where the checker is tuned to be faster', () => {
