@@ -94,6 +94,11 @@ function companyClues(story: Story, all: readonly Story[]): string[] {
   const found = new Set(all.map((each) => each.counterexample.property));
   const others = lengthOf(story) <= SHORT ? (counterexample.alsoShows ?? []) : [];
   const shown = [counterexample, ...others].filter(({ property }) => found.has(property));
+  // In real time scenarios are hardly shrunk, and a release shows several bugs in one, so only the very same row links two findings.
+  if (counterexample.evidence.form === 'scenario' && counterexample.evidence.timeline?.isRealTime)
+    return others.flatMap((other) =>
+      proof.map(({ name }) => `${[counterexample, other].map(findingKey).sort().join(' with ')} by ${name}`),
+    );
   const subjects = proof.map(({ subject }) => subject);
   // One property judges the answers to many statements, so an answer links only failures of one kind.
   return shown.flatMap((each) =>

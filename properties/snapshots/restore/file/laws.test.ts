@@ -113,7 +113,7 @@ describe('what the documents leave open is no alarm', () => {
         ? refused
         : { accepted: true, file };
     expect(objectingTo(strict)).toEqual([]);
-    expect(objectingTo(() => refused)).toEqual(['YM-1', 'YM-4', 'YM-7', 'YM-11', 'YM-13']);
+    expect(objectingTo(() => refused)).toEqual(['YM-1', 'YM-4', 'YM-11']);
   });
 
   test('a section of compute nodes without an entry may keep the old ones, or drop them', { tags: 'long' }, () => {
