@@ -50,8 +50,8 @@ test('scenarios that are sought show more in fewer commands, and are the same fo
   tags: 'long',
 }, async () => {
   const seek = (): Seek => coverageGuided(options, reference, properties, () => true);
-  const sought = await drawn(seek(), 5);
-  const plain = await drawn(async (random) => walk(options, random), 5);
+  const sought = await drawn(seek(), 10);
+  const plain = await drawn(async (random) => walk(options, random), 10);
   const commandsIn = (scenarios: readonly Scenario[]): number =>
     scenarios.reduce((sum, { commands }) => sum + commands.length, 0);
   expect(exercisedBy(sought)).toBeGreaterThan(exercisedBy(plain));
