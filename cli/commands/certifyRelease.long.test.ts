@@ -55,7 +55,8 @@ test('what a release does otherwise than documented is a violation, and none by 
   timeout: 300_000,
 }, async () => {
   const before = await config();
-  const unlisted = await certify(...short, '--profile', 'documented-3.4');
+  // Without the list, the failures of the scenarios before it are repeated, and those repetitions count as runs.
+  const unlisted = await certify(...short, '--runs', '10', '--profile', 'documented-3.4');
   expect(unlisted.out).toContain('SQL-11: wrong number of rows');
   expect(unlisted.code).toBe(exits.violates);
   const listed = await certify(...short, '--deviations', 'starrocks-main', '--verbose');
