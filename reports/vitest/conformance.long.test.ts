@@ -66,7 +66,9 @@ function idsOf(tests: readonly Told[]): readonly string[] {
 describe('conformance()', () => {
   test('passes for the reference, and shares properties out between shards', () => {
     const balancing = propertiesOf(['balancing']);
-    expect(testsOf('reference', 'passed')).toHaveLength(Math.ceil(balancing.length / 2) + 2);
+    // So few runs give LB-11 nothing to judge.
+    expect(idsOf(testsOf('reference', 'skipped'))).toEqual(['LB-11']);
+    expect(testsOf('reference', 'passed')).toHaveLength(Math.ceil(balancing.length / 2) + 1);
     expect(testsOf('reference', 'failed')).toEqual([]);
   });
 
