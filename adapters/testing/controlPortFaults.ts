@@ -1,3 +1,5 @@
+import { request } from 'node:http';
+import { text } from 'node:stream/consumers';
 import type { Command, CommandKind } from '../../model/scenario.ts';
 import type { FaultInjector, FaultyBackend } from '../starrocks/live/faultInjector.ts';
 
@@ -11,8 +13,22 @@ const kinds: readonly CommandKind[] = [
   'heal',
 ];
 
+interface Controlled {
+  readonly controlPort?: number | undefined;
+}
+
+/** What the control port of a server of a test answers. */
+export function postTo({ controlPort }: Controlled, path: string): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const options = { method: 'POST', agent: false };
+    request(`http://127.0.0.1:${controlPort}/${path}`, options, (answer) => resolve(text(answer)))
+      .on('error', reject)
+      .end();
+  });
+}
+
 /** Faults by the control port of a server of a test, without a program in between. */
-export function controlPortFaults({ controlPort }: { readonly controlPort?: number | undefined }): FaultInjector {
+export function controlPortFaults(server: Controlled): FaultInjector {
   const inject = async (command: Command, backend: FaultyBackend | undefined): Promise<void> => {
     const name = command.do.replace(/[A-Z]/, (letter) => `_${letter.toLowerCase()}`);
     const parts = [
@@ -22,7 +38,7 @@ export function controlPortFaults({ controlPort }: { readonly controlPort?: numb
       'disk' in command ? command.disk : undefined,
     ];
     const path = parts.filter((part) => part !== undefined).join('/');
-    await (await fetch(`http://127.0.0.1:${controlPort}/${path}`, { method: 'POST' })).text();
+    await postTo(server, path);
   };
   return {
     commands: new Set(kinds),

@@ -1,8 +1,9 @@
 import mysql, { type Connection } from 'mysql2/promise';
-import { afterAll, beforeAll } from 'vitest';
+import { afterAll, aroundEach, beforeAll } from 'vitest';
 import { type ProfileName, profiles } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import { type RunningServer, type ServeOptions, serve } from '../server/serve.ts';
+import { withoutWaiting } from './skippingClock.ts';
 
 /** A client of a test: results as texts, refusals as values. */
 export interface TestClient {
@@ -33,23 +34,57 @@ export async function openClient({ host, port }: Listening): Promise<TestClient>
   return clientOn(() => connection);
 }
 
-/** A server for all tests of a file or a block, and a client of it. */
-export function useServer(
-  profile: ProfileName,
-  more: Partial<ServeOptions> = {},
-): { readonly server: Omit<RunningServer, 'close'>; readonly client: TestClient } {
-  let running: { readonly server: RunningServer; readonly connection: Connection } | undefined;
+/** A server that runs while tests do, and a client of it. */
+export interface Served {
+  readonly server: Omit<RunningServer, 'close'>;
+  readonly client: TestClient;
+}
+
+interface Running {
+  readonly server: RunningServer;
+  readonly connection: Connection;
+}
+
+/** A server for all tests of a file or a block. */
+export function useServer(profile: ProfileName, more: Partial<ServeOptions> = {}): Served {
+  let running: Running | undefined;
   beforeAll(async () => {
-    const server = await startServer(profile, more);
-    const connection = await mysql.createConnection({ host: server.host, port: server.port, user: 'root' });
-    connection.on('error', () => {});
-    running = { server, connection };
+    running = await start(profile, more);
   });
-  afterAll(async () => {
-    running?.connection.destroy();
-    await running?.server.close();
-  });
+  afterAll(() => stop(running));
+  return servedBy(() => running);
+}
+
+/**
+ * A new server for each test, whose time passes by itself. The test and its hooks run {@link withoutWaiting}, so they wait by
+ * `until`: `expect.poll` goes by the real clock.
+ */
+export function useTimedServer(profile: ProfileName, more: Partial<ServeOptions> = {}): Served {
+  let running: Running | undefined;
+  aroundEach((test) =>
+    withoutWaiting(async () => {
+      running = await start(profile, { ...more, clock: 'real' });
+      await test().finally(() => stop(running));
+    }),
+  );
+  return servedBy(() => running);
+}
+
+async function start(profile: ProfileName, more: Partial<ServeOptions>): Promise<Running> {
+  const server = await startServer(profile, more);
+  const connection = await mysql.createConnection({ host: server.host, port: server.port, user: 'root' });
+  connection.on('error', () => {});
+  return { server, connection };
+}
+
+async function stop(running: Running | undefined): Promise<void> {
+  running?.connection.destroy();
+  await running?.server.close();
+}
+
+function servedBy(current: () => Running | undefined): Served {
   const known = () => {
+    const running = current();
     if (running === undefined) throw new RangeError('the server runs only while tests do');
     return running;
   };

@@ -20,7 +20,9 @@ const [found = expect.unreachable()] = (await planted('lagging-replica-read')).c
 
 test('a finding is told once, in two lines without secrets that steer nothing', () => {
   const told: string[] = [];
-  const sightings = sightingsOn({ redact }, performance.now() - 25_000, (text) => told.push(text));
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(26_000);
+  onTestFinished(() => clock.mockRestore());
+  const sightings = sightingsOn({ redact }, 1_000, (text) => told.push(text));
   sightings.onUnexcused({ ...found, message: '::error::hush\n\u001b[2J' });
   sightings.onUnexcused(found);
   expect(told).toEqual(['found after 25 s: DU-1: acknowledged load is gone\n  : :error::*** [2J']);

@@ -1,5 +1,4 @@
-import { setTimeout } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { profileNamed } from '../../model/profile.ts';
@@ -15,8 +14,12 @@ const profile = profileNamed('documented-3.4') ?? expect.unreachable();
 const reference = memoryAdapter(profile);
 const properties = propertiesOf(['replication']).filter(({ form }) => form !== 'law');
 
-/** Says of every load that it failed. */
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
+afterEach(() => void vi.useRealTimers());
+
+/** Says of every load that it failed. Each command takes a millisecond, and nothing else takes any time. */
 function lie(command: Command, outcome: Outcome): Outcome {
+  vi.advanceTimersByTime(1);
   return command.do === 'load' ? { kind: 'refused', message: 'no quorum' } : outcome;
 }
 
@@ -44,7 +47,6 @@ function lyingBehindWire(isStill: boolean, told: Command[] = []): AsyncAdapter {
       return {
         apply: async (command, choices) => {
           told.push(command);
-          await setTimeout(1);
           return lie(command, session.apply(command, choices));
         },
         observe: async () => session.observe(),
@@ -68,8 +70,8 @@ test.each([
     const drawing = { seed: 7, runs: 100_000, length: 20, timeLimitMs: 3_000, shrinkExecutions: 1_000_000 };
     const result = await runCampaign({ adapter, profile, suites: ['replication'], properties, ...drawing });
     expect(result.counterexamples.map(({ property }) => property)).toContain('WQ-6');
-    // Much room for a machine that has other things to do; without a limit this takes minutes.
-    expect(performance.now() - startedMs).toBeLessThan(15_000);
+    // What is under way at the end is finished.
+    expect(performance.now() - startedMs).toBeLessThan(3_500);
   },
 );
 

@@ -135,7 +135,7 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
 
   test('does not heal a node that has ended by itself', async () => {
     await client.container.getById(`${cluster.name}-be2`).kill();
-    await expect.poll(async () => (await stateOf(2)).running).toBe(false);
+    await expect.poll(async () => (await stateOf(2)).running, { timeout: 60_000 }).toBe(false);
     await expect(cluster.faults.heal()).rejects.toThrow(/^be2 .* ended with exit code 137/);
   });
 

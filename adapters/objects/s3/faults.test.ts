@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { createServer } from 'node:http';
-import { afterAll, describe, expect, test } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { closeServer, listen } from '../../loopback.ts';
 import { startObjectEndpoint } from '../endpoint/endpoint.ts';
 import { createObjectFaults, type FaultRule, type ObjectFault } from '../endpoint/faults.ts';
@@ -119,7 +120,13 @@ describe('faults in the endpoint', () => {
   test('delays beyond the time limit, which is told as such', async () => {
     const { store, faults } = await openOverEndpoint({ attempts: 1, timeoutMs: 150 });
     faults.add(rule('get', { kind: 'delay', delayMs: 10_000 }));
-    expect(await faultOf(store.get('a'))).toBe('timeout');
+    // The limit runs out once the request has arrived, however long that takes.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const fault = faultOf(store.get('a'));
+    while (faults.injected().length === 0) await setImmediate();
+    vi.advanceTimersByTime(150);
+    expect(await fault).toBe('timeout');
     expect(faults.injected()).toHaveLength(1);
   });
 

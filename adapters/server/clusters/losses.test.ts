@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { ProfileName } from '../../../model/profile.ts';
+import { postTo } from '../../testing/controlPortFaults.ts';
 import { openClient, startServer, type TestClient } from '../../testing/servers.ts';
 import { withoutWaiting } from '../../testing/skippingClock.ts';
 
@@ -18,8 +19,7 @@ function afterLoss(profile: ProfileName, play: (scene: Scene) => Promise<void>):
     const server = await startServer(profile, { clock: 'real', controlPort: 0 });
     const client = await openClient(server);
     const shown = async () => (await client.query('SHOW TABLET FROM d.t')).rows;
-    const fault = async (path: string) =>
-      (await fetch(`http://127.0.0.1:${server.controlPort}/${path}`, { method: 'POST' })).text();
+    const fault = (path: string) => postTo(server, path);
     try {
       await client.query('CREATE DATABASE d');
       await client.query('CREATE TABLE d.t (k INT) DUPLICATE KEY(k) DISTRIBUTED BY HASH(k) BUCKETS 1');

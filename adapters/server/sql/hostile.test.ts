@@ -143,10 +143,10 @@ describe('very long input', () => {
     ['many rows', () => `insert into t values ${'(1,2),'.repeat(50_000)}(3,4)`, true],
     ['semicolons', () => `begin${';'.repeat(900_000)}`, false],
   ])('%s', { tags: 'long' }, (_, make, ok) => {
-    const started = performance.now();
+    const started = process.cpuUsage();
     expect(parseStatement(make(), []).ok).toBe(ok);
-    // Linear work takes a second or two here; anything worse than linear would take minutes.
-    expect(performance.now() - started).toBeLessThan(20_000);
+    // Linear work takes a second or two here; anything worse than linear would take minutes. Only this process's time counts.
+    expect(process.cpuUsage(started).user / 1000).toBeLessThan(20_000);
   });
 
   test('too many tokens are refused before they are made', () => {

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { profiles } from '../../../model/profile.ts';
 import type { RunningServer } from '../../server/serve.ts';
 import { type Listening, startServer, useServer } from '../../testing/servers.ts';
+import { withoutWaiting } from '../../testing/skippingClock.ts';
 import { byteProxy, faultyTarget, type Interception, strangeListener, withRows } from '../../testing/targets.ts';
 import { connectTo, rows, sessionOnWrong, smallTable, smallTopology } from '../../testing/wrongSessions.ts';
 import { connect } from '../adapter.ts';
@@ -135,14 +136,15 @@ describe('a target that', () => {
     return { session, target };
   }
 
-  test('hangs', { tags: 'long' }, async () => {
-    const { session, target } = await sessionWith(/pending_tablets/, 'hang', { timeoutMs: 2_000 });
-    await expect(session.observe()).rejects.toMatchObject({
-      fault: 'timeout',
-      message: `127.0.0.1:${target.port} did not answer "SHOW PROC '/cluster_balance/pending_tablets'" within 2000 ms; see whether it hangs, or add ?timeout=60s to the target`,
-    });
-    await expect(session.observe()).rejects.toMatchObject({ fault: 'timeout' });
-  });
+  test('hangs', () =>
+    withoutWaiting(async () => {
+      const { session, target } = await sessionWith(/pending_tablets/, 'hang', { timeoutMs: 2_000 });
+      await expect(session.observe()).rejects.toMatchObject({
+        fault: 'timeout',
+        message: `127.0.0.1:${target.port} did not answer "SHOW PROC '/cluster_balance/pending_tablets'" within 2000 ms; see whether it hangs, or add ?timeout=60s to the target`,
+      });
+      await expect(session.observe()).rejects.toMatchObject({ fault: 'timeout' });
+    }));
 
   test('closes the connection while it is looked at', async () => {
     const { session } = await sessionWith(/working_slots/, { kind: 'disconnect' });

@@ -1,17 +1,17 @@
-import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import { at } from '../../../model/vector.ts';
 import type { AsyncAdapter, AsyncSession, Observation } from '../../adapter.ts';
-import { type Listening, useServer } from '../../testing/servers.ts';
+import { type Listening, useTimedServer } from '../../testing/servers.ts';
+import { until } from '../../testing/skippingClock.ts';
 import { faultyTarget } from '../../testing/targets.ts';
 import { rows } from '../../testing/wrongSessions.ts';
 import { connect } from '../adapter.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
-const { client, server } = useServer('starrocks-main', {
-  clock: 'real',
+const { client, server } = useTimedServer('starrocks-main', {
   settings: [
     { name: 'tablet_sched_checker_interval_seconds', value: '1' },
     { name: 'tablet_sched_repair_delay_factor_second', value: '0' },
@@ -21,7 +21,7 @@ const { client, server } = useServer('starrocks-main', {
 });
 const opened: { close(): Promise<void> }[] = [];
 
-beforeAll(async () => {
+beforeEach(async () => {
   await client.query('CREATE DATABASE shop');
   await client.query('CREATE TABLE shop.orders (k INT, v VARCHAR(9)) DISTRIBUTED BY HASH(k) BUCKETS 2');
   await client.query("INSERT INTO shop.orders VALUES (1, 'a'), (2, 'b')");
@@ -118,7 +118,7 @@ describe('a StarRocks that runs', () => {
     const history = "SHOW PROC '/cluster_balance/history_tablets'";
     const damage = `"tablet_id" = "${tablet}", "backend_id" = "${backend}", "status" = "bad"`;
     await client.query(`ADMIN SET REPLICA STATUS PROPERTIES(${damage})`);
-    await expect.poll(() => client.column(history), { timeout: 30_000 }).toContain(tablet);
+    await until(async () => (await client.column(history)).includes(tablet ?? ''));
     const session = await sessionOn(await adapterAt(server));
     const shown = await does(session, createTable, { do: 'showProc', path: '/cluster_balance/history_tablets' });
     expect(shown).toMatchObject({ kind: 'listed', results: [{ rows: [] }] });

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
-import { useServer } from '../../testing/servers.ts';
+import { useTimedServer } from '../../testing/servers.ts';
 import { connect } from '../adapter.ts';
 
 const profile = profileNamed('starrocks-main') ?? expect.fail('no such profile');
 const slots = 'tablet_sched_slot_num_per_path';
 
-const { client, server } = useServer('starrocks-main', { clock: 'real' });
+const { client, server } = useTimedServer('starrocks-main');
 const folder = mkdtempSync(join(tmpdir(), 'tabletproof-tuned-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

@@ -7,7 +7,8 @@ import type { Command } from '../../../../model/scenario.ts';
 import { at } from '../../../../model/vector.ts';
 import type { AsyncAdapter, AsyncSession } from '../../../adapter.ts';
 import { controlPortFaults } from '../../../testing/controlPortFaults.ts';
-import { type Listening, useServer } from '../../../testing/servers.ts';
+import { type Listening, useTimedServer } from '../../../testing/servers.ts';
+import { until } from '../../../testing/skippingClock.ts';
 import { faultyTarget, type Interception } from '../../../testing/targets.ts';
 import { rows } from '../../../testing/wrongSessions.ts';
 import { connect } from '../../adapter.ts';
@@ -16,7 +17,7 @@ import { sqlFaultKinds } from './sqlFaults.ts';
 
 const profile = profiles['starrocks-main'];
 const settings = [{ name: 'heartbeat_timeout_second', value: '1' }];
-const { server, client } = useServer('starrocks-main', { clock: 'real', controlPort: 0, settings });
+const { server, client } = useTimedServer('starrocks-main', { controlPort: 0, settings });
 const memoryFolder = mkdtempSync(join(tmpdir(), 'tabletproof-sql-faults-'));
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -65,7 +66,7 @@ test('writes fail, replicas are compacted and lost without any program, and noth
   ).toEqual(['1', '3']);
   expect(await does({ do: 'loseReplica', ...replica })).toEqual({ kind: 'done' });
   expect(await does({ do: 'loseReplica', ...replica })).toMatchObject({ kind: 'refused' });
-  await expect.poll(() => soundIn(session), { timeout: 30_000 }).toHaveLength(3);
+  await until(async () => (await soundIn(session))?.length === 3);
   await opened.pop()?.close();
   expect(await changed()).toEqual([]);
 });

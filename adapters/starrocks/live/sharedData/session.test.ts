@@ -95,5 +95,5 @@ test('a cluster is not judged without what that takes, and says what', async () 
     'takes its bucket (set TABLETPROOF_S3_ENDPOINT and TABLETPROOF_S3_BUCKET), and the permission to switch',
   );
   // A connection that stays would keep the process from ending.
-  await expect.poll(() => client.column('SHOW PROCESSLIST')).toHaveLength(1);
+  await expect.poll(() => client.column('SHOW PROCESSLIST'), { timeout: 60_000 }).toHaveLength(1);
 });

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
 import { profiles } from '../../../../model/profile.ts';
-import { type Listening, useServer } from '../../../testing/servers.ts';
+import { type Listening, useTimedServer } from '../../../testing/servers.ts';
+import { until } from '../../../testing/skippingClock.ts';
 import { faultyTarget, type Interception } from '../../../testing/targets.ts';
 import { rows } from '../../../testing/wrongSessions.ts';
 import { connect } from '../../adapter.ts';
@@ -12,7 +13,7 @@ import type { LiveOptions } from '../adapter.ts';
 import { sqlFaultKinds } from '../faults/sqlFaults.ts';
 
 const profile = profiles['starrocks-main'];
-const { server, client } = useServer('starrocks-main', { clock: 'real' });
+const { server, client } = useTimedServer('starrocks-main');
 const memoryFolder = mkdtempSync(join(tmpdir(), 'tabletproof-killed-'));
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -81,7 +82,7 @@ test('a run that has lost its connection is over at once, with all that its scen
   await session.apply({ do: 'setConfig', name: 'tablet_sched_disable_balance', value: 'TRUE' }, []);
   await session.apply({ do: 'failWrites', backend: 'b2', on: true }, []);
   isCut = true;
-  await expect.poll(seatListed, { timeout: 5_000 }).toBeUndefined();
+  await until(async () => (await seatListed()) === undefined, 5_000);
   const { told } = await begin();
   expect(told[0]).toMatch(/^put back what a killed run had changed: tablet_max_versions of backend \d+ from 0 to/);
   expect(told[0]).toContain(`${slots} from 3 to 8`);
@@ -104,7 +105,7 @@ test('a run whose connection was broken makes it again, and stays alive', long, 
   await begin({ isTuned: true });
   const seat = (await seatListed()) ?? expect.fail('not listed');
   await client.query(`KILL ${seat}`);
-  await expect.poll(() => client.column('SHOW PROCESSLIST'), { timeout: 5_000 }).not.toContain(seat);
+  await until(async () => !(await client.column('SHOW PROCESSLIST')).includes(seat), 5_000);
   await begin();
   expect(await shown(delay)).toBe('1');
 });
