@@ -88,7 +88,7 @@ async function rights(wire: Wire, open: () => Promise<Wire>): Promise<Finding> {
       return {
         level: 'failure',
         found,
-        advice: `grant the user what docs/${isShared ? 'sharedData' : 'runningCluster'}.md lists`,
+        advice: `grant the user what docs/runningCluster.md#${isShared ? 'further-rights' : 'rights'} lists`,
       };
     }
     if (isShared && !(await volumes(wire, createLocations('', ''))).some(({ isDefault }) => isDefault)) {

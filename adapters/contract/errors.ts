@@ -1,0 +1,34 @@
+/** Why a conversation with a target ended without an answer that can be judged. */
+export type TargetFault = 'unreachable' | 'refusedLogin' | 'disconnected' | 'timeout' | 'nonsense' | 'unable';
+
+/** A target that cannot be reached, stopped answering, or answered what no client can understand. */
+export class TargetError extends Error {
+  readonly fault: TargetFault;
+
+  constructor(fault: TargetFault, message: string, cause?: unknown) {
+    super(message, { cause });
+    this.name = 'TargetError';
+    this.fault = fault;
+  }
+}
+
+/** The views of a running cluster kept changing while they were read. That ends the scenario; the next one has other tables. */
+export class UnrestError extends TargetError {
+  constructor(message: string) {
+    super('timeout', message);
+  }
+}
+
+/** The target has ended for good, so that nobody need wait for it. */
+export class GoneError extends TargetError {
+  constructor(message: string) {
+    super('unable', message);
+  }
+}
+
+/** What was observed in a scenario is not what the target has, so nothing counts that was found in it. */
+export class UnreliableError extends TargetError {
+  constructor(message: string) {
+    super('nonsense', message);
+  }
+}
