@@ -14,7 +14,7 @@ import { countPlaceholders, parseStatement, type Statement } from './sql/index.t
 import { startClusters } from './start.ts';
 import { useDatabase } from './statements/databases.ts';
 import { execute } from './statements/execute.ts';
-import { rollbackTransaction } from './statements/loads.ts';
+import { abandonTransaction } from './statements/loads.ts';
 import { tookManualCreation } from './statements/sharedData/manual.ts';
 
 export type { ServeOptions } from './options.ts';
@@ -92,7 +92,7 @@ function openSession(
     useDatabase: (database) => answering(session, () => useDatabase(session, { database })),
     reset: () => resetSession(session),
     close: () => {
-      rollbackTransaction(session);
+      abandonTransaction(session);
       session.cluster.connections -= 1;
       if (sessions.get(connectionId) === session) sessions.delete(connectionId);
     },

@@ -1,10 +1,10 @@
 import type { Cluster } from '../clusters/cluster.ts';
-import { rollbackTransaction } from '../statements/loads.ts';
+import { abandonTransaction } from '../statements/loads.ts';
 import type { Session } from './session.ts';
 
 /** Moves the session to a cluster; what it had open on the one before is given up. */
 export function enterCluster(session: Session, cluster: Cluster): void {
-  rollbackTransaction(session);
+  abandonTransaction(session);
   session.cluster.connections -= 1;
   cluster.connections += 1;
   session.cluster = cluster;

@@ -44,14 +44,22 @@ export function commitTransaction(session: Session): Reply {
   return { kind: 'ok', info: committed(cluster, load, outcome) };
 }
 
-/** ROLLBACK, or the end of the connection. */
+/** ROLLBACK. A load that has ended by itself needs none; one that stays open is the client's to know. */
 export function rollbackTransaction(session: Session): Reply {
+  const key = session.transaction?.load?.key;
+  const outcome = abandonTransaction(session);
+  if (outcome !== undefined && session.cluster.state.loads.some(({ label }) => label === key)) accept(outcome);
+  return ok;
+}
+
+/** Aborts the load of a session that leaves, if it has one. */
+export function abandonTransaction(session: Session): Outcome | undefined {
   const load = session.transaction?.load;
   session.transaction = undefined;
-  if (load === undefined) return ok;
-  run(session.cluster, { do: 'abortLoad', load: load.key }, takeChoices(session));
+  if (load === undefined) return undefined;
+  const outcome = run(session.cluster, { do: 'abortLoad', load: load.key }, takeChoices(session));
   forgetUnstored(session.cluster, load.key);
-  return ok;
+  return outcome;
 }
 
 function wholeLoad(session: Session, command: BeginLoad, label: string): string {
