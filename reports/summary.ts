@@ -1,4 +1,9 @@
-import { type CampaignResult, type PropertyResult, unconfirmedIn } from '../properties/campaign/index.ts';
+import {
+  type CampaignResult,
+  type PropertyResult,
+  situationsLacking,
+  unconfirmedIn,
+} from '../properties/campaign/index.ts';
 import { verdicts } from '../properties/judging/index.ts';
 import type { Findings } from './findings.ts';
 import { counted } from './text.ts';
@@ -72,13 +77,20 @@ function tally(properties: readonly PropertyResult[]): string {
 
 /** What went wrong with the run itself, and what it could not confirm, in sentences that may quote the target. */
 export function warningsOf(
-  result: Pick<CampaignResult, 'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside'>,
+  result: Pick<CampaignResult, 'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside' | 'situations'>,
 ): readonly string[] {
   const { verdict, bailed, interrupted, deviations } = result;
+  const lacking =
+    verdict === 'unknown' && !bailed && interrupted === undefined ? situationsLacking(result.situations) : 0;
   const withdrawn = 'the finding that ended the search was withdrawn: for a verdict, run again without --bail';
   return [
     ...(bailed && verdict === 'unknown' ? [withdrawn] : []),
     ...(interrupted === undefined ? [] : [`the target broke off: ${interrupted.message}`]),
+    ...(lacking === 0
+      ? []
+      : [
+          `too little was put to the test: a certificate takes ${counted(lacking, 'more situation')}; give it more --time or --runs`,
+        ]),
     ...(deviations?.outdated ?? []).map((sentence) => `known deviations out of date: ${sentence}`),
     ...unconfirmedLines(result),
   ];

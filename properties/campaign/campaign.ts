@@ -36,7 +36,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
     addEarlier(gathered, earlier);
     await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
-  return { ...resultOf(options, gathered), ...search?.account };
+  return resultOf(options, gathered, search?.account);
 }
 
 /** Repeats what is in doubt, and shrinks what counts. Shrinking meets further failures, which are followed up in their turn. */

@@ -34,7 +34,7 @@ export { judgeLaw } from './laws.ts';
 export { addShrunk, mergeShards } from './merging.ts';
 export { minimize } from './minimize.ts';
 export { accuses } from './notes.ts';
-export type { SituationResult } from './plan/progress.ts';
+export { type SituationResult, situationsLacking } from './plan/progress.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './result.ts';
 export type { LinesWithReason, SessionAccount } from './sessionAccount.ts';
 export { cutAfter } from './shrinker/scenarios.ts';

@@ -8,9 +8,11 @@ import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { propertiesOf } from '../catalog.ts';
 import { runCampaign } from './campaign.ts';
+import { tolerate } from './deviations/tolerate.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
+const never = { looks: Number.MAX_SAFE_INTEGER, commands: Number.MAX_SAFE_INTEGER };
 
 /** Runs a campaign as on a running cluster, and tells which commands were sent while another scenario was open. */
 async function sharedIn(runs: number): Promise<readonly Command[]> {
@@ -61,7 +63,7 @@ test('a finding does not end the search: what shrinking leaves of the time goes 
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());
   const faulty = memoryAdapter(profile, mutantNamed('unknown-quorum-becomes-majority') ?? expect.unreachable());
-  const still = drifting(faulty, { looks: Number.MAX_SAFE_INTEGER, commands: Number.MAX_SAFE_INTEGER });
+  const still = drifting(faulty, never);
   const adapter: AsyncAdapter = {
     ...still,
     topology: plainCluster(3),
@@ -85,4 +87,18 @@ test('a finding does not end the search: what shrinking leaves of the time goes 
   expect(result.situations).toEqual([
     { subject: 'write quorum', situation: 'an unknown write quorum', properties: ['WQ-14'] },
   ]);
+});
+
+test('a run that has reached too few situations does not conform, though every property has passed', async () => {
+  const adapter = { ...drifting(reference, never), topology: plainCluster(4) };
+  const suites = ['replication'] as const;
+  const properties = propertiesOf(suites).filter(({ id }) => id === 'WQ-12');
+  const drawing = { seed: 1, length: 5, timeLimitMs: undefined, shrinkExecutions: 0 };
+  const after = async (runs: number) => {
+    const result = await runCampaign({ adapter, reference, profile, suites, properties, runs, ...drawing });
+    const tolerated = tolerate(result, { profile: profile.name, deviations: [], unable: [] }, { ...adapter, today: '2026-01-01' });
+    return [result.properties.map(({ verdict }) => verdict), result.verdict, tolerated.verdict];
+  };
+  expect(await after(1)).toEqual([['pass'], 'unknown', 'unknown']);
+  expect(await after(8)).toEqual([['pass'], 'conforms', 'conforms']);
 });

@@ -4,6 +4,7 @@ import { isSafety, missingFor, type Property, type Verdict } from '../judging/in
 import { joined } from './deviations/occurrences.ts';
 import { isUntried, unconfirmedIn } from './doubts.ts';
 import { accuses, basisOfFinding, isNote, levelIn } from './notes.ts';
+import { situationsLacking } from './plan/progress.ts';
 import { reasonOf } from './repetition.ts';
 import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult } from './types.ts';
 
@@ -37,15 +38,20 @@ export function nothingGathered(): Gathered {
 }
 
 /** What the campaign says of the target. */
-export function resultOf(options: Campaign, gathered: Gathered): CampaignResult {
+export function resultOf(
+  options: Campaign,
+  gathered: Gathered,
+  account: Pick<CampaignResult, 'situations' | 'reach'> = {},
+): CampaignResult {
   const all = gathered.counterexamples.map((each) => withBasis(options, withAllOccurrences(each, gathered)));
   const counterexamples = all.filter((each) => accuses(options, each));
   const setAside = all.filter((each) => !counterexamples.includes(each));
   const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
     propertyResult(options, { ...gathered, counterexamples }, setAside, each),
   );
+  const isShallow = situationsLacking(account.situations) > 0;
   return {
-    verdict: overall(properties, gathered.bailed === true || setAside.some(isUntried)),
+    verdict: overall(properties, gathered.bailed === true || setAside.some(isUntried) || isShallow),
     target: options.adapter.target,
     profile: options.profile.name,
     seed: options.seed,
@@ -56,6 +62,7 @@ export function resultOf(options: Campaign, gathered: Gathered): CampaignResult 
     ...(setAside.length === 0 ? {} : { setAside }),
     ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
     ...(gathered.bailed ? { bailed: true } : {}),
+    ...account,
   };
 }
 

@@ -141,6 +141,7 @@ const situation = closed<SituationResult>({
   situation: text(200),
   properties: listOf(word),
   reason: optional(text(1_000)),
+  missed: optional(described('The target could have been brought into it, and was not.', exactly(true))),
 });
 
 const linesWithReasons = named(

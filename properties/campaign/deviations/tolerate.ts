@@ -1,6 +1,7 @@
 import type { Capability } from '../../../adapters/adapter.ts';
 import { campaignDefaults } from '../defaults.ts';
 import { isUntried, unconfirmedIn } from '../doubts.ts';
+import { situationsLacking } from '../plan/progress.ts';
 import { reasonOf } from '../repetition.ts';
 import type { CampaignResult, Counterexample, PropertyResult } from '../types.ts';
 import type { Deviations, Inability, JudgedDeviation, JudgedDeviations, KnownDeviation } from './deviation.ts';
@@ -133,6 +134,6 @@ function overall(result: CampaignResult, { outdated }: JudgedDeviations): Campai
   if (counting.some(({ verdict }) => verdict === 'fail')) return 'violates';
   const isOpen = counting.some(({ level, verdict }) => level === 'must' && verdict !== 'pass');
   const isJudged = counting.some(({ level, verdict }) => level === 'must' && verdict === 'pass');
-  const isUnfinished = bailed || unconfirmedIn(result).some(isUntried);
+  const isUnfinished = bailed || unconfirmedIn(result).some(isUntried) || situationsLacking(result.situations) > 0;
   return isOpen || isUnfinished || !isJudged || outdated.length > 0 ? 'unknown' : 'conforms';
 }

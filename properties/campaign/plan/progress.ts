@@ -12,6 +12,18 @@ export interface SituationResult {
   readonly properties: readonly string[];
   /** Why it was not put to the test; absent when it was. */
   readonly reason?: string;
+  /** The target could have been brought into it, and was not. */
+  readonly missed?: true;
+}
+
+/** A certificate needs this share of the situations that the target can be brought into. */
+const LEAST_SHARE = 3 / 4;
+
+/** How many more situations a run would have had to reach for a certificate. */
+export function situationsLacking(situations: readonly SituationResult[] = []): number {
+  const reached = situations.filter(({ reason }) => reason === undefined).length;
+  const missed = situations.filter((each) => each.missed).length;
+  return Math.max(0, Math.ceil(LEAST_SHARE * (reached + missed)) - reached);
 }
 
 /** Told of each step of a scenario once it is judged. */
@@ -91,9 +103,8 @@ export class PlanProgress {
         .filter(({ situation }) => situation.subject === subject)
         .map((standing) => {
           const { name, judgedBy } = standing.situation;
-          const reason = reasonOf(standing);
           const properties = judgedBy.filter(this.#isChosen);
-          return { subject, situation: name, properties, ...(reason === undefined ? {} : { reason }) };
+          return { subject, situation: name, properties, ...fateOf(standing) };
         }),
     );
   }
@@ -118,9 +129,9 @@ function keyOf({ subject, name }: Situation): string {
   return `${subject}: ${name}`;
 }
 
-function reasonOf({ obstacle, plays, isReached }: Standing): string | undefined {
-  if (obstacle !== undefined) return obstacle;
-  if (isReached) return undefined;
-  if (plays === 0) return 'the run ended before their turn (see --time and --runs)';
-  return `they did not come about in ${plays === 1 ? 'one try' : `${plays} tries`}`;
+function fateOf({ obstacle, plays, isReached }: Standing): Pick<SituationResult, 'reason' | 'missed'> {
+  if (obstacle !== undefined) return { reason: obstacle };
+  if (isReached) return {};
+  if (plays === 0) return { reason: 'the run ended before their turn (see --time and --runs)', missed: true };
+  return { reason: `they did not come about in ${plays === 1 ? 'one try' : `${plays} tries`}`, missed: true };
 }
