@@ -96,7 +96,11 @@ test('a run that has reached too few situations does not conform, though every p
   const drawing = { seed: 1, length: 5, timeLimitMs: undefined, shrinkExecutions: 0 };
   const after = async (runs: number) => {
     const result = await runCampaign({ adapter, reference, profile, suites, properties, runs, ...drawing });
-    const tolerated = tolerate(result, { profile: profile.name, deviations: [], unable: [] }, { ...adapter, today: '2026-01-01' });
+    const tolerated = tolerate(
+      result,
+      { profile: profile.name, deviations: [], unable: [] },
+      { ...adapter, today: '2026-01-01', complete: true },
+    );
     return [result.properties.map(({ verdict }) => verdict), result.verdict, tolerated.verdict];
   };
   expect(await after(1)).toEqual([['pass'], 'unknown', 'unknown']);
