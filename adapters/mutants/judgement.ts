@@ -44,7 +44,7 @@ export const judgementMutants: readonly Mutant[] = [
   {
     name: 'lost-majority-less-urgent',
     clauses: ['R06', 'R21'],
-    expected: ['TH-7', 'TH-1'],
+    expected: ['TH-7', 'TH-1', 'CK-16'],
     story: 'A tablet that has lost most replicas is repaired after one that has lost a single one.',
     rules: withFault({
       diagnose: (facts, rules): Diagnosis => {

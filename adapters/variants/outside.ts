@@ -105,7 +105,7 @@ export const outsideVariants: readonly SoundVariant[] = [
           : found;
       },
     },
-    differs: ['TH-1', 'TH-8'],
+    differs: ['TH-1', 'TH-8', 'CK-16'],
   },
   {
     name: 'no-force-redundant-status',
@@ -118,7 +118,7 @@ export const outsideVariants: readonly SoundVariant[] = [
         return isLost ? { ...found, status: 'REPLICA_MISSING' } : found;
       },
     },
-    differs: ['TH-1'],
+    differs: ['TH-1', 'CK-16'],
   },
   {
     name: 'ignores-toofarbehind',

@@ -4,6 +4,7 @@ import { checkerProperties } from './checker.ts';
 import { cloneProperties } from './clones.ts';
 import { copyProperties } from './copies.ts';
 import { damageProperties } from './damage.ts';
+import { diagnosisProperties } from './diagnoses.ts';
 import { durabilityProperties } from './durability.ts';
 import { effectProperties } from './effects.ts';
 import { healthProperties } from './health.ts';
@@ -35,6 +36,7 @@ export const replicationProperties: readonly Property[] = [
   ...healthProperties,
   ...healthLaws,
   ...checkerProperties,
+  ...diagnosisProperties,
   ...toleranceProperties,
   ...schedulerProperties,
   ...taskOrderLaws,

@@ -1,0 +1,140 @@
+import type { BackendView, TabletView } from '../../adapters/adapter.ts';
+import {
+  type BackendFacts,
+  type Diagnosis,
+  diagnose,
+  type ReplicaFacts,
+  removesReplica,
+  type TabletFacts,
+} from '../../model/replication/decisions/health.ts';
+import { replicaStates } from '../../model/replication/decisions/healthFacts.ts';
+import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
+import {
+  Cluster,
+  convention,
+  excuses,
+  Faults,
+  type Property,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+  type Watcher,
+} from '../judging/index.ts';
+
+/** The other statuses rest on what no view shows. */
+const judgedStatuses = ['REPLICA_MISSING', 'VERSION_INCOMPLETE', 'REPLICA_RELOCATING', 'REDUNDANT', 'FORCE_REDUNDANT'];
+
+/** Each doubt doubles the readings of a tablet. */
+const MOST_DOUBTS = 4;
+
+/** The checker's decision, read off its tasks: a running frontend cannot be asked for it as for a law (R06). */
+export const diagnosisProperties: readonly Property[] = [
+  {
+    id: 'CK-16',
+    title: 'a repair is queued with the status and the priority that the damage of its tablet calls for',
+    clauses: ['R06', 'R21'],
+    basis: convention('TabletChecker', 'the replicas and backends of a tablet decide its status, and how urgent it is'),
+    level: 'should',
+    suite: 'replication',
+    needs: ['advance'],
+    form: 'eventually',
+    start: (): Watcher => (step, say) => {
+      if (Tasks.areUnchanged(step)) return;
+      for (const task of Tasks.openIn(step.after)) if (isNewRepair(step, task)) judgeRepair(step, say, task);
+    },
+  },
+];
+
+function isNewRepair({ before }: Step, { Type, Status, TabletId }: TaskRow): boolean {
+  const hadTask = before.scheduled.includes(TabletId) || Tasks.openIn(before).some((row) => row.TabletId === TabletId);
+  return Type === 'REPAIR' && judgedStatuses.includes(Status) && !hadTask;
+}
+
+/** Why the checker may have met another tablet than the look before it. */
+const mayHaveDiffered = excuses<[Step, was: TabletView, is: TabletView]>({
+  'the tablet has changed meanwhile': ({ after }, was, is) =>
+    standing(was) !== standing(is) || Tasks.endedFor(after, is.tabletId).length > 0,
+  'the backends have changed meanwhile': ({ before, after }) => !Cluster.hasSameBackends(before, after),
+  'a replica may have been lost': ({ before, ledger }, was) =>
+    was.replicas.some((row) => Faults.mayBeLost(ledger, was, Cluster.backendName(before, row.BackendId))),
+});
+
+/** All that the checker goes by. The unfinished copy of the task itself is left out. */
+function standing({ replicas, replicationNum, visibleVersion }: TabletView): string {
+  const rows = replicas
+    .filter(({ State }) => State !== 'CLONE')
+    .map((row) => [row.ReplicaId, row.State, row.IsBad, row.Version, row.LastFailedVersion]);
+  return JSON.stringify([replicationNum, visibleVersion, rows]);
+}
+
+function judgeRepair(step: Step, say: Say, task: TaskRow): void {
+  const [was, is] = [Cluster.tabletWithId(step.before, task.TabletId), Cluster.tabletWithId(step.after, task.TabletId)];
+  if (was === undefined || is === undefined || mayHaveDiffered(say, step, was, is)) return;
+  // A task for a healthy tablet is the business of CK-3.
+  const due = diagnosesOf(was, step.before.backends).filter(({ status }) => status !== 'HEALTHY');
+  if (due.length === 0) return;
+  say.exercised();
+  const [statuses, priorities] = [due.map(({ status }) => status), due.map(({ priority }) => priority)];
+  const sound = was.replicas.filter(({ Status }) => Status === 'OK').length;
+  const queued = `${Tablets.describe(was)} has ${sound} sound of ${was.replicationNum} replicas, and was queued as`;
+  if (!statuses.some((status) => status === task.Status))
+    say.violated('wrong status', `${queued} ${task.Status} instead of ${eitherOf(statuses)}`);
+  else if (!mayBeReranked(task, due) && !priorities.some((priority) => priority === task.OrigPrio))
+    say.violated('wrong priority', `${queued} ${task.OrigPrio} instead of ${eitherOf(priorities)}`);
+}
+
+/** A hint raises a task, and a removal that waits for loads gives way. */
+function mayBeReranked({ OrigPrio }: TaskRow, due: readonly Diagnosis[]): boolean {
+  return OrigPrio === 'VERY_HIGH' || due.some(({ status }) => removesReplica(status));
+}
+
+function eitherOf(words: readonly string[]): string {
+  return [...new Set(words)].join(' or ');
+}
+
+/**
+ * What the documents and the releases make of a tablet. No view tells whether the silence of a backend is still tolerated, or whether a
+ * lagging replica can catch up, so each is read both ways.
+ */
+function diagnosesOf(tablet: TabletView, backends: readonly BackendView[]): readonly Diagnosis[] {
+  const doubts = tablet.replicas.flatMap((row) => [
+    ...(backends.some(({ id, alive }) => id === row.BackendId && !alive) ? [silence(row.BackendId)] : []),
+    ...(Tablets.isComplete(row, tablet.visibleVersion) ? [] : [lag(row)]),
+  ]);
+  if (doubts.length > MOST_DOUBTS) return [];
+  return subsetsOf(doubts).flatMap((hopeless) =>
+    (['backend', 'count'] as const).map((forceRedundantBy) =>
+      diagnose(factsOf(tablet, backends, hopeless), { forceRedundantBy, backendDownToleranceMs: 1 }),
+    ),
+  );
+}
+
+const silence = (backendId: string): string => `silence of ${backendId}`;
+const lag = ({ ReplicaId }: ReplicaStatusRow): string => `lag of ${ReplicaId}`;
+
+function subsetsOf([first, ...others]: readonly string[]): readonly (readonly string[])[] {
+  return first === undefined ? [[]] : subsetsOf(others).flatMap((subset) => [subset, [first, ...subset]]);
+}
+
+function factsOf(tablet: TabletView, shown: readonly BackendView[], hopeless: readonly string[]): TabletFacts {
+  const backends = shown.map(({ id, alive, decommissioned }): BackendFacts => {
+    const downMs = hopeless.includes(silence(id)) ? Number.POSITIVE_INFINITY : 0;
+    return { id, host: id, alive, decommissioned, downMs };
+  });
+  const replicas = tablet.replicas.map(
+    (row): ReplicaFacts => ({
+      backend: backends.find(({ id }) => id === row.BackendId),
+      state: replicaStates.find((state) => state === row.State) ?? 'NORMAL',
+      bad: Tablets.isBad(row),
+      version: row.Version,
+      lastFailedVersion: row.LastFailedVersion,
+      lastSuccessVersion: row.LastSuccessVersion,
+      tooFarBehind: hopeless.includes(lag(row)),
+      needFurtherRepair: false,
+      diskDecommissioned: false,
+    }),
+  );
+  const { replicationNum, visibleVersion } = tablet;
+  return { replicationNum, visibleVersion, replicas, backends, recoverWithEmptyTablet: false };
+}
