@@ -21,7 +21,7 @@ const CROWDED_TIME = 0.5;
 
 /** A target that takes any backends gets others after so many crowds. The change costs it up to 20 s. */
 const CROWDS_A_CLUSTER = 3;
-/** A new leader takes as long as half a crowd, so only one in so many may have one. */
+/** A new leader takes as long as half a crowd, so only one in so many has one. */
 const CROWDS_A_LEADER = 5;
 
 /** After so many chosen scenarios, episodes that have missed their moment are played again, and one of the slow ones has its turn. */

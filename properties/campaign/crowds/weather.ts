@@ -82,10 +82,9 @@ const spells: readonly DrawSpell[] = [
       },
     ],
   }),
-  () => ({ begin: [{ do: 'changeLeader' }] }),
 ];
 
-/** Draws faults that overlap, of those that the target can make. Tables are made in the first phase, which has none. */
+/** Draws faults that overlap, of those that the target can make. Tables are made in the first phase, which has none. The leader changes if it can. */
 export function drawWeather(topology: Topology, capabilities: ReadonlySet<Capability>, random: Random): Weather {
   const isPossible = (command: Command): boolean => capabilities.has(command.do);
   const left = spells
@@ -112,5 +111,7 @@ export function drawWeather(topology: Topology, capabilities: ReadonlySet<Capabi
       else if (last < PHASES || command.do === 'cancelDecommission') phases[last]?.push(command);
     }
   }
+  // So late that the journal holds repairs and removals, which the next leader must find.
+  phases[PHASES - random.below(2)]?.unshift({ do: 'changeLeader' });
   return phases.map((commands) => commands.filter(isPossible));
 }

@@ -7,7 +7,10 @@ import { about, expecting, type Script } from './situation.ts';
 
 const members = about('leaders, backends and disks that go');
 
-/** The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. */
+/**
+ * The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. What else a
+ * journal must keep is tried by crowds.
+ */
 export function newLeader({ all, profile }: Cast): Script {
   return [
     noBalance,
@@ -15,6 +18,7 @@ export function newLeader({ all, profile }: Cast): Script {
     load('l1', 't1'),
     table('t2', 1, 1),
     ...all.map((backend) => setBad('t2', 0, backend)),
+    { do: 'query', table: 't2' },
     { do: 'repairTable', table: 't2' },
     replicate('t1', 3),
     expecting(members('the leader goes while it has a hint', ['CK-8', 'CK-13']), { do: 'changeLeader' }),

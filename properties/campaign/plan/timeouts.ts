@@ -83,8 +83,21 @@ export function deadBackend(cast: Cast): Script {
       wait(toleranceMs - deathMs(profile) - startMs(profile)),
       ...untilRest(neglectMs(profile), profile),
     ),
+    ...leavingDead(cast),
     expecting(timeouts('the backend comes back', 'CK-13'), { do: 'restartBackend', backend: one }),
     wait(deathMs(profile)),
+  ];
+}
+
+/** The dead backend is decommissioned for a moment, while a table needs all the others. */
+function leavingDead({ one: backend, all, capabilities }: Cast): Script {
+  const needs = ['setConfig', 'decommissionBackend', 'cancelDecommission'] as const;
+  if (!needs.every((kind) => capabilities.has(kind))) return [];
+  return [
+    setting('drop_backend_after_decommission', false),
+    table('t4', all.length - 1, 1),
+    expecting(timeouts('a dead backend is decommissioned', 'DC-1', hasDead), { do: 'decommissionBackend', backend }),
+    { do: 'cancelDecommission', backend },
   ];
 }
 
