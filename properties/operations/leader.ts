@@ -83,14 +83,29 @@ function changedReplica(step: Step, say: Say): string | undefined {
     if (tablet === undefined) continue;
     const now = Cluster.tabletWithId(step.after, tablet.tabletId);
     if (now === undefined || now === tablet) continue;
+    const back = now.replicas.find((row) => isRevived(step, tablet, row));
+    if (back !== undefined) return became(nameOf(step, tablet, back), ABSENT, condition(back));
     const changed = tablet.replicas.find((row) =>
       isChanged(step, say, tablet, row, Tablets.rowWithId(now, row.ReplicaId)),
     );
     if (changed === undefined) continue;
-    const name = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(step.before, changed.BackendId)}`;
-    return became(name, condition(changed), condition(Tablets.rowWithId(now, changed.ReplicaId)));
+    return became(
+      nameOf(step, tablet, changed),
+      condition(changed),
+      condition(Tablets.rowWithId(now, changed.ReplicaId)),
+    );
   }
   return undefined;
+}
+
+function nameOf({ before }: Step, tablet: TabletView, { BackendId }: ReplicaStatusRow): string {
+  return `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(before, BackendId)}`;
+}
+
+/** Whether a leader has a replica that the one before it had removed. StarRocks gives ids in order, so one that was made meanwhile has the highest. */
+function isRevived({ command, before, isRunning }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+  if (command.do !== 'changeLeader' || isRunning !== true || Tablets.has(tablet, row.ReplicaId)) return false;
+  return Tablets.rowsOf(Cluster.allTablets(before)).some(({ ReplicaId }) => BigInt(ReplicaId) > BigInt(row.ReplicaId));
 }
 
 const mayChangeAnyway = excuses<[Step, TabletView, ReplicaStatusRow]>({

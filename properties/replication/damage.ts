@@ -34,13 +34,21 @@ interface Harm {
   readonly stoppedByDisk: Set<string>;
   /** Until when each had a reason to be dead, or not to be known as alive yet. */
   readonly excusedUntilMs: Map<string, number>;
+  /** When each had a disk replaced, or was last started or silent since. */
+  readonly replacedMs: Map<string, number>;
 }
 
 function watchDamage(): Watcher {
-  const harm: Harm = { latestMs: new Map(), stoppedByDisk: new Set(), excusedUntilMs: new Map() };
+  const harm: Harm = {
+    latestMs: new Map(),
+    stoppedByDisk: new Set(),
+    excusedUntilMs: new Map(),
+    replacedMs: new Map(),
+  };
   return (step, say) => {
     const { before, after } = step;
     noteHarm(step, harm);
+    noteReplacement(step, harm);
     const hasNews = before.nowMs !== after.nowMs || before.backends !== after.backends || after.touched.length > 0;
     if (!hasNews) return;
     for (const backend of after.backends) judgeBackend(step, say, harm, backend);
@@ -75,6 +83,15 @@ function noteHarm({ command, ledger, before, after, index, isRunning }: Step, ha
     stoppedByDisk.delete(command.backend);
 }
 
+/** Only a backend that runs tells its leader of a new disk. */
+function noteReplacement({ command, outcome, after, ledger }: Step, { replacedMs }: Harm): void {
+  if (command.do === 'replaceDisk' && outcome.kind === 'done') replacedMs.set(command.backend, after.nowMs);
+  for (const name of replacedMs.keys()) {
+    const isHeard = Cluster.backendNamed(after, name)?.alive === true && !ledger.crashed.has(name);
+    if (!isHeard || ['changeLeader', 'restartBackend', 'heal'].includes(command.do)) replacedMs.set(name, after.nowMs);
+  }
+}
+
 function hasSpoiledDisk({ spoiledBytes }: Step['ledger'], name: string): boolean {
   return [...(spoiledBytes ?? [])].some(([disk, bytes]) => bytes > 0 && disk.startsWith(`${name}/`));
 }
@@ -99,6 +116,7 @@ function judgeBackend(step: Step, say: Say, harm: Harm, backend: BackendView): v
   const { name, id, alive } = backend;
   const was = before.backends === after.backends ? backend : Cluster.backendWithId(before, id);
   if (was !== backend && alive) judgeDisks(step, say, harm, was, backend);
+  if (alive) judgeReplacedDisks(step, say, harm, backend);
   if (isRunning === true && !alive && was?.alive === true)
     excusedUntilMs.set(name, Math.max(after.nowMs + Limits.startMs(step), excusedUntilMs.get(name) ?? 0));
   if (mayBeDead(say, step, harm, name)) return;
@@ -119,6 +137,21 @@ function judgeDisks(
     if (wentOffline && !mayShowDamage(say, step, harm, name))
       say.violated('disk lost by itself', `path ${pathHash} of ${name} is offline, although nobody has harmed it`);
   }
+}
+
+/** Real backends report their disks once a minute. Those that the kit plays do so at once. */
+const REPORTED_MS = 4_000;
+
+function judgeReplacedDisks(step: Step, say: Say, { replacedMs }: Harm, { name, disks }: BackendView): void {
+  const sinceMs = replacedMs.get(name);
+  const offline = sinceMs === undefined ? undefined : disks.find(({ online }) => !online);
+  if (offline === undefined || hasSpoiledDisk(step.ledger, name)) return;
+  const waitedMs = step.before.nowMs - (sinceMs ?? 0);
+  if (waitedMs > (step.after.witnessed === undefined ? settleBoundMs(step) : REPORTED_MS))
+    say.violated(
+      'disk stays offline',
+      `path ${offline.pathHash} of ${name} is offline ${waitedMs / 1000} s after it was replaced`,
+    );
 }
 
 const mayBeBad = excuses<[Step, TabletView, BackendView]>({

@@ -1,5 +1,14 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { Cluster, Faults, implied, type Say, type Step, type TabletProperty, Tablets } from '../judging/index.ts';
+import {
+  Cluster,
+  convention,
+  Faults,
+  implied,
+  type Say,
+  type Step,
+  type TabletProperty,
+  Tablets,
+} from '../judging/index.ts';
 import { type Contents, lostFrom } from './loading.ts';
 import { readOrders } from './witnesses.ts';
 
@@ -14,6 +23,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
       'Automatic replica repair',
       'a load that succeeded is stored and visible, and queries run during a repair',
     ),
+    basisOfKinds: { 'bad replica read': convention('LocalTablet', 'a replica that is marked bad serves no query') },
     level: 'must',
     suite: 'replication',
     needs: ['query'],

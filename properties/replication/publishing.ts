@@ -8,6 +8,7 @@ import {
   Faults,
   implied,
   isPublished,
+  Limits,
   Loads,
   overtimeMs,
   type Property,
@@ -69,9 +70,20 @@ export const publishingProperties: readonly Property[] = [
     basis: whileRepairing(
       stated('Loading data into a multi-replica table', 'what all tablets have stored is made visible', 'R02'),
     ),
+    basisOfKinds: {
+      'held up by a minority': convention(
+        'DatabaseTransactionMgr',
+        'a backend that does not publish is waited for only as long as quorum_publish_wait_time_ms says',
+      ),
+    },
     needs: ['advance'],
     form: 'eventually',
-    start: () => watchCommitted(hasQuorum),
+    start: (): Watcher => {
+      const watchers = [watchCommitted(hasQuorum), watchStalls()];
+      return (step, say) => {
+        for (const watch of watchers) watch(step, say);
+      };
+    },
   },
   {
     ...described,
@@ -196,6 +208,55 @@ function watchCommitted(canPublish: CanPublish): Watcher {
     } else if (waiting.size > 0 && step.command.do === 'advance' && !Faults.areNone(step.ledger))
       say.skipped?.('a fault is in force');
   };
+}
+
+/** A release waits five seconds for a silent backend, unless it is told otherwise. The rest is for a busy machine. */
+const STALL_MS = { usual: 5_000, beyond: 10_000 };
+
+/** Loads that wait while some backends do not publish, and nothing else has happened since their commit. */
+function watchStalls(): Watcher {
+  const waiting = new Map<string, Committed>();
+  let sinceMs = 0;
+  let firstVersion: number | undefined;
+  return (step, say) => {
+    const { command, after, ledger } = step;
+    firstVersion ??= after.tables[0]?.partitions[0]?.visibleVersion;
+    if (!Faults.isQuiet(command)) {
+      sinceMs = after.nowMs;
+      if (!['load', 'stallPublish', 'stallClones'].includes(command.do)) waiting.clear();
+      if (ledger.publishStalls.size > 0 && ledger.crashed.size + ledger.writesFail.size === 0) note(step, waiting);
+    }
+    if (waiting.size === 0 || ledger.publishStalls.size === 0) return;
+    dropEnded(step, say, waiting, firstVersion ?? 1);
+    const configuredMs = Number(Limits.configured(ledger, ['quorum_publish_wait_time_ms']) ?? 0);
+    if (after.nowMs - sinceMs < Math.max(STALL_MS.usual, configuredMs) + STALL_MS.beyond) return;
+    for (const [label, { table }] of waiting)
+      if (!mayBeHeldUp(say, step, table, withoutStalled(step, waiting), hasQuorum))
+        say.violated(
+          'held up by a minority',
+          `${label} is committed and a write quorum can publish it, but ${table} does not show it after ${(after.nowMs - sinceMs) / 1000} s`,
+        );
+  };
+}
+
+/** The loads with only those of their holders that can publish now. */
+function withoutStalled({ after, ledger }: Step, waiting: ReadonlyMap<string, Committed>): Map<string, Committed> {
+  const canPublish = (tablet: TabletView, row: ReplicaStatusRow): boolean =>
+    row.State === 'NORMAL' &&
+    row.Status === 'OK' &&
+    Tablets.isComplete(row, tablet.visibleVersion) &&
+    !ledger.publishStalls.has(Cluster.backendName(after, row.BackendId));
+  const able = new Set(
+    Cluster.allTablets(after).flatMap((tablet) =>
+      tablet.replicas.filter((row) => canPublish(tablet, row)).map(({ ReplicaId }) => ReplicaId),
+    ),
+  );
+  return new Map(
+    [...waiting].map(([label, load]) => [
+      label,
+      { ...load, holders: new Set([...load.holders].filter((id) => able.has(id))) },
+    ]),
+  );
 }
 
 /** What has ended before its time was over has kept the promise. */

@@ -1,4 +1,4 @@
-import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import type { Observation, Sighting, TabletView } from '../../adapters/adapter.ts';
 import { pairKey } from '../../model/pairKey.ts';
 import { at } from '../../model/vector.ts';
 import { Cluster, Faults, Tablets, Tasks, type Watcher, witnessing } from '../judging/index.ts';
@@ -55,21 +55,28 @@ export function cloneOrders(): Watcher {
   });
 }
 
-/** A query is sent to backends that have held its version, also where the frontend would try another one. */
+/** A query is sent to backends that have held its version, also where the frontend would try another one, and to no bad replica. */
 export function readOrders(): Watcher {
   return witnessing({
-    event: (read, soFar, { command, after, ledger }, say) => {
+    event: (read, soFar, { command, before, after, ledger }, say) => {
       const tablet = Cluster.tabletWithId(after, read.tabletId);
       if (read.saw !== 'read' || command.do !== 'query' || tablet === undefined) return;
       const [held, backend] = [
         soFar.highest(read.tabletId, read.backendId),
         Cluster.backendName(after, read.backendId),
       ];
+      if ([before, after].every((seen) => isBadIn(seen, read)))
+        say.violated('bad replica read', `a query has read ${Tablets.describe(tablet)} on ${backend}, where it is bad`);
       if (held >= read.version || Faults.mayBeLost(ledger, tablet, backend)) return;
       const asked = `a query asked ${backend} for version ${read.version} of ${Tablets.describe(tablet)}`;
       say.violated('read where the version never was', `${asked}, but it has never held more than ${held}`);
     },
   });
+}
+
+function isBadIn(seen: Observation, { tabletId, backendId }: Sighting): boolean {
+  const row = Tablets.rowOn(Cluster.tabletWithId(seen, tabletId), backendId);
+  return row !== undefined && Tablets.isBad(row);
 }
 
 /** The only copy of the visible version is not dropped while its table stays, unless somebody has called it bad. */

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import type { Observation } from '../adapters/adapter.ts';
+import { memoryAdapter } from '../adapters/memory.ts';
+import { plainCluster } from '../model/plainCluster.ts';
+import { profiles } from '../model/profile.ts';
+import type { Command } from '../model/scenario.ts';
+import { properties } from './catalog.ts';
+import { Cluster, newJudge } from './judging/index.ts';
+
+const profile = profiles['documented-3.4'];
+
+/** What a frontend with played backends shows in place of the reference's latest look, which is the last of `looks`. */
+type Show = (seen: Observation, looks: readonly Observation[], command: Command) => Observation;
+
+/** The kinds of failure that a property finds in real time. */
+function kindsFound(
+  id: string,
+  commands: readonly Command[],
+  show: Show = (seen) => seen,
+  unknownToKit: readonly Command[] = [],
+): readonly string[] {
+  const session = memoryAdapter(profile).open(plainCluster(3));
+  for (const command of unknownToKit) session.apply(command, []);
+  const judge = newJudge(
+    properties.filter((property) => property.id === id),
+    profile,
+  );
+  const looks = [session.observe()];
+  let before = session.observe();
+  judge.pass(before, before);
+  for (const command of commands) {
+    const outcome = session.apply(command, []);
+    const seen = session.observe();
+    looks.push(seen);
+    const after = show({ ...seen, witnessed: [] }, looks, command);
+    judge.feed(command, outcome, before, after);
+    before = after;
+  }
+  return judge.failures.map(({ kind }) => kind);
+}
+
+const table = (name: string): Command => ({
+  do: 'createTable',
+  table: name,
+  replicationNum: 3,
+  partitions: ['p1'],
+  buckets: 1,
+});
+
+test('CK-13 objects to a removed replica that the next leader has again', () => {
+  const commands: readonly Command[] = [
+    table('t1'),
+    table('t2'),
+    { do: 'alterReplicationNum', table: 't1', replicationNum: 2 },
+    { do: 'advance', seconds: 100 },
+    { do: 'changeLeader' },
+  ];
+  const reviving: Show = (seen, [, , { tablets } = seen], command) =>
+    command.do === 'changeLeader' ? { ...seen, tablets, touched: [0] } : seen;
+  expect(kindsFound('CK-13', commands)).toEqual([]);
+  expect(kindsFound('CK-13', commands, reviving)).toEqual(['replica changed']);
+});
+
+test('DU-3 objects to a disk that stays offline once it was replaced', () => {
+  const commands: readonly Command[] = [
+    { do: 'failDisk', backend: 'b1', disk: 0 },
+    { do: 'replaceDisk', backend: 'b1', disk: 0 },
+    { do: 'advance', seconds: 5 },
+    { do: 'advance', seconds: 1 },
+  ];
+  const stuck: Show = (seen, [, { backends } = seen]) => ({ ...seen, backends });
+  expect(kindsFound('DU-3', commands)).toEqual([]);
+  expect(kindsFound('DU-3', commands.slice(0, -1), stuck)).toEqual([]);
+  expect(kindsFound('DU-3', commands, stuck)).toEqual(['disk stays offline']);
+});
+
+test('DU-1 objects to a query that reads a bad replica', () => {
+  const commands: readonly Command[] = [
+    table('t1'),
+    { do: 'setReplicaStatus', table: 't1', partition: 'p1', bucket: 0, backend: 'b1', status: 'bad' },
+    { do: 'query', table: 't1' },
+  ];
+  const readingOn =
+    (name: string): Show =>
+    (seen) => {
+      const [{ tabletId } = expect.unreachable()] = Cluster.allTablets(seen);
+      const place = { tabletId, backendId: Cluster.backendNamed(seen, name)?.id ?? '', version: 1 };
+      return { ...seen, witnessed: (['holds', 'read'] as const).map((saw) => ({ ...place, saw })) };
+    };
+  expect(kindsFound('DU-1', commands, readingOn('b2'))).toEqual([]);
+  expect(kindsFound('DU-1', commands, readingOn('b1'))).toEqual(['bad replica read']);
+});
+
+test('WQ-16 objects to a load that waits for one silent backend of three, but not for two', () => {
+  const stall = (backend: string): Command => ({ do: 'stallPublish', backend, on: true });
+  const loading: readonly Command[] = [
+    table('t1'),
+    { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] },
+    { do: 'advance', seconds: 20 },
+  ];
+  expect(kindsFound('WQ-16', [stall('b1'), ...loading])).toEqual([]);
+  expect(kindsFound('WQ-16', [stall('b1'), stall('b2'), ...loading])).toEqual([]);
+  expect(kindsFound('WQ-16', [stall('b1'), ...loading], undefined, [stall('b2')])).toEqual(['held up by a minority']);
+});
