@@ -8,6 +8,7 @@ import { renderProperties } from './renderProperties.ts';
 import { renderRecordingSchema } from './renderRecordingSchema.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
+import { renderExplanationSchema } from './schemas/explanation.ts';
 import { renderReportSchema } from './schemas/report.ts';
 import { renderScenarioSchema } from './schemas/scenario.ts';
 import { renderStdioAnswerSchema } from './schemas/stdioAnswer.ts';
@@ -33,6 +34,7 @@ export const generatedPages: readonly GeneratedPage[] = [
     path: 'docs/examples/containers/starrocks-shared-data.yaml',
     render: () => renderContainers('starrocks-shared-data', starrocksSharedData),
   },
+  { path: 'fixtures/schemas/explanation.schema.json', render: renderExplanationSchema },
   { path: 'fixtures/schemas/law-types.schema.json', render: renderLawSchema },
   { path: 'fixtures/schemas/part.schema.json', render: renderPartSchema },
   { path: 'fixtures/schemas/recording.schema.json', render: renderRecordingSchema },

@@ -20,8 +20,8 @@ async function documentFor(...args: readonly string[]): Promise<ExplanationDocum
   return { ...JSON.parse(out), code };
 }
 
-function fileWith(text: string): string {
-  const path = join(folder, `${readdirSync(folder).length}.txt`);
+function fileWith(text: string, ending = 'txt'): string {
+  const path = join(folder, `${readdirSync(folder).length}.${ending}`);
   writeFileSync(path, text);
   return path;
 }
@@ -100,6 +100,23 @@ describe('a text', () => {
   test('that is empty or missing is an error', async () => {
     expect((await tabletproof(['explain', fileWith('')])).code).toBe(exits.data);
     expect((await tabletproof(['explain', join(folder, 'none.txt')])).code).toBe(exits.noInput);
+  });
+
+  test.each([0, 2])('that is the answer to a stream load, indented by %i, shows a problem', async (indent) => {
+    const Message = 'disk 77 on backend 2 exceed limit usage';
+    const { problems } = await documentFor(
+      fileWith(JSON.stringify({ TxnId: 8, Status: 'Fail', Message }, null, indent)),
+    );
+    expect(problems).toMatchObject([{ cause: 'disk-full', backends: [2], messages: [Message] }]);
+  });
+
+  test('has an explanation that validate accepts, until it is changed', async () => {
+    const { out } = await tabletproof(['explain', brought('why/all-replicas-failed.txt'), '--format', 'json']);
+    expect(await tabletproof(['validate', fileWith(out, 'json')])).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('explanation'),
+    });
+    expect((await tabletproof(['validate', fileWith(out.replace('unreadable', 'bad'), 'json')])).code).toBe(exits.data);
   });
 
   test('with a line of a log is explained by the replicas that it lists', async () => {

@@ -9,9 +9,13 @@ const INDENT = 12;
 /** An explanation for a terminal. Statements and links stay whole, so that they can be copied. */
 export function explanationText(document: ExplanationDocument): string {
   const { problems, doubts, notes } = document;
+  const asked = problems.map(({ question }) => question?.statement);
   const blocks = [
     ...problems.map((problem, nth) => [wrapped(`${nth + 1}. ${problem.what}`, 3), ...problemLines(problem)]),
-    ...doubts.map(({ text, question }) => [wrapped(text, 0), ...questionLines(question)]),
+    ...doubts.map(({ text, question }) => [
+      wrapped(text, 0),
+      ...questionLines(asked.includes(question?.statement) ? undefined : question),
+    ]),
     ...notes.map((note) => [wrapped(`note: ${note}`)]),
     [wrapped(verdictText(document))],
   ];

@@ -11,7 +11,7 @@ import { bytesOf } from '../../fixtures/input.ts';
 import { checkCheckpoint, checkShard } from '../../fixtures/parts/checks.ts';
 import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { readRecording } from '../../fixtures/runs/read.ts';
-import { checkReportForm } from '../../fixtures/schemas.ts';
+import { checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
 import { plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';
@@ -60,6 +60,8 @@ function checkJson(path: string, text: string, options: ReadOptions): CheckedFil
   if (kind === 'tabletproof-shard') return checkedAs({ parse: parseJson, check: checkShard }, text, 'shard');
   if (kind === 'tabletproof-checkpoint')
     return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
+  if (kind === 'tabletproof-explanation')
+    return checkedAs({ parse: parseJson, check: checkExplanationForm }, text, 'explanation');
   const checked =
     kind === 'tabletproof-report'
       ? refined(checkReportForm(value), noFlaws, () => 'report')

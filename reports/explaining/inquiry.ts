@@ -1,8 +1,6 @@
 import type { SessionAnswer } from '../../fixtures/runs/session.ts';
 import { mediums } from '../../model/replication/decisions/clusterLoad.ts';
-
 import { evidenceOf, type Told } from './evidence/evidence.ts';
-
 import { type Explanation, explain } from './explain.ts';
 import type { Question } from './problem.ts';
 import * as questions from './questions.ts';
@@ -32,6 +30,7 @@ const ofTablets: readonly Question[] = [
   ...(['pending', 'running', 'history'] as const).map(questions.tasksQuestion),
   ...mediums.map(questions.loadQuestion),
   questions.versionsQuestion,
+  questions.colocateQuestion,
 ];
 const ofSnapshots = [
   questions.snapshotsQuestion,

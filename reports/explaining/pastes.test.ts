@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readPasted } from '../../fixtures/pasted/read.ts';
 import type { Exchange } from '../../fixtures/pasted/testing/printing.ts';
+import { checkExplanationForm } from '../../fixtures/schemas.ts';
 import { documentOf, type ExplanationDocument } from './document.ts';
 import { explain } from './explain.ts';
 import { pasteOf } from './testing/reference.ts';
@@ -12,8 +13,15 @@ function answer(sql: string, head: string, ...rows: readonly string[]): Exchange
 }
 
 function explained(...exchanges: readonly Exchange[]): ExplanationDocument {
-  const { answers } = readPasted('paste', pasteOf(exchanges));
-  return documentOf(explain({ answers }), { redact: (text) => text, hasLines: true });
+  return explainedText(pasteOf(exchanges).toString());
+}
+
+/** Every document is held against the schema. */
+function explainedText(text: string): ExplanationDocument {
+  const { answers } = readPasted('paste', Buffer.from(text));
+  const document = documentOf(explain({ answers, isCopied: true }), { redact: (each) => each, hasLines: true });
+  expect(checkExplanationForm(document)).toEqual({ value: document });
+  return document;
 }
 
 const NOW = '2026-05-06 12:00:00';
@@ -55,6 +63,7 @@ function backends(...all: readonly Backend[]): Exchange {
 
 const three = backends({}, {}, {});
 const oneDead = backends({}, {}, { deadSince: '2026-05-04 12:00:00' });
+const withDeadSince = (deadSince: string): Exchange => backends({}, {}, { deadSince }, {});
 const withEmpty = backends({}, {}, {}, { tablets: 0, data: 0 });
 
 const statistic = (tablets: number, replicas: number, unhealthy: number, partitions = 10): Exchange =>
@@ -112,6 +121,8 @@ const snapshots = (...days: readonly string[]): Exchange =>
     'SNAPSHOT_NAME,SNAPSHOT_TYPE,CREATED_TIME',
     ...days.map((day) => `s,AUTOMATED,2026-05-${day}`),
   );
+const groups = (isStable: boolean): Exchange =>
+  answer("SHOW PROC '/colocation_group'", 'GroupId,TableIds,IsStable', `7.8,8,${isStable}`);
 const clock = answer('select now()', 'now()', NOW);
 
 /** A name, the answers, the causes or else the verdict, and a part of the statement that is asked for first. */
@@ -218,6 +229,75 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
     ],
     'healthy',
   ],
+  [
+    'a replica on a backend that is dead for days',
+    [backends({}, {}, { deadSince: '2026-05-04 12:00:00' }, {}), status('', ok(1), ok(2), dead(3))],
+    'undecided',
+    'history_tablets',
+  ],
+  [
+    'a replica on a backend that has just died',
+    [withDeadSince('2026-05-06 11:58:00'), status('', ok(1), ok(2), dead(3))],
+    'backend-dead,repair-under-way',
+  ],
+  [
+    'a tablet of a colocate group',
+    [
+      withDeadSince('2026-05-06 11:58:00'),
+      status('', ok(1), ok(2), dead(3)),
+      answer('SHOW CREATE TABLE shop.orders', 'Table,Create Table', 'orders,PROPERTIES ("colocate_with" = "g")'),
+    ],
+    'undecided',
+  ],
+  [
+    'a decommission beside colocate groups',
+    [backends({}, {}, {}, { leaves: true, tablets: 8, data: 1 }), statistic(900, 2700, 0), groups(true)],
+    'undecided',
+    'pending_tablets',
+  ],
+  ['a colocate group that is not stable', [three, statistic(900, 2700, 0), groups(false)], 'unknown'],
+  [
+    'a dead compute node',
+    [statistic(900, 900, 0), answer('SHOW COMPUTE NODES', 'ComputeNodeId,Alive', '1,false')],
+    'unknown',
+  ],
+  [
+    'tablets in an error state',
+    [answer("SHOW PROC '/statistic'", 'DbId,TabletNum,UnhealthyTabletNum,ErrorStateTabletNum', 'Total,900,0,3')],
+    'unknown',
+  ],
+  [
+    'backends without the column Alive',
+    [answer('SHOW BACKENDS', 'BackendId,TabletNum,SystemDecommissioned', '1,900,false', '2,900,true')],
+    'undecided',
+    '/statistic',
+  ],
+  [
+    'a backend without capacity',
+    [answer('SHOW BACKENDS', 'BackendId,Alive,TotalCapacity', '1,true,1.000 B')],
+    'undecided',
+    '/backends/1',
+  ],
+  [
+    'the table of tasks',
+    [
+      backends({}, {}, { leaves: true }),
+      answer(
+        'SELECT * FROM information_schema.fe_tablet_schedules',
+        'TABLET_ID,TYPE,STATE,FINISH_TIME,MSG',
+        '50,REPAIR,PENDING,0,unable to find dest path for new replica',
+        '50,REPAIR,FINISHED,1778000000.5,',
+      ),
+    ],
+    'too-few-backends',
+    'SHOW TABLET 50',
+  ],
+  [
+    'a cancelled load',
+    [answer('SHOW LOAD', 'JobId,State,ErrorMsg', '5,CANCELLED,msg:disk 77 on backend 2 exceed limit usage')],
+    'disk-full',
+    '/backends/2',
+  ],
   ['an empty backend alone', [withEmpty], 'undecided', 'CONFIG'],
   ['an empty backend, balancing off', [withEmpty, setting('disable_balance', 'true')], 'balance-off'],
   ['an empty backend, with moves', [withEmpty, running('BALANCE')], 'balance-under-way', 'history_tablets'],
@@ -277,6 +357,12 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
   ],
   ['a job that hangs', [jobs('01 11:45:00,FINISHED,', '01 11:55:00,UPLOADING,'), clock], 'snapshot-job-hangs'],
   ['the same without a clock', [jobs('01 11:45:00,FINISHED,', '01 11:55:00,UPLOADING,')], 'unknown', 'NOW()'],
+  [
+    'snapshots that were taken away',
+    [jobs('01 11:45:00,DELETED,', '01 11:55:00,ERROR,no image'), snapshots(), clock],
+    'snapshots-off',
+    'ADMIN SHOW AUTOMATED',
+  ],
   ['no snapshot', [jobs(), snapshots()], 'undecided', 'ADMIN SHOW AUTOMATED'],
 ];
 
@@ -286,6 +372,38 @@ test.for(cases)('%s', ([, exchanges, expected, asked]) => {
   expect([...problems, ...doubts][0]?.question?.statement).toEqual(
     asked === undefined ? undefined : expect.stringContaining(asked),
   );
+});
+
+const sound = [three, statistic(900, 2700, 0), status('', ok(1), ok(2), ok(3))];
+const unstored =
+  'Commit failed. txn: 8 table: t tablet: 50 quorum: 1<2 errorReplicas: 52:{be:2 be2 V:9 LFV:-1},53:{be:3 be3 V:9 LFV:-1},';
+
+test.for<readonly [string, readonly Exchange[], string]>([
+  ['disk 77 on backend 2 exceed limit usage', [], 'disk-full unwritable'],
+  ['disk 77 on backend 2 exceed limit usage', sound, 'unknown'],
+  ['Publish timeout. The data will be visible after a while', sound, 'undecided invisible'],
+  ['no queryable replica found in tablet: 50', [], 'undecided unreadable'],
+  ['no queryable replica found in tablet: 50', sound, 'healthy'],
+  [unstored, [], 'undecided unwritable'],
+  [unstored, sound, 'writes-fail unwritable'],
+  ['Too many versions. tablet_id: 50, limit: 1000', sound, 'unknown'],
+  ['Getting syntax error at line 1', sound, 'healthy'],
+])('the error "%s" above other answers', ([error, below, expected]) => {
+  const { verdict, problems, doubts } = explainedText(
+    `mysql> INSERT INTO t VALUES (1);\nERROR 1064 (HY000): ${error}\n${pasteOf(below)}`,
+  );
+  expect(problems.map(({ cause, harm }) => `${cause} ${harm}`).join() || verdict).toBe(expected);
+  const quoted = [...problems.flatMap(({ messages }) => messages), ...doubts.map(({ text }) => text)];
+  expect(quoted.some((text) => text.includes(error))).toBe(verdict !== 'healthy');
+});
+
+test('a backend that is not in a list without its count is not taken to be dropped', () => {
+  const uncounted = pasteOf([backends({})], 'vertical')
+    .toString()
+    .replace(/1 row in set.*/, '');
+  const replica = answer('SHOW TABLET FROM shop.orders', 'TabletId,BackendId,Version,LstFailedVersion', '50,3,9,-1');
+  expect(explainedText(`${uncounted}${pasteOf([replica])}`).verdict).toBe('unknown');
+  expect(explained(backends({}), replica).problems).toMatchObject([{ cause: 'no-complete-replica' }]);
 });
 
 test('a thousand tablets with one cause are one problem', () => {

@@ -17,6 +17,7 @@ export const causes = [
   'waits-for-loads',
   'repair-under-way',
   'load-not-published',
+  'writes-fail',
   'backend-dead',
   'decommission-under-way',
   'backend-kept',
@@ -52,21 +53,24 @@ export interface Question {
   readonly isRepeated?: true;
 }
 
-/** Something that an operator can do. */
-export type Act =
-  | 'start backends'
-  | 'cancel decommission'
-  | 'add backends'
-  | 'free disks'
-  | 'end schema change'
-  | 'mend backends'
-  | 'mark as ok'
-  | 'fewer replicas'
-  | 'lower quorum'
-  | 'drop backends'
-  | 'change setting'
-  | 'restart leader'
-  | 'other';
+/** What an operator can do. */
+export const acts = [
+  'start backends',
+  'cancel decommission',
+  'add backends',
+  'free disks',
+  'end schema change',
+  'end loads',
+  'mend backends',
+  'mark as ok',
+  'fewer replicas',
+  'lower quorum',
+  'drop backends',
+  'change setting',
+  'restart leader',
+  'other',
+] as const;
+export type Act = (typeof acts)[number];
 
 /** One step of a remedy. Its statements are shown and never run. */
 export interface Step {
@@ -139,6 +143,10 @@ export type Finding = Problem | Doubt;
 
 export function isProblem(finding: Finding): finding is Problem {
   return 'cause' in finding;
+}
+
+export function isDoubt(finding: Finding): finding is Doubt {
+  return !isProblem(finding);
 }
 
 export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };

@@ -17,6 +17,11 @@ export const backendsQuestion: Question = {
   statement: 'SHOW BACKENDS',
   tells: 'which backends are alive, which are leaving, and how full they are',
 };
+/** For a list of backends of which rows or columns may have been left out. */
+export const wholeBackendsQuestion: Question = {
+  ...backendsQuestion,
+  tells: `${backendsQuestion.tells}, if you copy all columns, and the line that counts the rows`,
+};
 export const statisticQuestion = proc('/statistic', 'how many tablets are unhealthy');
 export const slotsQuestion = proc('/cluster_balance/working_slots', 'which disks have a free clone slot');
 export const colocateQuestion = proc('/colocation_group', 'whether tablets belong to colocate groups');
@@ -147,6 +152,12 @@ export function tableQuestions(evidence: Evidence, id: number): readonly Questio
   const { databaseId } = tableHomeOf(evidence, id);
   if (databaseId === undefined) return homeQuestions(id);
   return [proc(`/dbs/${databaseId}`, 'whether the table is being altered')];
+}
+
+/** The way to whether all tables are being altered. In a cluster with more than a few they are not. */
+export function tablesQuestions({ statistic: { rows } }: Evidence): readonly Question[] {
+  const ids = rows.flatMap((row) => ((row.id('TableNum') ?? 0) > 0 ? (row.id('DbId') ?? []) : []));
+  return ids.length > 3 ? [] : ids.map((id) => proc(`/dbs/${id}`, 'whether its tables are being altered'));
 }
 
 export function quorumQuestions(evidence: Evidence, id: number): readonly Question[] {

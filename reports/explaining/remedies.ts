@@ -1,6 +1,7 @@
 import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
 import { counted } from '../text.ts';
 import type { Evidence } from './evidence/evidence.ts';
+import type { Home } from './evidence/homes.ts';
 import type { SeenTablet } from './evidence/tablets.ts';
 import type { Measure } from './forecast/forecast.ts';
 import type { Step } from './problem.ts';
@@ -15,6 +16,7 @@ export function stepOf(
 ): Step {
   const { act, backends, count = 1 } = measure;
   const [step, them] = [{ act, backends }, backendsText(backends)];
+  const homes = tablets.map(({ home }) => home);
   switch (act) {
     case 'start backends':
       return { ...step, text: `start ${them} again` };
@@ -37,11 +39,7 @@ export function stepOf(
         text: `make room on the disks of ${them}, or give ${backends.length === 1 ? 'it' : 'them'} new ones`,
       };
     case 'end schema change':
-      return {
-        act,
-        text: 'wait for the change of the table to end, or cancel it',
-        statements: onTables(tablets, (table) => `CANCEL ALTER TABLE COLUMN FROM ${table}`),
-      };
+      return endingOfChanges(homes);
     case 'mark as ok':
       return {
         ...step,
@@ -55,7 +53,7 @@ export function stepOf(
         count,
         text: `ask for ${counted(count, 'replica')} only`,
         statements: onTables(
-          tablets,
+          homes,
           (table) => `ALTER TABLE ${table} MODIFY PARTITION (*) SET ("replication_num" = "${count}")`,
         ),
         risk: 'It removes replicas, so that fewer failures lose the data.',
@@ -64,7 +62,7 @@ export function stepOf(
       return {
         act,
         text: 'let one replica be enough, and set the quorum back once the load is visible',
-        statements: onTables(tablets, (table) => `ALTER TABLE ${table} SET ("write_quorum" = "ONE")`),
+        statements: onTables(homes, (table) => `ALTER TABLE ${table} SET ("write_quorum" = "ONE")`),
         risk: 'Until the others are repaired, a load may lie on one backend only.',
       };
     case 'drop backends':
@@ -78,6 +76,14 @@ export function stepOf(
   }
 }
 
+export function endingOfChanges(homes: readonly Home[]): Step {
+  return {
+    act: 'end schema change',
+    text: 'wait for the change of the table to end, or cancel it',
+    statements: onTables(homes, (table) => `CANCEL ALTER TABLE COLUMN FROM ${table}`),
+  };
+}
+
 const ANY_ADDRESS = '"<host>:<heartbeat port>"';
 
 function addressesOf({ backends }: Evidence, ids: readonly number[]): string {
@@ -89,8 +95,8 @@ function addressesOf({ backends }: Evidence, ids: readonly number[]): string {
   return addresses.join(', ');
 }
 
-function onTables(tablets: readonly SeenTablet[], statementFor: (table: string) => string): readonly string[] {
-  const tables = distinct(tablets.map(({ home }) => home)).map((home) => tableOf(home) ?? '<table>');
+function onTables(homes: readonly Home[], statementFor: (table: string) => string): readonly string[] {
+  const tables = distinct(homes).map((home) => tableOf(home) ?? '<table>');
   return distinct(tables.length === 0 ? ['<table>'] : tables).map(statementFor);
 }
 

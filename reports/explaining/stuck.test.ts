@@ -1,47 +1,38 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../adapters/testing/effort.ts';
+import { memoizedByValue } from '../../model/memo.ts';
 import { plainDisk } from '../../model/plainCluster.ts';
 import { type ProfileName, profiles } from '../../model/profile.ts';
 import type { State } from '../../model/replication/state.ts';
 import { initialState } from '../../model/replication/step.ts';
 import type { Command, DiskSpec } from '../../model/scenario.ts';
 import { testCluster } from '../../model/snapshot/testing/cluster.ts';
-import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views/snapshot.ts';
-import { columnsIn, encodeRow } from '../../model/views/view.ts';
-import { type Explanation, explain } from './explain.ts';
+import type { Explanation } from './explain.ts';
 import type { Cause } from './problem.ts';
-import { jobsQuestion, snapshotsQuestion } from './questions.ts';
 import { allStatements, commandsOf, inquired, minutes, pasted, played } from './testing/reference.ts';
-import { scenarios, settled, unwellIn } from './testing/stuck.ts';
-import { type Trial, trialOf } from './testing/trial.ts';
+import { pastedSnapshots } from './testing/snapshots.ts';
+import { unwellIn, withUnwellTablets } from './testing/stuck.ts';
+import { subjects, tallyOf } from './testing/subjects.ts';
+import { trialOf } from './testing/trial.ts';
 
 describe('of the reference after drawn misfortunes', { tags: 'long' }, () => {
-  const drawn = () => fc.sample(scenarios, 50 * effort).map(settled);
+  const numRuns = 25 * effort;
+  const drawn = memoizedByValue((name: string) => subjects[name]?.({ numRuns }) ?? expect.unreachable());
 
-  function expectRight(trials: readonly Trial[]): void {
-    expect(trials.flatMap(({ wrongCauses }) => wrongCauses)).toEqual([]);
-    expect(trials.flatMap(({ vainRemedies }) => vainRemedies)).toEqual([]);
-  }
+  test.each(Object.keys(subjects))('no cause of %s is wrong, and every remedy ends its problem', async (name) => {
+    const { stuck, wrongCauses, vainRemedies, triedRemedies } = tallyOf(await drawn(name));
+    expect({ wrongCauses, vainRemedies }).toEqual({ wrongCauses: [], vainRemedies: [] });
+    expect(Math.min(stuck, triedRemedies)).toBeGreaterThan(numRuns / 5);
+  });
 
-  test.each([
-    ['its printed views', async (state: State) => pasted(state, allStatements(state))],
-    ['an inquiry', inquired],
-  ])(
-    '%s name the true cause of 95 in 100 stuck states, never a wrong one, and remedies that help',
-    async (_how, explained) => {
-      const states = drawn();
-      const trials = await Promise.all(states.map(async (state) => trialOf(state, await explained(state))));
-      const stuck = trials.filter(({ isStuck }) => isStuck);
-      expectRight(trials);
-      expect(stuck.length).toBeGreaterThan(states.length / 3);
-      expect(stuck.filter(({ isNamed }) => isNamed).length).toBeGreaterThanOrEqual(0.95 * stuck.length);
-      expect(stuck.reduce((sum, { triedRemedies }) => sum + triedRemedies, 0)).toBeGreaterThan(stuck.length);
-    },
-  );
+  test('the true cause is named in 95 of 100 stuck states', async () => {
+    const { stuck, named } = tallyOf((await Promise.all(Object.keys(subjects).map(drawn))).flat());
+    expect(named).toBeGreaterThanOrEqual(0.95 * stuck);
+  });
 
   test('a part of its views is never called healthy, and names no wrong cause without saying what that rests on', () => {
-    const states = drawn().filter((state) => unwellIn(state).length > 0);
+    const states = fc.sample(withUnwellTablets, 2 * numRuns).filter((state) => unwellIn(state).length > 0);
     const parts = fc.sample(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), states.length);
     states.forEach((state, nth) => {
       const statements = allStatements(state).filter(
@@ -106,6 +97,23 @@ test.each(bothKinds)('a healthy cluster of %s is called healthy', async (profile
   }
 });
 
+test('each remedy ends the wait of two loads, although a second backend has stopped publishing after the first', () => {
+  const stalls = (backend: string): readonly Command[] => [
+    { do: 'stallPublish', backend, on: true },
+    { do: 'load', load: backend, table: 't1', partitions: ['p1'] },
+  ];
+  const state = played(filled('starrocks-main', 2, { replicationNum: 2 }), [
+    ...stalls('b1'),
+    ...stalls('b2'),
+    minutes(5),
+  ]);
+  expect(trialOf(state, pasted(state, allStatements(state)))).toMatchObject({
+    isNamed: true,
+    triedRemedies: 2,
+    vainRemedies: [],
+  });
+});
+
 test('a repair ends about when it is said to', () => {
   const state = played(filled('starrocks-main', 4), [{ do: 'crashBackend', backend: 'b1' }, minutes(5)]);
   const repair = pasted(state, allStatements(state)).problems.find(({ cause }) => cause === 'repair-under-way');
@@ -156,21 +164,7 @@ test.each(bothKinds)('snapshots of %s are healthy, fail while the store does, an
   const cluster = testCluster(profile);
   const explained = (...commands: readonly Command[]): Explanation => {
     cluster.ok(...commands, { do: 'advance', seconds: 7_500 });
-    const { snapshots = [], jobs = [] } = cluster.look();
-    const own = profiles[profile];
-    const answers = [
-      {
-        sql: snapshotsQuestion.statement,
-        columns: columnsIn(clusterSnapshotsView, own),
-        rows: snapshots.map((row) => encodeRow(clusterSnapshotsView, row, own)),
-      },
-      {
-        sql: jobsQuestion.statement,
-        columns: columnsIn(clusterSnapshotJobsView, own),
-        rows: jobs.map((row) => encodeRow(clusterSnapshotJobsView, row, own)),
-      },
-    ];
-    return explain({ answers: answers.map((answer, line) => ({ ...answer, line })), profile: own });
+    return pastedSnapshots(cluster);
   };
   expect(explained({ do: 'enableSnapshots', volume: 'v1' }).verdict).toBe('healthy');
   expect(causesOf(explained({ do: 'breakStore', on: true }))).toEqual(['snapshot-jobs-fail']);

@@ -38,9 +38,11 @@ export interface SeenBackend {
 /** More than any cluster has. A longer list counts as cut off. */
 const MOST_BACKENDS = 1_000;
 
-/** The latest list of backends. */
+/** The latest list of backends. One that does not say which are alive will do if there is no other. */
 export function backendsSheet(sheets: readonly Sheet[]): Sheet | undefined {
-  return sheets.findLast((sheet) => has(sheet, 'BackendId', 'Alive') && sheet.rows.length > 0);
+  const latest = (columns: string) =>
+    sheets.findLast((sheet) => has(sheet, 'BackendId', columns) && sheet.rows.length > 0);
+  return latest('Alive') ?? latest('SystemDecommissioned|UsedPct|MaxDiskUsedPct');
 }
 
 /** The backends in that list, with their disks. */
@@ -53,7 +55,8 @@ export function backendsIn(sheet: Sheet | undefined, disks: readonly SeenDisk[])
 }
 
 function backendIn(row: Row, nowMs: number | undefined, disks: readonly SeenDisk[]): SeenBackend | undefined {
-  const [id, alive, heartbeatMs] = [row.id('BackendId'), row.flag('Alive'), row.moment('LastHeartbeat')];
+  const [id, heartbeatMs] = [row.id('BackendId'), row.moment('LastHeartbeat')];
+  const alive = has(row.sheet, 'Alive') ? row.flag('Alive') : true;
   if (id === undefined || alive === undefined) return undefined;
   return {
     row,
@@ -92,6 +95,24 @@ function diskIn(row: Row): SeenDisk {
     isOnline: (row.word('State') ?? 'ONLINE') === 'ONLINE',
     replicas: row.id('TabletNum'),
   };
+}
+
+/** It lives and has no capacity, and its disks were not shown. Releases show one byte for none. */
+export function isDiskless({ row, alive, disks }: SeenBackend): boolean {
+  return alive && disks.length === 0 && (row.bytes('TotalCapacity') ?? 2) <= 1;
+}
+
+/** With shared data, backends hold no replicas. */
+export function sharesData(backends: readonly SeenBackend[]): boolean {
+  return backends.some(({ row }) => (row.id('StarletPort') ?? 0) > 0);
+}
+
+/** The latest heartbeat of these backends. */
+export function heardAtMs(backends: readonly SeenBackend[]): number | undefined {
+  return latestIn(
+    backends.map(({ row }) => row),
+    'LastHeartbeat',
+  );
 }
 
 export function mediumNamed(name: string | undefined): Medium | undefined {

@@ -16,6 +16,8 @@ import { type Scheduler, schedulerIn } from './tasks.ts';
 export interface Told {
   readonly answers: readonly SessionAnswer[];
   readonly loose?: readonly LooseLine[];
+  /** A person has copied the answers, and may have left rows out without a word. */
+  readonly isCopied?: boolean;
   /** Whose rules hold; those of the release that the answers name when absent. */
   readonly profile?: Profile | undefined;
   /** The one tablet that is of interest. */
@@ -52,9 +54,10 @@ export interface Evidence extends Scheduler {
   readonly messages: readonly Message[];
 }
 
-export function evidenceOf({ answers, loose = [], profile }: Told): Evidence {
-  const messages = messagesIn(answers, loose);
-  const sheets = [...sheetsIn(answers), ...replicasInMessages(messages)].sort((one, other) => one.line - other.line);
+export function evidenceOf({ answers, loose = [], isCopied = false, profile }: Told): Evidence {
+  const shown = sheetsIn(answers);
+  const messages = messagesIn(answers, shown, loose);
+  const sheets = [...shown, ...replicasInMessages(messages)].sort((one, other) => one.line - other.line);
   const version = rowsWith(sheets, 'Alive', 'Version')
     .find((row) => row.word('Version') !== undefined)
     ?.word('Version');
@@ -63,10 +66,11 @@ export function evidenceOf({ answers, loose = [], profile }: Told): Evidence {
   const [list, disks, catalog] = [backendsSheet(sheets), disksIn(sheets), catalogIn(sheets)];
   const backends = backendsIn(list, disks);
   const tablets = tabletsIn(sheets, catalog, config.defaultReplicationNum);
-  const hasAllBackends =
-    list?.isWhole === true && list.rows.length === backends.length && !livesElsewhere(tablets, backends);
+  const statistic = statisticIn(sheets);
+  const isLegible = list?.isWhole === true && has(list, 'Alive') && list.rows.length === backends.length;
+  const hasAllBackends = isLegible && !liesElsewhere({ tablets, backends, statistic }, isCopied && !list.isCounted);
   const known = { sheets, version, config, settings, backends, hasAllBackends, disks, catalog, tablets, messages };
-  return { ...known, ...schedulerIn(sheets, list, config), statistic: statisticIn(sheets) };
+  return { ...known, ...schedulerIn(sheets, list, config), statistic };
 }
 
 /** No profile describes a release before 3.4, and that of 3.4 is nearest. */
@@ -74,11 +78,20 @@ function profileFor(version: string): Profile {
   return /^(?:[12]\.\d|3\.[0-3]\.)/.test(version) ? profiles['starrocks-3.4'] : profileOfRelease(version);
 }
 
-/** A replica on a living backend that is not listed proves that the list was cut. */
-function livesElsewhere(tablets: Evidence['tablets'], backends: readonly SeenBackend[]): boolean {
+/**
+ * A replica on a living backend that is not listed proves that the list was cut.
+ *
+ * @param mayBeCut nothing shows that the list is whole. Then a backend that it lacks is not taken to be dropped.
+ */
+function liesElsewhere(
+  { tablets, backends, statistic }: Pick<Evidence, 'tablets' | 'backends' | 'statistic'>,
+  mayBeCut: boolean,
+): boolean {
   const listed = new Set(backends.map(({ id }) => id));
+  const held = backends.reduce((sum, { replicas = Number.POSITIVE_INFINITY }) => sum + replicas, 0);
+  if (mayBeCut && held < statistic.rows.reduce((sum, row) => sum + (row.id('ReplicaNum') ?? 0), 0)) return true;
   return [...tablets.values()].some(({ replicas }) =>
-    replicas.some(({ backendId, liveness }) => liveness === 'alive' && !listed.has(backendId)),
+    replicas.some(({ backendId, liveness }) => (mayBeCut || liveness === 'alive') && !listed.has(backendId)),
   );
 }
 

@@ -22,6 +22,8 @@ export interface Sheet {
   readonly rows: readonly Row[];
   /** Nothing shows that rows were left out, by the statement or by whoever copied them. */
   readonly isWhole: boolean;
+  /** The client has said how many rows there are. */
+  readonly isCounted: boolean;
 }
 
 /** A row of which any cell may be missing, masked or illegible. Such a cell is undefined, never a guess. */
@@ -80,29 +82,48 @@ export class Row {
 
   moment(...names: readonly string[]): number | undefined {
     const cell = this.text(...names);
-    return cell === undefined ? undefined : (time.decode(cell.slice(0, 19).replace('T', ' '))?.value ?? undefined);
+    if (cell === undefined) return undefined;
+    // Before 4.0 the table of tasks counts seconds since 1970.
+    const written = /^\d{10}(?:\.\d+)?$/.test(cell) ? new Date(Number(cell) * 1000).toISOString() : cell;
+    return time.decode(written.slice(0, 19).replace('T', ' '))?.value ?? undefined;
   }
 }
 
 /** The answers that have rows, or none. */
 export function sheetsIn(answers: readonly SessionAnswer[]): readonly Sheet[] {
   // Thousands of answers have the same few heads.
-  const placesIn = memoizedByValue(
-    (head: string) =>
-      new Map(
-        head
-          .toLowerCase()
-          .split('\n')
-          .map((name, nth) => [name, nth]),
-      ),
-  );
+  const placesIn = memoizedByValue((head: string) => placesOf(head.toLowerCase().split('\n')));
   return answers.flatMap(({ rows, columns = [], ...answer }) => {
     const names = columns.map((column) => (typeof column === 'string' ? column : column.name).replaceAll('\n', ' '));
     return rows === undefined ? [] : [sheetOf(answer, placesIn(names.join('\n')), rows)];
   });
 }
 
-function sheetOf({ line, sql, gap }: SessionAnswer, places: Sheet['places'], cells: readonly Cells[]): Sheet {
+/** What the lists of SHOW PROC call the columns of `information_schema.fe_tablet_schedules`. Its timeout has another unit. */
+const inListsOfTasks: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    tablet_id: 'tabletid',
+    tablet_status: 'status',
+    schedule_reason: 'status',
+    clone_src: 'srcbe',
+    src_be_id: 'srcbe',
+    clone_dest: 'destbe',
+    dest_be_id: 'destbe',
+    create_time: 'create',
+    schedule_time: 'lstsched',
+    finish_time: 'finished',
+    failed_running_count: 'failedrunning',
+    msg: 'errmsg',
+    timeout: 'timeout_s',
+  }),
+);
+
+function placesOf(names: readonly string[]): Sheet['places'] {
+  const isOfTasks = names.includes('tablet_id') && names.includes('msg');
+  return new Map(names.map((name, nth) => [isOfTasks ? (inListsOfTasks.get(name) ?? name) : name, nth]));
+}
+
+function sheetOf({ line, sql, gap, count }: SessionAnswer, places: Sheet['places'], cells: readonly Cells[]): Sheet {
   const rows: Row[] = [];
   const sheet = {
     line,
@@ -111,6 +132,7 @@ function sheetOf({ line, sql, gap }: SessionAnswer, places: Sheet['places'], cel
     places,
     rows,
     isWhole: gap === undefined && !leavesOut(sql ?? '', cells.length),
+    isCounted: count !== undefined,
   };
   for (const row of cells) rows.push(new Row(sheet, row));
   return sheet;

@@ -42,7 +42,7 @@ export function snapshotsIn(evidence: Evidence): Snapshots | undefined {
     jobs,
     listed,
     status,
-    newest: listed?.at(-1) ?? jobs?.findLast((row) => row.text('STATE') === 'FINISHED'),
+    newest: listed === undefined ? jobs?.findLast((row) => row.text('STATE') === 'FINISHED') : listed.at(-1),
     nowMs: Math.max(ownMs, clockMs),
     hasClock: Number.isFinite(clockMs) && clockMs >= ownMs,
     intervalMs: shownMs ?? Math.max(config.snapshotIntervalMs, seenMs),

@@ -16,6 +16,8 @@ export interface SeenTask {
   readonly timeoutMs: number | undefined;
   /** How long before the latest moment of the text it has ended; 0 while it has not. */
   readonly agoMs: number;
+  /** How long before that moment it was made. */
+  readonly ageMs: number;
 }
 
 export type TaskList = 'pending' | 'running' | 'history';
@@ -44,7 +46,9 @@ export function schedulerIn(sheets: readonly Sheet[], backends: Sheet | undefine
     const shownMs = Math.max(ownMs[nth] ?? 0, isLater ? heartbeatMs : Number.NEGATIVE_INFINITY);
     return sheet.rows.flatMap((row) => taskIn(row, shownMs, latestMs, profile) ?? []);
   });
-  const byTablet = [...grouped(tasks, ({ tabletId }) => tabletId)];
+  // One answer may have all three lists.
+  const endedFirst = [...tasks.filter((task) => !isOpen(task)), ...tasks.filter(isOpen)];
+  const byTablet = [...grouped(endedFirst, ({ tabletId }) => tabletId)];
   return { tasks: new Map(byTablet.map(([id, own]) => [id, withoutUntried(own)])), lists };
 }
 
@@ -92,6 +96,7 @@ function taskIn(row: Row, shownMs: number, latestMs: number, profile: Profile): 
     ranMs: hasClone ? (finishedMs ?? shownMs) - startedMs : undefined,
     timeoutMs: hasClone ? shownTimeoutMs(timeout, profile) : undefined,
     agoMs: finishedMs === undefined ? 0 : latestMs - finishedMs,
+    ageMs: latestMs - (row.moment('Create') ?? latestMs) || 0,
   };
 }
 

@@ -36,6 +36,8 @@ export interface Forecast {
   readonly status: string;
   /** After how long it is well by itself, apart from the time that copying takes. */
   readonly inMs?: number;
+  /** It gets well only once a committed load is visible, which other tablets may hold up. */
+  readonly needsLoad?: boolean;
   /** Each of these makes it well, if all of its measures are taken. */
   readonly cures: readonly (readonly Measure[])[];
 }
@@ -46,7 +48,10 @@ export function forecastOf(given: Case, config: Config): Forecast | undefined {
   if (isWell(state) || isOnlyPublishing(state)) return undefined;
   const now = { harm: harmIn(state, given), status: diagnosisOf(opened(state), tabletIn(state))?.status ?? '' };
   const inMs = wellAfterMs(state);
-  if (inMs !== undefined) return { ...now, cause: 'repair-under-way', inMs, cures: [] };
+  if (inMs !== undefined) {
+    const needsLoad = given.waitingLoads > 0 && wellAfterMs({ ...state, loads: [] }) === undefined;
+    return { ...now, cause: 'repair-under-way', inMs, needsLoad, cures: [] };
+  }
   const cures = curesOf(state);
   if (now.harm !== 'unreadable') return { ...now, cause: cures[0]?.[0]?.cause ?? 'undecided', cures };
   const comesBack = hasSource(after(state, [startBackends(state)], config.heartbeatIntervalMs));

@@ -1,9 +1,9 @@
 import { profiles } from '../../../model/profile.ts';
 import type { Cause, Step } from '../problem.ts';
-import { settingStep } from '../remedies.ts';
-import { percentText } from '../words.ts';
+import { endingOfChanges, settingStep } from '../remedies.ts';
+import { distinct, percentText } from '../words.ts';
 import { fewest } from './fewest.ts';
-import { type Layout, picksMoves, type Store } from './moves.ts';
+import { balanced, type Layout, picksMoves, type Store } from './moves.ts';
 
 /** Something that could be otherwise. If the balancer picks a move without it, it was in the way. */
 export interface Hindrance {
@@ -30,18 +30,66 @@ function withStores(change: (store: Store) => Partial<Store>): Hindrance['remove
   return (layout) => ({ ...layout, stores: layout.stores.map((store) => ({ ...store, ...change(store) })) });
 }
 
-/** The fewest hindrances without which the model picks a move; none if it picks none even without all. */
-export function hindrancesIn(layout: Layout, emptiest: number): readonly Hindrance[] {
-  const helps = (removed: readonly Hindrance[]): boolean =>
-    picksMoves(removed.reduce((changed, { remove }) => remove(changed), layout));
-  const all = candidates(layout, emptiest);
-  const alone = all.find((one) => helps([one]));
-  if (alone !== undefined) return [alone];
-  return helps(all) ? fewest(all, helps) : [];
+/** Why the balancer picks no move, and what would let it finish. */
+export interface Hindered {
+  /** The fewest without which it picks a move; none if it picks none even without all. */
+  readonly blocking: readonly Hindrance[];
+  /** Those, and what else it takes until all is even; undefined when nothing gets it so far. */
+  readonly all: readonly Hindrance[] | undefined;
 }
 
-/** What makes a difference real comes before the thresholds, which can be lowered until anything moves. */
-function candidates({ config }: Layout, emptiest: number): readonly Hindrance[] {
+/** @param isEven whether the problem is over with these stores. */
+export function hindrancesIn(
+  layout: Layout,
+  emptiest: number,
+  isEven: (stores: readonly Store[]) => boolean,
+): Hindered {
+  const without = (removed: readonly Hindrance[]): Layout =>
+    removed.reduce((changed, { remove }) => remove(changed), layout);
+  const known = candidates(layout, emptiest);
+  const blocking = enoughOf(known, (removed) => picksMoves(without(removed))) ?? [];
+  if (blocking.length === 0) return { blocking, all: undefined };
+  const ends = (more: readonly Hindrance[]): boolean => isEven(balanced(without([...blocking, ...more])));
+  const others = [
+    ...known.filter((each) => !blocking.includes(each) && each.step.act !== 'other'),
+    otherFiles(layout.stores),
+  ];
+  const more = ends([]) ? [] : enoughOf(others, ends);
+  return { blocking, all: more === undefined ? undefined : [...blocking, ...more] };
+}
+
+/** The first that helps alone, or else the fewest that help together. */
+function enoughOf(
+  all: readonly Hindrance[],
+  helps: (removed: readonly Hindrance[]) => boolean,
+): readonly Hindrance[] | undefined {
+  const alone = all.find((one) => helps([one]));
+  if (alone !== undefined) return [alone];
+  return helps(all) ? fewest(all, helps) : undefined;
+}
+
+/** Every file system has a few. */
+const FEW_FILES = 0.02;
+
+/** Trash and logs make a disk fuller, and no balancer moves them. */
+export function otherFiles(stores: readonly Store[]): Hindrance {
+  const hasSome = ({ totalBytes, freeBytes, dataBytes }: Store): boolean =>
+    totalBytes - freeBytes - dataBytes > FEW_FILES * totalBytes;
+  const backends = distinct(stores.filter(hasSome).map(({ backendId }) => backendId));
+  return {
+    cause: 'other-files',
+    why: 'But replicas take about the same share on both. The difference lies in other files, such as trash and logs.',
+    step: {
+      act: 'free disks',
+      backends,
+      text: 'remove the files that are no replicas, such as trash and logs, from the fuller disks',
+    },
+    remove: withStores((store) => (hasSome(store) ? { freeBytes: store.totalBytes - store.dataBytes } : {})),
+  };
+}
+
+/** What makes a difference real comes before the thresholds, which can be lowered until anything moves. What no operator can change comes last. */
+function candidates({ config, altered }: Layout, emptiest: number): readonly Hindrance[] {
   const usual = profiles[config.name];
   const finer =
     config.loadScoreThreshold > usual.loadScoreThreshold
@@ -60,6 +108,12 @@ function candidates({ config }: Layout, emptiest: number): readonly Hindrance[] 
       remove: withConfig({ maxBalancingTablets: usual.maxBalancingTablets }),
     },
     {
+      cause: 'schema-change',
+      why: 'But it leaves out tables that are being altered, and there is no other.',
+      step: endingOfChanges(altered),
+      remove: (layout) => ({ ...layout, altered: [] }),
+    },
+    {
       cause: 'other-medium',
       why: `But backend ${emptiest} has no disk of the medium on which the others keep their replicas.`,
       step: {
@@ -67,15 +121,6 @@ function candidates({ config }: Layout, emptiest: number): readonly Hindrance[] 
         text: 'give it a disk of that medium, or correct the medium in storage_root_path of its be.conf',
       },
       remove: withStores(() => ({ medium: 'HDD' })),
-    },
-    {
-      cause: 'nothing-can-move',
-      why: 'But while disks are even or less than half full, it evens out only the numbers of replicas within each partition, and the partitions have too few tablets to be uneven.',
-      step: {
-        act: 'other',
-        text: 'give the tables more buckets, or wait until new partitions and fuller disks even it out',
-      },
-      remove: (layout) => ({ ...layout, hasSmallPartitions: false }),
     },
     {
       cause: 'below-threshold',
@@ -92,6 +137,15 @@ function candidates({ config }: Layout, emptiest: number): readonly Hindrance[] 
         String(finer),
       ),
       remove: withConfig({ loadScoreThreshold: finer }),
+    },
+    {
+      cause: 'nothing-can-move',
+      why: 'But while disks are even or less than half full, it evens out only the numbers of replicas within each partition, and the partitions have too few tablets to be uneven.',
+      step: {
+        act: 'other',
+        text: 'give the tables more buckets, or wait until new partitions and fuller disks even it out',
+      },
+      remove: (layout) => ({ ...layout, partitions: 1 }),
     },
   ];
 }

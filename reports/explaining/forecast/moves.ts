@@ -3,8 +3,9 @@ import { queueMoves } from '../../../model/replication/balancing/balance.ts';
 import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import type { Medium } from '../../../model/scenario.ts';
-import { mediumNamed, type Space } from '../evidence/backends.ts';
+import { isDiskless, mediumNamed, type Space } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
+import type { Home } from '../evidence/homes.ts';
 import { grouped, has, type Row, type Sheet } from '../evidence/sheets.ts';
 import { backendOf, clusterOf, diskOf, opened, type StandIn } from './cluster.ts';
 
@@ -25,8 +26,10 @@ export interface Layout {
   readonly config: Config;
   /** Of the backends that are alive and stay. */
   readonly stores: readonly Store[];
-  /** No partition has two replicas on one backend. */
-  readonly hasSmallPartitions: boolean;
+  /** How many partitions there are. Each is taken to be spread as evenly as the stores allow. */
+  readonly partitions: number;
+  /** The tables, if every one is being altered; otherwise none. */
+  readonly altered: readonly Home[];
 }
 
 /** The stores of the backends that are alive and stay, each from the most telling view: disks, load statistics, or the list of backends. */
@@ -46,12 +49,13 @@ export function storesIn({ backends, sheets, disks }: Evidence): readonly Store[
     return loads.size > 0 ? [...loads.values()].flat() : [...shown.keys()].flatMap((id) => ofDisks(id) ?? []);
   const media = lists.flatMap((sheet) => (sheet.isWhole ? (mediumOf(sheet) ?? []) : []));
   const medium = media.length === 1 ? mediums.find((each) => each !== media[0]) : undefined;
-  return backends.flatMap(({ id, alive, decommissioned, row, space, replicas, disks: own }): readonly Store[] => {
+  return backends.flatMap((backend): readonly Store[] => {
+    const { id, alive, decommissioned, row, space, replicas, disks: own } = backend;
     const hasNoDisk =
       own.length > 0
         ? !shown.has(id)
         : !loads.has(id) && lists.some(({ rows }) => rows.some((each) => each.id('BeId') === id));
-    if (!alive || decommissioned || hasNoDisk) return [];
+    if (!alive || decommissioned || hasNoDisk || isDiskless(backend)) return [];
     const whole =
       replicas === undefined
         ? []
@@ -94,32 +98,64 @@ function loadStore(row: Row): readonly Store[] {
 /** The fullest store has at most so many stand-ins, and the others fewer in proportion. */
 const MOST_STAND_INS = 24;
 
-/** Whether the model's balancer picks a move in this layout. Tablets with one replica stand in for the real ones, which were not shown. */
-export function picksMoves({ config, stores: all, hasSmallPartitions }: Layout): boolean {
-  const stores = sampleOf(all);
-  const scale = Math.max(1, ...stores.map(({ replicas }) => replicas / MOST_STAND_INS));
+/** A tablet with one replica, which stands in for some of the real ones. Those were not shown. */
+interface Piece {
+  /** The place of its store in the list. */
+  readonly at: number;
+  readonly bytes: number;
+  readonly replicas: number;
+  readonly partition: number;
+}
+
+/** Whether the model's balancer picks a move in this layout. */
+export function picksMoves(layout: Layout): boolean {
+  const stores = sampleOf(layout.stores);
+  const config = { ...layout.config, maxBalancingTablets: Math.min(1, layout.config.maxBalancingTablets) };
+  const pieces = piecesOf(stores, layout.partitions);
+  return moved({ ...layout, config, stores }, pieces) !== pieces;
+}
+
+/** The balancer has done what it can after so many rounds, each with all the moves that it picks. */
+const ROUNDS = 6;
+
+/** The stores when the model's balancer has done what it can. */
+export function balanced(layout: Layout): readonly Store[] {
+  const stores = sampleOf(layout.stores);
+  let pieces = piecesOf(stores, layout.partitions);
+  for (let round = 0, before: unknown; round < ROUNDS && before !== pieces; round += 1) {
+    before = pieces;
+    pieces = moved({ ...layout, stores }, pieces);
+  }
+  return stores.map((store, nth) => {
+    const own = pieces.filter(({ at }) => at === nth);
+    const sum = (part: 'bytes' | 'replicas'): number => own.reduce((all, piece) => all + piece[part], 0);
+    const freeBytes = store.freeBytes + store.dataBytes - sum('bytes');
+    return { ...store, dataBytes: sum('bytes'), freeBytes, replicas: Math.round(sum('replicas')) };
+  });
+}
+
+/** The pieces after one round of moves; the same list when the balancer picks none. */
+function moved({ config, stores, altered }: Layout, pieces: readonly Piece[]): readonly Piece[] {
   const backends = [...grouped(stores, ({ backendId }) => backendId)].map(([id, own]) => ({
     ...backendOf({ id, alive: true, decommissioned: false }, 'HDD'),
     disks: own.map((store) => diskOf(id, stores.indexOf(store), withoutReplicas(store, config), store.medium ?? 'HDD')),
   }));
-  return mediums.some((medium) => {
-    const tablets = stores.flatMap((store, nth) =>
-      (store.medium ?? 'HDD') === medium ? standInsOf(store, nth, scale, medium) : [],
-    );
-    const partitions = (hasSmallPartitions ? tablets.map((tablet) => [tablet]) : [tablets]).map((own) => ({
-      tablets: own,
+  const places = new Map<Piece | undefined, number>();
+  for (const [medium, own] of grouped(pieces, ({ at }) => stores[at]?.medium ?? 'HDD')) {
+    const groups = [...grouped(own, ({ partition }) => partition).values()];
+    const partitions = groups.map((members) => ({
+      tablets: members.map((piece) => standInOf(piece, stores, medium)),
       replicationNum: 1,
       visibleVersion: 2,
       committedVersion: 2,
     }));
-    const draft = opened(
-      clusterOf({ ...config, maxBalancingTablets: Math.min(1, config.maxBalancingTablets) }, backends, partitions, {
-        medium,
-      }),
-    );
+    const draft = opened(clusterOf(config, backends, partitions, { medium, altering: altered.length > 0 }));
     queueMoves(draft);
-    return draft.state.pending.length > 0;
-  });
+    const inOrder = groups.flat();
+    for (const { ordinal, destination } of draft.state.pending)
+      places.set(inOrder[ordinal], Number(destination?.pathHash.split(':')[1]));
+  }
+  return places.size === 0 ? pieces : pieces.map((piece) => ({ ...piece, at: places.get(piece) ?? piece.at }));
 }
 
 const MOST_STORES = 48;
@@ -143,13 +179,16 @@ function withoutReplicas({ totalBytes, freeBytes, dataBytes }: Store, { balanceB
   return { totalBytes: balanceBy === 'loadScore' ? totalBytes : usable, freeBytes: usable };
 }
 
-function standInsOf(
-  { backendId, replicas, dataBytes }: Store,
-  nth: number,
-  scale: number,
-  medium: Medium,
-): readonly StandIn[] {
-  const length = Math.ceil(replicas / scale);
-  const replica = { backendId, pathHash: `${backendId}:${nth}`, version: 2 };
-  return Array.from({ length }, () => ({ replicas: [replica], medium, rowBytes: Math.floor(dataBytes / length) }));
+function piecesOf(stores: readonly Store[], partitions: number): readonly Piece[] {
+  const scale = Math.max(1, ...stores.map(({ replicas }) => replicas / MOST_STAND_INS));
+  const pieces = stores.flatMap(({ replicas, dataBytes }, at) => {
+    const length = Math.ceil(replicas / scale);
+    return Array.from({ length }, () => ({ at, bytes: Math.floor(dataBytes / length), replicas: replicas / length }));
+  });
+  return pieces.map((piece, nth) => ({ ...piece, partition: nth % Math.max(1, Math.ceil(partitions / scale)) }));
+}
+
+function standInOf({ at, bytes }: Piece, stores: readonly Store[], medium: Medium): StandIn {
+  const backendId = stores[at]?.backendId ?? 0;
+  return { replicas: [{ backendId, pathHash: `${backendId}:${at}`, version: 2 }], medium, rowBytes: bytes };
 }

@@ -1,6 +1,6 @@
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { counted } from '../../text.ts';
-import type { SeenBackend } from '../evidence/backends.ts';
+import { type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
 import { allTasks, isOpen } from '../evidence/tasks.ts';
@@ -8,6 +8,7 @@ import { type Problem, provided, quotesOf, type Remedy, stuck, untold } from '..
 import { colocateQuestion, settingsQuestion, unhealthyQuestions, unseenTasks } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
 import { agreeing, backendsText, durationText, sentence } from '../words.ts';
+import { hasColocation } from './beyond.ts';
 import { tabletRules } from './rules.ts';
 import { backendColumns } from './tablets.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
@@ -107,7 +108,9 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
     ...shown,
     cause: 'backend-dead',
     what: sentence(areText(shown.backends, `dead${since}`)),
-    why: `Replicas on a dead backend are neither read nor written. ${when} are made anew on other backends${limit}.`,
+    why: sharesData(evidence.backends)
+      ? 'With shared data a backend holds no replicas. The others do its work meanwhile.'
+      : `Replicas on a dead backend are neither read nor written. ${when} are made anew on other backends${limit}.`,
     clauses: ['R08'],
     outlook: { ends: 'not by itself', text: 'The frontend does not start a backend, and does not drop a dead one.' },
     remedies: [[stepOf(evidence, { act: 'start backends', backends: shown.backends }, [])]],
@@ -138,7 +141,8 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   }
   const isBusy = allTasks(evidence).some((task) => isOpen(task) || task.agoMs < 3 * config.checkerIntervalMs);
   const questions = [...unhealthyQuestions(evidence), ...unseenTasks(evidence, 'pending', 'running', 'history')];
-  if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy)
+  const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
+  if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy || mayBeOthers)
     return { ...base, cause: 'undecided', outlook: untold, questions };
   const inMs = Number(settingOf(config, 'catalog_trash_expire_second')) * 1000;
   return {

@@ -1,21 +1,24 @@
 import { counted } from '../../text.ts';
+import { heardAtMs, sharesData } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { latestIn, type Row, rowsWith } from '../evidence/sheets.ts';
+import type { Home } from '../evidence/homes.ts';
+import { has, type Row, rowsWith } from '../evidence/sheets.ts';
 import { allTasks, isOpen, type SeenTask } from '../evidence/tasks.ts';
-import { type Hindrance, hindrancesIn, switchedOff, switchName } from '../forecast/hindrances.ts';
-import { picksMoves, type Store } from '../forecast/moves.ts';
-import { type Problem, provided, type Question, quotesOf, stuck, untold } from '../problem.ts';
+import { type Hindrance, hindrancesIn, otherFiles, switchedOff, switchName } from '../forecast/hindrances.ts';
+import { picksMoves } from '../forecast/moves.ts';
+import { type Problem, provided, type Question, quotesOf, type Step, stuck, untold } from '../problem.ts';
 import {
   backendsQuestion,
   colocateQuestion,
   disksQuestion,
   settingsQuestion,
   statisticQuestion,
+  tablesQuestions,
   unseenTasks,
 } from '../questions.ts';
 import { distinct, durationText, listed, sentence } from '../words.ts';
 import { byPace } from './clones.ts';
-import { type Unevenness, unevennessIn } from './unevenness.ts';
+import { isEven, type Unevenness, unevennessIn } from './unevenness.ts';
 
 const columns = [
   'BackendId',
@@ -39,8 +42,8 @@ type Reason = Pick<Problem, 'cause' | 'why' | 'outlook' | 'remedies' | 'provisos
 
 /** Uneven backends and disks, and why nothing is moved. */
 export function balanceProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
-  // With shared data, backends hold no replicas.
-  if (evidence.backends.some(({ row }) => (row.id('StarletPort') ?? 0) > 0)) return [];
+  // Moves that fail are the reason why it stays uneven.
+  if (sharesData(evidence.backends) || told.some(({ harm }) => harm === 'uneven')) return [];
   const full = new Set(
     told.flatMap(({ cause, backends = [] }) => (cause === 'disk-full' || cause === 'no-room' ? backends : [])),
   );
@@ -48,6 +51,7 @@ export function balanceProblems(evidence: Evidence, told: readonly Problem[]): r
     ({ stores, backendId, cluttered = -1 }) => !full.has(stores.length === 0 ? backendId : cluttered),
   );
   if (found.length === 0) return calledUneven(evidence);
+  const checks = tablesQuestions(evidence);
   return found.flatMap((uneven) => {
     const reason = reasonOf(evidence, uneven);
     const quotes = [
@@ -58,11 +62,13 @@ export function balanceProblems(evidence: Evidence, told: readonly Problem[]): r
         'Value',
       ),
     ];
-    return reason === undefined ? [] : [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId] })];
+    return reason === undefined
+      ? []
+      : [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId], checks })];
   });
 }
 
-function problemOf(reason: Reason, shown: Pick<Problem, 'what' | 'quotes' | 'backends'>): Problem {
+function problemOf(reason: Reason, shown: Pick<Problem, 'what' | 'quotes' | 'backends' | 'checks'>): Problem {
   return { ...reason, ...shown, harm: 'uneven', why: `${rule} ${reason.why}`, clauses: ['R23', 'R25'] };
 }
 
@@ -72,12 +78,19 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   if (stores.length === 0) return undecided('The text does not show the disks.', [disksQuestion(backendId)]);
   const moves = movesIn(evidence, between);
   if (moves.length > 0 && !config.disableBalance) return underWay(evidence, moves.filter(isOpen).length);
-  if (uneven.cluttered !== undefined) return otherFiles(uneven.cluttered);
+  const clutter = otherFiles(stores);
+  const layout = {
+    config,
+    stores,
+    partitions: partitionsIn(evidence, uneven),
+    altered: allAltered(evidence),
+  };
+  if (uneven.cluttered !== undefined && isEven(between, clutter.remove(layout).stores)) return hindered([clutter]);
   if (between === 'backends' && holdsAll(evidence, uneven))
     return immovable(`But backend ${backendId} has a replica of every tablet already, and takes no second one.`);
-  const layout = { config, stores, hasSmallPartitions: between === 'backends' && hasSmallPartitions(evidence, stores) };
   if (picksMoves(layout)) return wouldMove(evidence, uneven);
-  const [first, ...others] = hindrancesIn(layout, backendId);
+  const { blocking, all } = hindrancesIn(layout, backendId, (after) => isEven(between, after));
+  const [first, ...others] = blocking;
   if (first === undefined)
     return immovable(
       between === 'disks' && config.balanceBy === 'loadScore'
@@ -91,18 +104,30 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
     first.cause !== 'other-medium' &&
     !evidence.settings.has('tablet_sched_balance_load_score_threshold');
   return {
-    ...hindered(first, ...others),
+    ...hindered([first, ...others], all?.map(({ step }) => step) ?? [...blocking.map(({ step }) => step), makeRoom]),
     provisos: isByThresholds ? provided('the settings of the balancer are the usual ones', [settings]) : [],
   };
 }
 
-function hindered(...all: readonly [Hindrance, ...Hindrance[]]): Reason {
-  return {
-    cause: all[0].cause,
-    why: all.map(({ why }) => why).join(' '),
-    outlook: stuck,
-    remedies: [all.map(({ step }) => step)],
-  };
+function hindered(blocking: readonly [Hindrance, ...Hindrance[]], steps = blocking.map(({ step }) => step)): Reason {
+  return { cause: blocking[0].cause, why: blocking.map(({ why }) => why).join(' '), outlook: stuck, remedies: [steps] };
+}
+
+/** For a difference that no setting of the balancer takes away. */
+const makeRoom: Step = {
+  act: 'other',
+  text: 'where a difference stays, enlarge the fuller disks before they are full',
+};
+
+/** The tables, if the statistic counts no other than those that are being altered. */
+function allAltered({ catalog, statistic }: Evidence): readonly Home[] {
+  const latest = new Map(catalog.tables.map((table) => [table.home.tableId ?? table.home.table, table]));
+  const altered = [...latest.values()].filter(({ row }) => (row.word('State') ?? 'NORMAL') !== 'NORMAL');
+  const count = statistic.rows.reduce((sum, row) => sum + (row.id('TableNum') ?? Number.POSITIVE_INFINITY), 0);
+  const named = (id: number | undefined) => statistic.rows.find((row) => row.id('DbId') === id)?.word('DbName');
+  return statistic.tablets === undefined || altered.length < count
+    ? []
+    : altered.map(({ home }) => ({ ...home, database: home.database ?? named(home.databaseId) }));
 }
 
 function undecided(why: string, questions: readonly Question[]): Reason {
@@ -114,19 +139,7 @@ function immovable(why: string): Reason {
     cause: 'nothing-can-move',
     why,
     outlook: stuck,
-    remedies: [[{ act: 'other', text: 'add a backend, or enlarge the fuller disks, before they are full' }]],
-  };
-}
-
-function otherFiles(backendId: number): Reason {
-  const remedies = [
-    [{ act: 'free disks', backends: [backendId], text: 'remove those files from the fuller disks' } as const],
-  ];
-  return {
-    cause: 'other-files',
-    why: 'But replicas take about the same share on both. The difference lies in other files, such as trash and logs.',
-    outlook: stuck,
-    remedies,
+    remedies: [[makeRoom]],
   };
 }
 
@@ -181,17 +194,16 @@ function holdsAll({ statistic: { tablets = 0 } }: Evidence, uneven: Unevenness):
   return tablets > 0 && replicasOn(uneven) >= tablets;
 }
 
-/** On average no partition has more replicas than there are backends that hold some. */
-function hasSmallPartitions({ statistic: { rows }, catalog }: Evidence, stores: readonly Store[]): boolean {
-  const holders = new Set(stores.filter(({ replicas }) => replicas > 0).map(({ backendId }) => backendId)).size;
-  if (rows.length === 0)
-    return (
-      catalog.partitions.length > 0 &&
-      catalog.partitions.every(
-        ({ row }) => (row.id('Buckets') ?? holders) * (row.id('ReplicationNum') ?? holders) <= holders,
-      )
-    );
-  return rows.every((row) => (row.id('ReplicaNum') ?? 1) <= (row.id('IndexNum', 'PartitionNum') ?? 0) * holders);
+/** By the statistic, or else by the size of the partitions that were shown. One, if nothing tells, or only one table is meant. */
+function partitionsIn({ statistic: { rows }, catalog }: Evidence, { stores }: Unevenness): number {
+  if (stores.some(({ row }) => has(row.sheet, 'Percent|Graph'))) return 1;
+  if (rows.length > 0) return rows.reduce((sum, row) => sum + (row.id('IndexNum', 'PartitionNum') ?? 0), 0);
+  const largest = catalog.partitions.reduce(
+    (most, { row }) =>
+      Math.max(most, (row.id('Buckets') ?? Number.POSITIVE_INFINITY) * (row.id('ReplicationNum') ?? 1)),
+    0,
+  );
+  return largest === 0 ? 1 : stores.reduce((sum, { replicas }) => sum + replicas, 0) / largest;
 }
 
 function openQuestions(evidence: Evidence, { stores, backendId, between }: Unevenness): readonly Question[] {
@@ -217,10 +229,7 @@ function openQuestions(evidence: Evidence, { stores, backendId, between }: Uneve
 /** It has started so lately that the balancer may not have seen it. */
 function isNew({ backends, config }: Evidence, id: number): boolean {
   const startedMs = backends.find((backend) => backend.id === id)?.row.moment('LastStartTime');
-  const nowMs = latestIn(
-    backends.map(({ row }) => row),
-    'LastHeartbeat',
-  );
+  const nowMs = heardAtMs(backends);
   return startedMs !== undefined && nowMs !== undefined && nowMs - startedMs <= 2 * config.statisticsIntervalMs;
 }
 
@@ -268,5 +277,5 @@ function calledUneven(evidence: Evidence): readonly Problem[] {
     'RunningTablets',
     ...balanceStates,
   );
-  return [problemOf(evidence.config.disableBalance ? hindered(switchedOff) : working, { what, quotes })];
+  return [problemOf(evidence.config.disableBalance ? hindered([switchedOff]) : working, { what, quotes })];
 }

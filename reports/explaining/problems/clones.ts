@@ -73,7 +73,8 @@ export function failingProblem(evidence: Evidence, obstacles: Obstacles): Proble
   );
   const verb = `${agreeing(failed.length, 'has', 'have')} ${timesOut ? 'timed out' : 'failed'}`;
   const where = backends.length === 0 ? '' : `, ${timesOut ? 'on' : 'from or to'} ${backendsText(backends)}`;
-  const what = sentence(`${counted(failed.length, 'clone')} of ${tabletsText(shown.tablets)} ${verb}${where}`);
+  const lead = shown.harm === 'uneven' ? 'balancing gets nowhere: ' : '';
+  const what = sentence(`${lead}${counted(failed.length, 'clone')} of ${tabletsText(shown.tablets)} ${verb}${where}`);
   const why = `A backend copies the replica, and reports when it is done. If it ${timesOut ? 'has not reported within the timeout' : 'reports an error'}, the task is given up, and the checker makes a new one. Only the backend knows more.`;
   const base = { ...shown, what, why, clauses: ['R10', 'R28'], backends } as const;
   const hasSuccess = allTasks(evidence).some(({ state, ranMs }) => state === 'FINISHED' && ranMs !== undefined);

@@ -1,11 +1,21 @@
 import type { Config } from '../../../model/replication/state.ts';
 import { roomWithin } from '../../../model/replication/usage.ts';
 import { counted } from '../../text.ts';
-import type { SeenBackend } from '../evidence/backends.ts';
+import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
-import { type Doubt, type Finding, type Outlook, type Problem, quotesOf, stuck } from '../problem.ts';
-import { disksQuestion } from '../questions.ts';
+import {
+  type Doubt,
+  type Finding,
+  isProblem,
+  type Outlook,
+  type Problem,
+  quotesOf,
+  type Step,
+  stuck,
+  untold,
+} from '../problem.ts';
+import { backendsQuestion, disksQuestion } from '../questions.ts';
 import { agreeing, backendsText, distinct, listed, percentText, sentence } from '../words.ts';
 
 type Limit = Config['diskLimit'];
@@ -35,19 +45,32 @@ const columns = [
 export function diskFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
   const known = new Set(told.flatMap(({ cause, backends = [] }) => (cause === 'no-room' ? backends : [])));
   const offline = evidence.disks.filter(({ isOnline, backendId = -1 }) => !isOnline && !known.has(backendId));
-  return [...fullFindings(evidence, known), ...(offline.length === 0 ? [] : [offlineProblem(offline)])];
+  const diskless = evidence.backends.filter((backend) => isDiskless(backend) && !known.has(backend.id));
+  const full = fullFindings(evidence, known);
+  return [
+    ...full.map((each) => (isProblem(each) && evidence.config.disableBalance ? { ...each, outlook: stuck } : each)),
+    ...(offline.length === 0 ? [] : [offlineProblem(offline)]),
+    ...(diskless.length === 0 || sharesData(evidence.backends) ? [] : [disklessProblem(diskless)]),
+  ];
 }
 
 function fullFindings(evidence: Evidence, known: ReadonlySet<number>): readonly Finding[] {
   const [filled, soft, hard] = [filledIn(evidence), evidence.config.diskLimit, hardLimitOf(evidence.config)];
-  const refusing = hard === undefined ? [] : filled.filter((disk) => isBeyond(disk, hard));
-  if (hard !== undefined && refusing.length > 0) return [fullProblem(refusing, hard, 'loads')];
-  const untold = filled.filter(({ backend }) => !known.has(backend?.id ?? -1));
-  const closed = untold.filter((disk) => isBeyond(disk, soft));
+  const errors = evidence.messages.filter(({ complaint }) => complaint === 'full');
+  const blamed = distinct(errors.flatMap((error) => error.blamed));
+  if (hard !== undefined) {
+    // The error tells what the sums of a backend leave open.
+    const isBlamed = ({ backend, share }: Filled): boolean => share >= hard.share && blamed.includes(backend?.id ?? -1);
+    const refusing = filled.filter((disk) => isBeyond(disk, hard) || isBlamed(disk));
+    if (refusing.length > 0) return [fullProblem(refusing, hard, 'loads')];
+    if (errors.length > 0 && filled.length === 0) return [saidFullProblem(blamed, hard)];
+  }
+  const others = filled.filter(({ backend }) => !known.has(backend?.id ?? -1));
+  const closed = others.filter((disk) => isBeyond(disk, soft));
   const mayRefuse = hard !== undefined && closed.some(({ share }) => share > hard.share);
   const more = mayRefuse ? ` Loads are refused too once it has less than ${gibText(hard)} free.` : '';
   if (closed.length > 0) return [fullProblem(closed, soft, 'new replicas', more)];
-  return doubtsOf(untold.filter(({ path, share }) => path === undefined && share > soft.share));
+  return doubtsOf(others.filter(({ path, share }) => path === undefined && share > soft.share));
 }
 
 function doubtsOf(disks: readonly Filled[]): readonly Doubt[] {
@@ -82,7 +105,8 @@ function filledIn({ disks, backends }: Evidence): readonly Filled[] {
       ? []
       : [{ row, backend, path: undefined, share, totalBytes }];
   });
-  return [...shown, ...fullest];
+  // Nothing is written to a dead backend, whatever room it has.
+  return [...shown.filter(({ backend }) => backend?.alive !== false), ...fullest];
 }
 
 function isBeyond({ share, totalBytes }: Filled, limit: Limit): boolean {
@@ -125,18 +149,28 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
     why: `${stops} ${beyond}.${more} The limit holds for each disk, however much room the others have.`,
     clauses: stopped === 'loads' ? ['R02', 'R23'] : ['R08'],
     outlook: onlyByMoves,
-    remedies: [
-      [
-        {
-          act: 'free disks',
-          backends,
-          text: 'make room on those disks: remove other files and the trash of the backend, or enlarge them',
-        },
-      ],
-    ],
+    remedies: [[roomOn(backends)]],
     questions: idsOf(disks.filter(({ path }) => path === undefined)).map(disksQuestion),
     backends,
   };
+}
+
+/** Only an error tells of it. */
+function saidFullProblem(backends: readonly number[], limit: Limit): Problem {
+  const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
+  const problem = fullProblem([], limit, 'loads');
+  return {
+    ...problem,
+    what: sentence(`the cluster says that a disk${of} is above the limit for loads`),
+    remedies: [[roomOn(backends)]],
+    questions: backends.length === 0 ? [backendsQuestion] : backends.map(disksQuestion),
+    backends,
+  };
+}
+
+function roomOn(backends: readonly number[]): Step {
+  const text = 'make room on those disks: remove other files and the trash of the backend, or enlarge them';
+  return { act: 'free disks', backends, text };
 }
 
 function gibText({ reserveBytes }: Limit): string {
@@ -162,6 +196,26 @@ function wholeText(disks: readonly Filled[]): string {
     return whole < share - 0.05 ? [whole] : [];
   });
   return shares.length < disks.length ? '' : `, while the whole backend is at ${rangeText(shares)}`;
+}
+
+function disklessProblem(diskless: readonly SeenBackend[]): Problem {
+  const backends = diskless.map(({ id }) => id);
+  return {
+    cause: 'undecided',
+    harm: 'weakened',
+    what: sentence(`${backendsText(backends)} ${agreeing(backends.length, 'has', 'have')} no capacity`),
+    quotes: quotesOf(
+      diskless.map(({ row }) => row),
+      'BackendId',
+      'TabletNum',
+      'TotalCapacity',
+    ),
+    why: 'A backend takes replicas only on disks that it has reported, and that are online. After its start the first report takes up to a minute.',
+    clauses: ['R08'],
+    outlook: untold,
+    questions: backends.map(disksQuestion),
+    backends,
+  };
 }
 
 function offlineProblem(disks: Evidence['disks']): Problem {

@@ -24,12 +24,16 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
     waiting.filter(({ isLasting }) => isLasting),
     homes.length > 0 ? [] : lateTransactions(evidence),
   ];
-  const named = distinct(transactions.flatMap((row) => tabletNamedIn(row.text('ErrMsg') ?? '') ?? []));
+  // Where the versions were shown, they tell whether it still waits.
+  const isUntold = evidence.catalog.unpublished === undefined && homes.length === 0;
+  const timeouts = evidence.messages.filter(({ complaint }) => complaint === 'invisible' && isUntold);
+  const said = [...transactions.map((row) => row.text('ErrMsg') ?? ''), ...timeouts.map(({ text }) => text)];
+  const named = distinct(said.flatMap((text) => tabletNamedIn(text) ?? []));
   const questions = [
     ...replicaQuestions(evidence, named),
     ...waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each)),
   ];
-  if (lasting.length + transactions.length > 0)
+  if (lasting.length + said.length > 0)
     return [{ ...lateProblem(lasting, transactions), tablets: named, questions: [...questions, versionsQuestion] }];
   if (waiting.length === 0) return [];
   const again = {
@@ -66,7 +70,9 @@ function partitionsText(partitions: readonly Unpublished[]): string {
 
 function lateProblem(partitions: readonly Unpublished[], transactions: readonly Row[]): Problem {
   const loads = sentence(
-    `${counted(transactions.length, 'load')} ${agreeing(transactions.length, 'is', 'are')} committed and not visible`,
+    transactions.length === 0
+      ? 'a load was committed, and was not visible yet when its client was answered'
+      : `${counted(transactions.length, 'load')} ${agreeing(transactions.length, 'is', 'are')} committed and not visible`,
   );
   return {
     cause: 'undecided',

@@ -1,5 +1,6 @@
 import { counted } from '../../text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
+import type { Message } from '../evidence/messages.ts';
 import type { SeenTablet } from '../evidence/tablets.ts';
 import type { Examination } from '../forecast/examine.ts';
 import { type Finding, type Problem, type Question, quotesOf, tabletsTold, untold } from '../problem.ts';
@@ -11,7 +12,8 @@ import {
   unseenTasks,
 } from '../questions.ts';
 import { agreeing, distinct, sentence, tabletsText } from '../words.ts';
-import { tabletRules } from './rules.ts';
+import { isOver } from './errors.ts';
+import { readable, tabletRules, writable } from './rules.ts';
 import { replicaColumns } from './tablets.ts';
 import { flawOf } from './tabletWords.ts';
 
@@ -22,18 +24,24 @@ export function unexplainedTablets(
   told: readonly Problem[],
 ): readonly Finding[] {
   const { statistic, messages } = evidence;
-  const explained = tabletsTold(told);
+  const [explained, quoted] = [tabletsTold(told), new Set(told.flatMap((problem) => problem.messages ?? []))];
   const flawed = [...evidence.tablets.values()].filter(
     (tablet) => !tablet.isWhole && !explained.has(tablet.id) && isFlawed(evidence, tablet),
   );
-  // Only an answer below the error shows that it is over.
-  const isOver = (id: number, line: number): boolean =>
-    well.has(id) && (evidence.tablets.get(id)?.sheet.line ?? 0) > line;
-  const failing = distinct(
-    messages.flatMap(({ tabletId: id, line }) =>
-      id === undefined || explained.has(id) || isOver(id, line) ? [] : [id],
-    ),
-  );
+  // Where the replicas are well, an error of another kind is no problem of replicas.
+  const errors = messages.filter((message) => {
+    const { tabletId: id, complaint } = message;
+    const isOfOthers =
+      complaint === 'full' || complaint === 'invisible' || (complaint === undefined && well.has(id ?? -1));
+    return (
+      id !== undefined &&
+      !explained.has(id) &&
+      !isOfOthers &&
+      !isOver(evidence, well, message) &&
+      !quoted.has(message.text)
+    );
+  });
+  const failing = distinct(errors.flatMap(({ tabletId }) => tabletId ?? []));
   const named = distinct([...failing, ...flawed.map(({ id }) => id), ...statistic.unhealthyIds]).filter(
     (id) => !explained.has(id),
   );
@@ -53,7 +61,7 @@ export function unexplainedTablets(
   const problem: Problem = {
     cause: 'undecided',
     harm: 'weakened',
-    what: sentence(failing.length > 0 ? `a statement has failed at ${tabletsText(failing)}` : unhealthy),
+    what: sentence(unhealthy),
     quotes: [
       ...quotesOf(rows, 'DbName', 'TabletNum', 'UnhealthyTabletNum'),
       ...quotesOf(
@@ -66,7 +74,24 @@ export function unexplainedTablets(
     questions,
     tablets: named,
   };
-  return [problem];
+  return [failing.length === 0 ? problem : { ...problem, ...wordsOf(errors) }];
+}
+
+/** What the worst of these errors says by itself. */
+function wordsOf(errors: readonly Message[]): Pick<Problem, 'harm' | 'what' | 'why' | 'clauses'> {
+  const named = (wanted: Message['complaint']): readonly number[] =>
+    distinct(errors.flatMap(({ complaint, tabletId = 0 }) => (complaint === wanted ? [tabletId] : [])));
+  const [unread, unwritten] = [named('unreadable'), named('unwritable')];
+  if (unread.length > 0) {
+    const what = sentence(`a query has found no replica of ${tabletsText(unread)} that it can read`);
+    return { harm: 'unreadable', what, why: readable, clauses: ['R10'] };
+  }
+  if (unwritten.length > 0) {
+    const what = sentence(`a load has missed its write quorum in ${tabletsText(unwritten)}`);
+    return { harm: 'unwritable', what, why: writable, clauses: ['R02', 'R03'] };
+  }
+  const why = 'The kit knows no rule about this message. The replicas show whether they are its cause.';
+  return { harm: 'weakened', what: sentence(`an error names ${tabletsText(named(undefined))}`), why, clauses: ['R07'] };
 }
 
 function isFlawed(evidence: Evidence, { replicas, missing, rows, visibleVersion = 0 }: SeenTablet): boolean {

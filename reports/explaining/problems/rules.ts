@@ -6,6 +6,9 @@ export type Rule = Pick<Problem, 'why' | 'clauses'>;
 export const readable =
   'Queries and clones use only a replica that has missed no load, is not bad, and lies on a living backend.';
 
+export const writable =
+  'A load succeeds only if as many replicas of each tablet store it as the write quorum asks for. Replicas that are bad, have missed a load or lie on a dead backend do not count.';
+
 /** What stands behind the causes that keep a tablet from being well. These are words for people: the model decides. */
 export const tabletRules = {
   'no-complete-replica': {

@@ -3,7 +3,17 @@ import { counted } from '../../text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
 import { createdMs, intervalName, type Snapshots } from '../evidence/snapshots.ts';
-import { type Finding, type Problem, provided, type Question, quotesOf, type Step, stuck, untold } from '../problem.ts';
+import {
+  type Finding,
+  isProblem,
+  type Problem,
+  provided,
+  type Question,
+  quotesOf,
+  type Step,
+  stuck,
+  untold,
+} from '../problem.ts';
 import { clockQuestion, jobsQuestion, settingsQuestion, snapshotsQuestion, switchQuestion } from '../questions.ts';
 import { agreeing, durationText, sentence } from '../words.ts';
 
@@ -18,9 +28,15 @@ export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly 
   if (status?.flag('Enabled') === false) return [offProblem(seen, status)];
   const failed = failedAtEnd(jobs);
   const [running] = jobs.slice(-1).filter(isUnfinished);
-  if (running !== undefined && seen.nowMs - createdMs(running) > HANGS_MS) return [hangingProblem(seen, running)];
-  if (failed.length > 0) return [failingProblem(seen, failed)];
-  if (running === undefined) return lateFindings(evidence, seen);
+  if (running !== undefined && seen.nowMs - createdMs(running) > HANGS_MS)
+    return unendedProblems(evidence, seen, running, failed);
+  // Failures say nothing of today once no job starts any more.
+  const haveStopped = running === undefined && isOverdue(evidence, seen, jobs.slice(-1).map(createdMs)[0]);
+  if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(seen)];
+  if (failed.length > 0 && !haveStopped) return [failingProblem(seen, failed)];
+  const messages = failed.map((row) => row.text('ERROR_MESSAGE') ?? '');
+  if (running === undefined)
+    return lateFindings(evidence, seen).map((each) => (isProblem(each) ? { ...each, messages } : each));
   const text = `The latest snapshot job, of ${running.text('CREATED_TIME')}, has not ended. The text does not tell how long ago that is.`;
   return seen.hasClock ? [] : [{ text, questions: [clockQuestion] }];
 }
@@ -72,6 +88,24 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
   };
 }
 
+/** In some releases a job that was under way at OFF stays as it is (snapshots.md#off-during-a-job). A snapshot shows that they are on. */
+function unendedProblems({ config }: Evidence, seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
+  const hanging = hangingProblem(seen, job);
+  if (config.jobAtOff !== 'losesVolume' || seen.status !== undefined || seen.newest !== undefined)
+    return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
+  if (wereTakenAway(seen)) return [takenAwayProblem(seen)];
+  return [
+    {
+      ...hanging,
+      cause: 'undecided',
+      messages: failed.map((row) => row.text('ERROR_MESSAGE') ?? ''),
+      why: `${hanging.why} In this release a job also stays like this when snapshots are switched off while it runs.`,
+      remedies: [[switchOnIfOff, ...(hanging.remedies?.[0] ?? [])]],
+      questions: [snapshotsQuestion, switchQuestion],
+    },
+  ];
+}
+
 function hangingProblem(seen: Snapshots, job: Row): Problem {
   return {
     cause: 'snapshot-job-hangs',
@@ -103,6 +137,7 @@ const switchOn: Step = {
   text: 'switch them on',
   statements: ['ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON'],
 };
+const switchOnIfOff: Step = { ...switchOn, text: 'if they are off, switch them on' };
 const schedule = {
   harm: 'unrestorable',
   why: 'While automated snapshots are on, a job starts once in each interval. They are off until somebody switches them on.',
@@ -123,14 +158,34 @@ function offProblem(seen: Snapshots, status: Row): Problem {
   };
 }
 
+/** Only OFF takes the newest snapshot away. */
+function wereTakenAway({ jobs = [], status, newest }: Snapshots): boolean {
+  const hasFinished = (job: Row): boolean => ['FINISHED', 'EXPIRED', 'DELETED'].includes(job.text('STATE') ?? '');
+  return status === undefined && newest === undefined && jobs.some(hasFinished);
+}
+
+function takenAwayProblem(seen: Snapshots): Problem {
+  const last = seen.jobs?.slice(-1) ?? [];
+  return {
+    ...schedule,
+    cause: 'snapshots-off',
+    what: sentence(
+      `automated snapshots were switched off, which has taken the last one away, and no job has started since ${last[0]?.text('CREATED_TIME')}`,
+    ),
+    quotes: quotesOf(last, ...jobColumns),
+    outlook: stuck,
+    remedies: [[switchOn]],
+    provisos: provided('nobody has just switched them on again', [switchQuestion]),
+  };
+}
+
 function openQuestions({ jobs, status }: Snapshots): readonly Question[] {
   return [...(jobs === undefined ? [jobsQuestion] : []), ...(status === undefined ? [switchQuestion] : [])];
 }
 
-function lateFindings({ config }: Evidence, seen: Snapshots): readonly Finding[] {
-  const { jobs, status, newest, nowMs, intervalMs } = seen;
-  const lastMs = newest === undefined ? status?.moment('LastSnapshotTime') : createdMs(newest);
-  if (lastMs === undefined) return [noneFinding(seen)];
+/** Whether the model would long have started another job after one of this time. */
+function isOverdue({ config }: Evidence, { nowMs, intervalMs }: Snapshots, lastMs: number | undefined): boolean {
+  if (lastMs === undefined || lastMs === 0) return false;
   const facts = {
     onSinceMs: lastMs,
     leaderSinceMs: lastMs,
@@ -140,8 +195,14 @@ function lateFindings({ config }: Evidence, seen: Snapshots): readonly Finding[]
   };
   // A new leader waits a whole interval before its first job, and the job takes a while.
   const dueMs = referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
-  if (referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs, dueMs }))
-    return [lateProblem(seen, nowMs - lastMs)];
+  return referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs, dueMs });
+}
+
+function lateFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
+  const { jobs, status, newest, nowMs } = seen;
+  const lastMs = newest === undefined ? status?.moment('LastSnapshotTime') : createdMs(newest);
+  if (lastMs === undefined) return [noneFinding(seen)];
+  if (isOverdue(evidence, seen, lastMs)) return [lateProblem(seen, nowMs - lastMs)];
   const text = 'The text does not tell how old the snapshot is, nor whether later jobs have failed.';
   return jobs === undefined && !seen.hasClock ? [{ text, questions: [jobsQuestion, clockQuestion] }] : [];
 }
@@ -159,7 +220,7 @@ function noneFinding(seen: Snapshots): Finding {
       cause: 'undecided',
       outlook: untold,
       questions,
-      remedies: [[{ ...switchOn, text: 'if they are off, switch them on' }]],
+      remedies: [[switchOnIfOff]],
     };
   const text = `Snapshots are on, so the next job starts within ${durationText(seen.intervalMs)}.`;
   return { ...none, cause: 'snapshot-overdue', outlook: { ends: 'by itself', inMs: seen.intervalMs, text } };
@@ -169,7 +230,7 @@ function lateProblem(seen: Snapshots, ageMs: number): Problem {
   const { jobs, listed, status, newest } = seen;
   const interval = durationText(seen.intervalMs);
   const what = sentence(
-    `the newest snapshot is ${durationText(ageMs)} old, although one is due every ${interval}${jobs === undefined ? '' : ', and no job has started since'}`,
+    `the newest snapshot is ${durationText(ageMs)} old, although one is due every ${interval}${jobs === undefined ? '' : `, and no job has started since ${jobs.at(-1)?.text('CREATED_TIME') ?? 'then'}`}`,
   );
   const provisos = seen.isIntervalShown
     ? []
@@ -190,7 +251,10 @@ function lateProblem(seen: Snapshots, ageMs: number): Problem {
   return {
     ...late,
     cause: 'snapshot-overdue',
-    outlook: { ends: 'not by itself', text: 'Several jobs have been left out, so do not count on the next one.' },
+    outlook: {
+      ends: 'unknown',
+      text: 'It ends by itself only if the leader was down or has changed, and now stays for a whole interval.',
+    },
     remedies: [[restart]],
   };
 }

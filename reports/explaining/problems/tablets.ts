@@ -2,6 +2,7 @@ import { counted } from '../../text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { grouped } from '../evidence/sheets.ts';
 import type { SeenTask } from '../evidence/tasks.ts';
+import { VISIBLE } from '../forecast/cases.ts';
 import type { Examined } from '../forecast/examine.ts';
 import type { Measure } from '../forecast/forecast.ts';
 import type { Gap } from '../forecast/readings.ts';
@@ -14,6 +15,7 @@ import {
   type Question,
   type Quote,
   quotesOf,
+  type Step,
   stuck,
   untold,
 } from '../problem.ts';
@@ -27,7 +29,7 @@ import {
   unseenTasks,
 } from '../questions.ts';
 import { lastResorts, stepOf } from '../remedies.ts';
-import { distinct, durationText } from '../words.ts';
+import { backendsText, distinct, durationText } from '../words.ts';
 import { tabletRuleOf } from './rules.ts';
 import { type Group, whatOf } from './tabletWords.ts';
 
@@ -82,7 +84,10 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
   const [tablets, more] = [examined.map(({ id }) => id), alike.map(({ tabletId }) => tabletId)];
   const cures = curesOf(group);
   const backends = distinct([...cures.flat().flatMap((measure) => measure.backends), ...failingHolders(group)]);
-  const remedies = cures.map((cure) => cure.map((measure) => stepOf(evidence, measure, examined)));
+  const remedies = cures.map((cure) => [
+    ...cure.map((measure) => stepOf(evidence, measure, examined)),
+    ...forLaterLoads(group),
+  ]);
   const [tasks, rule] = [tasksOf(evidence, group), tabletRuleOf(cause)];
   const others = more.length === 0 ? '' : ` The tasks of ${counted(more.length, 'more tablet')} say the same.`;
   return {
@@ -105,6 +110,16 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
     alike: more,
     backends,
   };
+}
+
+/** A load is published only after the one before it. So nothing shows whether those who have published the first still do. */
+function forLaterLoads(group: Group): readonly Step[] {
+  const holders = group.flatMap(({ cause, cases: [{ replicas, waitingLoads }] }) =>
+    cause === 'load-not-published' && waitingLoads > 1 ? replicas.filter(({ version }) => version > VISIBLE) : [],
+  );
+  const backends = distinct(holders.map(({ backendId }) => backendId));
+  const text = `if a later load then waits, look for the error in be.WARNING of ${backendsText(backends)}, which had no chance to publish it yet`;
+  return backends.length === 0 ? [] : [{ act: 'mend backends', backends, text }];
 }
 
 function failingHolders(group: Group): readonly number[] {

@@ -9,7 +9,7 @@ import { stepOf } from '../remedies.ts';
 import { backendsText, sentence, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
 import { byPace, failingProblem, type Obstacles, overdueProblem, shownBy, slotsProblem } from './clones.ts';
-import { type Obstacle, type ObstacleKind, ofClones } from './obstacles.ts';
+import { type Obstacle, type ObstacleKind, ofClones, reasonOf } from './obstacles.ts';
 import { readable, tabletRules } from './rules.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
 
@@ -165,8 +165,14 @@ function alteringProblem(evidence: Evidence, obstacles: Obstacles): Problem {
   };
 }
 
-function loadsProblem({ catalog }: Evidence, obstacles: Obstacles): Problem {
+/** Most loads end sooner. One that does not may have a timeout of hours. */
+const USUAL_LOAD_MS = 600_000;
+
+function loadsProblem({ catalog, tasks }: Evidence, obstacles: Obstacles): Problem {
   const shown = shownBy(obstacles);
+  const isLong = shown.tablets.some((id) =>
+    tasks.get(id)?.some((task) => reasonOf(task) === 'loads' && task.ageMs > USUAL_LOAD_MS),
+  );
   return {
     ...shown,
     cause: 'waits-for-loads',
@@ -174,13 +180,13 @@ function loadsProblem({ catalog }: Evidence, obstacles: Obstacles): Problem {
     why: 'A replica that has been replaced goes only when every load has ended that may still write to it.',
     clauses: ['R11'],
     outlook: {
-      ends: (catalog.unpublished ?? []).length > 0 ? 'unknown' : 'by itself',
+      ends: isLong || (catalog.unpublished ?? []).length > 0 ? 'unknown' : 'by itself',
       text: 'It ends when those loads have become visible, have failed or have timed out.',
     },
     remedies: [
       [
         {
-          act: 'other',
+          act: 'end loads',
           text: 'find the oldest running load of the database, and finish or cancel it',
           statements: ["SHOW PROC '/transactions/<database>/running'"],
         },

@@ -20,16 +20,21 @@ export interface Unevenness {
 /** One difference between backends, and one between the disks of a backend. */
 export function unevennessIn(evidence: Evidence): readonly Unevenness[] {
   const stores = storesIn(evidence);
-  const media = [...grouped(stores, ({ medium }) => medium ?? 'HDD').values()];
-  const acrossBackends = [
-    ...byCount(stores, ''),
-    ...media.flatMap((same) => byUse(same, stores)),
-    ...ofTable(evidence, stores),
-  ];
+  const acrossBackends = [...betweenBackends(stores), ...ofTable(evidence, stores)];
   const withinOne = [...grouped(stores, ({ backendId, medium }) => `${backendId} ${medium}`).values()].flatMap(
     betweenDisks,
   );
   return [...acrossBackends.slice(0, 1), ...[...withinOne, ...bySums(evidence, stores)].slice(0, 1)];
+}
+
+/** Whether nothing would be said of these stores: those of the cluster, or the disks of one backend. */
+export function isEven(between: Unevenness['between'], stores: readonly Store[]): boolean {
+  return (between === 'disks' ? betweenDisks(stores) : betweenBackends(stores)).length === 0;
+}
+
+function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {
+  const media = [...grouped(stores, ({ medium }) => medium ?? 'HDD').values()];
+  return [...byCount(stores, ''), ...media.flatMap((same) => byUse(same, stores))];
 }
 
 /** Shares that differ by less are even, whatever is configured: a high threshold is a reason for unevenness, not a denial of it. */

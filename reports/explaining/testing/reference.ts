@@ -9,7 +9,7 @@ import { scenarioSurroundings } from '../../../model/operations/show.ts';
 import { tabletById } from '../../../model/operations/tabletById.ts';
 import { configItems } from '../../../model/replication/configItems.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
-import type { State } from '../../../model/replication/state.ts';
+import type { State, Table } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
 import { type Explanation, explain } from '../explain.ts';
@@ -18,8 +18,8 @@ import type { Step } from '../problem.ts';
 import { versionsQuestion } from '../questions.ts';
 
 /** The reference after these commands. Those that it refuses change nothing. */
-export function played(start: State, commands: readonly Command[]): State {
-  return commands.reduce((state, command) => step(referenceRules, state, command, () => 0).state, start);
+export function played(start: State, commands: readonly Command[], choose = (_count: number) => 0): State {
+  return commands.reduce((state, command) => step(referenceRules, state, command, choose).state, start);
 }
 
 export function minutes(count: number): Command {
@@ -104,6 +104,7 @@ export function pasted(
   state: State,
   statements: readonly string[],
   layout: keyof typeof layouts = 'table',
+  errors: readonly string[] = [],
 ): Explanation {
   const exchanges = statements.flatMap((sql) => {
     const result = shownFor(state, sql);
@@ -118,7 +119,19 @@ export function pasted(
           },
         ];
   });
-  return explain({ answers: readPasted('paste', pasteOf(exchanges, layout)).answers, profile: state.profile });
+  const failed = errors.map((error) => `mysql> INSERT INTO t VALUES (1);\nERROR 1064 (HY000): ${error}\n`);
+  const { answers } = readPasted('paste', Buffer.concat([Buffer.from(failed.join('')), pasteOf(exchanges, layout)]));
+  return explain({ answers, isCopied: true, profile: state.profile });
+}
+
+/** What may be wrong with a backend that lives. */
+export const faults = ['failClones', 'stallClones', 'stallPublish', 'failWrites'] as const;
+
+/** Why the reference would refuse a load into this table now; undefined when it would take it. */
+export function refusalOf(state: State, { name: table, partitions }: Table): string | undefined {
+  const load: Command = { do: 'load', load: 'probe', table, partitions: partitions.map(({ name }) => name) };
+  const { outcome } = step(referenceRules, state, load, () => 0);
+  return outcome.kind === 'refused' ? outcome.message : undefined;
 }
 
 /** What an operator does who follows a step. */
@@ -146,9 +159,9 @@ export function commandsOf(
         ),
       );
     case 'mend backends':
-      return backends.flatMap(({ name: backend }) =>
-        (['failClones', 'stallClones', 'stallPublish'] as const).map((fault) => ({ do: fault, backend, on: false })),
-      );
+      return backends.flatMap(({ name: backend }) => faults.map((fault) => ({ do: fault, backend, on: false })));
+    case 'end loads':
+      return state.loads.map(({ label }) => ({ do: 'abortLoad', load: label }));
     case 'end schema change':
       return tables.map((table) => ({ do: 'endSchemaChange', table }));
     case 'fewer replicas':

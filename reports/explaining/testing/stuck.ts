@@ -7,15 +7,114 @@ import { referenceRules } from '../../../model/replication/rules.ts';
 import { type Backend, isAvailable, type State, type Tablet } from '../../../model/replication/state.ts';
 import { initialState } from '../../../model/replication/step.ts';
 import { roomOf } from '../../../model/replication/usage.ts';
-import type { Command } from '../../../model/scenario.ts';
+import type { Command, Load } from '../../../model/scenario.ts';
 import type { Cause } from '../problem.ts';
 import { minutes, played } from './reference.ts';
 
 const totalBytes = 2 ** 40;
 const partitions = ['p1', 'p2'];
 
-/** Something that goes wrong, with the commands that let it tell. */
-function misfortunes(backends: number): fc.Arbitrary<readonly Command[]> {
+/** Where something goes wrong. */
+interface Place {
+  readonly backend: string;
+  readonly other: string;
+  readonly table: string;
+  readonly replica: {
+    readonly table: string;
+    readonly partition: string;
+    readonly bucket: number;
+    readonly backend: string;
+  };
+  readonly load: Load;
+}
+
+/** Things that go wrong, each with the commands that let it tell. */
+type Misfortunes = (place: Place) => readonly (readonly Command[])[];
+
+const disks = [0, 1];
+const filling = (backend: string): readonly Command[] =>
+  disks.map((disk) => ({ do: 'fillDisk', backend, disk, usedBytes: totalBytes }));
+const set = (name: string, value: string): Command => ({ do: 'setConfig', name, value });
+
+/** All that the frontend knows of at once. */
+const plain: Misfortunes = ({ backend, other, table, replica, load }) => [
+  [{ do: 'crashBackend', backend }],
+  [{ do: 'crashBackend', backend }, minutes(1), load],
+  [{ do: 'dropBackend', backend }],
+  [{ do: 'decommissionBackend', backend }],
+  [
+    { do: 'decommissionBackend', backend },
+    { do: 'dropBackend', backend: other },
+  ],
+  [{ do: 'setReplicaStatus', ...replica, status: 'bad' }],
+  [{ do: 'failWrites', backend, on: true }, load, { do: 'failWrites', backend, on: false }],
+  [
+    { do: 'beginSchemaChange', table },
+    { do: 'dropBackend', backend },
+  ],
+  [...filling(backend), { do: 'dropBackend', backend: other }],
+  [load, minutes(2)],
+  [{ do: 'changeLeader' }],
+];
+
+const any: Misfortunes = (place) => {
+  const { backend, other, replica, load } = place;
+  return [
+    ...plain(place),
+    [{ do: 'loseReplica', ...replica }],
+    [
+      { do: 'failClones', backend, on: true },
+      { do: 'setReplicaStatus', ...replica, backend: other, status: 'bad' },
+    ],
+    [
+      { do: 'stallClones', backend, on: true },
+      { do: 'decommissionBackend', backend: other },
+    ],
+    [{ do: 'stallPublish', backend, on: true }, load],
+    disks.map((disk) => ({ do: 'failDisk', backend, disk })),
+  ];
+};
+
+const ofLoads: Misfortunes = ({ backend, other, replica, load }) => [
+  [{ do: 'crashBackend', backend }],
+  [{ do: 'setReplicaStatus', ...replica, status: 'bad' }],
+  ...[[backend], [backend, other]].flatMap((backends): (readonly Command[])[] => [
+    backends.map((name) => ({ do: 'crashBackend', backend: name })),
+    backends.map((name) => ({ do: 'failWrites', backend: name, on: true })),
+    [...backends.map((name): Command => ({ do: 'stallPublish', backend: name, on: true })), load],
+  ]),
+  [{ do: 'stallPublish', backend, on: true }, load, { do: 'crashBackend', backend: other }],
+];
+
+const ofPublishing: Misfortunes = (place) =>
+  any(place).map((more) => [
+    { do: 'stallPublish', backend: place.other, on: true },
+    { ...place.load, load: `${place.load.load}a` },
+    ...more,
+  ]);
+
+const ofWaiting: Misfortunes = (place) => [
+  ...plain(place),
+  [set('tablet_sched_slot_num_per_path', '2'), { do: 'dropBackend', backend: place.backend }],
+  [set('tablet_sched_repair_delay_factor_second', '300'), { do: 'decommissionBackend', backend: place.backend }],
+];
+
+const ofLeaving: Misfortunes = ({ backend, other, table, load }) => {
+  const obstacles: readonly (readonly Command[])[] = [
+    [{ do: 'crashBackend', backend: other }],
+    [{ do: 'dropBackend', backend: other }],
+    [{ do: 'crashBackend', backend }],
+    [{ do: 'beginSchemaChange', table }],
+    [{ do: 'failClones', backend: other, on: true }],
+    [{ do: 'stallClones', backend: other, on: true }],
+    [{ ...load, do: 'beginLoad' }],
+    [set('drop_backend_after_decommission', 'false')],
+    filling(other),
+  ];
+  return obstacles.map((obstacle) => [{ do: 'decommissionBackend', backend }, ...obstacle]);
+};
+
+function oneOf(misfortunes: Misfortunes, backends: number): fc.Arbitrary<readonly Command[]> {
   const drawn = {
     nth: fc.integer({ min: 1, max: backends }),
     table: fc.constantFrom('t1', 't2'),
@@ -24,42 +123,9 @@ function misfortunes(backends: number): fc.Arbitrary<readonly Command[]> {
   };
   return fc.record(drawn).chain(({ nth, table, bucket, label }) => {
     const [backend, other] = [`b${nth}`, `b${(nth % backends) + 1}`];
-    const load: Command = { do: 'load', load: `l${label}`, table, partitions };
+    const load: Load = { do: 'load', load: `l${label}`, table, partitions };
     const replica = { table, partition: 'p1', bucket, backend };
-    const disks = [0, 1];
-    return fc.constantFrom<readonly Command[]>(
-      [{ do: 'crashBackend', backend }],
-      [{ do: 'crashBackend', backend }, minutes(1), load],
-      [{ do: 'dropBackend', backend }],
-      [{ do: 'decommissionBackend', backend }],
-      [
-        { do: 'decommissionBackend', backend },
-        { do: 'dropBackend', backend: other },
-      ],
-      [{ do: 'loseReplica', ...replica }],
-      [{ do: 'setReplicaStatus', ...replica, status: 'bad' }],
-      [{ do: 'failWrites', backend, on: true }, load, { do: 'failWrites', backend, on: false }],
-      [
-        { do: 'failClones', backend, on: true },
-        { do: 'setReplicaStatus', ...replica, backend: other, status: 'bad' },
-      ],
-      [
-        { do: 'stallClones', backend, on: true },
-        { do: 'decommissionBackend', backend: other },
-      ],
-      [{ do: 'stallPublish', backend, on: true }, load],
-      [
-        { do: 'beginSchemaChange', table },
-        { do: 'dropBackend', backend },
-      ],
-      [
-        ...disks.map((disk): Command => ({ do: 'fillDisk', backend, disk, usedBytes: totalBytes })),
-        { do: 'dropBackend', backend: other },
-      ],
-      disks.map((disk) => ({ do: 'failDisk', backend, disk })),
-      [load, minutes(2)],
-      [{ do: 'changeLeader' }],
-    );
+    return fc.constantFrom(...misfortunes({ backend, other, table, replica, load }));
   });
 }
 
@@ -76,27 +142,30 @@ const clusters = fc.record({
   tables: fc.tuple(tables, tables),
 });
 
-/** A cluster with two tables, and up to three things that go wrong with it. */
-export const scenarios = clusters.chain((cluster) =>
-  fc
-    .array(misfortunes(cluster.backends), { minLength: 1, maxLength: 3 })
-    .map((drawn) => ({ ...cluster, commands: drawn.flat() })),
-);
-export type Scenario = typeof scenarios extends fc.Arbitrary<infer T> ? T : never;
-
 /** Longer than any delay of a repair. */
 export const settling = minutes(45);
 
-/** The reference when it has done what it can about the scenario. */
-export function settled({ profile, backends, disks, tables: defined, commands }: Scenario): State {
-  const own = Array.from({ length: disks }, () => ({ medium: 'HDD', totalBytes }) as const);
-  const topology = { backends: Array.from({ length: backends }, (_, nth) => ({ name: `b${nth + 1}`, disks: own })) };
-  const filling = defined.flatMap((table, nth): readonly Command[] => [
-    { do: 'createTable', table: `t${nth + 1}`, partitions, ...table },
-    { do: 'load', load: `first${nth}`, table: `t${nth + 1}`, partitions },
-  ]);
-  return played(initialState(profiles[profile], topology), [...filling, minutes(5), ...commands, settling]);
+/** The reference with two tables, some time after up to so many things have gone wrong with it. */
+function statesAfter(misfortunes: Misfortunes, most: number, waits = [settling]): fc.Arbitrary<State> {
+  return clusters.chain(({ profile, backends, disks: length, tables: defined }) => {
+    const own = Array.from({ length }, () => ({ medium: 'HDD', totalBytes }) as const);
+    const topology = { backends: Array.from({ length: backends }, (_, nth) => ({ name: `b${nth + 1}`, disks: own })) };
+    const loading = defined.flatMap((table, nth): readonly Command[] => [
+      { do: 'createTable', table: `t${nth + 1}`, partitions, ...table },
+      { do: 'load', load: `first${nth}`, table: `t${nth + 1}`, partitions },
+    ]);
+    return fc
+      .tuple(fc.array(oneOf(misfortunes, backends), { minLength: 1, maxLength: most }), fc.constantFrom(...waits))
+      .map(([drawn, wait]) =>
+        played(initialState(profiles[profile], topology), [...loading, minutes(5), ...drawn.flat(), wait]),
+      );
+  });
 }
+
+export const withUnwellTablets = statesAfter(any, 3);
+export const withFailingLoads = fc.oneof(statesAfter(ofLoads, 2), statesAfter(ofPublishing, 2));
+export const withWaitingRepairs = statesAfter(ofWaiting, 2, [0.5, 1, 2, 10].map(minutes));
+export const withLeavingBackends = statesAfter(ofLeaving, 2);
 
 export function tabletsOf(state: State): readonly Tablet[] {
   return state.tables.flatMap((table) => tabletsOfTable(state, table));
@@ -147,6 +216,8 @@ export function isTrueOf(state: State, tablet: Tablet, cause: Cause): boolean {
     'clones-fail': some(({ faults }) => faults.clonesFail),
     'clones-time-out': some(({ faults }) => faults.clonesStall),
     'load-not-published': partition?.committedVersion !== partition?.visibleVersion,
+    'writes-fail': some(({ faults }) => faults.writesFail),
+    'backend-kept': !state.config.dropsDecommissioned && some(({ decommissioned }) => decommissioned),
     'backend-dead': some(({ running }) => !running),
     'disk-full': some(({ disks }) => disks.some((disk) => disk.online && roomOf(state, disk) <= 0)),
     'disk-offline': some(({ disks }) => disks.some(({ online }) => !online)),

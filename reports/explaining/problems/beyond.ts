@@ -1,0 +1,86 @@
+import { counted } from '../../text.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { mayBeSame } from '../evidence/homes.ts';
+import { has, type Row, rowsWith } from '../evidence/sheets.ts';
+import type { Doubt } from '../problem.ts';
+import { backendsQuestion } from '../questions.ts';
+import { agreeing, sentence } from '../words.ts';
+
+/* What the text shows, and the model has no rules for. No cause is named for it, and no cluster is called healthy beside it. */
+
+export const ofColocation =
+  'The kit does not know them: they have a checker and a balancer of their own, so what it says may not hold for their tablets.';
+
+function groupsIn({ sheets }: Evidence): readonly Row[] {
+  return rowsWith(sheets, 'GroupId', 'IsStable');
+}
+
+/** Whether anything shows that the cluster has colocate groups. */
+export function hasColocation(evidence: Evidence): boolean {
+  const { sheets, tasks } = evidence;
+  return (
+    groupsIn(evidence).length > 0 ||
+    [...tasks.values()].flat().some(({ status }) => status.startsWith('COLOCATE')) ||
+    rowsWith(sheets, 'Create Table|TabletBalanceStat').some((row) =>
+      /"colocate_with"|COLOCATION_GROUP/.test(row.text('Create Table', 'TabletBalanceStat') ?? ''),
+    ) ||
+    rowsWith(sheets, 'BalanceType').some(
+      (row) => row.flag('Balanced') === false && /colocat/i.test(row.text('BalanceType') ?? ''),
+    )
+  );
+}
+
+/** Tells the tablets that are known to belong to such a group: by their task, or by the id or the definition of their table. */
+export function colocatedIn(evidence: Evidence): (tabletId: number) => boolean {
+  const { tasks, tablets, catalog } = evidence;
+  const tableIds = new Set(groupsIn(evidence).flatMap((row) => row.text('TableIds')?.match(/\d+/g)?.map(Number) ?? []));
+  const tables = [
+    ...catalog.quorums
+      .filter(({ row }) => row.text('Create Table')?.includes('"colocate_with"'))
+      .map(({ home }) => home),
+    ...[...catalog.homes.values()].filter(({ tableId = -1 }) => tableIds.has(tableId)),
+  ].map(({ database, table }) => ({ database, table }));
+  return (id) => {
+    const home = catalog.homes.get(id) ?? tablets.get(id)?.home ?? {};
+    return (
+      tasks.get(id)?.at(-1)?.status.startsWith('COLOCATE') === true ||
+      tableIds.has(home.tableId ?? -1) ||
+      (home.table !== undefined && tables.some((each) => each.table === home.table && mayBeSame(each, home)))
+    );
+  };
+}
+
+export function doubtsBeyond(evidence: Evidence): readonly Doubt[] {
+  const flawed = evidence.statistic.rows.reduce(
+    (sum, row) => sum + (row.id('InconsistentTabletNum') ?? 0) + (row.id('ErrorStateTabletNum') ?? 0),
+    0,
+  );
+  const unstable = groupsIn(evidence).filter((row) => row.flag('IsStable') === false);
+  return [
+    ...doubtOf(flawed, 'tablet', 'inconsistent or in an error state, as the statistic says'),
+    ...doubtOf(unstable.length, 'colocate group', 'not stable'),
+    ...deadNodes(evidence),
+  ];
+}
+
+function doubtOf(count: number, noun: string, state: string): readonly Doubt[] {
+  const text = `${sentence(`${counted(count, noun)} ${agreeing(count, 'is', 'are')} ${state}`)} The kit knows no rule about that.`;
+  return count === 0 ? [] : [{ text, questions: [] }];
+}
+
+/** A list of nodes whose ids were left out may be one of backends. */
+function deadNodes({ sheets, hasAllBackends }: Evidence): readonly Doubt[] {
+  const deadIn = (columns: string): number =>
+    sheets.findLast((sheet) => has(sheet, 'Alive', columns))?.rows.filter((row) => row.flag('Alive') === false)
+      .length ?? 0;
+  const named = [
+    ...doubtOf(deadIn('Role|EditLogPort'), 'frontend', 'not alive'),
+    ...doubtOf(deadIn('ComputeNodeId'), 'compute node', 'not alive'),
+  ];
+  const [nameless] = rowsWith(sheets, 'Alive', 'TabletNum|SystemDecommissioned').filter(
+    (row) => row.id('BackendId', 'ComputeNodeId') === undefined && row.flag('Alive') === false,
+  );
+  if (nameless === undefined || hasAllBackends) return named;
+  const text = `The answer at line ${nameless.sheet.line} has a backend that is not alive, but does not show its id.`;
+  return [{ text, questions: [backendsQuestion] }, ...named];
+}

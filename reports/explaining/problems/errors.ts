@@ -1,0 +1,93 @@
+import type { Evidence } from '../evidence/evidence.ts';
+import type { Message } from '../evidence/messages.ts';
+import { type Doubt, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
+import { backendsQuestion, statisticQuestion } from '../questions.ts';
+import { stepOf } from '../remedies.ts';
+import { agreeing, backendsText, distinct, sentence } from '../words.ts';
+import { writable } from './rules.ts';
+import { flawOf } from './tabletWords.ts';
+
+/** Loads that were refused although the tablet has its quorum, because sound replicas on living backends did not store the rows. */
+export function writeProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
+  const lacking = tabletsTold(told.filter(({ harm }) => harm === 'unreadable' || harm === 'unwritable'));
+  const refusals = evidence.messages
+    .filter(({ complaint, tabletId = -1 }) => complaint === 'unwritable' && !lacking.has(tabletId))
+    .map((message) => ({ ...message, blamed: message.blamed.filter((id) => isSound(evidence, message, id)) }))
+    .filter(({ blamed }) => blamed.length > 0);
+  const backends = distinct(refusals.flatMap(({ blamed }) => blamed));
+  if (backends.length === 0) return [];
+  const rows = evidence.backends.filter(({ id }) => backends.includes(id)).map(({ row }) => row);
+  return [
+    {
+      cause: 'writes-fail',
+      harm: 'unwritable',
+      what: sentence(
+        `a load was refused, because ${backendsText(backends)} did not store its rows, although ${agreeing(backends.length, 'it is', 'they are')} alive`,
+      ),
+      quotes: quotesOf(rows, 'BackendId', 'Alive', 'LastStartTime', 'MaxDiskUsedPct'),
+      messages: refusals.map(({ text }) => text),
+      why: `${writable} Only the backend knows why it has failed.`,
+      clauses: ['R02', 'R03'],
+      outlook: {
+        ends: 'unknown',
+        text: 'The load has changed nothing. Try it again: that shows whether the fault lasts.',
+      },
+      remedies: [[stepOf(evidence, { act: 'mend backends', backends }, [])]],
+      backends,
+    },
+  ];
+}
+
+/** Whether the text shows that nothing else has kept this backend from counting. */
+function isSound(evidence: Evidence, { tabletId }: Message, backendId: number): boolean {
+  const { backends, tablets, statistic } = evidence;
+  if (!backends.some(({ id, row }) => id === backendId && row.flag('Alive') === true)) return false;
+  const replica = tablets.get(tabletId ?? -1)?.replicas.find((each) => each.backendId === backendId);
+  if (replica !== undefined) return (flawOf(evidence, replica, false) ?? 'leaving') === 'leaving';
+  return tabletId === undefined || (statistic.tablets !== undefined && statistic.unhealthy === 0);
+}
+
+/** An error goes to the problem with the tablet that it names. One that names none goes by its complaint, or by the backend that it names. */
+export function withMessages({ messages, backends }: Evidence, problems: readonly Problem[]): readonly Problem[] {
+  return problems.map((problem) => {
+    const tablets = tabletsTold([problem]);
+    const names = backends
+      .filter(({ id }) => problem.backends?.includes(id))
+      .flatMap(({ id, host }) => [String(id), host ?? String(id)]);
+    const isOwn = ({ tabletId, complaint, text }: Message): boolean => {
+      if (complaint === 'full') return problem.cause === 'disk-full' || problem.cause === 'no-room';
+      if (tabletId !== undefined) return tablets.has(tabletId);
+      return complaint === problem.harm || text.split(/[^\w.-]+/).some((word) => names.includes(word));
+    };
+    const texts = [...messages.filter(isOwn).map(({ text }) => text), ...(problem.messages ?? [])];
+    return { ...problem, messages: distinct(texts).filter((text) => text !== '') };
+  });
+}
+
+/** Whether an answer shows that what an error complains of has passed. For a tablet it must stand below the error. */
+export function isOver({ tablets, catalog }: Evidence, well: ReadonlySet<number>, message: Message): boolean {
+  const { complaint, tabletId = -1, line } = message;
+  if (complaint === 'invisible') return catalog.unpublished?.length === 0;
+  const isOfReplicas = complaint === 'unreadable' || complaint === 'unwritable';
+  return isOfReplicas && well.has(tabletId) && (tablets.get(tabletId)?.sheet.line ?? 0) > line;
+}
+
+/** The first error that no problem accounts for. */
+export function errorDoubts(
+  evidence: Evidence,
+  well: ReadonlySet<number>,
+  problems: readonly Problem[],
+): readonly Doubt[] {
+  const told = new Set(problems.flatMap(({ messages = [] }) => messages));
+  const error = evidence.messages.find((message) => !told.has(message.text) && !isOver(evidence, well, message));
+  if (error === undefined) return [];
+  const questions: readonly Question[] = [
+    ...(evidence.hasAllBackends ? [] : [backendsQuestion]),
+    ...(evidence.statistic.tablets === undefined ? [statisticQuestion] : []),
+  ];
+  const text =
+    problems.length === 0
+      ? `Nothing in the text explains the error in line ${error.line}`
+      : `The text does not tell whether the error in line ${error.line} has the same cause`;
+  return [{ text: `${text}: ${error.text}`, questions }];
+}

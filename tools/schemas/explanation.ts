@@ -1,0 +1,80 @@
+import { profileNames } from '../../model/profile.ts';
+import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../reports/explaining/document.ts';
+import { acts, causes, harms, type Step } from '../../reports/explaining/problem.ts';
+import {
+  closed,
+  count,
+  described,
+  exactly,
+  listOf,
+  mapOf,
+  named,
+  oneOf,
+  optional,
+  schemaFile,
+  someOf,
+  text,
+} from './typed.ts';
+
+const words = text(10_000);
+
+const question = named(
+  'question',
+  described(
+    'The statement whose answer would decide. It only reads.',
+    closed<ShownQuestion>({ statement: words, tells: words }),
+  ),
+);
+
+const row = closed<ShownRow>({
+  line: optional(described('The line at which its answer begins; absent for a running cluster.', count)),
+  statement: optional(words),
+  cells: described('The cells that matter, by column.', mapOf(words)),
+});
+
+const step = closed<Step>({
+  act: oneOf(acts),
+  text: words,
+  backends: optional(listOf(count)),
+  count: optional(described('How many backends are to be added, or how many replicas are to stay.', count)),
+  statements: optional(described('They are shown, and never run.', listOf(words))),
+  risk: optional(described('How the step can lose data.', words)),
+});
+
+const problem = closed<ShownProblem>({
+  cause: described('`undecided`: the text shows a problem, but not its cause.', oneOf(causes)),
+  harm: described('What it does to the users of the cluster.', oneOf(harms)),
+  what: described('What is wrong, in one sentence.', words),
+  rows: described('The rows that show it.', listOf(row)),
+  messages: described("The cluster's own error messages.", listOf(words)),
+  why: described('The rule that leads to it.', words),
+  links: described('Where the documentation of StarRocks has that rule.', listOf(words)),
+  ends: oneOf(['by itself', 'not by itself', 'unknown']),
+  outlook: described('The same in words.', words),
+  endsInSeconds: optional(described('About when it ends, where that can be told.', count)),
+  remedies: described('Any one of them ends it, if all of its steps are taken.', listOf(listOf(step))),
+  holdsIf: described('What the text did not show, and was taken for granted.', listOf(words)),
+  question: optional(question),
+  tabletCount: described('How many tablets have this problem.', count),
+  alikeCount: described('How many more have tasks that say the same, while their replicas were not shown.', count),
+  tablets: described('The ids of the first of those that have it.', listOf(count)),
+  backends: listOf(count),
+});
+
+const explanation = closed<ExplanationDocument>({
+  kind: exactly('tabletproof-explanation'),
+  verdict: described('The exit code is 0, 1 or 2, in this order.', oneOf(['healthy', 'problem', 'unknown'])),
+  profile: described('Whose rules were used.', someOf<string>(profileNames)),
+  problems: described('The worst first.', listOf(problem)),
+  doubts: described(
+    'What may or may not be a problem.',
+    listOf(closed<ExplanationDocument['doubts'][number]>({ text: words, question: optional(question) })),
+  ),
+  seen: described('What was looked at.', listOf(words)),
+  notes: described("Where the kit's knowledge ends.", listOf(words)),
+});
+
+/** `fixtures/schemas/explanation.schema.json`. */
+export function renderExplanationSchema(): string {
+  return schemaFile('urn:tabletproof:schema:explanation:1', 'What `explain --format json` prints', explanation);
+}
