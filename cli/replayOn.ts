@@ -73,7 +73,9 @@ export async function replayNamed(
   const { openTarget, parseTarget } = await import('./targets/registry.ts');
   const { wishesOf } = await import('./targets/wishes.ts');
   const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
-  const wishes = { ...(await wishesOf(options, env)), isProfileGiven: options.profile !== undefined, terminal };
+  const hasSharedData = replayable.form !== 'law' && replayable.fixture.scenario.topology.sharedData !== undefined;
+  const isProfileGiven = options.profile !== undefined;
+  const wishes = { ...(await wishesOf(options, env)), isProfileGiven, hasSharedData, terminal };
   const spec = parseTarget(options.target, env);
   const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
   let evidence: Evidence | undefined;

@@ -38,6 +38,13 @@ export const ownConfiguration: readonly string[] = Object.entries(settings).map(
   ([name, value]) => `${name} = ${value}`,
 );
 
+/** What it adds for shared data. snapshotGate.md gives the reasons. */
+export const sharedDataConfiguration: readonly string[] = [
+  'lake_autovacuum_grace_period_minutes = 0',
+  'lake_autovacuum_partition_naptime_seconds = 1',
+  'starmgr_grpc_timeout_seconds = 30',
+];
+
 /** On a busy machine a planner that has not run yet exceeds its 3 s. */
 export const PATIENT_PLANNER = 'SET GLOBAL new_planner_optimize_timeout = 60000';
 
@@ -47,6 +54,7 @@ const reserved: ReadonlySet<string> = new Set([
   'http_port',
   'rpc_port',
   'edit_log_port',
+  'cloud_native_meta_port',
   'priority_networks',
   'meta_dir',
   'run_mode',

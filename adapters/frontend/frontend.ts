@@ -3,6 +3,7 @@ import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { type AsyncAdapter, TargetError } from '../adapter.ts';
+import type { S3StoreOptions } from '../objects/s3/options.ts';
 import { mustDo } from '../starrocks/connection/ask.ts';
 import { parseTarget, type Target } from '../starrocks/connection/target.ts';
 import type { OnAnswer, Wire } from '../starrocks/connection/wire.ts';
@@ -14,6 +15,7 @@ import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
 import { expectVacant } from './attached.ts';
 import { addedConfiguration, ownConfiguration, PATIENT_PLANNER } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
+import type { Boot } from './keeper/orders.ts';
 import { Keeper } from './keeper.ts';
 import { type Launch, launchConfined, launchOpenly } from './launch.ts';
 import { type Logs, MOST_FRONTENDS } from './logs.ts';
@@ -31,6 +33,10 @@ export interface FrontendOptions {
   readonly profile?: Profile;
   /** Lines that are added to its `fe.conf`. */
   readonly configuration?: readonly string[];
+  /** The frontend runs with shared data, and the kit plays its compute nodes. It is alone then, and cannot be debugged or kept. */
+  readonly hasSharedData?: boolean;
+  /** Where it keeps that data, in folders that are removed again; in the kit's memory when absent. */
+  readonly store?: S3StoreOptions;
   /** How many frontends a campaign runs side by side, up to three; one when absent. */
   readonly frontends?: number;
   /** Where `frontend.log` and `backends.log` are kept; nowhere when absent. */
@@ -71,6 +77,7 @@ const FOLDER_IN_IMAGE = '/opt/starrocks/fe';
 /** A load takes a twentieth of a second, or a second more when a backend does not publish. */
 const usualPatience = { timeoutMs: 30_000, loadSeconds: 3 };
 const debuggedPatience = { timeoutMs: 3_600_000 };
+const UNCONFINED = 'the frontend cannot be confined here and listens on all interfaces; root has got a password';
 
 /**
  * Starts a StarRocks frontend, or attaches to one that runs, and plays its backends. Closing the adapter removes all that was started,
@@ -84,12 +91,17 @@ export async function startFrontend(
   options: FrontendOptions = {},
 ): Promise<FrontendAdapter> {
   const from = typeof source === 'string' ? { folder: source } : source;
+  if (options.hasSharedData === true && ('url' in from || options.debugPort !== undefined || options.isKept === true))
+    throw new TargetError(
+      'unable',
+      'with shared data the kit starts the frontend again and again: name a folder or an image, without debug or keep',
+    );
   const numbers = counting();
   const first = await startOne(from, { ...options, numbers }, 1);
   const isWatched = 'url' in from || options.debugPort !== undefined || options.isKept === true;
   // Nobody waits for the others, and a recording has room for the statements of one.
   const { onProgress: _, onAnswer: __, tell: ___, ...quiet } = options;
-  const count = isWatched ? 1 : Math.min(MOST_FRONTENDS, options.frontends ?? 1);
+  const count = isWatched || options.hasSharedData === true ? 1 : Math.min(MOST_FRONTENDS, options.frontends ?? 1);
   return withSpares(first, count - 1, (nth, signal) => startOne(from, { ...quiet, numbers, signal }, nth + 1));
 }
 
@@ -107,6 +119,7 @@ async function startOne(from: FrontendSource, options: OneOptions, nth: number):
   options.signal?.addEventListener('abort', stop);
   try {
     options.signal?.throwIfAborted();
+    if (options.hasSharedData === true) return await withSharedData(keeper, from, added, options);
     const reached = 'url' in from ? await attach(from.url, options) : await start(keeper, from, added, options);
     const adapter = await adapterOn(keeper, reached, options);
     if (options.debugPort !== undefined) await awaitDebugger(keeper, options.debugPort, options.tell ?? (() => {}));
@@ -142,13 +155,33 @@ async function start(
   added: readonly string[],
   { debugPort, tell }: FrontendOptions,
 ): Promise<Reached> {
-  const folder = 'folder' in from ? resolve(from.folder) : FOLDER_IN_IMAGE;
   const isDebugged = debugPort !== undefined;
-  const boot = { folder, configuration: [...ownConfiguration, ...added], isDebugged };
-  const started = await startBy(keeper, boot, isDebugged ? debuggedPatience : usualPatience);
-  if (!keeper.isConfined)
-    tell?.('the frontend cannot be confined here and listens on all interfaces; root has got a password');
+  const started = await startBy(keeper, bootOf(from, added, isDebugged), isDebugged ? debuggedPatience : usualPatience);
+  if (!keeper.isConfined) tell?.(UNCONFINED);
   return started;
+}
+
+function bootOf(from: FrontendSource, added: readonly string[], isDebugged: boolean): Boot {
+  const folder = 'folder' in from ? resolve(from.folder) : FOLDER_IN_IMAGE;
+  return { folder, configuration: [...ownConfiguration, ...added], isDebugged };
+}
+
+async function withSharedData(
+  keeper: Keeper,
+  from: FrontendSource,
+  added: readonly string[],
+  options: FrontendOptions,
+): Promise<FrontendAdapter> {
+  const { startWithSharedData } = await import('./sharedData/adapter.ts');
+  const adapter = await startWithSharedData(keeper, bootOf(from, added, false), usualPatience.timeoutMs, options);
+  if (!keeper.isConfined) options.tell?.(UNCONFINED);
+  return {
+    ...adapter,
+    target: `frontend:${nameOf(from)}`,
+    logs: keeper.logs,
+    remarks: () => [...keeper.notOffered].map(refusalText),
+    close: () => adapter.close().finally(() => keeper.close()),
+  };
 }
 
 /** Whoever starts a frontend by hand is likely to stop it at breakpoints. */

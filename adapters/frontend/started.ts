@@ -12,7 +12,7 @@ import { type Boot, socketsIn } from './keeper/orders.ts';
 import type { Keeper } from './keeper.ts';
 
 /** How long a frontend may take until it answers, also on a busy machine. */
-const BOOT_MS = 180_000;
+export const BOOT_MS = 180_000;
 const POLL_MS = 100;
 
 /** A frontend that the kit has started. */
@@ -61,7 +61,7 @@ function isChanged(atBoot: ConfigInForce, name: string, value: string): boolean 
 }
 
 /** A leader tells its release when it has sent its first heartbeats. */
-async function configOfLeader(wire: Wire): Promise<ConfigInForce> {
+export async function configOfLeader(wire: Wire): Promise<ConfigInForce> {
   if (['', 'NULL'].includes(versionOf(await frontendsOf(wire))))
     throw new TargetError('unable', 'it does not lead yet');
   return configOf(wire);

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { type CampaignResult, drawableSuites } from '../../properties/campaign/index.ts';
+import { type CampaignResult, drawableSuites, isSharedDataSuite } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
@@ -71,6 +71,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   const isProfileGiven = isGiven('profile') || listed !== undefined || spec.picksDeviations === true;
   const known = {
     isProfileGiven,
+    hasSharedData: given.suite.every(isSharedDataSuite),
     tell: note,
     terminal: context.stderr,
     endMs: startMs + (timeBudget(given.time, 0, true).timeLimitMs ?? Number.POSITIVE_INFINITY),
@@ -133,11 +134,12 @@ function possibleSuites(suites: readonly Suite[], { adapter, recording }: OpenTa
 function leftOutOf(
   wanted: readonly Suite[],
   possible: readonly Suite[],
-  { adapter, recording }: OpenTarget,
+  { adapter, recording, leftOut }: OpenTarget,
 ): Pick<CampaignResult, 'leftOut'> {
   const suites = wanted.filter((suite) => !possible.includes(suite));
   if (suites.length === 0) return {};
   if (recording !== undefined) return { leftOut: { suites, reason: 'the recorded run did not have them' } };
+  if (leftOut !== undefined) return { leftOut: { suites, reason: leftOut } };
   const reason =
     adapter.topology === undefined
       ? 'the target has no cluster with shared data. Over MySQL that needs a bucket which both the target and this program can reach: ' +

@@ -8,9 +8,11 @@ import { profileOfRelease, versionText } from '../../adapters/starrocks/live/pro
 import { readTextFile } from '../../fixtures/fileForm.ts';
 import type { Profile } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';
+import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { progressLine, silent } from '../progress.ts';
+import { secretsOf, targetBucketOptions } from '../s3Access.ts';
 import { PASSWORD_VARIABLE, redactor } from '../secrets.ts';
 import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
@@ -24,21 +26,27 @@ export const frontendTargets: TargetKind = {
   forms: ['frontend:FOLDER|IMAGE|URL'],
   parse: (text, env) => {
     const rest = text.slice('frontend:'.length);
-    return rest.startsWith('mysql:') ? attachedSpec(rest, env[PASSWORD_VARIABLE] ?? '') : startedSpec(rest);
+    return rest.startsWith('mysql:') ? attachedSpec(rest, env[PASSWORD_VARIABLE] ?? '') : startedSpec(rest, env);
   },
   complete: (text) => (existsSync(`${text}/bin/start_fe.sh`) ? `frontend:${text}` : undefined),
 };
 
 /** No permission is asked for: whatever is harmed was made for it. */
-function startedSpec(text: string): TargetSpec {
+function startedSpec(text: string, env: Io['env']): TargetSpec {
   const [, place = '', query = ''] = /^([^?]*)\??(.*)$/s.exec(text) ?? [];
   if (place === '') throw new UsageError('frontend: must be followed by a folder, for example frontend:./output/fe');
   const { conf, ...options } = parametersIn(new URLSearchParams(query));
   const source = isImage(place) ? { image: place } : { folder: place };
-  return specOf(`frontend:${text}`, source, () => ({
+  return specOf(`frontend:${text}`, source, ({ hasSharedData }) => ({
     ...options,
+    ...(hasSharedData === true ? storeIn(env) : {}),
     ...(conf === null ? {} : { configuration: configurationIn(conf) }),
   }));
+}
+
+function storeIn(env: Io['env']): Pick<FrontendOptions, 'store'> {
+  const store = targetBucketOptions(env);
+  return store === undefined ? {} : { store };
 }
 
 function attachedSpec(url: string, usual: string): TargetSpec {
@@ -78,12 +86,15 @@ function asUsage<T>(read: () => T): T {
   }
 }
 
-function specOf(name: string, source: FrontendSource, options: () => FrontendOptions): TargetSpec {
+function specOf(name: string, source: FrontendSource, options: (wishes: TargetWishes) => FrontendOptions): TargetSpec {
   return {
     name,
     isRecorded: true,
     picksDeviations: true,
-    open: async (profile, wishes) => opened(name, await started(source, options(), profile, wishes)),
+    open: async (profile, wishes) => {
+      const own = options(wishes);
+      return opened(name, await started(source, own, profile, wishes), own);
+    },
   };
 }
 
@@ -99,6 +110,7 @@ async function started(
     without = [],
     onAnswer,
     faults,
+    hasSharedData = false,
     endMs = Number.POSITIVE_INFINITY,
   }: TargetWishes,
 ): Promise<FrontendAdapter> {
@@ -110,23 +122,27 @@ async function started(
   };
   if (isTuned === true) tell('--tune has no effect: the intervals of this frontend are those in its fe.conf');
   const options = {
-    ...{ ...own, without, endMs, tell, onProgress: progress.show },
+    ...{ ...own, hasSharedData, without, endMs, tell, onProgress: progress.show },
     ...(isProfileGiven === true ? { profile } : {}),
     ...(logFolder === undefined ? {} : { logFolder }),
     ...(onAnswer === undefined ? {} : { onAnswer }),
   };
   const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
-  tell(`judging the frontend of StarRocks ${versionText(adapter.version)}; the kit plays its backends`);
+  tell(
+    `judging the frontend of StarRocks ${versionText(adapter.version)}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
+  );
   return adapter;
 }
 
-async function opened(name: string, adapter: FrontendAdapter): Promise<OpenTarget> {
+async function opened(name: string, adapter: FrontendAdapter, { store }: FrontendOptions): Promise<OpenTarget> {
   const { liveChecks } = await import('../../adapters/starrocks/live/checks.ts');
   const { access, version, logs, remarks, close } = adapter;
   return {
     adapter: { ...adapter, target: name },
-    redact: redactor([access.password]),
+    redact: redactor([access.password, ...secretsOf(store)]),
+    leftOut:
+      'they need a frontend with shared data, which is judged in a run of its own: add --suite snapshot,restore --time 10m',
     release: profileOfRelease(version).name,
     checks: liveChecks(access),
     log: { file: FRONTEND_LOG, exceptionsBetween: (fromMs, toMs) => logs.exceptionsBetween(fromMs, toMs) },

@@ -18,6 +18,8 @@ export interface OpenTarget {
   readonly recording?: Recording;
   /** The list of known deviations that comes with the kit for its version, where the target asks for that. */
   readonly release?: string;
+  /** Why it was not judged by the suites that it cannot have, and how it can be, where it knows that better than the kit. */
+  readonly leftOut?: string;
   /** What `doctor` looks at beside what every target has in common. */
   readonly checks?: readonly Check[];
   /** The log of the system, where the kit can read it. */
@@ -42,6 +44,8 @@ export interface TargetWishes {
   readonly memoryFolder?: string;
   /** How faults come over a running system, given its host and port. */
   readonly faults?: (target: string) => FaultInjector;
+  /** Only scenarios with shared data will come, so that a target that the kit starts is started so. */
+  readonly hasSharedData?: boolean;
   /** Commands that it is never given, whatever it says that it can do. */
   readonly without?: readonly CommandKind[];
   /** Told in short lines what was found and chosen. */

@@ -42,7 +42,7 @@ export function damageSnapshot(
 }
 
 /** Whether a path below a snapshot's folder is this part of it. */
-function isPart(path: string, part: SnapshotPart): boolean {
+export function isPart(path: string, part: SnapshotPart): boolean {
   switch (part) {
     case 'feImage':
       return path.startsWith('v2/image.');

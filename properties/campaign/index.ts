@@ -27,7 +27,7 @@ export { drawCommand, drawPlan } from './generator/plan.ts';
 export type { Random } from './generator/random.ts';
 export { seeded } from './generator/seeded.ts';
 export { settling } from './generator/settling.ts';
-export { drawableSuites } from './generator/suites.ts';
+export { drawableSuites, isSharedDataSuite } from './generator/suites.ts';
 export { jobsOf, OPENING_RUNS } from './jobs.ts';
 export { inLanes } from './lanes.ts';
 export { judgeLaw } from './laws.ts';

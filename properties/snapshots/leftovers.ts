@@ -25,7 +25,7 @@ export interface Leftover {
   hadTrouble: boolean;
   /** Whether some of its files went, and not by the kit. */
   isPartial: boolean;
-  /** Whether the next clean-up after it was left behind has begun. */
+  /** Whether a clean-up has begun since it was left behind, and since a deletion may have failed last. */
   wasCleanedUp: boolean;
 }
 
@@ -88,8 +88,8 @@ const cannotDelete = excuses<[SharedDataStep]>({
 /** A release without retries deletes in the next clean-up alone, and what fails then waits for the one after it. */
 const mayStay = excuses<[SharedDataStep, Leftover]>({
   ...poisoned,
-  'this release deletes only in a clean-up': ({ profile }, { hadTrouble, wasCleanedUp }) =>
-    profile.deleteRetryMs === null && (hadTrouble || !wasCleanedUp),
+  'this release deletes only in a clean-up': ({ profile }, { wasCleanedUp }) =>
+    profile.deleteRetryMs === null && !wasCleanedUp,
 });
 
 function boundMs(step: SharedDataStep): number {
@@ -112,6 +112,7 @@ function restart({ afterMs, command }: SharedDataStep, leftovers: Map<string, Le
   for (const leftover of leftovers.values()) {
     leftover.sinceMs = afterMs;
     leftover.hadTrouble = true;
+    leftover.wasCleanedUp = false;
   }
 }
 
@@ -165,12 +166,13 @@ function follow(step: SharedDataStep, leftovers: Map<string, Leftover>, key: str
   // When a fault begins or ends, and after OFF, the deletion has its whole time again.
   const begins = command.do === 'failStore' || command.do === 'breakStore' || command.do === 'heal';
   const cleanedNow = cleansUp && Jobs.named(after, now.folder.name) !== undefined;
+  const hasTrouble = !canDelete(step) || isPoisoned(step);
   leftovers.set(key, {
     folder: now.folder,
     row: now.row,
     sinceMs: begins || (cleansUp && !was.wasCleanedUp) ? afterMs : was.sinceMs,
-    hadTrouble: was.hadTrouble || !canDelete(step) || isPoisoned(step),
+    hadTrouble: was.hadTrouble || hasTrouble,
     isPartial: was.isPartial || (shrank && command.do !== 'damageSnapshot'),
-    wasCleanedUp: was.wasCleanedUp || cleanedNow,
+    wasCleanedUp: !hasTrouble && (was.wasCleanedUp || cleanedNow),
   });
 }

@@ -86,8 +86,12 @@ export class Agent {
   async #carryOut(task: Task): Promise<TaskResult> {
     const life = this.#life;
     switch (task.type) {
-      case taskTypes.create:
-        return this.#withNews(this.#create(given(task.create, 'a tablet to create')));
+      case taskTypes.create: {
+        const [request, { worker }] = [given(task.create, 'a tablet to create'), life.machine];
+        if (worker === undefined) return this.#withNews(this.#create(request));
+        await (await worker.tablet(request.tabletId)).create();
+        return this.#withNews({});
+      }
       case taskTypes.publish:
         return this.#withNews(await publish(life, given(task.publish, 'versions to publish')));
       case taskTypes.clone:

@@ -1,8 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import type { Duplex } from 'node:stream';
+import { LakeService } from '../computeNodes/lakeService.ts';
+import type { Worker } from '../computeNodes/worker.ts';
 import * as Messages from '../messages/agent.ts';
 import { ok } from '../messages/common.ts';
-import { serveBrpc } from '../wire/brpc.ts';
+import { type BrpcHandler, serveBrpc } from '../wire/brpc.ts';
+import { grpcServer } from '../wire/grpc.ts';
 import type { Address } from '../wire/network.ts';
 import { handler, serveThrift, type ThriftHandler } from '../wire/thriftCalls.ts';
 import { Agent } from './agent.ts';
@@ -19,12 +22,13 @@ type Service = (typeof services)[number];
 /** What these backends call their release. */
 export const BACKEND_VERSION = 'tabletproof';
 
-const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30, hasStorage: true };
+const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30 };
 
 /** The process of a backend: its ports, heartbeats and reports (service/service_be/starrocks_be.cpp). */
 export class Backend implements Machine {
   readonly host: string;
   readonly switches = new Switches();
+  readonly worker: Worker | undefined;
   storage: Storage;
   id: number | undefined;
   /** They are free ones at first, and stay the same from then on. */
@@ -34,8 +38,11 @@ export class Backend implements Machine {
   #process: { readonly life: Life; readonly agent: Agent; readonly end: AbortController } | undefined;
   #leader: Messages.Leader | undefined;
   #bootSeconds = 0;
+  #starletPort: number | undefined;
 
-  constructor(host: string, storage: Storage, surroundings: Surroundings, exchanges: ById<Exchange>) {
+  /** @param worker makes it a compute node */
+  constructor(host: string, storage: Storage, surroundings: Surroundings, exchanges: ById<Exchange>, worker?: Worker) {
+    this.worker = worker;
     this.host = host;
     this.storage = storage;
     this.#surroundings = surroundings;
@@ -66,7 +73,12 @@ export class Backend implements Machine {
     const timer = setInterval(() => this.report(this.#leader?.pullsTablets !== true), this.#surroundings.reportMs);
     end.signal.addEventListener('abort', () => clearInterval(timer));
     const servers = this.#servers(agent, new Fragments(life, this.#exchanges));
-    for (const service of services) this.ports[service] = await this.#listen(service, servers[service], end.signal);
+    for (const service of services)
+      this.ports[service] = await this.#listen(service, this.ports[service], servers[service], end.signal);
+    const { worker } = this;
+    if (worker === undefined) return;
+    const starlet = grpcServer((method, request) => worker.answer(method, request));
+    this.#starletPort = await this.#listen('starlet', this.#starletPort ?? 0, starlet, end.signal);
   }
 
   /** Ends the process at once, with its connections and tasks. */
@@ -76,9 +88,9 @@ export class Backend implements Machine {
     this.#leader = undefined;
   }
 
-  /** Reports disks and tasks, and the tablets if it is told to, each in a call of its own (agent/task_worker_pool.cpp). */
+  /** Reports disks and tasks, and the tablets if it is told to, each in a call of its own. A compute node has none (agent/task_worker_pool.cpp). */
   report(withTablets: boolean): void {
-    if (this.#process === undefined || this.#leader === undefined) return;
+    if (this.#process === undefined || this.#leader === undefined || this.worker !== undefined) return;
     const { life, agent } = this.#process;
     const disks = new Map(this.storage.diskInfos().map((disk) => [disk.path, disk]));
     for (const report of [{ disks }, agent.report(), ...(withTablets ? [this.#tablets(agent)] : [])]) {
@@ -104,9 +116,9 @@ export class Backend implements Machine {
     };
   }
 
-  #listen(service: Service, serve: (connection: Duplex) => void, signal: AbortSignal): Promise<number> {
+  #listen(service: string, port: number, serve: (connection: Duplex) => void, signal: AbortSignal): Promise<number> {
     const tell = ({ message }: Error): void => this.#surroundings.log(`${this.host} port ${service}: ${message}`);
-    const at = { host: this.host, port: this.ports[service] };
+    const at = { host: this.host, port };
     return this.#surroundings.network.listen(at, (connection) => serve(connection.on('error', tell)), signal);
   }
 
@@ -116,9 +128,17 @@ export class Backend implements Machine {
     return {
       heartbeat: thrift([handler(Messages.heartbeat, ({ argument }) => this.#heartbeat(argument))]),
       agent: thrift(this.#agentHandlers(agent)),
-      brpc: (connection) => serveBrpc(connection, (method, request) => fragments.answer(method, request)),
+      brpc: (connection) => serveBrpc(connection, this.#brpcHandler(fragments)),
       // A blocklisted backend is forgiven only when this port takes a connection, too (HostBlacklist.java).
       http: (connection) => void connection.resume().end(),
+    };
+  }
+
+  #brpcHandler(fragments: Fragments): BrpcHandler {
+    const lake = this.worker && new LakeService(this.worker, this.#surroundings);
+    return async (method, request) => {
+      const body = lake && (await lake.answer(method, request.body));
+      return body === undefined ? fragments.answer(method, request) : { body };
     };
   }
 
@@ -139,7 +159,8 @@ export class Backend implements Machine {
     if (this.#leader === undefined) setTimeout(() => this.report(true), FIRST_REPORT_MS);
     this.#leader = leader;
     this.id = leader.backendId;
-    const machine = { ...this.#identity, ...hardware, brpcPort: this.ports.brpc, bootSeconds: this.#bootSeconds };
+    const ports = { ...this.#identity, brpcPort: this.ports.brpc, starletPort: this.#starletPort };
+    const machine = { ...ports, ...hardware, hasStorage: this.worker === undefined, bootSeconds: this.#bootSeconds };
     return { status: ok, machine };
   }
 

@@ -1,4 +1,5 @@
 import type { Command, DiskSpec } from '../../../model/scenario.ts';
+import { Worker } from '../computeNodes/worker.ts';
 import type { Address } from '../wire/network.ts';
 import { Backend } from './backend.ts';
 import { ById, type Exchange } from './exchange.ts';
@@ -35,12 +36,27 @@ export class Backends {
    * Starts an empty backend. Addresses are used in turn, because a frontend remembers something of those that have left.
    * @returns where it answers heartbeats
    */
-  async start(disks: readonly DiskSpec[]): Promise<Address> {
+  start(disks: readonly DiskSpec[]): Promise<Address> {
+    return this.#start(disks, false);
+  }
+
+  /** The same for a compute node. */
+  startComputeNode(): Promise<Address> {
+    return this.#start([], true);
+  }
+
+  /** The hosts of the compute nodes that have had a heartbeat of a star manager since a moment of `Date.now()`. */
+  heardSince(ms: number): readonly string[] {
+    return [...this.#all.values()].filter(({ worker }) => (worker?.heardMs ?? 0) > ms).map(({ host }) => host);
+  }
+
+  async #start(disks: readonly DiskSpec[], isComputeNode: boolean): Promise<Address> {
     const inTurn = [...hosts.slice(this.#started % hosts.length), ...hosts];
     const host = inTurn.find((each) => !this.#all.has(each));
     if (host === undefined) throw new Refusal(`there are at most ${hosts.length} backends`);
     this.#started += 1;
-    const backend = new Backend(host, new Storage(host, disks), this.#surroundings, this.#exchanges);
+    const worker = isComputeNode ? new Worker(host, this.#surroundings) : undefined;
+    const backend = new Backend(host, new Storage(host, disks), this.#surroundings, this.#exchanges, worker);
     this.#all.set(host, backend);
     await backend.start().catch((error: NodeJS.ErrnoException) => {
       const cure = `give the loopback the addresses from ${hosts[0]} on, as Linux does`;

@@ -1,4 +1,3 @@
-import { getPartitionsMeta } from '../messages/frontendService.ts';
 import {
   EQUALS,
   type Expression,
@@ -12,6 +11,7 @@ import {
 import type { Life } from './machine.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 import type { Row, Value } from './sink.ts';
+import { viewRows } from './views.ts';
 
 /** A row on its way through a plan: values by the ids of their slots. */
 export type Tuple = ReadonlyMap<number, Value>;
@@ -89,7 +89,8 @@ async function produce({ node, children: [child] }: Tree<PlanNode>, running: Run
     case nodeTypes.emptySet:
       return [];
     case nodeTypes.olapScan:
-      return storedRows(node.id, running).map(tupleOf);
+    case nodeTypes.lakeScan:
+      return (await storedRows(node.id, running)).map(tupleOf);
     case nodeTypes.schemaScan:
       return (await viewRows(given(node.view, 'a view'), running.life)).map(tupleOf);
     case nodeTypes.exchange:
@@ -111,30 +112,18 @@ function constantTuple(slots: readonly Slot[], values: readonly Expression[]): T
   return new Map(slots.map(({ id }, nth) => [id, evaluate(given(values[nth], 'a value for each slot'), new Map())]));
 }
 
-/** exec/olap_scan_node.cpp, get_tablet and capture_tablet_rowsets */
-function storedRows(nodeId: number, { life, instance }: Running): readonly Row[] {
+/** exec/olap_scan_node.cpp, get_tablet and capture_tablet_rowsets; connector/lake_connector.cpp */
+async function storedRows(nodeId: number, { life, instance }: Running): Promise<readonly Row[]> {
   const ranges = [instance.ranges.get(nodeId) ?? [], ...(instance.rangesOfDrivers?.get(nodeId)?.values() ?? [])];
-  return ranges.flat().flatMap(({ range: { tablet: wanted } }) => {
-    if (wanted === undefined) return [];
-    life.surroundings.witness.note(life.machine, wanted.tabletId, { saw: 'read', version: Number(wanted.version) });
-    const tablet = life.machine.storage.tablets.get(wanted.tabletId);
-    if (tablet === undefined) throw new Refusal(`failed to get tablet. tablet_id=${wanted.tabletId}`);
-    return tablet.rowsAt(Number(wanted.version)).map((row): Row => JSON.parse(row));
-  });
+  const wanted = ranges.flat().flatMap(({ range: { tablet } }) => tablet ?? []);
+  const rows = await Promise.all(wanted.map(({ tabletId, version }) => rowsOf(life, tabletId, Number(version))));
+  return rows.flat().map((row): Row => JSON.parse(row));
 }
 
-/** The frontend has a backend read this view, and the backend asks the frontend (exec/schema_scanner/schema_partitions_meta_scanner.cpp). */
-async function viewRows({ name, user }: NonNullable<PlanNode['view']>, life: Life): Promise<readonly Row[]> {
-  if (name !== 'partitions_meta') throw new NotOffered(`the view ${name.slice(0, 64)}`);
-  const rows: Row[] = [];
-  for (let offset = 0, last = -1; offset > last; ) {
-    const { partitions = [], nextOffset = 0 } = await life.call(getPartitionsMeta, { rights: { user }, offset });
-    for (const partition of partitions) rows.push(Object.fromEntries(Object.entries(partition).map(asCell)));
-    [last, offset] = [offset, nextOffset];
-  }
-  return rows;
-}
-
-function asCell([column, value]: readonly [string, Value | boolean | undefined]): readonly [string, Value] {
-  return [column, typeof value === 'boolean' ? Number(value) : (value ?? null)];
+async function rowsOf({ machine, surroundings }: Life, tabletId: number, version: number): Promise<readonly string[]> {
+  if (machine.worker !== undefined) return (await machine.worker.tablet(tabletId)).rowsAt(version);
+  surroundings.witness.note(machine, tabletId, { saw: 'read', version });
+  const tablet = machine.storage.tablets.get(tabletId);
+  if (tablet === undefined) throw new Refusal(`failed to get tablet. tablet_id=${tabletId}`);
+  return tablet.rowsAt(version);
 }

@@ -6,7 +6,7 @@ import { evaluate, tuplesOf } from './evaluate.ts';
 import { ById, Exchange, textOf } from './exchange.ts';
 import type { Life } from './machine.ts';
 import { given, NotOffered, Refusal, refusalOf, statusOf } from './refusal.ts';
-import { type Value, type Written, write } from './sink.ts';
+import { type Value, type Written, write, writeToStore } from './sink.ts';
 
 /** What has come of an instance. */
 interface Ended extends Partial<Written> {
@@ -89,9 +89,10 @@ export class Fragments {
     }
     const rows = tuples.map((tuple) => outputs.map((output) => evaluate(output, tuple)));
     if (type === Plans.sinkTypes.result) return { rows };
-    if (type === Plans.sinkTypes.table)
-      return { rows, ...write(this.#life.surroundings, given(table, 'a table'), rows) };
-    throw new NotOffered(`a sink of type ${type}`);
+    if (type !== Plans.sinkTypes.table) throw new NotOffered(`a sink of type ${type}`);
+    const [{ machine, surroundings }, into] = [this.#life, given(table, 'a table')];
+    if (machine.worker === undefined) return { rows, ...write(surroundings, into, rows) };
+    return { rows, ...(await writeToStore(machine.worker, into, rows)) };
   }
 
   /** exec/pipeline/exec_state_reporter.cpp */

@@ -1,3 +1,4 @@
+import type { Worker } from '../computeNodes/worker.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
 import type { Storage } from './storage.ts';
@@ -12,6 +13,8 @@ export interface Machine {
   readonly isUp: boolean;
   readonly storage: Storage;
   readonly switches: Switches;
+  /** Present on a compute node, whose tablets lie in an object store. */
+  readonly worker?: Worker | undefined;
 }
 
 /** What all backends share. They hand each other rows and rowsets in memory. */

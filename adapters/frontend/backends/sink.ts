@@ -1,5 +1,6 @@
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
 import { bucketOfKey } from '../../starrocks/statements/bucketKeys.ts';
+import type { Worker } from '../computeNodes/worker.ts';
 import { type Replicas, statusCodes } from '../messages/common.ts';
 import { quorums, type TableSink, type Term } from '../messages/plans.ts';
 import type { Machine, Surroundings } from './machine.ts';
@@ -51,6 +52,18 @@ export function write({ peers }: Surroundings, sink: TableSink, values: readonly
       opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], sinceMs: Date.now() });
   }
   return { stored, failed };
+}
+
+/** The same on a compute node: each tablet is written once, to the store (runtime/lake_tablets_channel.cpp). */
+export async function writeToStore(
+  worker: Worker,
+  sink: TableSink,
+  values: readonly (readonly Value[])[],
+): Promise<Written> {
+  const rows = rowsByTablet(sink, values);
+  for (const [tabletId, own] of rows) await (await worker.tablet(tabletId)).write(sink.transactionId, own);
+  const touched = sink.location.tablets.filter(({ tabletId }) => rows.has(tabletId));
+  return { stored: touched.map(({ tabletId, backendIds: [backendId = 0] }) => ({ tabletId, backendId })), failed: [] };
 }
 
 function rowsByTablet(sink: TableSink, values: readonly (readonly Value[])[]): ReadonlyMap<number, readonly string[]> {

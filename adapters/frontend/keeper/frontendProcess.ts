@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
+import type { Login } from '../backends/streamLoads.ts';
 import { configure, frontendIn, furnish, START_SCRIPT } from './home.ts';
 import { javaHome } from './java.ts';
 import type { Boot } from './orders.ts';
@@ -11,11 +12,15 @@ import type { Ports } from './ports.ts';
 /** The frontend, the backends and the kit together take about this much. */
 const NEEDED_BYTES = 2 * 2 ** 30;
 
+const PROBE_MS = 30_000;
+
 /** Kills the program as soon as its input is closed, which the kernel does also when the keeper is killed. */
 const TETHER = 'exec 3<&0; (read -r _ <&3; kill -9 $$) & exec bash "$@" 3<&-';
 
 /** The process of a frontend, in a home that outlasts it. */
 export class FrontendProcess {
+  /** How it has ended by itself since it was started last. */
+  howEnded: string | undefined;
   readonly #home: string;
   readonly #ports: Ports;
   readonly #log: number;
@@ -48,7 +53,9 @@ export class FrontendProcess {
     this.#isFurnished = true;
     configure(this.#home, folder, boot, this.#ports);
     rmSync(join(this.#home, 'bin', 'fe.pid'), { force: true });
-    const script = [join(this.#home, START_SCRIPT), '--logconsole'];
+    this.howEnded = undefined;
+    if (boot.isFresh === true) this.#forget();
+    const script = [join(this.#home, START_SCRIPT), '--logconsole', ...this.#restoring(boot)];
     const child = spawn('sh', ['-c', TETHER, 'sh', ...script], {
       cwd: this.#home,
       env,
@@ -57,7 +64,8 @@ export class FrontendProcess {
     this.#child = child.on('exit', (code, signal) => {
       if (this.#child !== child) return;
       this.#child = undefined;
-      this.#onEnd(signal ?? `exit code ${code}`);
+      this.howEnded = signal ?? `exit code ${code}`;
+      if (boot.mayEnd !== true) this.#onEnd(this.howEnded);
     });
     await once(child, 'spawn');
   }
@@ -67,6 +75,31 @@ export class FrontendProcess {
     const child = this.#child;
     this.#child = undefined;
     if (child?.kill('SIGKILL') === true) await once(child, 'exit');
+  }
+
+  /** What it says of its restore; null when it does not answer. */
+  async restoreState({ user, password }: Login): Promise<'restoring' | 'finished' | null> {
+    const url = `http://127.0.0.1:${this.#ports.http}/api/v2/get_cluster_snapshot_restore_state`;
+    const headers = { authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}` };
+    const text = await fetch(url, { headers, signal: AbortSignal.timeout(PROBE_MS) })
+      .then((reply) => reply.text())
+      .catch(() => '');
+    return (['restoring', 'finished'] as const).find((state) => text.includes(`"${state}"`)) ?? null;
+  }
+
+  #forget(): void {
+    rmSync(join(this.#home, 'meta'), { recursive: true, force: true });
+    mkdirSync(join(this.#home, 'meta'));
+  }
+
+  /** @returns the options that make it read the file */
+  #restoring({ restoreFile }: Boot): readonly string[] {
+    if (restoreFile === undefined) return [];
+    const path = join(this.#home, 'conf', 'cluster_snapshot.yaml');
+    // It is a link to the user's file at first.
+    rmSync(path, { force: true });
+    writeFileSync(path, restoreFile);
+    return ['--cluster_snapshot'];
   }
 }
 

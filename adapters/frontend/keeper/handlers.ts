@@ -7,10 +7,20 @@ import type { Given, Order, OrderName, Result, Word } from './orders.ts';
 export type Handlers = { readonly [Name in OrderName]: (given: Given<Name>) => Promise<Result<Name>> };
 
 /** Carries out orders on a frontend and its backends. */
-export function handlersFor(frontend: Pick<FrontendProcess, 'start'>, backends: Backends): Handlers {
+export function handlersFor(
+  frontend: FrontendProcess,
+  backends: Backends,
+  relayStore: () => Promise<string>,
+): Handlers {
   const nothing = (): null => null;
   return {
     boot: (boot) => frontend.start(boot).then(nothing),
+    kill: () => frontend.kill().then(nothing),
+    howEnded: async () => frontend.howEnded ?? null,
+    restoreState: (login) => frontend.restoreState(login),
+    relayStore,
+    startComputeNode: () => backends.startComputeNode(),
+    heardSince: async (ms) => backends.heardSince(ms),
     startBackend: (disks) => backends.start(disks),
     shape: async (wanted) => {
       backends.keepOnly(wanted.map(({ host }) => host));

@@ -47,6 +47,7 @@ export function configure(home: string, folder: string, { configuration, isDebug
     `http_port = ${ports.http}`,
     `rpc_port = ${ports.rpc}`,
     `edit_log_port = ${ports.editLog}`,
+    `cloud_native_meta_port = ${ports.starManager}`,
     'priority_networks = 127.0.0.1/32',
     ...configuration,
   ];

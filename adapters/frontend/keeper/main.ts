@@ -42,7 +42,10 @@ const backends = new Backends({
 const frontend = new FrontendProcess(home, ports, openSync(frontendLog, 'a'), (how) =>
   say({ news: 'frontendEnded', how }),
 );
-const handlers = handlersFor(frontend, backends);
+const handlers = handlersFor(frontend, backends, async () => {
+  await relay({ host: '127.0.0.1', port: ports.store }, { path: sockets.store });
+  return `http://127.0.0.1:${ports.store}`;
+});
 
 async function leave(): Promise<void> {
   await frontend.kill();

@@ -13,12 +13,27 @@ export interface Boot {
   readonly configuration: readonly string[];
   /** Whether a debugger may attach. */
   readonly isDebugged: boolean;
+  /** Its journal and images are removed first. */
+  readonly isFresh?: boolean;
+  /** The text of a `cluster_snapshot.yaml` from which it restores the cluster. */
+  readonly restoreFile?: string;
+  /** Its end is no news, and whoever wants to know of it asks. */
+  readonly mayEnd?: boolean;
 }
 
 /** What the kit asks of the keeper, each with its argument and its result. */
 export interface Orders {
   /** Starts the frontend, and kills the one before, if there is one. Its journal stays. */
   boot(boot: Boot): null;
+  kill(nothing: null): null;
+  /** @returns how the frontend has ended by itself; null when it has not */
+  howEnded(nothing: null): string | null;
+  /** @returns what the frontend says of its restore over HTTP; null when it does not answer */
+  restoreState(login: Login): 'restoring' | 'finished' | null;
+  /** Passes connections on to the socket of the store. @returns where the frontend and the nodes find it */
+  relayStore(nothing: null): string;
+  startComputeNode(nothing: null): Address;
+  heardSince(ms: number): readonly string[];
   startBackend(disks: readonly DiskSpec[]): Address;
   /** Leaves only the backends on these hosts, with these disks. */
   shape(backends: readonly { readonly host: string; readonly disks: readonly DiskSpec[] }[]): null;
@@ -50,5 +65,6 @@ export type Word =
 
 /** The sockets by which the kit and the keeper reach each other, in a folder that only the user may enter. */
 export function socketsIn(folder: string) {
-  return { orders: join(folder, 'orders'), mysql: join(folder, 'mysql'), debugger: join(folder, 'debugger') };
+  const at = (name: string): string => join(folder, name);
+  return { orders: at('orders'), mysql: at('mysql'), debugger: at('debugger'), store: at('store') };
 }

@@ -4,14 +4,17 @@ import { createServer } from 'node:net';
 /** Below the ports that the system hands out, of which any connection could take one before the frontend binds it. */
 const range = { from: 20_000, below: 32_000 };
 
-/** The ports of a frontend. */
-export type Ports = Readonly<Record<'query' | 'http' | 'rpc' | 'editLog' | 'debugger', number>>;
+/** The ports of a frontend, and that at which it finds its object store. */
+export type Ports = Readonly<
+  Record<'query' | 'http' | 'rpc' | 'editLog' | 'debugger' | 'starManager' | 'store', number>
+>;
 
 /** Ports on which nothing listens now. */
 export async function freePorts(): Promise<Ports> {
   for (;;) {
     const first = randomInt(range.from, range.below);
-    const ports = { query: first, http: first + 1, rpc: first + 2, editLog: first + 3, debugger: first + 4 };
+    const usual = { query: first, http: first + 1, rpc: first + 2, editLog: first + 3, debugger: first + 4 };
+    const ports = { ...usual, starManager: first + 5, store: first + 6 };
     if ((await Promise.all(Object.values(ports).map(isFree))).every(Boolean)) return ports;
   }
 }

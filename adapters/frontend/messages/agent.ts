@@ -26,6 +26,7 @@ const machineType = struct({
   brpcPort: needed(4, i32),
   version: needed(5, text),
   cores: needed(6, i32),
+  starletPort: optional(7, i32),
   bootSeconds: needed(8, i64),
   hasStorage: needed(9, bool),
   memoryBytes: needed(10, i64),

@@ -76,6 +76,7 @@ const partitionType = struct({
   next_version: optional(8, i64),
   buckets: optional(12, i32),
   replication_num: optional(13, i32),
+  storage_path: optional(25, text),
   tablet_balanced: optional(30, bool),
 });
 

@@ -7,7 +7,15 @@ import { addressType, outcomeType, replicasType, statusType, uniqueIdType } from
 /** Queries and loads: Exprs, PlanNodes, DataSinks, Descriptors and InternalService in StarRocks' `gensrc`. */
 
 /** The nodes of plans that the backends carry out. */
-export const nodeTypes = { olapScan: 0, schemaScan: 3, exchange: 9, emptySet: 18, union: 19, project: 28 } as const;
+export const nodeTypes = {
+  olapScan: 0,
+  schemaScan: 3,
+  exchange: 9,
+  emptySet: 18,
+  union: 19,
+  project: 28,
+  lakeScan: 32,
+} as const;
 /** The terms of expressions that they evaluate. */
 export const termTypes = { comparison: 2, cast: 5, integer: 9, null: 15, slot: 16, string: 17 } as const;
 /** The only comparison among them. */

@@ -1,11 +1,13 @@
 import { Cursor } from './cursor.ts';
 import { byNumber, expectWhole, Malformed, type Message, present, type Table } from './fields.ts';
 
-/** A type of protobuf. Of a repeated field the last value is read, and one is written. */
+/** A type of protobuf. Of a field that comes more than once the last value counts, unless its type is {@link repeated}. */
 export interface ProtoType<T> {
   readonly wire: number;
   read(cursor: Cursor): T;
   write(value: T): Buffer;
+  /** Present for a repeated field: the bytes of each of its values. */
+  writeEach?(value: T): readonly Buffer[];
 }
 
 /** A message, which can also stand by itself, without its length. */
@@ -36,7 +38,7 @@ export const int64: ProtoType<bigint> = {
   },
 };
 
-/** A small number, or a truth value as 0 or 1. */
+/** A number of up to 53 bits, or a truth value as 0 or 1. */
 export const int32: ProtoType<number> = {
   wire: wires.varint,
   read: (cursor) => Number(int64.read(cursor)),
@@ -45,6 +47,12 @@ export const int32: ProtoType<number> = {
 
 /** Text in UTF-8. */
 export const string: ProtoType<string> = sized(String, (value) => Buffer.from(value));
+
+/** A field that comes once for each value. Numbers may also come packed into one. */
+export function repeated<T>({ wire, read, write }: ProtoType<T>): ProtoType<readonly T[]> {
+  const writeEach = (values: readonly T[]): readonly Buffer[] => values.map((value) => write(value));
+  return { wire, read: (cursor) => [read(cursor)], write: (values) => Buffer.concat(writeEach(values)), writeEach };
+}
 
 /** A message, of which only these fields are read. */
 export function message<Fields extends Table<ProtoType<unknown>>>(fields: Fields): ProtoMessage<Message<Fields>> {
@@ -55,7 +63,10 @@ export function message<Fields extends Table<ProtoType<unknown>>>(fields: Fields
       const tag = int32.read(cursor);
       const field = numbered.get(Math.floor(tag / 8));
       if (field === undefined) skip(cursor, tag % 8);
-      else if (field.type.wire === tag % 8) values[field.name] = field.type.read(cursor);
+      else if (field.type.wire === tag % 8) values[field.name] = joined(values[field.name], field.type.read(cursor));
+      else if (field.type.writeEach !== undefined && tag % 8 === wires.sized)
+        for (const packed = new Cursor(cursor.take(int32.read(cursor))); !packed.isAtEnd; )
+          values[field.name] = joined(values[field.name], field.type.read(packed));
       else throw new Malformed(`the field ${field.name} has the wire type ${tag % 8}, expected ${field.type.wire}`);
     }
     expectWhole(fields, values);
@@ -63,12 +74,20 @@ export function message<Fields extends Table<ProtoType<unknown>>>(fields: Fields
   };
   const encode = (values: Message<Fields>): Buffer =>
     Buffer.concat(
-      present<ProtoType<unknown>>(fields, values).flatMap(([{ number, type }, value]) => [
-        int32.write(8 * number + type.wire),
-        type.write(value),
-      ]),
+      present<ProtoType<unknown>>(fields, values).flatMap(([{ number, type }, value]) =>
+        (type.writeEach?.(value) ?? [type.write(value)]).flatMap((bytes) => [
+          int32.write(8 * number + type.wire),
+          bytes,
+        ]),
+      ),
     );
   return { ...sized(decode, encode), decode, encode };
+}
+
+function joined(earlier: unknown, value: unknown): unknown {
+  if (!Array.isArray(earlier) || !Array.isArray(value)) return value;
+  earlier.push(...value);
+  return earlier;
 }
 
 function sized<T>(decode: (bytes: Buffer) => T, encode: (value: T) => Buffer): ProtoType<T> {

@@ -112,7 +112,8 @@ async function replyTo(context: Context, message: IncomingMessage): Promise<S3Re
   }
 }
 
-function faultable(request: S3Request): FaultableRequest {
+/** A request as faults see it. */
+export function faultable(request: S3Request): FaultableRequest {
   const operation = operationOf({
     method: request.method,
     hasBucket: request.bucket !== undefined,

@@ -20,11 +20,14 @@ export interface CatalogLook {
 
 type Row = Readonly<Record<string, string | null>>;
 
-/** Reads all that a snapshot must hold through SHOW statements and information_schema (S10). */
-export async function lookAtCatalog(wire: Wire, locations: Locations): Promise<CatalogLook> {
+/**
+ * Reads all that a snapshot must hold through SHOW statements and information_schema (S10).
+ * @param isBare whether there are surely no recoverable tables, continuous loads or functions, so that nobody asks for them
+ */
+export async function lookAtCatalog(wire: Wire, locations: Locations, isBare = false): Promise<CatalogLook> {
   const databases = (await names(wire, 'SHOW DATABASES', 'Database')).filter((name) => !isSystemDatabase(name));
   const users = (await names(wire, 'SHOW USERS', 'User')).map(userIn).filter((name) => name !== 'root');
-  const recycled = await rows(wire, 'SHOW CATALOG RECYCLE BIN');
+  const recycled = isBare ? [] : await rows(wire, 'SHOW CATALOG RECYCLE BIN');
   const homes = await rows(wire, 'SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE FROM information_schema.tables');
   const views = homes.filter(
     (row) => cell(row, 'TABLE_TYPE') === 'VIEW' && !isSystemDatabase(cell(row, 'TABLE_SCHEMA')),
@@ -39,9 +42,9 @@ export async function lookAtCatalog(wire: Wire, locations: Locations): Promise<C
       users: users.sort(),
       roles: await ownRoles(wire),
       grants: await grants(wire, users),
-      loadJobs: (await names(wire, 'SHOW ROUTINE LOAD', 'Name')).sort(),
+      loadJobs: isBare ? [] : (await names(wire, 'SHOW ROUTINE LOAD', 'Name')).sort(),
       resourceGroups: (await names(wire, 'SHOW RESOURCE GROUPS ALL', 'name')).sort(),
-      functions: await functions(wire, databases),
+      functions: isBare ? [] : await functions(wire, databases),
       volumes: await volumes(wire, locations),
       recycled: recycled.map((row) => cell(row, 'Name')).sort(),
     },

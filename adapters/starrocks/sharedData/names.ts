@@ -5,7 +5,7 @@ import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { SharedPlaces } from '../statements/sharedData.ts';
 import type { Locations } from './locations.ts';
 import type { SqlLook } from './look.ts';
-import { restoreFileText } from './restoreFile.ts';
+import { type RestoreFacts, restoreFileText } from './restoreFile.ts';
 
 /** A job as whoever drives the scenario remembers it. */
 interface Launched {
@@ -78,7 +78,11 @@ export class SharedNames implements SharedPlaces {
     return this.#launched[job - 1]?.name ?? `no-job-${job}`;
   }
 
-  restore(command: Restore): { readonly file: string; readonly command: string } {
+  /** @param reach how the store and the nodes are reached, where the target is real */
+  restore(
+    command: Restore,
+    reach: Pick<RestoreFacts, 'properties' | 'heartbeatPorts'> = {},
+  ): { readonly file: string; readonly command: string } {
     const volumes = command.volumes?.map(({ name, location }) => ({ name, location: this.location(location) }));
     const { do: _, ...rest } = command;
     const told = JSON.stringify({ ...rest, ...(volumes === undefined ? {} : { volumes }) });
@@ -96,6 +100,7 @@ export class SharedNames implements SharedPlaces {
       snapshot: launched.name,
       leader: this.#leader,
       volumes: volumes ?? [],
+      ...reach,
     };
     return { file: restoreFileText(command, facts), command: told };
   }

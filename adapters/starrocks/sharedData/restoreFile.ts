@@ -17,6 +17,8 @@ export interface RestoreFacts {
   readonly properties?: readonly VolumeProperty[] | undefined;
   /** Ports by which frontends talk with each other, by host; the usual one where absent. */
   readonly editLogPorts?: ReadonlyMap<string, number>;
+  /** The same for the heartbeats of compute nodes. */
+  readonly heartbeatPorts?: ReadonlyMap<string, number>;
 }
 
 const editLogPort = 9010;
@@ -34,9 +36,7 @@ export function restoreFileText(command: Restore, facts: RestoreFacts): string {
     ...(frontends === undefined
       ? {}
       : { frontends: frontends.map((frontend, nth) => frontendEntry(command, facts, frontend, nth)) }),
-    ...(computeNodes === undefined
-      ? {}
-      : { compute_nodes: computeNodes.map((host) => ({ host, heartbeat_service_port: heartbeatPort })) }),
+    ...(computeNodes === undefined ? {} : { compute_nodes: computeNodes.map((host) => nodeEntry(facts, host)) }),
     storage_volumes: volumesOf(facts).map((volume) => volumeEntry(volume, facts.properties)),
   });
 }
@@ -69,6 +69,10 @@ function frontendEntry(
 ) {
   const edit_log_port = flaw === 'badPort' && nth === 0 ? badPort : (editLogPorts?.get(host) ?? editLogPort);
   return { host, edit_log_port, ...(type === undefined ? {} : { type }) };
+}
+
+function nodeEntry({ heartbeatPorts }: RestoreFacts, host: string) {
+  return { host, heartbeat_service_port: heartbeatPorts?.get(host) ?? heartbeatPort };
 }
 
 /** The volume of the snapshot is always listed: the file needs it (S13). */

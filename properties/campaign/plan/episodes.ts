@@ -1,4 +1,4 @@
-import { carriesOut, showKinds } from '../../../adapters/adapter.ts';
+import { type Capability, carriesOut, showKinds } from '../../../adapters/adapter.ts';
 import type { Command, CommandKind, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import type { Random } from '../generator/random.ts';
@@ -12,6 +12,8 @@ import { latePublication, stalledPublication, twoLaggingReplicas } from './publi
 import { busyDestination, busySources, earlyHints, onlySource, withdrawnHints } from './queue.ts';
 import { everyReplica, failingWrites, majority, oneReplica } from './quorum.ts';
 import { badReplicas, laggingSurplus, surplusReplicas } from './removal.ts';
+import { disaster, protectedData } from './restores.ts';
+import { failingStore, killedFrontend, switchingOff } from './retention.ts';
 import type { Cast } from './script.ts';
 import { type Script, type Stage, stagesOf } from './situation.ts';
 import { successiveSnapshots } from './snapshots.ts';
@@ -60,12 +62,19 @@ const lastForTablets: Groups = [
   [leavingBackend],
 ];
 
+/** The plan for shared data where the store is the kit's. Each episode has a cluster of its own. */
+const forOwnStore: Groups = [[failingStore], [protectedData], [killedFrontend], [disaster], [switchingOff]];
+
 /** Episodes in groups that run side by side. */
 export type Groups = readonly (readonly Author[])[];
 
 /** The episodes of the plan for this kind of cluster. No MUST depends on the `last` ones, which give way to those that one depends on. */
-export function planFor({ sharedData }: Topology): { readonly first: Groups; readonly last: Groups } {
+export function planFor(
+  { sharedData }: Topology,
+  capabilities?: ReadonlySet<Capability>,
+): { readonly first: Groups; readonly last: Groups } {
   if (sharedData === undefined) return { first: forTablets, last: lastForTablets };
+  if (capabilities?.has('failStore') === true) return { first: forOwnStore, last: [] };
   return { first: [[({ misses }, topology) => successiveSnapshots(topology, misses)]], last: [] };
 }
 

@@ -34,7 +34,7 @@ export class Plan {
     judged: readonly Property[],
   ) {
     const { topology } = options;
-    this.#groups = planFor(topology);
+    this.#groups = planFor(topology, options.capabilities);
     this.#write = (author) => episodeOf(author, options, topology, random, this.#plays.get(author));
     this.#progress = new PlanProgress(chosen, judged);
     this.#musts = chosen.filter(({ level }) => level === 'must').map(({ id }) => id);

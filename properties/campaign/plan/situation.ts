@@ -14,6 +14,7 @@ export const subjects = [
   'load score',
   'counts of the views',
   'single-snapshot retention',
+  'restores',
   'publication of loads',
   'order of tasks',
   'leaders, backends and disks that go',

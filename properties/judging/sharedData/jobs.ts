@@ -166,14 +166,18 @@ export function describe({ JOB_ID, SNAPSHOT_NAME }: ClusterSnapshotJobRow): stri
   return `job ${JOB_ID} (${SNAPSHOT_NAME})`;
 }
 
-/** Whether only the leader that is gone knew that the job had finished (snapshots.md#hand-over). */
+/**
+ * Whether only the leader that is gone knew that the job had finished (snapshots.md#hand-over). The main branch did so until the end of
+ * 2025, so its profile allows for it where the clean-up was seen to be under way.
+ */
 export function isForgotten(
   { profile, before, command }: SharedDataStep,
   was: ClusterSnapshotJobRow,
   is: ClusterSnapshotJobRow,
 ): boolean {
-  if (profile.handOver !== 'showFirst' || (before.isUp && command.do !== 'changeLeader')) return false;
-  return was.STATE === 'FINISHED' && (is.STATE === 'UPLOADING' || is.STATE === 'ERROR');
+  if (profile.handOver === 'recordFirst' || (before.isUp && command.do !== 'changeLeader')) return false;
+  if (was.STATE !== 'FINISHED' || (is.STATE !== 'UPLOADING' && is.STATE !== 'ERROR')) return false;
+  return profile.handOver === 'showFirst' || before.bucket.folders.some(({ name }) => name !== was.SNAPSHOT_NAME);
 }
 
 /**

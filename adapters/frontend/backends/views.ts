@@ -1,0 +1,52 @@
+import { getPartitionsMeta } from '../messages/frontendService.ts';
+import type { PlanNode } from '../messages/plans.ts';
+import * as Views from '../messages/views.ts';
+import type { Life } from './machine.ts';
+import { NotOffered } from './refusal.ts';
+import type { Row, Value } from './sink.ts';
+
+type View = NonNullable<PlanNode['view']>;
+type Told = Readonly<Record<string, Value | boolean | undefined>>;
+
+/** The frontend has a backend read a view, and the backend asks the frontend (exec/schema_scanner). */
+export async function viewRows(view: View, life: Life): Promise<readonly Row[]> {
+  const { rows = [] } = await ask(view, life);
+  return rows.map((row) => Object.fromEntries(Object.entries(row).map(asCell)));
+}
+
+function ask({ name, user }: View, life: Life): Promise<{ readonly rows?: readonly Told[] | undefined }> {
+  switch (name) {
+    case 'partitions_meta':
+      return partitions(user, life);
+    case 'tables':
+      return life.call(Views.getTablesInfo, { rights: { user } });
+    case 'tables_config':
+      return life.call(Views.getTablesConfig, { rights: { user } });
+    case 'cluster_snapshots':
+      return life.call(Views.getSnapshots, {});
+    case 'cluster_snapshot_jobs':
+      return life.call(Views.getSnapshotJobs, {});
+    default:
+      throw new NotOffered(`the view ${name.slice(0, 64)}`);
+  }
+}
+
+async function partitions(user: View['user'], life: Life): Promise<{ readonly rows: readonly Told[] }> {
+  const rows: Told[] = [];
+  for (let offset = 0, last = -1; offset > last; ) {
+    const { partitions: page = [], nextOffset = 0 } = await life.call(getPartitionsMeta, { rights: { user }, offset });
+    rows.push(...page);
+    [last, offset] = [offset, nextOffset];
+  }
+  return { rows };
+}
+
+function asCell([column, value]: readonly [string, Told[string]]): readonly [string, Value] {
+  if (column.endsWith('_time')) return [column, timeText(Number(value))];
+  return [column, typeof value === 'boolean' ? Number(value) : (value ?? null)];
+}
+
+/** Always in UTC, which is the time zone of the kit's sessions. */
+function timeText(seconds: number): Value {
+  return seconds > 0 ? new Date(1000 * seconds).toISOString().slice(0, 19).replace('T', ' ') : null;
+}

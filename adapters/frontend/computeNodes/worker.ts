@@ -1,0 +1,58 @@
+import { Refusal } from '../backends/refusal.ts';
+import * as Star from '../messages/starManager.ts';
+import { callGrpc } from '../wire/grpc.ts';
+import type { Network } from '../wire/network.ts';
+import { Folder } from './folder.ts';
+import { LakeTablet } from './tablet.ts';
+
+const CALL_MS = 30_000;
+
+interface Surroundings {
+  readonly network: Network;
+  onNotOffered(what: string): void;
+}
+
+/** What makes a backend a compute node: it is a worker of the star manager, which knows where each tablet lies (service/staros_worker.cpp). */
+export class Worker {
+  /** When the last heartbeat of the star manager came, as `Date.now()` counts. */
+  heardMs = 0;
+  readonly #host: string;
+  readonly #surroundings: Surroundings;
+  #leader: Star.StarLeader | undefined;
+
+  constructor(host: string, surroundings: Surroundings) {
+    this.#host = host;
+    this.#surroundings = surroundings;
+  }
+
+  /** Answers a call of the star manager. Shards need not be remembered, since each is asked for when it is used. */
+  answer(method: string, request: Buffer): Buffer | undefined {
+    const { heartbeat, addShard, removeShard } = Star.starMethods;
+    if (method === heartbeat) [this.#leader, this.heardMs] = [Star.starHeartbeat.decode(request), Date.now()];
+    else if (method !== addShard && method !== removeShard)
+      return void this.#surroundings.onNotOffered(`the method ${method.slice(0, 64)}`);
+    return Star.workerResponse.encode({ status: {} });
+  }
+
+  /** A tablet. @throws Refusal when the star manager does not know it */
+  async tablet(id: number): Promise<LakeTablet> {
+    return new LakeTablet(id, await this.folder(id));
+  }
+
+  /** The folder of a tablet, or another one in the same store. @throws Refusal when the star manager does not know the tablet */
+  async folder(shardId: number, path?: string): Promise<Folder> {
+    const { status, shard } = Star.shardResponse.decode(await this.#askFor(shardId));
+    if (shard === undefined) throw new Refusal(`failed to get shard ${shardId}: ${status?.message}`);
+    return new Folder({ ...shard.place, path: path ?? shard.place.path });
+  }
+
+  async #askFor(shardId: number): Promise<Buffer> {
+    if (this.#leader === undefined) throw new Refusal('no star manager has sent a heartbeat');
+    const [host = '', port] = this.#leader.leader.split(':');
+    const connection = this.#surroundings.network.connect({ host, port: Number(port) }, this.#host);
+    const request = Star.shardRequest.encode({ ...this.#leader, shardId });
+    return callGrpc(connection, Star.starMethods.getShard, request, CALL_MS).catch((error: unknown) => {
+      throw new Refusal(`the star manager does not answer: ${String(error)}`);
+    });
+  }
+}

@@ -1,0 +1,147 @@
+import { randomBytes } from 'node:crypto';
+import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
+import type { VolumeProperty } from '../../../model/snapshot/restoreFile/file.ts';
+import { TargetError } from '../../adapter.ts';
+import { mustDo } from '../../starrocks/connection/ask.ts';
+import { eventually } from '../../starrocks/live/patience.ts';
+import { computeNodesOf } from '../../starrocks/live/sharedData/computeNodes.ts';
+import { createLocations, type Locations } from '../../starrocks/sharedData/locations.ts';
+import { doubleQuoted, quoted, quotedText } from '../../starrocks/statements/quoting.ts';
+import { PATIENT_PLANNER } from '../configuration.ts';
+import type { Keeper } from '../keeper.ts';
+import type { Address } from '../wire/network.ts';
+import type { Gate } from './gate.ts';
+import type { Leader } from './leader.ts';
+import { type Store, withStore } from './store.ts';
+
+/** The volume that a frontend makes from its `fe.conf`. */
+export const BUILTIN_VOLUME = 'builtin_storage_volume';
+
+/** What outlasts the clusters of a run. */
+export interface Ground {
+  readonly keeper: Keeper;
+  readonly leader: Leader;
+  readonly gate: Gate;
+  readonly store: Store;
+  /** The address of the gate, as the frontend and the nodes reach it. */
+  readonly endpoint: string;
+}
+
+/** Reads the views of a cluster that has no node of its own, which no scenario sees. */
+const READER = '';
+const NODES_MS = 60_000;
+
+/** The cluster of one scenario: an empty frontend, compute nodes, and a folder of its own in the store. */
+export class Cluster {
+  readonly ground: Ground;
+  readonly spec: SharedDataSpec;
+  readonly locations: Locations;
+  readonly #nodes = new Map<string, Address>();
+  /** Lines for `fe.conf`, by the names of the items. */
+  readonly #settings = new Map<string, string>();
+
+  constructor(ground: Ground, spec: SharedDataSpec) {
+    this.ground = ground;
+    this.spec = spec;
+    this.locations = createLocations(ground.store.access.bucket, `tabletproof-${randomBytes(6).toString('hex')}`);
+  }
+
+  /** How a volume reaches the store. */
+  get properties(): readonly VolumeProperty[] {
+    const { endpoint, gate, store } = this.ground;
+    const { accessKey: access_key, secretKey: secret_key } = gate.keys;
+    const values = { region: store.access.region, endpoint, access_key, secret_key };
+    return Object.entries(values).map(([key, value]) => ({ key: `aws.s3.${key}`, value }));
+  }
+
+  /**
+   * Starts it from nothing.
+   * @throws TargetError when it does not come up
+   */
+  async create(): Promise<void> {
+    const { leader, keeper, gate } = this.ground;
+    const [builtin, ...others] = this.spec.volumes;
+    gate.faults.heal();
+    await keeper.order('shape', []);
+    this.set('run_mode', 'shared_data');
+    this.set('enable_load_volume_from_conf', 'true');
+    this.set('aws_s3_path', this.locations.real(builtin?.location ?? '').replace('s3://', ''));
+    for (const { key, value } of this.properties) this.set(key.replaceAll('.', '_'), value);
+    const why = await leader.start({ configuration: [...this.#settings.values()], isFresh: true });
+    if (why !== undefined) throw new TargetError('unable', why);
+    const wire = await leader.wire();
+    await mustDo(wire, PATIENT_PLANNER);
+    for (const { name, location } of others) await mustDo(wire, this.volumeStatement(name, location));
+    for (const name of this.spec.computeNodes) await this.#add(name);
+    await this.#awaitNodes();
+  }
+
+  /** Keeps an item of the configuration for the next start, as the other frontends of a cluster would. */
+  set(name: string, value: string): void {
+    this.#settings.set(name, `${name} = ${value}`);
+  }
+
+  /**
+   * Starts the frontend again, from its journal or from a snapshot, and waits for its nodes.
+   * @param isGivenUp ends the wait early
+   * @returns why it has ended instead
+   */
+  async start(restoreFile?: string, isGivenUp?: () => boolean): Promise<string | undefined> {
+    const how = { configuration: [...this.#settings.values()], ...(restoreFile === undefined ? {} : { restoreFile }) };
+    const why = await this.ground.leader.start(how, isGivenUp);
+    if (why === undefined) await this.#awaitNodes();
+    return why;
+  }
+
+  /** The statement that makes a volume. */
+  volumeStatement(name: string, location: string): string {
+    const properties = this.properties.map(({ key, value }) => `${doubleQuoted(key)} = ${doubleQuoted(value)}`);
+    const place = `TYPE = S3 LOCATIONS = (${quotedText(this.locations.real(location))})`;
+    return `CREATE STORAGE VOLUME ${quoted(name)} ${place} PROPERTIES (${properties.join(', ')})`;
+  }
+
+  /** Where the compute node of this name listens. It is started when it is first asked for. */
+  async node(name: string): Promise<Address> {
+    const address = this.#nodes.get(name) ?? (await this.ground.keeper.order('startComputeNode', null));
+    this.#nodes.set(name, address);
+    return address;
+  }
+
+  /** The names of the compute nodes at these hosts. */
+  namesOf(hosts: readonly string[]): readonly string[] {
+    const names = new Map([...this.#nodes].map(([name, { host }]) => [host, name]));
+    return hosts.map((host) => names.get(host) ?? host).filter((name) => name !== READER);
+  }
+
+  /** Ends the frontend, and removes all that the cluster has in the store. */
+  async remove(): Promise<void> {
+    const { leader, gate, store } = this.ground;
+    await gate.hold();
+    try {
+      await leader.kill();
+    } finally {
+      gate.letGo();
+      await withStore(store, async (objects) =>
+        objects.delete((await objects.list(this.locations.prefix)).map(({ key }) => key)),
+      );
+    }
+  }
+
+  async #add(name: string): Promise<void> {
+    const { host, port } = await this.node(name);
+    await mustDo(await this.ground.leader.wire(), `ALTER SYSTEM ADD COMPUTE NODE "${host}:${port}"`);
+  }
+
+  /** The frontend and its star manager each have heartbeats of their own, and a query needs both. */
+  async #awaitNodes(): Promise<void> {
+    const { leader, keeper } = this.ground;
+    const wire = await leader.wire();
+    if ((await computeNodesOf(wire)).length === 0) await this.#add(READER);
+    const areThere = async (): Promise<true | undefined> => {
+      const heard = await keeper.order('heardSince', leader.startedMs);
+      return (await computeNodesOf(wire)).every(({ host, isAlive }) => isAlive && heard.includes(host)) || undefined;
+    };
+    if ((await eventually(NODES_MS, areThere, 100, 250)) === undefined)
+      throw new TargetError('timeout', `the frontend has not taken its compute nodes on within ${NODES_MS / 1000} s`);
+  }
+}

@@ -1,0 +1,82 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Profile } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import type { SharedDataView } from '../../../model/views/sharedData.ts';
+import { eventually } from '../../starrocks/live/patience.ts';
+import type { Ground } from './cluster.ts';
+import { ERASING_MS, hasten, wakeScheduler } from './daemons.ts';
+import type { Onlooker } from './onlooker.ts';
+import { isOver } from './waiting.ts';
+
+const POLL_MS = 300;
+/** Within this time the frontend comes round to vacuum, or to a recycle bin that was hastened. */
+const ROUND_MS = 4_000;
+
+/** Lets time pass in a scenario. */
+export class Waiter {
+  readonly #ground: Ground;
+  readonly #onlooker: Onlooker;
+  readonly #release: Profile;
+  #isOn = false;
+  /** A wait has ended because a request hangs, so that the next one lets it fail. */
+  #isHangingKnown = false;
+  /** When something was dropped last, and when a version was replaced, as `performance.now()` counts. */
+  readonly #garbage = { dropObject: Number.NEGATIVE_INFINITY, writeTable: Number.NEGATIVE_INFINITY };
+  /** The start of the frontend that was hastened last, and from when on its recycle bin is quick. */
+  #hastened = { upMs: -1, quickMs: Number.POSITIVE_INFINITY };
+
+  /** @param release what the frontend is known to do */
+  constructor(ground: Ground, onlooker: Onlooker, release: Profile) {
+    this.#ground = ground;
+    this.#onlooker = onlooker;
+    this.#release = release;
+  }
+
+  /** Learns of a command that was carried out. */
+  async note({ do: kind }: Command): Promise<void> {
+    if (kind === 'dropObject' || kind === 'writeTable') this.#garbage[kind] = performance.now();
+    if (kind === 'enableSnapshots' || kind === 'restore' || kind === 'disableSnapshots')
+      this.#isOn = kind !== 'disableSnapshots';
+    if (kind === 'heal' || kind === 'failStore') this.#isHangingKnown &&= this.#ground.gate.faults.isHanging;
+    if (kind === 'setConfig' && this.#release.firstJobAfter === 'firstRound')
+      await wakeScheduler(await this.#ground.leader.wire());
+  }
+
+  /**
+   * Waits at most so long. It ends when a request hangs, and as {@link isOver} says.
+   * @param view what was seen last
+   */
+  async wait(limitMs: number, view: SharedDataView | undefined): Promise<void> {
+    const { gate, leader } = this.#ground;
+    const hasFailed = this.#isHangingKnown;
+    if (hasFailed) gate.faults.release('fails');
+    this.#isHangingKnown = false;
+    if (!leader.isUp || view === undefined) return;
+    const startMs = performance.now();
+    if (this.#isOn && view.intervalMs <= limitMs) await this.#hasten();
+    const wait = { ...view, startMs, limitMs, hasFailed, isOn: this.#isOn, garbageMs: this.#garbageMs() };
+    const hasEnded = async () => gate.faults.isHanging || isOver(wait, await this.#onlooker.course()) || undefined;
+    await sleep(POLL_MS);
+    await eventually(startMs + limitMs - performance.now(), hasEnded, POLL_MS, 3 * POLL_MS);
+    this.#isHangingKnown = gate.faults.isHanging;
+  }
+
+  /** Not before a job needs it, since the first script costs a frontend a few seconds. */
+  async #hasten(): Promise<void> {
+    const { leader } = this.#ground;
+    if (this.#hastened.upMs === leader.upMs) return;
+    const hasWorked = await hasten(await leader.wire());
+    const rounds = Math.ceil((performance.now() - leader.upMs + ROUND_MS) / ERASING_MS);
+    this.#hastened = {
+      upMs: leader.upMs,
+      quickMs: hasWorked ? leader.upMs + rounds * ERASING_MS : Number.POSITIVE_INFINITY,
+    };
+  }
+
+  #garbageMs(): number {
+    const { dropObject, writeTable } = this.#garbage;
+    const quickMs =
+      this.#hastened.upMs === this.#ground.leader.upMs ? this.#hastened.quickMs : Number.POSITIVE_INFINITY;
+    return ROUND_MS + Math.max(writeTable, Math.min(dropObject + ERASING_MS, Math.max(dropObject, quickMs)));
+  }
+}

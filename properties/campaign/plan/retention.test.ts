@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { capabilities, refusalOf, usualSpec } from '../../../adapters/frontend/sharedData/abilities.ts';
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import { withSnapshotFault } from '../../../adapters/mutants/mutant.ts';
+import { type Profile, profiles } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
+import { propertiesOf } from '../../catalog.ts';
+import { newJudge } from '../../judging/index.ts';
+import { runSync } from '../execute.ts';
+import { seeded } from '../generator/seeded.ts';
+import { walk } from '../generator/walk.ts';
+import { episodeOf, planFor } from './episodes.ts';
+import { setting, wait } from './script.ts';
+import { failing, heal } from './snapshotSteps.ts';
+
+const topology = { backends: [], sharedData: usualSpec };
+const options = {
+  profile: profiles['documented-3.4'],
+  suite: 'snapshot,restore',
+  length: 40,
+  capabilities,
+  refusalOf,
+  topology,
+};
+const episodes = planFor(topology, capabilities)
+  .first.flat()
+  .map((author) => episodeOf(author, options, topology, seeded(1)));
+
+function failuresOf(commands: readonly Command[], profile: Profile, behaviour?: Parameters<typeof memoryAdapter>[1]) {
+  const judge = newJudge(propertiesOf(['snapshot', 'restore']), profile);
+  const scenario = { profile: profile.name, suite: 'snapshot', topology, commands, choices: [] };
+  runSync(memoryAdapter(profile, behaviour), scenario, judge);
+  return judge.failures.map(({ property, kind }) => `${property} ${kind}`);
+}
+
+test('a frontend with shared data can play its whole plan, which has five restores that must succeed', () => {
+  const restores = episodes.flatMap(({ scenario }) => scenario.commands.filter((command) => command.do === 'restore'));
+
+  expect(episodes.map(({ obstacle }) => obstacle)).toEqual(Array(5).fill(undefined));
+  // One is broken off, and one is of a damaged snapshot.
+  expect(restores).toHaveLength(5 + 2);
+});
+
+test('that plan accuses the reference of nothing', () => {
+  expect(episodes.flatMap(({ scenario }) => failuresOf(scenario.commands, options.profile))).toEqual([]);
+});
+
+test('no scenario that is drawn for such a frontend holds a command that it refuses', () => {
+  const commands = [1, 2, 3, 4, 5, 6].flatMap((seed) => walk(options, seeded(seed)).commands);
+
+  expect(commands.length).toBeGreaterThan(60);
+  expect(commands.filter((command) => !capabilities.has(command.do) || refusalOf(command) !== undefined)).toEqual([]);
+});
+
+test.each([
+  ['delete', 'EXPIRED', 'SP-7 deletion not tried again'],
+  ['put', 'ERROR', 'SN-5 failed upload left'],
+] as const)('what a failed %s has left must go with the next clean-up of a release', (request, state, failure) => {
+  const profile = profiles['starrocks-main'];
+  const commands: readonly Command[] = [
+    setting('automated_cluster_snapshot_interval_seconds', 60),
+    { do: 'enableSnapshots' },
+    wait(90_000),
+    failing(request, 2),
+    wait(60_000),
+    heal,
+    ...Array.from({ length: 5 }, () => wait(60_000)),
+  ];
+  const once = withSnapshotFault({
+    deletesFolder: (facts, inForce) =>
+      facts.job.state !== state && referenceSnapshotRules.deletesFolder(facts, inForce),
+  });
+
+  expect(failuresOf(commands, profile)).toEqual([]);
+  expect(failuresOf(commands, profile, once)).toContain(failure);
+});

@@ -1,0 +1,94 @@
+import type { Command, Topology } from '../../../model/scenario.ts';
+import { snapshotParts } from '../../../model/snapshot/commands.ts';
+import { type Cast, times, wait } from './script.ts';
+import { about, expecting, type Script } from './situation.ts';
+import * as Steps from './snapshotSteps.ts';
+
+const { create, failing, heal, hurry, jobUntilDeletion, jobUntilFile, next, oneJob, pause, seen, untilTidy, write } =
+  Steps;
+const retention = about('single-snapshot retention');
+
+const on: Command = { do: 'enableSnapshots' };
+const off: Command = { do: 'disableSnapshots' };
+const kill: Command = { do: 'crashFrontend' };
+const restart: Command = { do: 'restartFrontend' };
+const hasTwo = seen(({ bucket }) => bucket.folders.length > 1);
+const hasOne = seen(({ bucket }) => bucket.folders.length === 1);
+const hasNone = seen(({ bucket }) => bucket.folders.length === 0);
+const hasFailed = seen(Steps.hasJob('ERROR'));
+
+/** The store fails at each step of a job. The snapshot stays, and what is left of the others goes with the next one. */
+export function failingStore(): Script {
+  return [
+    { do: 'createSnapshot' },
+    on,
+    ...oneJob,
+    expecting(retention('a snapshot stays while the next one is made', ['SN-2', 'SN-6'], hasTwo), ...jobUntilFile(2)),
+    expecting(
+      retention('a snapshot goes when the next one is finished', ['SN-4', 'SJ-10', 'SP-4'], hasOne),
+      heal,
+      next,
+    ),
+    expecting(
+      retention('each file of a job fails in turn', ['SN-2', 'SP-6', 'SJ-11', 'SN-18'], hasFailed),
+      failing('put', 1),
+      hurry,
+      next,
+      // Each is armed while the one before hangs, so that no job gets through in between.
+      ...times(snapshotParts.length - 1, (nth) => [failing('put', nth + 1), next]),
+      pause,
+      next,
+      heal,
+    ),
+    expecting(
+      retention('the store refuses everything', 'SP-6'),
+      ...jobUntilFile(1),
+      { do: 'breakStore', on: true },
+      next,
+      heal,
+    ),
+    expecting(retention('what failed jobs have left goes', 'SN-2', hasOne), ...oneJob, ...untilTidy),
+    expecting(retention('a deletion fails halfway', 'SN-2', hasTwo), ...jobUntilDeletion(3), next, heal),
+    expecting(retention('what a failed deletion has left goes', 'SN-2', hasOne), ...oneJob, ...untilTidy),
+  ];
+}
+
+/** OFF without a job under way and with one, and ON with another volume. */
+export function switchingOff(_: Cast, { sharedData }: Topology): Script {
+  const volume = sharedData?.volumes.at(-1)?.name ?? '';
+  return [
+    { do: 'enableSnapshots', volume: 'no_such_volume' },
+    on,
+    ...oneJob,
+    expecting(retention('OFF takes the snapshot away', 'SN-8', hasNone), off, ...untilTidy),
+    expecting(retention('no job begins while OFF', 'SN-11'), hurry, wait(5_000), pause),
+    { do: 'enableSnapshots', volume },
+    expecting(retention('snapshots go to another volume', 'SN-12', hasOne), ...oneJob, { do: 'dropVolume', volume }),
+    ...jobUntilFile(3),
+    expecting(retention('OFF comes while a job uploads', 'SN-8'), off, heal, next, wait(40_000)),
+  ];
+}
+
+/** The frontend is killed while a job uploads, while it deletes, and after OFF. */
+export function killedFrontend(): Script {
+  return [
+    ...create({ kind: 'database', name: 'd1' }, { kind: 'table', name: 't1', database: 'd1' }),
+    write('l1', 't1'),
+    on,
+    ...oneJob,
+    ...jobUntilFile(3),
+    expecting(
+      retention('the frontend is killed while a job uploads', ['SN-2', 'SJ-7', 'SJ-15']),
+      kill,
+      restart,
+      wait(45_000),
+    ),
+    expecting(retention('snapshots go on after a restart', 'SN-13', hasOne), ...oneJob, ...untilTidy),
+    ...jobUntilDeletion(3),
+    expecting(retention('the frontend is killed while it deletes', ['SN-2', 'SN-21'], hasTwo), kill, heal),
+    expecting(retention('what a killed frontend has left goes', 'SN-2', hasOne), ...oneJob, ...untilTidy),
+    off,
+    hurry,
+    expecting(retention('OFF outlasts a restart', 'SN-11'), kill, restart, wait(5_000)),
+  ];
+}
