@@ -110,11 +110,14 @@ describe('the program', () => {
   });
 
   it('times whole commands beside those of another clone', async () => {
-    const { stdout } = await run([...quick, '--repeats', '1', '--runs', '1', '--against', '.', '--format', 'json']);
-    const { commands, targets }: BenchDocument = JSON.parse(stdout);
+    const once = ['--repeats', '1', '--runs', '1', '--paste-kb', '20'];
+    const { stdout } = await run([...quick, ...once, '--against', '.', '--format', 'json']);
+    const { commands, pastes, targets }: BenchDocument = JSON.parse(stdout);
     const names = ['certify', 'certify, earlier', 'over stdio', 'over stdio, earlier'];
     expect(commands.slice(0, 4).map(({ name }) => name)).toEqual(names);
     expect(commands.filter((each) => !(each.processorS > 0 && each.commands > 0))).toEqual([]);
+    const costs = pastes.flatMap(({ certify, explain }) => [certify, explain]);
+    expect(costs.filter(({ processorS, peakMb }) => processorS > 0 && peakMb > 0)).toHaveLength(4);
     const [own, earlier] = commands.map(({ processorS }) => processorS);
     expect(targets[0]?.ratio).toBeCloseTo((earlier ?? 0) / (own ?? 1), 1);
   });

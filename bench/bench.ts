@@ -2,6 +2,7 @@ import { bareLoop } from './bareLoop.ts';
 import { campaign, campaignWithoutRecall } from './campaign.ts';
 import { type BenchDocument, documentOf } from './document.ts';
 import { exploreSpeed } from './explore.ts';
+import { pasteCosts } from './pasteCosts.ts';
 import { measure } from './rounds.ts';
 import { stepCosts } from './stepCost.ts';
 import type { Setting, Variant } from './variant.ts';
@@ -13,6 +14,8 @@ export interface Effort extends CommandEffort {
   /** How long a variant's turn lasts. */
   readonly roundMs: number;
   readonly seed: number;
+  /** The size of each paste that is judged and explained. */
+  readonly pasteKb: number;
   /** Sizes of the clusters in which the cost of a step is measured, the smallest first. */
   readonly tablets: readonly number[];
   /** The most commands of a run in the exhaustive search; all runs of the scope when absent. */
@@ -34,6 +37,8 @@ export function variantsOf(setting: Setting): readonly Variant[] {
 export async function bench(setting: Setting, effort: Effort): Promise<BenchDocument> {
   const { rounds, roundMs, seed, tablets, depth, onPhase } = effort;
   const commands = commandTimes(effort);
+  onPhase('large pastes');
+  const pastes = pasteCosts(1000 * effort.pasteKb, effort.repeats);
   const variants = variantsOf(setting);
   onPhase(variants.map(({ name }) => name).join(', '));
   const measured = await measure(variants, { rounds, roundMs, warmUpMs: warmUpTurns * roundMs, seed });
@@ -41,5 +46,5 @@ export async function bench(setting: Setting, effort: Effort): Promise<BenchDocu
   const costs = stepCosts(setting, tablets, stepCostTurns * roundMs);
   onPhase('the exhaustive search');
   const explored = await exploreSpeed(setting, rounds, roundMs, depth);
-  return documentOf(setting.profile.name, commands, measured, costs, explored);
+  return documentOf(setting.profile.name, commands, measured, costs, explored, pastes);
 }

@@ -1,5 +1,6 @@
 import { cpus } from 'node:os';
 import type { ExploreSpeed } from './explore.ts';
+import type { PasteCost } from './pasteCosts.ts';
 import { type Measured, median, ratioOf } from './rounds.ts';
 import type { StepCost } from './stepCost.ts';
 import type { CommandTime } from './wholeCommands.ts';
@@ -33,6 +34,7 @@ export interface BenchDocument {
   readonly profile: string;
   readonly rounds: number;
   readonly commands: readonly CommandTime[];
+  readonly pastes: readonly PasteCost[];
   readonly variants: readonly VariantNumbers[];
   readonly targets: readonly Target[];
   readonly stepCost: readonly StepCostNumbers[];
@@ -56,6 +58,7 @@ export function documentOf(
   measured: readonly Measured[],
   costs: readonly StepCost[],
   explore: ExploreSpeed,
+  pastes: readonly PasteCost[],
 ): BenchDocument {
   const processors = cpus();
   return {
@@ -63,11 +66,13 @@ export function documentOf(
     profile,
     rounds: measured[0]?.rates.length ?? 0,
     commands,
+    pastes,
     variants: measured.map(numbersOf),
     targets: [
       ...commandAims.flatMap((aim) => commandTarget(aim, commands)),
       ...promises.flatMap((promise) => targetOf(promise, measured)),
       target('largest / smallest cluster', (costs[0]?.judgedUs ?? 0) / (costs.at(-1)?.judgedUs ?? 1), 0.5),
+      ...pastes.flatMap(pasteTargets),
     ],
     stepCost: costs.map((cost) => withGrowth(cost, costs[0] ?? cost)),
     explore,
@@ -101,6 +106,14 @@ function commandTarget(aim: (typeof commandAims)[number], commands: readonly Com
   if (one === undefined || other === undefined) return [];
   const time = aim.time === 'wallS' ? 'wall' : 'processor';
   return [target(`${time} time of ${aim.of} / ${aim.over}`, one / other, aim.atLeast)];
+}
+
+/** A paste is explained within the time and the memory in which it is judged. */
+function pasteTargets({ name, certify, explain }: PasteCost): Target[] {
+  return [
+    target(`processor time of certify / explain, ${name}`, certify.processorS / explain.processorS, 1),
+    target(`memory of certify / explain, ${name}`, certify.peakMb / explain.peakMb, 1),
+  ];
 }
 
 function target(name: string, ratio: number, atLeast: number): Target {

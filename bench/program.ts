@@ -21,6 +21,7 @@ interface Options {
   readonly tablets: readonly number[];
   readonly depth?: number;
   readonly repeats: number;
+  readonly pasteKb: number;
   readonly runs?: number;
   readonly against?: string;
   readonly program?: string;
@@ -63,6 +64,7 @@ function commandFor(io: Io): Command {
     )
     .option('--depth <n>', 'most commands of a run in the exhaustive search', integerValue('--depth', 1, 1_000))
     .option('--repeats <n>', 'how often each whole command is timed', integerValue('--repeats', 0, 100), 3)
+    .option('--paste-kb <n>', 'size of the large pastes', integerValue('--paste-kb', 1, 60_000), 10_000)
     .option('--runs <n>', 'scenarios of each whole command', integerValue('--runs', 1, 1_000_000))
     .option('--against <clone>', 'a built clone of an earlier commit, whose commands are timed beside these')
     .option('--program <command>', 'what is judged over stdio: (default: the example in Python)')

@@ -1,6 +1,7 @@
 import { alignedTable } from '../cli/table.ts';
 import type { BenchDocument, StepCostNumbers, Target, VariantNumbers } from './document.ts';
 import type { ExploreSpeed } from './explore.ts';
+import type { PasteCost } from './pasteCosts.ts';
 import type { CommandTime } from './wholeCommands.ts';
 
 /** The document as aligned tables for a terminal. */
@@ -9,6 +10,7 @@ export function tablesOf(document: BenchDocument): string {
   const parts = [
     `Node ${machine.node}, ${machine.cores} x ${machine.cpu}, profile ${profile}, medians of ${rounds} rounds`,
     commandTable(document.commands),
+    pasteTable(document.pastes),
     variantTable(document.variants),
     targetTable(document.targets),
     stepCostTable(document.stepCost),
@@ -61,6 +63,17 @@ function commandTable(times: readonly CommandTime[]): string {
       processorS.toFixed(1),
       grouped(commands),
       grouped(Math.round(commands / wallS)),
+    ]),
+  );
+}
+
+function pasteTable(pastes: readonly PasteCost[]): string {
+  const heads = ['certify, s', 'certify, MB', 'explain, s', 'explain, MB'];
+  return alignedTable(
+    [{ head: 'paste' }, ...heads.map((head) => ({ head, align: 'right' }) as const)],
+    pastes.map(({ name, certify, explain }) => [
+      name,
+      ...[certify, explain].flatMap(({ processorS, peakMb }) => [processorS.toFixed(1), peakMb.toFixed(0)]),
     ]),
   );
 }

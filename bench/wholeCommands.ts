@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { quote } from 'shell-quote';
 import { UsageError } from '../cli/errors.ts';
 import { median } from './rounds.ts';
+import { thisClone, usageOf } from './usage.ts';
 
 /** Which commands are timed, and how often. */
 export interface CommandEffort {
@@ -37,15 +37,6 @@ interface Invocation {
   /** Those that the process may use, as `taskset` names them. */
   readonly cores?: string;
 }
-
-const thisClone = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? '..' : '../..', import.meta.url));
-
-/** Node.js does not tell a parent how much processor time a child has used, so the child writes it to a pipe. */
-const tellsUsage = `data:text/javascript,${encodeURIComponent(`
-  import { writeSync } from 'node:fs';
-  import { isMainThread } from 'node:worker_threads';
-  const microseconds = ({ user, system }) => String(user + system);
-  if (isMainThread) process.on('exit', () => writeSync(3, microseconds(process.cpuUsage())));`)}`;
 
 /**
  * Times whole commands. They take turns, so that a slow minute of the machine is slow for all of them.
@@ -97,17 +88,12 @@ function timed(
   onPhase(name);
   const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
   const size = runs === undefined ? [] : ['--runs', String(runs)];
-  const certify = [resolve(clone, 'dist/cli/main.js'), 'certify', ...options, ...size, '--out', join(out, 'report')];
-  const node = [process.execPath, '--import', tellsUsage, ...certify];
-  const [file = '', ...args] = cores === undefined ? node : ['taskset', '-c', cores, ...node];
-  const startMs = performance.now();
-  const { status, output } = spawnSync(file, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
-  const wallS = (performance.now() - startMs) / 1000;
+  const certify = ['certify', ...options, ...size, '--out', join(out, 'report')];
+  const { status, stdout, stderr, wallS, processorS } = usageOf(clone, certify, cores);
   rmSync(out, { recursive: true, force: true });
-  const [, stdout, stderr, microseconds] = output;
   const commands = /runs?, (\d+) commands/.exec(stdout ?? '')?.[1];
   // Few runs leave something vacuous. But the time of a violation is mostly that of shrinking.
   if (commands === undefined || status === 1)
     throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
-  return { name, wallS, processorS: Number(microseconds) / 1e6, commands: Number(commands) };
+  return { name, wallS, processorS, commands: Number(commands) };
 }

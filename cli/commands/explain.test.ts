@@ -110,6 +110,13 @@ describe('a text', () => {
     expect(problems).toMatchObject([{ cause: 'disk-full', backends: [2], messages: [Message] }]);
   });
 
+  test('with several statements above their answers gives each its own', async () => {
+    const statements = "SHOW PROC '/statistic';\nADMIN SHOW REPLICA STATUS FROM shop.orders;\n";
+    const answer = 'TabletId\tBackendId\tVersion\tLastFailedVersion\tIsBad\tStatus\n50\t3\t9\t-1\ttrue\tDEAD\n';
+    const { problems } = await documentFor(fileWith(`${statements}${answer}`));
+    expect(problems[0]?.rows).toMatchObject([{ statement: 'ADMIN SHOW REPLICA STATUS FROM shop.orders' }]);
+  });
+
   test('has an explanation that validate accepts, until it is changed', async () => {
     const { out } = await tabletproof(['explain', brought('why/all-replicas-failed.txt'), '--format', 'json']);
     expect(await tabletproof(['validate', fileWith(out, 'json')])).toMatchObject({

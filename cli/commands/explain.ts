@@ -37,7 +37,8 @@ export function defineExplain(command: Command, context: Context): void {
 
 async function ofText(path: string, { tablet: tabletId, profile }: ExplainOptions): Promise<ExplanationDocument> {
   const { readTold } = await import('../explaining/told.ts');
-  return documentOf(explain({ ...readTold(path), tabletId, profile }), { redact: redactor([]), hasLines: true });
+  const told = await readTold(path);
+  return documentOf(explain({ ...told, tabletId, profile }), { redact: redactor([]), hasLines: true });
 }
 
 async function ofCluster(target: Target, { tablet: tabletId, profile }: ExplainOptions): Promise<ExplanationDocument> {

@@ -1,7 +1,7 @@
 import { bytesOf } from '../../fixtures/input.ts';
 import { textLinesOf } from '../../fixtures/pasted/decode.ts';
-import { NoAnswerError, readPasted } from '../../fixtures/pasted/read.ts';
-import { recordingIn } from '../../fixtures/runs/read.ts';
+import { NoAnswerError, pastedSession } from '../../fixtures/pasted/session.ts';
+import type { Session } from '../../fixtures/runs/session.ts';
 import type { Told } from '../../reports/explaining/evidence/evidence.ts';
 import { UsageError } from '../errors.ts';
 
@@ -10,20 +10,12 @@ import { UsageError } from '../errors.ts';
  *
  * @param path the file; `-` is standard input.
  */
-export function readTold(path: string): Told {
+export async function readTold(path: string): Promise<Told> {
   const bytes = bytesOf(path);
   try {
-    const recording = isOfStreamLoad(bytes)
-      ? { form: 'session' as const, ...readPasted(path, bytes) }
-      : recordingIn(path, bytes);
-    if (recording.form === 'campaign')
-      throw new UsageError(`${path} is a run of the kit; certify --target recording:${path} judges it`);
-    const texts = recording.isCopied === true && recording.remarks.length > 0 ? textLinesOf(bytes) : [];
-    return {
-      answers: recording.answers,
-      isCopied: recording.isCopied === true,
-      loose: recording.remarks.map(({ line }) => ({ line, text: texts[line - 1] ?? '' })),
-    };
+    const { answers, remarks, isCopied = false } = await sessionIn(path, bytes);
+    const texts = isCopied && remarks.length > 0 ? textLinesOf(bytes) : [];
+    return { answers, isCopied, loose: remarks.map(({ line }) => ({ line, text: texts[line - 1] ?? '' })) };
   } catch (error) {
     if (!(error instanceof NoAnswerError)) throw error;
     return { answers: [], loose: textLinesOf(bytes).map((text, nth) => ({ line: nth + 1, text })) };
@@ -31,6 +23,25 @@ export function readTold(path: string): Told {
 }
 
 /** The answer to a stream load is JSON, but no session. */
-function isOfStreamLoad(bytes: Buffer): boolean {
-  return /^\s*\{\s*"(?:TxnId|Status)"/.test(textLinesOf(bytes.subarray(0, 200)).join(' '));
+const mayBeJson = /^\s*(?:$|\[|\{(?!\s*"(?:TxnId|Status)"))/;
+
+async function sessionIn(path: string, bytes: Buffer): Promise<Session> {
+  if (!mayBeJson.test(textLinesOf(bytes.subarray(0, 4_096)).join(' '))) return copiedIn(path, bytes);
+  const recording = (await import('../../fixtures/runs/read.ts')).recordingIn(path, bytes);
+  if (recording.form === 'session') return recording;
+  throw new UsageError(`${path} is a run of the kit; certify --target recording:${path} judges it`);
+}
+
+class ParserNeeded extends Error {}
+
+/** To load the parser of SQL takes longer than to explain most texts, and few of them need it. */
+async function copiedIn(path: string, bytes: Buffer): Promise<Session> {
+  try {
+    return pastedSession(path, bytes, () => {
+      throw new ParserNeeded();
+    });
+  } catch (error) {
+    if (!(error instanceof ParserNeeded)) throw error;
+    return (await import('../../fixtures/pasted/read.ts')).readPasted(path, bytes);
+  }
 }

@@ -318,6 +318,12 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
     [backends({ data: 800 }, { data: 400 }, { data: 400 }), statistic(900, 2700, 0)],
     'nothing-can-move',
   ],
+  [
+    'one of many backends is emptier',
+    [backends(...Array.from({ length: 12 }, () => ({ data: 800 })), { data: 650, tablets: 730 })],
+    'undecided',
+    'CONFIG',
+  ],
   ['uneven by trash', [backends({ other: 400 }, {}, {})], 'other-files'],
   ['uneven disks by their sums', [backends({ fullest: 70 }, {}, {})], 'undecided', '/backends/1'],
   [

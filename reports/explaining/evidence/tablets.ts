@@ -52,7 +52,7 @@ export function tabletsIn(
   const tablets = new Map<number, SeenTablet>();
   for (const sheet of sheets.filter(listsReplicas)) {
     const [above, isComplete] = [named(homeOfSheet(sheet)), showsAllReplicas(sheet)];
-    for (const [id, rows] of grouped(sheet.rows, tabletIdIn)) {
+    for (const [id, rows] of rowsByTablet(sheet)) {
       const known = tablets.get(id);
       const home = homes.get(id) ?? (known?.home.table === undefined ? above : known.home);
       const seen = tabletOf(id, home, rows, isComplete || rows.length >= usualReplicas);
@@ -72,11 +72,12 @@ function showsAllReplicas(sheet: Sheet): boolean {
   return sheet.isWhole && (!mayBeFiltered || sheet.rows.some((row) => row.text('Status') === 'OK'));
 }
 
-function tabletIdIn(row: Row): number | undefined {
-  if (has(row.sheet, 'TabletId')) return row.id('TabletId');
-  const urls = row.sheet.rows.slice(0, 20).map((each) => each.text('MetaUrl') ?? '');
+function rowsByTablet(sheet: Sheet): ReadonlyMap<number, readonly [Row, ...Row[]]> {
+  if (has(sheet, 'TabletId')) return grouped(sheet.rows, (row) => row.id('TabletId'));
+  const urls = sheet.rows.slice(0, 20).map((each) => each.text('MetaUrl') ?? '');
   const [, inUrl = UNNAMED] = /\/header\/(\d{1,15})/.exec(urls.join(' ')) ?? [];
-  return tabletOfPath(row.sheet.path) ?? Number(inUrl);
+  const id = tabletOfPath(sheet.path) ?? Number(inUrl);
+  return grouped(sheet.rows, () => id);
 }
 
 /** SHOW TABLET FROM does not say which replicas are bad. */

@@ -22,6 +22,16 @@ export const switchedOff: Hindrance = {
   remove: withConfig({ disableBalance: false }),
 };
 
+function noMoves({ name }: Layout['config']): Hindrance {
+  const { maxBalancingTablets } = profiles[name];
+  return {
+    cause: 'balance-off',
+    why: 'But tablet_sched_max_balancing_tablets allows no move.',
+    step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', String(maxBalancingTablets)),
+    remove: withConfig({ maxBalancingTablets }),
+  };
+}
+
 function withConfig(changed: Partial<Layout['config']>): Hindrance['remove'] {
   return (layout) => ({ ...layout, config: { ...layout.config, ...changed } });
 }
@@ -56,6 +66,12 @@ export function hindrancesIn(
   ];
   const more = ends([]) ? [] : enoughOf(others, ends);
   return { blocking, all: more === undefined ? undefined : [...blocking, ...more] };
+}
+
+/** The settings with which the balancer moves nothing at all. */
+export function switchesIn(layout: Layout): readonly Hindrance[] {
+  const { disableBalance, maxBalancingTablets } = layout.config;
+  return [...(disableBalance ? [switchedOff] : []), ...(maxBalancingTablets > 0 ? [] : [noMoves(layout.config)])];
 }
 
 /** The first that helps alone, or else the fewest that help together. */
@@ -101,12 +117,7 @@ function candidates({ config, altered }: Layout, emptiest: number): readonly Hin
       : 'the use of disks differs by';
   return [
     switchedOff,
-    {
-      cause: 'balance-off',
-      why: 'But tablet_sched_max_balancing_tablets allows no move.',
-      step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', String(usual.maxBalancingTablets)),
-      remove: withConfig({ maxBalancingTablets: usual.maxBalancingTablets }),
-    },
+    noMoves(config),
     {
       cause: 'schema-change',
       why: 'But it leaves out tables that are being altered, and there is no other.',

@@ -179,11 +179,15 @@ function withoutReplicas({ totalBytes, freeBytes, dataBytes }: Store, { balanceB
   return { totalBytes: balanceBy === 'loadScore' ? totalBytes : usable, freeBytes: usable };
 }
 
+/** One piece of each store is as small as a real replica: where most backends are alike, no larger one would be moved. */
 function piecesOf(stores: readonly Store[], partitions: number): readonly Piece[] {
   const scale = Math.max(1, ...stores.map(({ replicas }) => replicas / MOST_STAND_INS));
   const pieces = stores.flatMap(({ replicas, dataBytes }, at) => {
     const length = Math.ceil(replicas / scale);
-    return Array.from({ length }, () => ({ at, bytes: Math.floor(dataBytes / length), replicas: replicas / length }));
+    return Array.from({ length }, (_, nth) => {
+      const own = length === 1 ? replicas : nth === 0 ? 1 : (replicas - 1) / (length - 1);
+      return { at, bytes: Math.floor((dataBytes * own) / replicas), replicas: own };
+    });
   });
   return pieces.map((piece, nth) => ({ ...piece, partition: nth % Math.max(1, Math.ceil(partitions / scale)) }));
 }

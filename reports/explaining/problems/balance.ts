@@ -4,7 +4,14 @@ import type { Evidence } from '../evidence/evidence.ts';
 import type { Home } from '../evidence/homes.ts';
 import { has, type Row, rowsWith } from '../evidence/sheets.ts';
 import { allTasks, isOpen, type SeenTask } from '../evidence/tasks.ts';
-import { type Hindrance, hindrancesIn, otherFiles, switchedOff, switchName } from '../forecast/hindrances.ts';
+import {
+  type Hindrance,
+  hindrancesIn,
+  otherFiles,
+  switchedOff,
+  switchesIn,
+  switchName,
+} from '../forecast/hindrances.ts';
 import { picksMoves } from '../forecast/moves.ts';
 import { type Problem, provided, type Question, quotesOf, type Step, stuck, untold } from '../problem.ts';
 import {
@@ -91,12 +98,16 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   if (picksMoves(layout)) return wouldMove(evidence, uneven);
   const { blocking, all } = hindrancesIn(layout, backendId, (after) => isEven(between, after));
   const [first, ...others] = blocking;
-  if (first === undefined)
-    return immovable(
-      between === 'disks' && config.balanceBy === 'loadScore'
-        ? 'By the documents it moves nothing between the disks of one backend.'
-        : 'But no replica can be moved so that the difference gets smaller.',
-    );
+  if (first === undefined) {
+    if (between === 'disks' && config.balanceBy === 'loadScore')
+      return immovable('By the documents it moves nothing between the disks of one backend.');
+    // The real tablets may differ from those that stand in for them.
+    const off = switchesIn(layout).map(({ step }) => step);
+    const [cause] = switchesIn(layout);
+    return cause === undefined
+      ? immovable('But no replica can be moved so that the difference gets smaller.')
+      : hindered([cause], [...off, makeRoom]);
+  }
   // Backends of two media are meant to differ.
   if (first.cause === 'other-medium' && replicasOn(uneven) > 0) return undefined;
   const isByThresholds =

@@ -67,7 +67,7 @@ export function trialOf(state: State, { problems }: Explanation, { errors = [], 
       tablets.every((id) => tabletsTold(decided).has(id)) &&
       errors.every((error) => decided.some(({ messages }) => messages?.includes(error))) &&
       leaving.every((id) => decided.some(({ backends }) => backends?.includes(id))),
-    isTrue: (problem) => hasTrueCause(state, problem) && hasTrueOutlook(state, problem, stuck, leaving),
+    isTrue: (problem) => hasTrueCause(state, problem) && hasTrueOutlook(state, problem, stillUnwell, leaving),
     ends: (problem, steps) =>
       // The reference has no backups to restore.
       steps.some(({ act }) => act === 'other' || act === 'restart leader') || isPassing(problem)
