@@ -2,7 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { RunningServer } from '../../adapters/server/serve.ts';
+import { parse, stringify } from 'yaml';
+import { starrocks } from '../../adapters/containers/starrocks.ts';
+import type { RunningServer, ServeOptions } from '../../adapters/server/serve.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import { openClient, startServer } from '../../adapters/testing/servers.ts';
 import { withoutWaiting } from '../../adapters/testing/skippingClock.ts';
@@ -13,25 +15,48 @@ import { propertiesOf } from '../../properties/catalog.ts';
 import { exits } from '../exits.ts';
 import { tabletproof, unwrapped } from '../testing/judging.ts';
 
-// The reference as a release in which nothing was configured: it checks every 20 s, and hears of tablets once a minute.
+// The reference as a release. Unless something is configured, it checks every 20 s, and hears of tablets once a minute.
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'tabletproof-cluster-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function onRelease(use: (server: RunningServer, url: string) => Promise<void>): Promise<void> {
+type Use = (server: RunningServer, url: string) => Promise<void>;
+
+function onRelease(use: Use, settings: ServeOptions['settings'] = []): Promise<void> {
   return withoutWaiting(async () => {
-    const server = await startServer('starrocks-main', { clock: 'real', hasStatisticsTables: true, controlPort: 0 });
+    const options = { clock: 'real', hasStatisticsTables: true, controlPort: 0, settings } as const;
+    const server = await startServer('starrocks-main', options);
     await use(server, `mysql://root@${server.host}:${server.port}/`).finally(server.close);
   });
 }
 
-/** The arguments of the first command in the manual's page for clusters, with other values for some options. */
-function documented(values: Readonly<Record<string, string>>): readonly string[] {
+/** The arguments of the command for such a target in the manual's page for clusters, with other values for some options. */
+function documented(target: string, values: Readonly<Record<string, string>>): readonly string[] {
   const page = readFileSync(join(root, 'docs/runningCluster.md'), 'utf8');
-  const words = /```sh\nnpx tabletproof ([^`]*)\n```/.exec(page)?.[1]?.split(/[\s\\]+/) ?? [];
+  const commands = [...page.matchAll(/^npx tabletproof ([^`]*)\n```/gm)].map(([, command = '']) => command);
+  const words = commands.find((each) => each.startsWith(`certify --target ${target}`))?.split(/[\s\\]+/) ?? [];
   expect(words).toEqual(expect.arrayContaining(Object.keys(values)));
   return words.map((word, nth) => values[words[nth - 1] ?? ''] ?? word);
+}
+
+/** The file with the programs for the faults of this server. */
+function faultsOf({ controlPort }: RunningServer, without: readonly string[] = []): string {
+  const example = readFileSync(join(root, 'examples/faults/http.yaml'), 'utf8');
+  const hooks: { readonly faults: object } = parse(example.replaceAll(':8031/', `:${controlPort}/`));
+  const faults = Object.fromEntries(Object.entries(hooks.faults).filter(([name]) => !without.includes(name)));
+  writeFileSync(join(folder, 'faults.yaml'), stringify({ ...hooks, faults }));
+  return join(folder, 'faults.yaml');
+}
+
+/** Expects the certificate, and that the cluster is left as it was. */
+async function expectCertified(server: RunningServer, command: readonly string[]): Promise<void> {
+  const before = await settingsOf(server);
+  const more = ['--out', join(folder, 'report'), '--seed', '1', '--verbose'];
+  const { code, out } = unwrapped(await tabletproof([...command, ...more], { XDG_STATE_HOME: folder }));
+  expect(code, out).toBe(exits.conforms);
+  expect(out).toMatch(/^DU-2 +should +pass/m);
+  expect(await settingsOf(server)).toEqual(before);
 }
 
 async function settingsOf(server: RunningServer): Promise<unknown> {
@@ -41,18 +66,29 @@ async function settingsOf(server: RunningServer): Promise<unknown> {
 }
 
 test('the command of the manual certifies it in half an hour', { timeout: 3_600_000 }, () =>
-  onRelease(async (server, url) => {
-    const [before, faults] = [await settingsOf(server), join(folder, 'faults.yaml')];
-    const hooks = readFileSync(join(root, 'examples/faults/http.yaml'), 'utf8');
-    writeFileSync(faults, hooks.replaceAll(':8031/', `:${server.controlPort}/`));
-    const command = documented({ '--target': url, '--faults': faults, '--time': '30m' });
-    const more = ['--out', join(folder, 'report'), '--seed', '1', '--verbose'];
-    const { code, out } = unwrapped(await tabletproof([...command, ...more], { XDG_STATE_HOME: folder }));
-    expect(code, out).toBe(exits.conforms);
-    expect(out).toMatch(/^DU-2 +should +pass/m);
-    expect(await settingsOf(server)).toEqual(before);
-  }),
+  onRelease((server, url) =>
+    expectCertified(server, documented('mysql:', { '--target': url, '--faults': faultsOf(server), '--time': '30m' })),
+  ),
 );
+
+test('the command for containers certifies it, with their configuration and their faults', {
+  timeout: 3_600_000,
+}, () => {
+  const settings = starrocks.frontend.command.flatMap((line) => {
+    const [, name, value] = /^(\w+) = (\w+)$/.exec(line) ?? [];
+    return name === undefined || value === undefined ? [] : [{ name, value }];
+  });
+  return onRelease((server, url) => {
+    const faults = ['--allow-destructive', '--faults', faultsOf(server, ['failWrites', 'stallPublish'])];
+    // The plan and a few scenarios more. The rest of the time would go to crowds, which compute for minutes.
+    return expectCertified(server, [
+      ...documented('containers:./output', { '--target': url }),
+      ...faults,
+      '--runs',
+      '45',
+    ]);
+  }, settings);
+});
 
 test('loads and queries that meet a lost replica fail, and nobody is accused of it', () =>
   onRelease(async (_server, url) => {

@@ -25,6 +25,11 @@ export function isBalancingOff(ledger: Ledger): boolean {
   return configured(ledger, balanceSwitchNames)?.toLowerCase() === 'true';
 }
 
+/** Whether a silent backend is tolerated for longer than at the start. */
+export function isToleranceRaised(ledger: Ledger, profile: Profile): boolean {
+  return 1000 * (numberOf(ledger, ['tablet_sched_be_down_tolerate_time_s']) ?? 0) > profile.backendDownToleranceMs;
+}
+
 /** How many tasks may wait or run before the checker holds back, as it was configured last. */
 export function queue(ledger: Ledger, profile: Profile): number {
   return numberOf(ledger, queueLimitNames) ?? profile.maxSchedulingTablets;

@@ -105,6 +105,8 @@ const waitsAnew = excuses<[Step]>({
   'a new leader begins to wait anew': ({ command }) => command.do === 'changeLeader',
   // A backend that came back for a moment may have been heard, and then its silence is tolerated from the beginning.
   'a restart has begun the wait anew': ({ command }) => command.do === 'restartBackend' || command.do === 'heal',
+  'silent backends are tolerated for longer now': ({ ledger, profile }) =>
+    ledger.crashed.size > 0 && Limits.isToleranceRaised(ledger, profile),
   'the queue may be full': (step) =>
     Limits.mayBeFull(step) || isOverfull(step, step.before) || isOverfull(step, step.after),
 });

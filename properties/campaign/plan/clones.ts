@@ -12,6 +12,7 @@ import {
   quickPublication,
   readEverywhere,
   replicate,
+  setting,
   someTablet,
   startMs,
   table,
@@ -44,12 +45,23 @@ export function missed(label: string, name: string, backend: string, cast: Cast)
   const { capabilities, profile } = cast;
   if (capabilities.has('stallPublish'))
     return [...ifAble(cast, quickPublication), ...fault('stallPublish', [backend], true), load(label, name)];
-  return [
+  return tolerating(cast, [
     { do: 'crashBackend', backend },
     wait(deathMs(profile)),
     load(label, name),
     { do: 'restartBackend', backend },
-  ];
+  ]);
+}
+
+/** Longer than it takes to call a backend dead, to load, and to boot it. */
+const OUTAGE_SECONDS = 300;
+
+/** A tuned cluster gives a backend up before it is back, and then replaces the replicas that were meant to lag. */
+function tolerating(cast: Cast, outage: Command[]): Command[] {
+  const seconds = cast.profile.backendDownToleranceMs / 1000;
+  if (seconds === 0 || seconds >= OUTAGE_SECONDS) return outage;
+  const tolerate = (value: number) => ifAble(cast, setting('tablet_sched_be_down_tolerate_time_s', value));
+  return [...tolerate(OUTAGE_SECONDS), ...outage, ...tolerate(seconds)];
 }
 
 /** Replicas lag while a backend is free, so that both kinds of clone are possible. Queries and views are asked before the repair ends. */

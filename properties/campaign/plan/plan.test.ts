@@ -106,6 +106,13 @@ test('the quorum is put to the test from both sides without any fault', () => {
   }
 });
 
+test('tasks compete where replicas lag by an outage that lasts longer than is tolerated', { tags: 'long' }, () => {
+  const { failed, missed } = played({ profile: { ...tuned, heartbeatIntervalMs: 5_000 }, without: ['stallPublish'] });
+  expect(failed).toEqual([]);
+  const unjudged = missed.flatMap(({ properties }) => properties);
+  expect(unjudged.filter((id) => id === 'SC-2' || id === 'SC-3')).toEqual([]);
+});
+
 test('the slow episodes accuse the reference of nothing', { tags: 'long' }, () => {
   const options = optionsOf({});
   for (const author of backlogsFor(options.topology, suites)) {
