@@ -13,7 +13,6 @@ import { type Discovery, discover, isAloneOn, isSharedOn } from './discovery.ts'
 import type { FaultInjector } from './faultInjector.ts';
 import { readyFaults } from './faults/readyFaults.ts';
 import { leaderConnections } from './frontends.ts';
-import { awaitHealth } from './health.ts';
 import { newHomes } from './homes.ts';
 import { newLeftovers } from './leftovers.ts';
 import type { ManifestPlace } from './manifest.ts';
@@ -22,7 +21,6 @@ import { openLiveSession } from './opening.ts';
 import { newOpenSessions, type OpenSessions } from './openSessions.ts';
 import type { Owner } from './owner.ts';
 import { type Presence, showPresence } from './presence.ts';
-import { profileOfRelease } from './profileInForce.ts';
 import { refusalOf } from './refusals.ts';
 import { expectNoSnapshots } from './sharedData/ownCatalog.ts';
 import { canSeeRecycleBin } from './sharedData/recycleBin.ts';
@@ -32,6 +30,7 @@ import { readClock } from './targetClock.ts';
 import { tune } from './tune.ts';
 import { Journal } from './undo/journal.ts';
 import { clearUpKilledRuns } from './undo/killedRuns.ts';
+import { noteFaults } from './undo/leftFaults.ts';
 
 /** How a running StarRocks is treated. */
 export interface LiveOptions {
@@ -98,12 +97,12 @@ async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOp
   const memory = memoryOf(target, options);
   const clock = await readClock(wire);
   // What a killed run has left would make a healthy cluster look broken.
-  const changer = await clearUpKilledRuns({ pool, clock, memory, tell }, () => healed(wire, faults));
+  const changer = await clearUpKilledRuns({ pool, clock, memory, faults, tell });
   if (isTuned && changer !== undefined)
     throw new TargetError('unable', `${changer} has changed the configuration and is alive; wait for its end`);
-  const isAlone = await isAloneOn(wire);
+  const [isAlone, isShared] = [await isAloneOn(wire), await isSharedOn(wire)];
   // Before anything is tuned: with a shorter interval somebody's snapshot would be replaced at once.
-  if (await isSharedOn(wire)) await expectSnapshotsFree(wire, isAlone, options);
+  if (isShared) await expectSnapshotsFree(wire, isAlone, options);
   const homes = newHomes(clock() / 1000, options.numbers);
   const journal = isTuned || memory !== undefined ? new Journal(homes.run) : undefined;
   const run = { pool, clock, homes, journal, tell };
@@ -112,6 +111,7 @@ async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOp
     if (journal !== undefined) {
       await homes.sign(wire, clock() / 1000);
       presence = await showPresence(leaderConnections(target), homes.run);
+      if (!isShared) await noteFaults(wire, homes.run, faults);
     }
     const tuned = isTuned && journal !== undefined ? await tune(wire, journal, isAlone) : undefined;
     const site = { ...(await siteOn(wire, run, options)), tuned };
@@ -122,13 +122,6 @@ async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOp
     if (journal !== undefined) await leave({ ...run, faults: undefined }, presence);
     throw error;
   }
-}
-
-/** The frontend needs some heartbeats to notice that a backend is back. */
-async function healed(wire: Wire, faults: FaultInjector | undefined): Promise<void> {
-  if (faults === undefined) return;
-  await faults.heal();
-  if (!(await isSharedOn(wire))) await awaitHealth(wire, profileOfRelease(''));
 }
 
 function memoryOf({ host, port }: Target, { memoryFolder }: LiveOptions): ManifestPlace | undefined {

@@ -46,6 +46,11 @@ export interface FaultInjector {
   confirm?(): Promise<void>;
   /** Waits for a moment at which the command may be carried out. */
   prepare?(command: Command): Promise<void>;
+  /**
+   * Ends on these backends what a run on another machine may have left; present when its faults can outlast a run.
+   * @returns the faults that were ended
+   */
+  readonly sweep?: ((backends: readonly FaultyBackend[]) => Promise<readonly string[]>) | undefined;
   /** Ends every fault that it has made, also of an earlier run that was killed. */
   heal(): Promise<void>;
 }

@@ -83,7 +83,8 @@ async function occupied(wire: Wire): Promise<ReadonlySet<string> | undefined> {
   return new Set(heard.map((row) => cell(row, 'Db')));
 }
 
-function seatOf(run: string): string {
+/** The database that the connection of a run stays in. */
+export function seatOf(run: string): string {
   return `${prefixOf(run)}0_connected`;
 }
 

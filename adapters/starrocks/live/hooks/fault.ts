@@ -54,7 +54,8 @@ export function valuesOf(command: Command, backend: FaultyBackend | undefined): 
   };
 }
 
-function backendValues({ name, id, host, heartbeatPort }: FaultyBackend): Readonly<Record<string, string>> {
+/** What a backend says for the words in braces. */
+export function backendValues({ name, id, host, heartbeatPort }: FaultyBackend): Readonly<Record<string, string>> {
   const values = {
     'backend.name': name,
     'backend.id': id,

@@ -3,8 +3,15 @@ import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
 import type { FaultInjector, FaultyBackend } from '../faultInjector.ts';
 import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
-import { changeBy, commandsOf, expectPlain, isSame, type PlacedFault, valuesOf } from './fault.ts';
-import { type FaultHook, type FaultHooks, filled, type HookCommand, hookedFaults } from './faultHooks.ts';
+import { backendValues, changeBy, commandsOf, expectPlain, isSame, type PlacedFault, valuesOf } from './fault.ts';
+import {
+  type FaultHook,
+  type FaultHooks,
+  filled,
+  type HookCommand,
+  type HookedFault,
+  hookedFaults,
+} from './faultHooks.ts';
 import { runProgram } from './runProgram.ts';
 
 const DEFAULT_TIMEOUT_SECONDS = 30;
@@ -55,6 +62,7 @@ export function hookInjector(
 
 class HookInjector implements FaultInjector {
   readonly commands: FaultInjector['commands'];
+  readonly sweep: FaultInjector['sweep'];
   readonly #hooks: FaultHooks;
   readonly #env: Readonly<Record<string, string>>;
   readonly #manifest: Manifest<FaultsInForce>;
@@ -71,6 +79,8 @@ class HookInjector implements FaultInjector {
     const faults = hookedFaults.filter((fault) => hooks.faults[fault] !== undefined);
     const restore = hooks.faults.restore === undefined ? [] : (['restore'] as const);
     this.commands = new Set([...faults.flatMap(commandsOf), ...restore, 'heal']);
+    const lasting = faults.filter(isEndedUnseen);
+    this.sweep = lasting.length === 0 ? undefined : (backends) => this.#sweep(lasting, backends);
   }
 
   async inject(command: Command, backend: FaultyBackend | undefined): Promise<void> {
@@ -105,14 +115,24 @@ class HookInjector implements FaultInjector {
 
   async heal(): Promise<void> {
     if (otherOwnerOf(this.#manifest.read()) !== undefined) return;
+    await this.#endAll([...this.#inForce()].reverse());
+  }
+
+  /** Each is ended whatever becomes of the others. */
+  async #endAll(faults: readonly PlacedFault[]): Promise<void> {
     const failures: string[] = [];
-    for (const fault of [...this.#inForce()].reverse()) {
+    for (const fault of faults) {
       await this.#end(fault).catch((error: unknown) => {
         if (!(error instanceof TargetError)) throw error;
         failures.push(error.message);
       });
     }
     if (failures.length > 0) throw new TargetError('unable', failures.join('; '));
+  }
+
+  async #sweep(faults: readonly string[], backends: readonly FaultyBackend[]): Promise<readonly string[]> {
+    await this.#endAll(faults.flatMap((fault) => backends.map((each) => ({ fault, values: backendValues(each) }))));
+    return faults;
   }
 
   async #end(fault: PlacedFault): Promise<void> {
@@ -174,6 +194,11 @@ class HookInjector implements FaultInjector {
       .filter((secret) => secret.length > 3)
       .reduce((shown, secret) => shown.replaceAll(secret, '***'), text);
   }
+}
+
+/** These may be ended where they never were. The end of a broken disk is an empty one, and nobody knows which leader has gone. */
+function isEndedUnseen(fault: HookedFault): boolean {
+  return fault !== 'failDisk' && fault !== 'fillDisk' && fault !== 'changeLeader';
 }
 
 /** These take effect anew each time; everything else is as it is already. */

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
 import { profiles } from '../../../../model/profile.ts';
+import { postTo } from '../../../testing/controlPortFaults.ts';
 import { type Listening, useTimedServer } from '../../../testing/servers.ts';
 import { until } from '../../../testing/skippingClock.ts';
 import { faultyTarget, type Interception } from '../../../testing/targets.ts';
@@ -11,9 +12,10 @@ import { rows } from '../../../testing/wrongSessions.ts';
 import { connect } from '../../adapter.ts';
 import type { LiveOptions } from '../adapter.ts';
 import { sqlFaultKinds } from '../faults/sqlFaults.ts';
+import { hookInjector } from '../hooks/hookInjector.ts';
 
 const profile = profiles['starrocks-main'];
-const { server, client } = useTimedServer('starrocks-main');
+const { server, client } = useTimedServer('starrocks-main', { controlPort: 0 });
 const memoryFolder = mkdtempSync(join(tmpdir(), 'tabletproof-killed-'));
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -144,6 +146,42 @@ test('neither a program that fails nor a broken file keeps anything from being p
   await expect(begin({ memoryFolder })).rejects.toThrow('repair or remove the file');
   expect(await state()).toEqual(before);
   rmSync(file);
+});
+
+/** Programs for faults, on a machine that knows of no other run. */
+function programs() {
+  const post = (path: string) => ['curl', '-sS', '-X', 'POST', `http://127.0.0.1:${server.controlPort}/${path}`];
+  const faults = {
+    crashBackend: { run: post('crash_backend/{backend.id}'), heal: post('restart_backend/{backend.id}') },
+    failWrites: { run: post('fail_writes/{backend.id}/on'), heal: post('fail_writes/{backend.id}/off') },
+    failDisk: { run: ['false'], heal: ['false'] },
+  };
+  const place = { folder: mkdtempSync(join(tmpdir(), 'tabletproof-machine-')), target: 'cluster' };
+  opened.push({ close: async () => rmSync(place.folder, { recursive: true }) });
+  return hookInjector({ kind: 'tabletproof-faults', faults }, process.env, place);
+}
+
+test('what the programs of a killed run have made is ended from another machine, and not before', long, async () => {
+  let isCut = false;
+  const way = await wayWith((sql) => (isCut && sql.startsWith('USE') ? { kind: 'disconnect' } : 'pass'));
+  const session = await (await begin({ isTuned: true, faults: programs() }, way)).open();
+  await client.query('CREATE DATABASE d');
+  await client.query(
+    'CREATE TABLE d.t (k INT) DISTRIBUTED BY HASH(k) BUCKETS 1 PROPERTIES ("replication_num" = "4", "write_quorum" = "ALL")',
+  );
+  const load = 'INSERT INTO d.t VALUES (1)';
+  expect((await begin({ faults: programs() })).told.join()).not.toContain('killed run');
+  await opened.pop()?.close();
+  await session.apply({ do: 'failWrites', backend: 'b2', on: true }, []);
+  isCut = true;
+  await until(async () => (await seatListed()) === undefined);
+  expect((await begin()).told.join()).toContain('a killed run may have left faults in force');
+  await client.refusal(load);
+  await postTo(server, `crash_backend/${(await client.column('SHOW BACKENDS')).at(-1)}`);
+  const { told } = await begin({ faults: programs() });
+  expect(told[0]).toBe('ended on every backend what a killed run may have left: crashBackend, failWrites');
+  await client.query(load);
+  expect((await begin()).told.join()).not.toContain('killed run');
 });
 
 test('what version 0.1.0 has left in the state folder is put back', async () => {

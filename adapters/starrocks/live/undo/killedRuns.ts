@@ -1,12 +1,17 @@
 import { TargetError } from '../../../adapter.ts';
 import { type Pool, withWire } from '../../connection/pool.ts';
+import { isSharedOn } from '../discovery.ts';
+import type { FaultInjector } from '../faultInjector.ts';
+import { awaitHealth } from '../health.ts';
 import { databasesOf, dropDatabase, removeLeftovers } from '../homes.ts';
 import type { ManifestPlace } from '../manifest.ts';
 import { leftoversText } from '../message.ts';
 import { livingRuns } from '../presence.ts';
+import { profileOfRelease } from '../profileInForce.ts';
 import type { TargetClock } from '../targetClock.ts';
 import { readFormer } from './formerFiles.ts';
 import { itemText } from './items.ts';
+import { LeftFaults } from './leftFaults.ts';
 import { type Note, noteIn } from './notes.ts';
 import { type Duty, dutiesOf, textsOf, type Undone, undoAll } from './putBack.ts';
 
@@ -16,16 +21,16 @@ export interface Scene {
   readonly clock: TargetClock;
   /** The user's state folder. */
   readonly memory: ManifestPlace | undefined;
+  readonly faults: FaultInjector | undefined;
   readonly tell: (line: string) => void;
 }
 
 /**
  * Puts back what killed runs have changed, drops their databases, and says so. Runs that are alive are left alone.
- * @param heal ends the faults that killed runs have left; a backend that is paused can be told nothing before that
  * @returns who has the configuration changed right now, in words; undefined when nobody has
  * @throws TargetError when something cannot be put back, after all else was
  */
-export async function clearUpKilledRuns(scene: Scene, heal: () => Promise<void>): Promise<string | undefined> {
+export async function clearUpKilledRuns(scene: Scene): Promise<string | undefined> {
   const { pool, clock, memory, tell } = scene;
   const names = await withWire(pool, databasesOf);
   const former = readFormer(memory);
@@ -34,9 +39,11 @@ export async function clearUpKilledRuns(scene: Scene, heal: () => Promise<void>)
   const inUse = notes.filter(({ run }) => living.has(run));
   // What a living run has set since is put back when that one has ended.
   const left = notes.filter((note) => !inUse.some((other) => itemText(other) === itemText(note)));
-  await undoAround(scene, [...dutiesIn(left), ...former.duties], heal);
+  const leftFaults = new LeftFaults(names, living);
+  await undoAround(scene, [...dutiesIn(left), ...former.duties], () => heal(scene, leftFaults));
   if (former.failure !== undefined) throw former.failure;
-  const removed = leftoversText(await withWire(pool, (wire) => removeLeftovers(wire, names, living)));
+  const done = names.filter((name) => !leftFaults.kept.includes(name));
+  const removed = leftoversText(await withWire(pool, (wire) => removeLeftovers(wire, done, living)));
   if (removed !== '') tell(removed);
   return inUse[0] === undefined ? former.tuner : `the run tabletproof_${inUse[0].run}`;
 }
@@ -48,11 +55,20 @@ function dutiesIn(notes: readonly Note[]): readonly Duty[] {
   });
 }
 
-/** Healing may fail or take minutes, so it comes after a first attempt. */
-async function undoAround({ pool, tell }: Scene, duties: readonly Duty[], heal: () => Promise<void>): Promise<void> {
+/** Ends the faults that killed runs have left. The frontend needs some heartbeats to notice that a backend is back. */
+async function heal({ pool, faults, tell }: Scene, left: LeftFaults): Promise<void> {
+  await faults?.heal();
+  await withWire(pool, async (wire) => {
+    await left.end(wire, faults, tell);
+    if (faults !== undefined && !(await isSharedOn(wire))) await awaitHealth(wire, profileOfRelease(''));
+  });
+}
+
+/** Healing may fail or take minutes, so it comes after a first attempt. A backend that is paused can be told nothing before it. */
+async function undoAround({ pool, tell }: Scene, duties: readonly Duty[], between: () => Promise<void>): Promise<void> {
   const first = await undoAll(pool, duties);
   tellOf(first, tell);
-  await heal();
+  await between();
   const failed = first.filter(({ kind }) => kind === 'failed').map(({ undo }) => undo);
   const second = await undoAll(
     pool,
