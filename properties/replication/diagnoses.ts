@@ -72,7 +72,7 @@ function judgeRepair(step: Step, say: Say, task: TaskRow): void {
   const [was, is] = [Cluster.tabletWithId(step.before, task.TabletId), Cluster.tabletWithId(step.after, task.TabletId)];
   if (was === undefined || is === undefined || mayHaveDiffered(say, step, was, is)) return;
   // A task for a healthy tablet is the business of CK-3.
-  const due = diagnosesOf(was, step.before.backends).filter(({ status }) => status !== 'HEALTHY');
+  const due = diagnosesOf(step, was).filter(({ status }) => status !== 'HEALTHY');
   if (due.length === 0) return;
   say.exercised();
   const [statuses, priorities] = [due.map(({ status }) => status), due.map(({ priority }) => priority)];
@@ -95,12 +95,13 @@ function eitherOf(words: readonly string[]): string {
 
 /**
  * What the documents and the releases make of a tablet. No view tells whether the silence of a backend is still tolerated, or whether a
- * lagging replica can catch up, so each is read both ways.
+ * replica can catch up on versions that were merged, so each is read both ways.
  */
-function diagnosesOf(tablet: TabletView, backends: readonly BackendView[]): readonly Diagnosis[] {
+function diagnosesOf(step: Step, tablet: TabletView): readonly Diagnosis[] {
+  const { backends } = step.before;
   const doubts = tablet.replicas.flatMap((row) => [
     ...(backends.some(({ id, alive }) => id === row.BackendId && !alive) ? [silence(row.BackendId)] : []),
-    ...(Tablets.isComplete(row, tablet.visibleVersion) ? [] : [lag(row)]),
+    ...(Faults.mayLackMerged(step, tablet, row) && !Tablets.isComplete(row, tablet.visibleVersion) ? [lag(row)] : []),
   ]);
   if (doubts.length > MOST_DOUBTS) return [];
   return subsetsOf(doubts).flatMap((hopeless) =>
