@@ -7,9 +7,11 @@ import type { ContainerRuntimeClient } from 'testcontainers';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type ContainerCluster, startCluster } from '../../adapters/containers/cluster.ts';
 import { openRuntime } from '../../adapters/containers/runtime.ts';
+import { openClient } from '../../adapters/testing/servers.ts';
 import { readClusterDefinition } from '../../fixtures/containers.ts';
 import { certified } from '../certified.ts';
 import { buildReferenceImage, hasPacketFilter, referenceImage } from './image.ts';
+import { referenceBuild } from './referenceBuild.ts';
 import { certifiedUnderLoad } from './underLoad.ts';
 
 const file = 'tools/containers/reference.yaml';
@@ -131,6 +133,28 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
       code: 0,
       verdict: expect.stringMatching(/^conforms: /),
     });
+  });
+
+  test('runs a build from its folder, which it cannot change, also after a crash', { tags: 'long' }, async () => {
+    const output = mkdtempSync(join(tmpdir(), 'tabletproof-output-'));
+    onTestFinished(() => rmSync(output, { recursive: true }));
+    const built = await startCluster(referenceBuild(output));
+    onTestFinished(built.close);
+    const { hostname: host, port } = new URL(built.url);
+    const frontend = await openClient({ host, port: Number(port) });
+    onTestFinished(frontend.close);
+    const shown = async (name: string) => (await frontend.row(`ADMIN SHOW FRONTEND CONFIG LIKE '${name}'`)).Value;
+    // One is of the build, and one of the kit.
+    const items = ['tablet_sched_slot_num_per_path', 'tablet_sched_checker_interval_seconds'];
+    expect(await Promise.all(items.map(shown))).toEqual(['5', '1']);
+    const alive = async () => (await frontend.query('SHOW BACKENDS')).rows.filter((row) => row[8] === 'true').length;
+    await built.faults.inject({ do: 'crashBackend', backend: 'b1' }, backend(1));
+    await expect.poll(alive, { timeout: 300_000, interval: 500 }).toBe(3);
+    await built.faults.heal();
+    await expect.poll(alive, { timeout: 300_000, interval: 500 }).toBe(4);
+    const container = client.container.getById(`${built.name}-be1`);
+    const { output: said } = await client.container.exec(container, ['touch', '/mnt/starrocks-build/conf/be.conf']);
+    expect(said).toContain('Read-only file system');
   });
 
   test('does not heal a node that has ended by itself', async () => {

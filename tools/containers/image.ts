@@ -9,7 +9,7 @@ import lock from '../../package-lock.json' with { type: 'json' };
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** The image that `images.yaml` beside this file names for all its containers. */
+/** The image that the files beside this one name for all their containers. */
 export const referenceImage = 'tabletproof-reference:local';
 
 const PACKET_FILTER = '/usr/sbin/iptables-restore';
@@ -27,6 +27,7 @@ export async function buildReferenceImage(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-image-'));
   try {
     copyNode(folder);
+    copyShell(folder);
     if (hasPacketFilter) copyPacketFilter(folder);
     copyPackage(join(folder, 'app'));
     await importFolder(folder);
@@ -43,6 +44,13 @@ function copyNode(folder: string): void {
   for (const name of ['etc', 'tmp']) mkdirSync(join(folder, name), { recursive: true });
   writeFileSync(join(folder, 'etc/passwd'), 'root:x:0:0:root:/:/usr/bin/node\n');
   writeFileSync(join(folder, 'etc/nsswitch.conf'), 'hosts: files dns\n');
+}
+
+/** What the commands of StarRocks' containers use, and the folder in which they expect it. */
+function copyShell(folder: string): void {
+  for (const program of ['bash', 'cp', 'mkdir', 'rm', 'sed', 'touch'].map((name) => `/bin/${name}`))
+    for (const path of [program, ...librariesOf(program)]) copyFile(path, join(folder, path));
+  mkdirSync(join(folder, 'opt/starrocks'), { recursive: true });
 }
 
 /** With the matches and targets that it loads when a rule names them. */
@@ -70,7 +78,8 @@ function resolversBeside(libraries: readonly string[]): readonly string[] {
 function copyPackage(folder: string): void {
   const compiler = join(root, 'node_modules/typescript/bin/tsc');
   const project = join(root, 'tsconfig.build.json');
-  execFileSync(process.execPath, [compiler, '-p', project, '--outDir', join(folder, 'dist')], { stdio: 'inherit' });
+  const options = ['-p', project, '--noCheck', '--outDir', join(folder, 'dist')];
+  execFileSync(process.execPath, [compiler, ...options], { stdio: 'inherit' });
   for (const path of ['package.json', ...installedPackages()]) {
     cpSync(join(root, path), join(folder, path), { recursive: true, dereference: true });
   }
