@@ -27,6 +27,14 @@ test('the checker may have dropped a new hint, but only if no unhealthy tablet w
   expect(hasIntervened(hint, queued, queued)).toBe(true);
 });
 
+test('the checker may have dropped a new hint while it tolerates the silence of a backend', () => {
+  const crash: Command = { do: 'crashBackend', backend: 'b1' };
+  const everywhere: Command = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 };
+  const silent = { ...seenAfter(everywhere, crash, { do: 'advance', seconds: 30 }), ended: [], scheduled: [] };
+  expect(silent.backends.map(({ alive }) => alive)).toContain(false);
+  expect(hasIntervened(hint, silent, silent)).toBe(true);
+});
+
 test("a hint that goes during a cancellation may be the checker's doing, if it can be another table's", () => {
   const two = seenAfter(create('t1'), create('t2'), hint);
   const one = seenAfter(create('t1'), hint);

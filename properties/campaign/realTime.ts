@@ -1,4 +1,4 @@
-import type { Observation } from '../../adapters/adapter.ts';
+import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import type { Command, OnPartitions } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
@@ -50,7 +50,10 @@ function losesHints(command: Command, before: Observation, after: Observation): 
     case 'cancelRepair':
       return lost > 0 && (mayDropHint('other', command, after) || hasExpired(before, after));
     case 'repairTable':
-      return lost > 0 || (isListedInPart(command, before, after) && mayDropHint('named', command, after));
+      return (
+        lost > 0 ||
+        (isListedInPart(command, before, after) && [before, after].some((seen) => mayDropHint('named', command, seen)))
+      );
     default:
       return lost > 0;
   }
@@ -78,11 +81,19 @@ function namedIn({ table, partitions }: OnPartitions<string>, { tables }: Observ
 function mayDropHint(which: 'named' | 'other', command: OnPartitions<string>, seen: Observation): boolean {
   const named = namedIn(command, seen);
   const withTask = new Set(seen.scheduled);
+  const mayBeContent = (tablet: TabletView): boolean => withTask.has(tablet.tabletId) || isOnlySilent(tablet);
   return seen.tables.some(({ name: table, partitions }) =>
     partitions
       .filter(({ name }) => (table === command.table && named.includes(name)) === (which === 'named'))
-      .some(({ name }) => Tablets.unhealthyIn(seen, table, name).every(({ tabletId }) => withTask.has(tabletId))),
+      .some(({ name }) => Tablets.unhealthyIn(seen, table, name).every(mayBeContent)),
   );
+}
+
+/** A release calls a tablet healthy while it tolerates the silence of a backend, though the views call that replica dead. */
+function isOnlySilent(tablet: TabletView): boolean {
+  const { replicas, replicationNum } = tablet;
+  const isWhole = replicas.length === replicationNum && Tablets.completeRows(tablet).length === replicationNum;
+  return isWhole && replicas.some(({ Status }) => Status === 'DEAD');
 }
 
 function aliveIn({ backends }: Observation): readonly string[] {
