@@ -66,7 +66,7 @@ test('DU-3 objects to a disk that stays offline once it was replaced', () => {
     { do: 'failDisk', backend: 'b1', disk: 0 },
     { do: 'replaceDisk', backend: 'b1', disk: 0 },
     { do: 'advance', seconds: 5 },
-    { do: 'advance', seconds: 1 },
+    { do: 'advance', seconds: 5 },
   ];
   const stuck: Show = (seen, [, { backends } = seen]) => ({ ...seen, backends });
   expect(kindsFound('DU-3', commands)).toEqual([]);

@@ -140,13 +140,13 @@ function judgeDisks(
 }
 
 /** Real backends report their disks once a minute. Those that the kit plays do so at once. */
-const REPORTED_MS = 4_000;
+const REPORTED_MS = 8_000;
 
 function judgeReplacedDisks(step: Step, say: Say, { replacedMs }: Harm, { name, disks }: BackendView): void {
   const sinceMs = replacedMs.get(name);
   const offline = sinceMs === undefined ? undefined : disks.find(({ online }) => !online);
   if (offline === undefined || hasSpoiledDisk(step.ledger, name)) return;
-  const waitedMs = step.before.nowMs - (sinceMs ?? 0);
+  const waitedMs = step.after.nowMs - (sinceMs ?? 0);
   if (waitedMs > (step.after.witnessed === undefined ? settleBoundMs(step) : REPORTED_MS))
     say.violated(
       'disk stays offline',

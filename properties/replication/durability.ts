@@ -27,7 +27,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
     level: 'must',
     suite: 'replication',
     needs: ['query'],
-    conclusive: ['acknowledged load is gone', 'read where the version never was'],
+    conclusive: ['acknowledged load is gone', 'read where the version never was', 'bad replica read'],
     form: 'outcome',
     on: ['query'],
     judge: (step, say) => {

@@ -57,6 +57,8 @@ export class LiveSession implements AsyncSession {
   readonly #stopped = new Set<string>();
   /** Ids of the replicas whose data the scenario has destroyed. */
   readonly #lost = new Set<string>();
+  /** The disk that was last replaced, by the name of its backend. */
+  readonly #replaced = new Map<string, number>();
   #memory: Memory = newMemory();
   #backends: SqlLook['backends'] = [];
   readonly #looks: SteadyLooks;
@@ -135,6 +137,8 @@ export class LiveSession implements AsyncSession {
     if (command.do === 'crashBackend') this.#stopped.add(command.backend);
     if (command.do === 'restartBackend') this.#stopped.delete(command.backend);
     if (command.do === 'heal') this.#stopped.clear();
+    if (command.do === 'failDisk') this.#replaced.delete(command.backend);
+    if (command.do === 'replaceDisk') this.#replaced.set(command.backend, command.disk);
   }
 
   async #act(command: Command, isReading: boolean): Promise<Outcome> {
@@ -212,10 +216,15 @@ export class LiveSession implements AsyncSession {
       const hasMoved = seconds * 1000 === STATISTICS_MS && look.running.some(({ Type }) => Type === 'BALANCE');
       const awaited =
         this.#company.isCrowded && performance.now() > hopeEndMs ? withoutHopeless(look, this.#lost) : look;
-      return hasMoved || (isAtRest(awaited, isRunning, this.#lost) && !mayMove) ? 'rest' : undefined;
+      const isStill = isAtRest(awaited, isRunning, this.#lost) && !this.#awaitsDisk(look);
+      return hasMoved || (isStill && !mayMove) ? 'rest' : undefined;
     };
     await eventually(seconds * 1000, rest, POLL_MS);
     return { kind: 'done' };
+  }
+
+  #awaitsDisk({ disks }: SqlLook): boolean {
+    return [...disks].some(([id, own]) => own[this.#replaced.get(this.#names.nameOf(id)) ?? -1]?.online === false);
   }
 
   async #inject(command: Command): Promise<Outcome> {

@@ -2,7 +2,18 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { settleMs } from '../../judging/index.ts';
 import { freeName } from '../generator/freeName.ts';
-import { type Cast, load, neglectMs, noBalance, replicate, setBad, table, untilRest } from './script.ts';
+import {
+  type Cast,
+  load,
+  neglectMs,
+  noBalance,
+  replicate,
+  STATISTICS_MS,
+  setBad,
+  table,
+  untilRest,
+  wait,
+} from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const members = about('leaders, backends and disks that go');
@@ -87,6 +98,7 @@ export function brokenDisk(cast: Cast): Script {
     { do: 'failDisk', backend: cast.other, disk: 0 },
     expecting(members('a disk has failed', 'DU-2'), ...untilRepaired(cast)),
     { do: 'replaceDisk', backend: cast.other, disk: 0 },
+    wait(STATISTICS_MS / 2),
     { do: 'query', table: 't1' },
   ];
 }
