@@ -39,11 +39,14 @@ export class Onlooker {
     this.#catalog = undefined;
   }
 
-  /** Does something for which the clock of the scenario stands still. No promise about time holds for a frontend that is starting. */
-  async untimed<T>(act: () => Promise<T>): Promise<T> {
+  /**
+   * Does something during which the clock of the scenario is slow. No promise about time holds for a frontend that is starting.
+   * @param pace the share of the time that counts
+   */
+  async slowly<T>(pace: number, act: () => Promise<T>): Promise<T> {
     const fromMs = performance.now();
     return act().finally(() => {
-      this.#startMs += performance.now() - fromMs;
+      this.#startMs += (1 - pace) * (performance.now() - fromMs);
     });
   }
 

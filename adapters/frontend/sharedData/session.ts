@@ -122,7 +122,7 @@ export class SharedSession implements AsyncSession {
   }
 
   async #start(restoreFile?: string): Promise<Outcome> {
-    const why = await this.#onlooker.untimed(() => this.#urgently(() => this.#cluster.start(restoreFile)));
+    const why = await this.#onlooker.slowly(0, () => this.#urgently(() => this.#cluster.start(restoreFile)));
     return why === undefined ? done : refused(this.#cluster.locations.symbolic(why));
   }
 
@@ -154,7 +154,7 @@ export class SharedSession implements AsyncSession {
     const { gate, leader } = this.#cluster.ground;
     this.#isSpoiled = true;
     gate.faults.arm('get', Math.min(Math.max(1, steps), snapshotParts.length));
-    await this.#onlooker.untimed(() => this.#cluster.start(file, () => gate.faults.isHanging));
+    await this.#onlooker.slowly(0, () => this.#cluster.start(file, () => gate.faults.isHanging));
     await leader.kill();
     gate.faults.disarm('get');
     return done;

@@ -12,6 +12,9 @@ const POLL_MS = 300;
 /** Within this time the frontend comes round to vacuum, or to a recycle bin that was hastened. */
 const ROUND_MS = 4_000;
 
+/** The first job of a frontend loads much code, which has taken over a minute on a busy machine. Where one is due, time counts less. */
+const warmUp = { intervalMs: 60_000, pace: 1 / 4 };
+
 /** Lets time pass in a scenario. */
 export class Waiter {
   readonly #ground: Ground;
@@ -46,7 +49,13 @@ export class Waiter {
    * Waits at most so long. It ends when a request hangs, and as {@link isOver} says.
    * @param view what was seen last
    */
-  async wait(limitMs: number, view: SharedDataView | undefined): Promise<void> {
+  wait(limitMs: number, view: SharedDataView | undefined): Promise<void> {
+    const { gate, leader } = this.#ground;
+    const isCold = this.#isOn && gate.usedMs < leader.upMs && (view?.intervalMs ?? 0) <= warmUp.intervalMs;
+    return this.#onlooker.slowly(isCold ? warmUp.pace : 1, () => this.#wait(limitMs, view));
+  }
+
+  async #wait(limitMs: number, view: SharedDataView | undefined): Promise<void> {
     const { gate, leader } = this.#ground;
     const hasFailed = this.#isHangingKnown;
     if (hasFailed) gate.faults.release('fails');
