@@ -40,7 +40,7 @@ export class Waiter {
     if (kind === 'dropObject' || kind === 'writeTable') this.#garbage[kind] = performance.now();
     if (kind === 'enableSnapshots' || kind === 'restore' || kind === 'disableSnapshots')
       this.#isOn = kind !== 'disableSnapshots';
-    if (kind === 'heal' || kind === 'failStore') this.#isHangingKnown &&= this.#ground.gate.faults.isHanging;
+    this.#isHangingKnown &&= this.#ground.gate.faults.isHanging;
     if (kind === 'setConfig' && this.#release.firstJobAfter === 'firstRound')
       await wakeScheduler(await this.#ground.leader.wire());
   }
