@@ -2,7 +2,9 @@ import type { RestoredVolume } from '../../model/snapshot/commands.ts';
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
   convention,
+  type Facts,
   holdsData,
+  Jobs,
   type Moment,
   mayTakeNeededData,
   type Restoration,
@@ -42,6 +44,12 @@ export function restoreToJudge(step: SharedDataStep, say: Say): Ended | undefine
   const unknown = ended === undefined ? Restores.endedIn(step) : undefined;
   if (unknown !== undefined) say.skipped?.(unknown.source === undefined ? UNKNOWN_SOURCE : UNKNOWN_CONTENT);
   return ended;
+}
+
+/** The fact that the snapshot which was restored last is listed with the FE journal id 0 (restore.md#restored-job). */
+export function restoredWithoutId({ story, after }: SharedDataStep, name: string): Facts {
+  const isSuch = story.restoration?.source === name && Jobs.listed(after, name)?.FE_JOURNAL_ID === 0;
+  return isSuch ? { restoredWithoutId: true } : {};
 }
 
 /** Why a restore is not judged when jobs were missed, names repeat, or volumes may have moved. */

@@ -14,7 +14,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { leaderAnswers } from './conditions.ts';
-import { knownRestore } from './endedRestore.ts';
+import { knownRestore, restoredWithoutId } from './endedRestore.ts';
 import { isUnsettled, mayLackObjects, unsettled, unsteadyClock } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -101,15 +101,16 @@ function forgetLost({ after }: SharedDataStep, known: Map<string, Ids>): void {
 
 function judgeIds(step: SharedDataStep, say: Say, name: string, ids: Ids, known: ReadonlyMap<string, Ids>): void {
   say.exercised();
+  const facts = restoredWithoutId(step, name);
   if (ids.fe <= 0 || ids.starmgr <= 0)
-    say.violated('no journal id', `${name} is listed with the journal ids ${ids.fe} and ${ids.starmgr}`);
+    say.violated('no journal id', `${name} is listed with the journal ids ${ids.fe} and ${ids.starmgr}`, facts);
   const was = known.get(name);
   if (was !== undefined && (was.fe !== ids.fe || was.starmgr !== ids.starmgr))
-    say.violated('journal ids changed', `the journal ids of ${name} changed from ${was.fe}/${was.starmgr}`);
+    say.violated('journal ids changed', `the journal ids of ${name} changed from ${was.fe}/${was.starmgr}`, facts);
   for (const [other, { job, fe, starmgr }] of known) {
     if (!Jobs.isNewer(step, ids.job, job)) continue;
     if (fe >= ids.fe)
-      say.violated('FE journal id did not grow', `${name} has FE journal id ${ids.fe}, ${other} before it had ${fe}`);
+      say.violated('FE journal id did not grow', `${name} has FE journal id ${ids.fe}, ${other} before it had ${fe}`, facts);
     if (starmgr > ids.starmgr)
       say.violated(
         'StarMgr journal id fell',

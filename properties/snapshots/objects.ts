@@ -13,7 +13,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { leaderAnswers } from './conditions.ts';
-import { knownRestore } from './endedRestore.ts';
+import { knownRestore, restoredWithoutId } from './endedRestore.ts';
 import { isUnsettled, mayLackObjects, unsettled } from './excuses.ts';
 import { failedUploads, watchLeftovers } from './leftovers.ts';
 
@@ -216,8 +216,8 @@ function judgeContent(step: SharedDataStep, say: Say): void {
   }
 }
 
-function judgeIds({ after }: SharedDataStep, say: Say, name: string, folders: readonly SnapshotFolderView[]): void {
-  const row = Jobs.listed(after, name);
+function judgeIds(step: SharedDataStep, say: Say, name: string, folders: readonly SnapshotFolderView[]): void {
+  const row = Jobs.listed(step.after, name);
   if (row === undefined) return;
   if (folders.every(Folders.hasOwnLayout)) return void say.skipped?.('the files are not named after journal ids');
   const { FE_JOURNAL_ID: fe, STARMGR_JOURNAL_ID: starmgr } = row;
@@ -225,6 +225,7 @@ function judgeIds({ after }: SharedDataStep, say: Say, name: string, folders: re
     say.violated(
       'images of other journal ids',
       `${name} has the journal ids ${fe} and ${starmgr}, its images have others`,
+      restoredWithoutId(step, name),
     );
 }
 
