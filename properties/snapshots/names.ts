@@ -110,7 +110,11 @@ function judgeIds(step: SharedDataStep, say: Say, name: string, ids: Ids, known:
   for (const [other, { job, fe, starmgr }] of known) {
     if (!Jobs.isNewer(step, ids.job, job)) continue;
     if (fe >= ids.fe)
-      say.violated('FE journal id did not grow', `${name} has FE journal id ${ids.fe}, ${other} before it had ${fe}`, facts);
+      say.violated(
+        'FE journal id did not grow',
+        `${name} has FE journal id ${ids.fe}, ${other} before it had ${fe}`,
+        facts,
+      );
     if (starmgr > ids.starmgr)
       say.violated(
         'StarMgr journal id fell',
