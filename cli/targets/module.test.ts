@@ -6,8 +6,9 @@ import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { type PlainSystem, plainAdapter } from '../../adapters/module/plainSystem.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
+import { withFault } from '../../adapters/mutants/mutant.ts';
 import { wireObservation, wireShown } from '../../adapters/stdio/wireObservation.ts';
-import type { WireShown, WireTask } from '../../adapters/stdio/wireTypes.ts';
+import type { WireSharedData, WireShown, WireTask } from '../../adapters/stdio/wireTypes.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
@@ -122,12 +123,22 @@ it('a system that shows itself in plain rows is judged like any other', { tags: 
   expect(verdicts(plain)).toEqual(verdicts(direct));
 });
 
-/** The reference without what a certificate does not need: it counts no attempts, and decides for itself. */
+/** A cluster with shared data shows neither another frontend, nor the objects of its data, nor stray ones. */
+function sparedSharedData({
+  followerSnapshots: _s,
+  followerJobs: _j,
+  bucket,
+  ...rest
+}: WireSharedData): WireSharedData {
+  return { ...rest, bucket: { folders: bucket.folders } };
+}
+
+/** The reference without all that a system may leave out: it counts no attempts, lists no hints, and decides for itself. */
 function sparingSystem(memory: SyncAdapter): PlainSystem<WireShown> {
   const uncounted = ({ FailedSched: _, ...task }: WireTask): WireTask => task;
   const spared = (shown: WireShown): WireShown => {
-    if ('sharedData' in shown) return shown;
-    const { pending, running, history, ...rest } = shown;
+    if ('sharedData' in shown) return { ...shown, sharedData: sparedSharedData(shown.sharedData) };
+    const { hints: _, pending, running, history, ...rest } = shown;
     return {
       ...rest,
       pending: pending.map(uncounted),
@@ -170,4 +181,25 @@ it('a complete module gets the default certificate, though it leaves out all tha
   const { code, out } = await certify(`module:${join(folder, 'complete.mjs')}`);
   expect(out).toMatch(/^conforms/m);
   expect(code).toBe(exits.conforms);
+});
+
+describe('a system that lists no hints', { tags: 'long' }, () => {
+  const profile = profiles['documented-3.4'];
+  async function verdictOf(memory: SyncAdapter) {
+    const { properties } = await runCampaign({
+      ...{ adapter: plainAdapter(sparingSystem(memory), profile), profile, suites: ['operations'] },
+      ...{ seed: 1, runs: 40, length: 150, timeLimitMs: undefined, shrinkExecutions: 0 },
+      properties: propertiesOf(['operations']).filter(({ id }) => id === 'CK-5'),
+    });
+    return properties.find(({ id }) => id === 'CK-5')?.verdict;
+  }
+
+  it('fails if its hints make nothing urgent', async () => {
+    const rules = withFault({ hintedPriority: (priority) => priority });
+    expect(await verdictOf(memoryAdapter(profile, { rules }))).toBe('fail');
+  });
+
+  it('may drop a hint that has nothing to do', async () => {
+    expect(await verdictOf(memoryAdapter({ ...profile, hintsEndIdle: true }))).toBe('pass');
+  });
 });

@@ -257,7 +257,9 @@ function enterHints(
     const known = ledger.hints.get(key);
     // The first hint may have been dropped early, so any later one may be the one that is in force.
     const isOver = known === undefined || nowMs - known.latestMs >= lifetimeMs;
-    ledger.hints.set(key, { firstMs: isOver ? nowMs : known.firstMs, latestMs: nowMs });
+    const given = { firstMs: isOver ? nowMs : known.firstMs, latestMs: nowMs };
+    const needy = () => Tablets.unhealthyIn(after, table, partition).map(({ tabletId }) => tabletId);
+    ledger.hints.set(key, after.hints.length > 0 ? given : { ...given, unlistedFor: needy() });
   }
 }
 

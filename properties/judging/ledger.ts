@@ -28,6 +28,8 @@ export interface DueVersion {
 export interface HintGiven {
   readonly firstMs: number;
   readonly latestMs: number;
+  /** Only where the target has listed no hint for it: the ids of the tablets that needed repair when the latest was given. */
+  readonly unlistedFor?: readonly string[];
 }
 
 /**

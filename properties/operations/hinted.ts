@@ -48,6 +48,24 @@ export function mayHaveEnded({ ledger, before, profile }: Step, tablet: TabletVi
   return ledger.statusSet.has(partition) && ListedHints.rowsFor(ledger, before, partition).some(endsBefore);
 }
 
+/** Whether the target keeps its list of hints to itself. On a running one the hint may have gone before the look. */
+export function isUnlisted({ ledger, isRunning }: Step, tablet: TabletView): boolean {
+  return isRunning !== true && ledger.hints.get(partitionOf(tablet))?.unlistedFor !== undefined;
+}
+
+/**
+ * Whether a hint holds at this moment by the commands alone: the tablet has needed repair since the hint, has had no task, and the
+ * checker is in its first round.
+ */
+export function holdsUnseen({ ledger, before, after, profile }: Step, tablet: TabletView, atMs: number): boolean {
+  const { tabletId } = tablet;
+  const hint = ledger.hints.get(partitionOf(tablet));
+  if (hint?.unlistedFor?.includes(tabletId) !== true || before.nowMs !== hint.latestMs) return false;
+  const hadTask =
+    before.scheduled.includes(tabletId) || Tasks.endedFor(after, tabletId).some(({ Create }) => (Create ?? 0) < atMs);
+  return !hadTask && atMs - hint.latestMs <= profile.checkerIntervalMs && atMs < hint.firstMs + profile.hintLifetimeMs;
+}
+
 /** Whether a replica that was set bad may make repairs of the tablet urgent: it is still there, or a hint that came with it may be. */
 export function mayBeUrgentByStatus({ ledger, before }: Step, tablet: TabletView, listsHints: boolean): boolean {
   const partition = partitionOf(tablet);

@@ -15,7 +15,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
-import { mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
+import { holdsUnseen, isUnlisted, mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
 import { birthMs, newTasks } from './newTasks.ts';
 
 const described = { level: 'must', suite: 'operations', needs: ['advance', 'repairTable'] } as const;
@@ -88,11 +88,21 @@ const isHintInDoubt = excuses<[Step, TabletView, number]>({
     !ListedHints.has(ledger, after, partitionOf(tablet)),
 });
 
+/** Without a list, an urgent task shows that its hint holds. Another one is wrong only where no system can have dropped the hint. */
+const isUnlistedHintInDoubt = excuses<[Step, TabletView, number, TaskRow]>({
+  'the hint is not listed, and may have ended': (step, tablet, atMs, { DynmPrio }) =>
+    DynmPrio !== 'VERY_HIGH' && !holdsUnseen(step, tablet, atMs),
+});
+
 function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);
   const atMs = birthMs(step, task);
   const isHintedRepair = tablet !== undefined && !Tasks.removesReplica(task) && wasHintedBefore(step, tablet, atMs);
-  if (!isHintedRepair || isHintInDoubt(say, step, tablet, atMs)) return;
+  if (!isHintedRepair) return;
+  const isInDoubt = isUnlisted(step, tablet)
+    ? isUnlistedHintInDoubt(say, step, tablet, atMs, task)
+    : isHintInDoubt(say, step, tablet, atMs);
+  if (isInDoubt) return;
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
     say.violated(

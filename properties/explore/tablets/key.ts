@@ -238,7 +238,9 @@ const loadsInFlight = list(
     mayBeCloned: exact,
   }),
 );
-const hintsGiven = list(allBut<HintGiven>({ firstMs: age, latestMs: age }));
+const hintsGiven = list(
+  allBut<HintGiven>({ firstMs: age, latestMs: age, unlistedFor: { omit: 'the model lists its hints' } }),
+);
 
 function loadsInOrder({ committed, inFlight }: Ledger): readonly string[] {
   return [...[...committed.values()].flat(), ...inFlight.keys()];
