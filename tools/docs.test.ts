@@ -15,10 +15,8 @@ describe('generated pages say what the code says', () => {
 describe('generated pages', () => {
   test.each([
     ['docs/internals/mutants.md', ['majority-of-even-is-half', 'WQ-1']],
-    [
-      'docs/habits.md',
-      ['hint-lasts-seconds', 'starrocks-3.4', 'checkerIntervalMs', '20,000', '**900,000**', 'without a field'],
-    ],
+    ['docs/habits.md', ['hint-lasts-seconds', 'starrocks-3.4']],
+    ['docs/internals/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
     ['docs/properties.md', ['WQ-1', 'SL-4', 'eventually', 'R03', 'S16', 'quorumSize']],
     ['docs/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],
   ])('%s holds something of each kind', (path, words) => {

@@ -4,6 +4,7 @@ import { renderHabits } from './renderHabits.ts';
 import { renderLawSchema } from './renderLawSchema.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderPartSchema } from './renderPartSchema.ts';
+import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
 import { renderRecordingSchema } from './renderRecordingSchema.ts';
 import { renderRooms } from './renderRooms.ts';
@@ -24,6 +25,7 @@ export interface GeneratedPage {
 export const generatedPages: readonly GeneratedPage[] = [
   { path: 'docs/habits.md', render: renderHabits },
   { path: 'docs/internals/mutants.md', render: renderMutants },
+  { path: 'docs/internals/profiles.md', render: renderProfiles },
   { path: 'docs/properties.md', render: renderProperties },
   { path: 'docs/views.md', render: renderViews },
   {

@@ -29,7 +29,7 @@ export function renderHabits(): string {
     '## Suspected from the source',
     'No run against a real frontend has shown these.',
     tableOf('suspected'),
-    ...profilesSection(),
+    ...profilesSection,
   );
 }
 

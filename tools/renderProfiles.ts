@@ -1,5 +1,6 @@
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import { markdownTable } from '../reports/text.ts';
+import { page } from './page.ts';
 
 const intro = `A profile holds the differences between the StarRocks documentation and the releases, as data. The reference, the
 properties and the views take their numbers from it. \`--profile\` chooses one. With the profile of a release, a system
@@ -15,58 +16,63 @@ documentation says.
 | \`starrocks-4.1\` | what its branch of March 2026 did when it was [judged](frontend.md): the same as the main branch. Its snapshots were not judged |
 | \`starrocks-main\` | what the main branch does (commit \`70d1c246d805\`, January 2026). Its pure functions agree with the [recorded behaviour](../fixtures/vectors/README.md) |
 
-Values that differ from the first column are bold. Each field is explained beside its declaration in
-\`model/profile.ts\` and \`model/snapshot/profile.ts\`. The unit stands at the end of its name.`;
+[internals/profiles.md](internals/profiles.md) has every value of every profile.`;
+
+const introOfFields = `These are the values of each [profile](../habits.md#profiles). Those that differ from the first column are bold. Each field is explained
+beside its declaration in \`model/profile.ts\` and \`model/snapshot/profile.ts\`. The unit stands at the end of its name.`;
 
 /** What releases do that no field says: what it is, where it is described, and why there is no field. */
 const unexpressed: readonly (readonly [release: string, does: string, reason: string])[] = [
   [
     '3.4, 3.5',
-    'count the [interval](starrocks/snapshots.md#interval) of snapshots from the end of a job',
+    'count the [interval](../starrocks/snapshots.md#interval) of snapshots from the end of a job',
     'the reference counts from start to start, as the main branch does',
   ],
   [
     '3.4, 3.5',
-    'record the FE journal id 0 for the [snapshot that was restored](starrocks/restore.md#restored-job)',
+    'record the FE journal id 0 for the [snapshot that was restored](../starrocks/restore.md#restored-job)',
     'it shows until the next snapshot only',
   ],
   [
     '3.4, 3.5 before 3.5.2',
-    'sometimes fail to start when a restore [lists other FEs](starrocks/restore.md#nodes-and-volumes)',
+    'sometimes fail to start when a restore [lists other FEs](../starrocks/restore.md#nodes-and-volumes)',
     'it is a race between threads, and the reference has only one',
   ],
   [
     '3.4, 3.5',
-    'never end a job that [lost its volume at OFF](starrocks/snapshots.md#off-during-a-job) once there is a newer one',
+    'never end a job that [lost its volume at OFF](../starrocks/snapshots.md#off-during-a-job) once there is a newer one',
     'in the reference the next leader ends every unfinished job',
   ],
   [
     '3.4 before 3.4.6, 3.5 of May 2025',
-    'write no load to a [replica that is being removed](starrocks/loads.md#replicas-being-removed), but wait for it',
+    'write no load to a [replica that is being removed](../starrocks/loads.md#replicas-being-removed), but wait for it',
     'the reference removes a replica in one step',
   ],
   [
     '3.4, 3.5',
-    'never again schedule a tablet whose [task has expired](starrocks/scheduler.md#sets-of-tasks)',
+    'never again schedule a tablet whose [task has expired](../starrocks/scheduler.md#sets-of-tasks)',
     'a task expires only when its table is erased, which the reference does at once',
   ],
 ];
 
-/** The section of `docs/habits.md` with every field of every profile. */
-export function profilesSection(): readonly string[] {
+/** The section of `docs/habits.md` that says which profiles there are. */
+export const profilesSection: readonly string[] = ['## Profiles', intro];
+
+/** `docs/internals/profiles.md`: every field of every profile. */
+export function renderProfiles(): string {
   const profiles = profileNames.map(profileNamed).filter((profile) => profile !== undefined);
   const fields = [...new Set(profiles.flatMap(Object.keys))].filter((field) => field !== 'name');
   const head = ['field', ...profiles.map(({ name }) => `\`${name}\``)];
-  return [
-    '## Profiles',
-    intro,
+  return page(
+    'The fields of profiles',
+    introOfFields,
     markdownTable(
       head,
       fields.map((field) => [`\`${field}\``, ...valuesOf(field, profiles)]),
     ),
-    '### Differences without a field',
+    '## Differences without a field',
     markdownTable(['release', 'what it does', 'why there is no field'], unexpressed),
-  ];
+  );
 }
 
 /** What differs from the documents is bold. */
