@@ -4,6 +4,7 @@ import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
 import { type Case, needsOf } from '../../fixtures/expected/cases.ts';
 import { exercises } from '../../fixtures/expected/exercises/exercises.ts';
+import { lawExercises } from '../../fixtures/expected/exercises/laws.ts';
 import { indexFile, indexText } from '../../fixtures/expected/pack.ts';
 import { caseText } from '../../fixtures/expected/text.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
@@ -116,9 +117,11 @@ async function capabilitiesFor(
 }
 
 function exerciseDrafts({ profile, seed, suite }: GenerateOptions): readonly Draft[] {
-  return exercises(profile, seed)
-    .filter(({ scenario }) => suite.some((each) => each === scenario.suite))
-    .map((document) => ({ file: `${document.id}.json`, document }));
+  const scenarios = exercises(profile, seed).filter(({ scenario }) => suite.some((each) => each === scenario.suite));
+  return [
+    ...scenarios.map((document) => ({ file: `${document.id}.json`, document })),
+    ...lawExercises(profile, seed, suite).map(({ id, law }) => ({ file: `${id}.json`, document: law })),
+  ];
 }
 
 type Written = Omit<Draft, 'document'> & { readonly document: Case };

@@ -10,7 +10,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -28,31 +30,77 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-func matches(value, match any) bool {
-	number, isNumber := value.(float64)
-	has := func(member any) bool { return slices.Contains(list(value), member) }
+func num(value any) float64 { found, _ := value.(float64); return found }
+
+// cell gives what lies at a path with dots, or nil.
+func cell(row any, path string) any {
+	for _, key := range strings.Split(path, ".") {
+		if nth, err := strconv.Atoi(key); err == nil && nth < len(list(row)) {
+			row = list(row)[nth]
+		} else {
+			row = obj(row)[key]
+		}
+	}
+	return row
+}
+
+func matches(value, match, row any) bool {
 	switch match := match.(type) {
 	case []any:
-		return slices.ContainsFunc(match, func(each any) bool { return matches(value, each) })
+		return slices.ContainsFunc(match, func(each any) bool { return matches(value, each, row) })
 	case float64:
+		number, isNumber := value.(float64)
 		return isNumber && math.Abs(number-match) <= 1e-9
 	case object:
-		return (match["min"] == nil || isNumber && number >= match["min"].(float64)) &&
-			(match["max"] == nil || isNumber && number <= match["max"].(float64)) &&
-			!slices.ContainsFunc(list(match["has"]), func(each any) bool { return !has(each) }) &&
-			!slices.ContainsFunc(list(match["lacks"]), has)
+		for condition, argument := range match {
+			if !holds(value, condition, argument, row) {
+				return false
+			}
+		}
+		return true
 	}
 	return match == nil || value == match
 }
 
+func holds(value any, condition string, argument, row any) bool {
+	number, isNumber := value.(float64)
+	has := func(member any) bool { return slices.Contains(list(value), member) }
+	switch condition {
+	case "min":
+		return isNumber && number >= num(argument)
+	case "max":
+		return isNumber && number <= num(argument)
+	case "has":
+		return !slices.ContainsFunc(list(argument), func(each any) bool { return !has(each) })
+	case "lacks":
+		return !slices.ContainsFunc(list(argument), has)
+	case "not":
+		return !matches(value, argument, row)
+	case "with":
+		return fits(value, argument)
+	}
+	other := cell(row, argument.(string))
+	return value != nil && other != nil && (condition == "above" && number > num(other) ||
+		condition == "below" && number < num(other) || condition == "unlike" && !reflect.DeepEqual(value, other))
+}
+
 func fits(row, pattern any) bool {
 	for column, match := range obj(pattern) {
-		if !matches(obj(row)[column], match) {
+		if !matches(cell(row, column), match, row) {
 			return false
 		}
 	}
 	return true
 }
+
+func filter(rows any, pattern object) []any {
+	return slices.DeleteFunc(slices.Clone(list(rows)), func(row any) bool { return !fits(row, pattern) })
+}
+
+func find(rows any, pattern object) any      { return append(filter(rows, pattern), nil)[0] }
+func count(rows any, pattern object) float64 { return float64(len(filter(rows, pattern))) }
+
+var healthyReplica = object{"Status": "OK", "State": "NORMAL", "IsBad": false}
 
 // views gives the answer and the observation, with the views that are derived from them.
 func views(outcome, seen object) object {
@@ -63,7 +111,7 @@ func views(outcome, seen object) object {
 				place := object{"table": obj(table)["name"], "partition": obj(partition)["name"], "bucket": float64(bucket)}
 				rows, healthy, backends := list(obj(tablet)["replicas"]), map[bool]float64{}, map[any]bool{}
 				for _, row := range rows {
-					isHealthy := fits(row, object{"Status": "OK", "State": "NORMAL", "IsBad": false})
+					isHealthy := fits(row, healthyReplica)
 					healthy[isHealthy], backends[obj(row)["BackendId"]] = healthy[isHealthy]+1, true
 					replicas = append(replicas, with(row, with(place, object{"healthy": isHealthy})))
 				}
@@ -87,10 +135,7 @@ func views(outcome, seen object) object {
 }
 
 func rowsOf(expected object, shown any, names map[any]any) (rows []any) {
-	for _, key := range strings.Split(expected["view"].(string), ".") {
-		shown = obj(shown)[key]
-	}
-	if obj(shown) != nil {
+	if shown = cell(shown, expected["view"].(string)); obj(shown) != nil {
 		shown = []any{shown}
 	}
 	for _, row := range list(shown) {
@@ -106,19 +151,140 @@ func rowsOf(expected object, shown any, names map[any]any) (rows []any) {
 	return rows
 }
 
+// extended gives each row some more columns.
+func extended(rows any, more func(row object) object) (all []any) {
+	for _, row := range list(rows) {
+		all = append(all, with(row, more(obj(row))))
+	}
+	return all
+}
+
+// remembering gives each row the earlier one with the same values in these columns.
+func remembering(rows, earlier any, key ...string) []any {
+	return extended(rows, func(row object) object {
+		same := object{}
+		for _, column := range key {
+			same[column] = row[column]
+		}
+		return object{"was": find(earlier, same)}
+	})
+}
+
+// linkedJobs gives the view of `never` for a cluster with shared data.
+func linkedJobs(shared, before object) object {
+	if shared["isUp"] == false {
+		return nil
+	}
+	finished := filter(shared["jobs"], object{"STATE": "FINISHED"})
+	jobs := extended(shared["jobs"], func(job object) object {
+		later := object{"CREATED_TIME": object{"not": object{"max": num(job["CREATED_TIME"])}}}
+		return object{"finishedJobs": float64(len(finished)), "newest": job["STATE"] == "FINISHED" && count(finished, later) == 0,
+			"folder": find(cell(shared, "bucket.folders"), object{"name": job["SNAPSHOT_NAME"], "files.0.bytes": object{"min": 0.0}}),
+			"listed": count(shared["snapshots"], object{"SNAPSHOT_NAME": job["SNAPSHOT_NAME"]}) > 0}
+	})
+	return object{"jobs": remembering(jobs, before["jobs"], "JOB_ID")}
+}
+
+// linkedTablets gives backends, tablets and replicas for `never`.
+func linkedTablets(seen, before object) (backends, tablets, replicas []any) {
+	backends = remembering(seen["backends"], before["backends"], "id")
+	for _, table := range list(seen["tables"]) {
+		for _, partition := range list(obj(table)["partitions"]) {
+			visible := obj(partition)["visibleVersion"]
+			complete := object{"Version": object{"min": visible}, "IsBad": false, "State": object{"not": "CLONE"}}
+			for _, tablet := range list(obj(partition)["tablets"]) {
+				holders := map[any]bool{}
+				rows := extended(obj(tablet)["replicas"], func(row object) object {
+					holders[row["BackendId"]] = true
+					return object{"TabletId": obj(tablet)["id"], "visibleVersion": visible, "backend": find(backends, object{"id": row["BackendId"]}),
+						"healthy": fits(row, healthyReplica), "complete": fits(row, complete)}
+				})
+				replicas = append(replicas, rows...)
+				tablets = append(tablets, object{"id": obj(tablet)["id"], "visibleVersion": visible, "replicationNum": obj(partition)["replicationNum"],
+					"healthy": count(rows, healthyReplica), "complete": count(rows, complete), "doubled": float64(len(rows) - len(holders))})
+			}
+		}
+	}
+	return backends, remembering(tablets, before["tablets"], "id"), remembering(replicas, before["replicas"], "ReplicaId")
+}
+
+// linked gives the views of `never`: each row with those that belong to it, and with itself one command earlier.
+func linked(seen, before object, since float64) object {
+	if seen["sharedData"] != nil {
+		return linkedJobs(obj(seen["sharedData"]), before)
+	}
+	backends, tablets, replicas := linkedTablets(seen, before)
+	task := func(row object) object {
+		on := func(end string) any {
+			return find(replicas, object{"TabletId": row["TabletId"], "BackendId": row[end]})
+		}
+		started, hasStarted := row["LstSched"].(float64)
+		if !hasStarted {
+			started = num(seen["nowMs"])
+		}
+		return object{"tablet": find(tablets, object{"id": row["TabletId"]}), "source": on("SrcBe"), "destination": on("DestBe"),
+			"backend": find(backends, object{"id": row["DestBe"]}), "overdueMs": num(seen["nowMs"]) - started - num(row["Timeout"])*1000}
+	}
+	slots := extended(seen["slots"], func(row object) object {
+		from, to := object{"SrcBe": row["BeId"], "SrcPath": row["PathHash"]}, object{"DestBe": row["BeId"], "DestPath": row["PathHash"]}
+		users := slices.DeleteFunc(filter(seen["running"], nil), func(each any) bool { return !fits(each, from) && !fits(each, to) })
+		return object{"used": num(row["TotalSlots"]) - num(row["AvailSlots"]),
+			"repairs": count(users, object{"Type": "REPAIR"}), "moves": count(users, object{"Type": "BALANCE"})}
+	})
+	gone := slices.DeleteFunc(filter(before["replicas"], nil), func(was any) bool { return count(replicas, object{"ReplicaId": obj(was)["ReplicaId"]}) > 0 })
+	removed := extended(gone, func(was object) object {
+		return object{"tablet": find(tablets, object{"id": was["TabletId"]}), "backend": find(backends, object{"id": was["BackendId"]})}
+	})
+	running, history := extended(seen["running"], task), extended(seen["history"], task)
+	return object{"backends": backends, "tablets": tablets, "replicas": replicas, "removed": removed,
+		"pending": extended(seen["pending"], task), "running": running, "history": history, "clones": append(slices.Clone(running), history...),
+		"slots": remembering(slots, before["slots"], "BeId", "PathHash"), "statistics": statistics(seen, replicas, since)}
+}
+
+func statistics(seen object, replicas []any, since float64) []any {
+	for _, task := range list(seen["history"]) {
+		since = max(since, num(obj(task)["Finished"]))
+	}
+	if len(list(seen["pending"]))+len(list(seen["running"])) > 0 || count(replicas, object{"healthy": false}) > 0 {
+		since = num(seen["nowMs"])
+	}
+	sized := object{"Capacity": object{"min": 1.0}}
+	return extended(append(filter(cell(seen, "load.HDD"), sized), filter(cell(seen, "load.SSD"), sized)...), func(row object) object {
+		return object{"restMs": num(seen["nowMs"]) - since, "replicas": count(replicas, object{"BackendId": row["BeId"]}),
+			"coefficients": num(row["CapCoeff"]) + num(row["ReplCoeff"]),
+			"offCurve":     num(row["CapCoeff"]) - min(1, max(0.5, 2*num(row["UsedCapacity"])/num(row["Capacity"])-0.5))}
+	})
+}
+
+// broken gives the first row that must never be there after the nth command, in words.
+func broken(rules any, links, step object, nth int) string {
+	for _, rule := range list(rules) {
+		if until, ends := obj(rule)["until"].(float64); ends && float64(nth) >= until {
+			continue
+		}
+		for _, row := range list(links[obj(rule)["view"].(string)]) {
+			if plain := with(row, object{"step": step}); fits(plain, obj(rule)["where"]) {
+				maps.DeleteFunc(plain, func(_ string, value any) bool { return obj(value) != nil })
+				return fmt.Sprintf("%v (%v)\n  seen %s", obj(rule)["wrong"], obj(rule)["property"], text(plain))
+			}
+		}
+	}
+	return ""
+}
+
 // run gives the verdict of a case, and what is wrong.
 func run(c object, ask func(string, object) object) (verdict, wrong string) {
 	verdict, scenario, names := "skipped", obj(c["scenario"]), map[any]any{}
 	for nth, call := range list(c["calls"]) {
 		if expected := obj(list(c["expected"])[nth])["answer"]; expected != nil {
-			if answer, ok := ask("law", object{"law": obj(call)["law"], "args": obj(call)["args"]})["answer"]; ok && !matches(answer, expected) {
+			if answer, ok := ask("law", object{"law": obj(call)["law"], "args": obj(call)["args"]})["answer"]; ok && !matches(answer, expected, nil) {
 				return "failed", fmt.Sprintf("%v%s is %v, expected %v", obj(call)["law"], text(obj(call)["args"]), answer, expected)
 			} else if ok {
 				verdict = "passed"
 			}
 		}
 	}
-	choices := list(scenario["choices"])
+	choices, links, since := list(scenario["choices"]), object{}, 0.0
 	if scenario != nil {
 		ask("open", object{"topology": scenario["topology"]})
 		defer ask("close", nil)
@@ -127,7 +293,7 @@ func run(c object, ask func(string, object) object) (verdict, wrong string) {
 		choices = append(choices, []any{})
 		answer := ask("apply", object{"command": command, "choices": choices[nth]})
 		if answer["observation"] == nil {
-			answer["observation"] = ask("observe", nil)["observation"]
+			answer["observation"] = with(ask("observe", nil)["observation"], obj(answer["changes"]))
 		}
 		for _, backend := range list(obj(answer["observation"])["backends"]) {
 			names[obj(backend)["id"]] = obj(backend)["name"]
@@ -135,9 +301,16 @@ func run(c object, ask func(string, object) object) (verdict, wrong string) {
 		shown := views(obj(answer["outcome"]), obj(answer["observation"]))
 		for _, each := range list(obj(list(c["expected"])[nth])["shows"]) {
 			rows := rowsOf(obj(each), shown, names)
-			if !matches(float64(len(rows)), obj(each)["count"]) || slices.ContainsFunc(rows, func(row any) bool { return !fits(row, obj(each)["each"]) }) {
+			if !matches(float64(len(rows)), obj(each)["count"], nil) || slices.ContainsFunc(rows, func(row any) bool { return !fits(row, obj(each)["each"]) }) {
 				return "failed", fmt.Sprintf("after command %d %s\n  expected %s\n  seen %s", nth+1, text(command), text(each), text(rows))
 			}
+			verdict = "passed"
+		}
+		links = linked(obj(answer["observation"]), links, since)
+		if wrong := broken(c["never"], links, object{"do": obj(command)["do"], "kind": cell(answer, "outcome.kind"), "sinceMs": since}, nth); wrong != "" {
+			return "failed", fmt.Sprintf("after command %d %s\n  %s", nth+1, text(command), wrong)
+		}
+		if since = num(cell(answer, "observation.nowMs")); len(list(c["never"])) > 0 {
 			verdict = "passed"
 		}
 	}
@@ -165,7 +338,7 @@ func main() {
 	hello, verdicts := ask("hello", object{"protocol": 1, "profile": strings.Split(index[0], "\t")[1]}), map[string]int{}
 	for _, line := range index {
 		file, c, verdict, wrong := strings.Split(line, "\t")[0], object{}, "skipped", ""
-		if must(0, json.Unmarshal(read(file), &c)); matches(hello["capabilities"], object{"has": c["needs"]}) {
+		if must(0, json.Unmarshal(read(file), &c)); matches(hello["capabilities"], object{"has": c["needs"]}, nil) {
 			verdict, wrong = run(c, ask)
 		}
 		if verdicts[verdict]++; wrong != "" {

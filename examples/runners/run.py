@@ -2,26 +2,49 @@
 """Runs a pack of fixtures on a program that answers lines of JSON: run.py PACK PROGRAM [ARGUMENT...]. See docs/fixtures.md."""
 
 import json
+import operator
 import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
 
 
-def matches(value, match):
+def cell(row, path):
+    """What lies at a path with dots, or None."""
+    for key in path.split("."):
+        if isinstance(row, list):
+            row = {str(nth): each for nth, each in enumerate(row)}
+        row = row.get(key) if isinstance(row, dict) else None
+    return row
+
+
+def matches(value, match, row=None):
     if isinstance(match, list):
-        return any(matches(value, each) for each in match)
+        return any(matches(value, each, row) for each in match)
+    is_number = type(value) in (int, float)
     if not isinstance(match, dict):
-        both_numbers = type(value) in (int, float) and type(match) in (int, float)
-        return abs(value - match) <= 1e-9 if both_numbers else type(value) is type(match) and value == match
-    if "min" in match or "max" in match:
-        return type(value) in (int, float) and match.get("min", value) <= value <= match.get("max", value)
-    members = value or []
-    return all(each in members for each in match.get("has", [])) and not any(each in members for each in match.get("lacks", []))
+        return abs(value - match) <= 1e-9 if is_number and type(match) in (int, float) else type(value) is type(match) and value == match
+    compares = lambda holds: lambda column: None not in (value, cell(row, column)) and holds(value, cell(row, column))
+    conditions = {
+        "min": lambda bound: is_number and value >= bound,
+        "max": lambda bound: is_number and value <= bound,
+        "has": lambda members: all(each in (value or []) for each in members),
+        "lacks": lambda members: not any(each in (value or []) for each in members),
+        "not": lambda other: not matches(value, other, row),
+        "with": lambda pattern: fits(value, pattern),
+        "above": compares(operator.gt),
+        "below": compares(operator.lt),
+        "unlike": compares(operator.ne),
+    }
+    return all(conditions[key](argument) for key, argument in match.items())
 
 
 def fits(row, pattern):
-    return all(matches(row.get(column), match) for column, match in pattern.items())
+    return all(matches(cell(row, column), match, row) for column, match in pattern.items())
+
+
+def is_healthy(replica):
+    return replica["Status"] == "OK" and replica["State"] == "NORMAL" and not replica["IsBad"]
 
 
 def views(outcome, seen):
@@ -31,7 +54,7 @@ def views(outcome, seen):
         for partition in table["partitions"]:
             for bucket, tablet in enumerate(partition["tablets"]):
                 place = {"table": table["name"], "partition": partition["name"], "bucket": bucket}
-                rows = [{**place, **row, "healthy": fits(row, {"Status": "OK", "State": "NORMAL", "IsBad": False})} for row in tablet["replicas"]]
+                rows = [{**place, **row, "healthy": is_healthy(row)} for row in tablet["replicas"]]
                 replicas += rows
                 counts = {"replicas": len(rows), "healthy": sum(row["healthy"] for row in rows)}
                 doubled = len(rows) - len({row["BackendId"] for row in rows})
@@ -43,25 +66,118 @@ def views(outcome, seen):
 
 
 def rows_of(view, shown, names):
-    for key in view.split("."):
-        shown = (shown or {}).get(key)
+    shown = cell(shown, view)
     rows = [shown] if isinstance(shown, dict) else shown or []
     return [{**row, **{key: names.get(row[key], row[key]) for key in ("BackendId", "BeId", "SrcBe", "DestBe") if key in row}} for row in rows]
 
 
+def find(rows, **columns):
+    return next((row for row in rows if all(row[column] == value for column, value in columns.items())), None)
+
+
+def remembering(rows, earlier, *key):
+    """Gives each row the earlier one with the same values in these columns."""
+    return [{**row, "was": find(earlier or [], **{column: row[column] for column in key})} for row in rows]
+
+
+def linked_jobs(shared, before):
+    """The view of `never` for a cluster with shared data."""
+    finished = [job["CREATED_TIME"] or 0 for job in shared["jobs"] if job["STATE"] == "FINISHED"]
+    folders = [folder for folder in shared["bucket"]["folders"] if folder["files"]]
+    jobs = [
+        {
+            **job,
+            "folder": find(folders, name=job["SNAPSHOT_NAME"]),
+            "listed": find(shared["snapshots"], SNAPSHOT_NAME=job["SNAPSHOT_NAME"]) is not None,
+            "newest": job["STATE"] == "FINISHED" and (job["CREATED_TIME"] or 0) == max(finished),
+            "finishedJobs": len(finished),
+        }
+        for job in shared["jobs"]
+    ]
+    return {"jobs": remembering(jobs, before.get("jobs"), "JOB_ID")} if shared.get("isUp", True) else {}
+
+
+def linked_tablets(seen, before):
+    """Backends, tablets and replicas for `never`."""
+    backends, tablets, replicas = remembering(seen["backends"], before.get("backends"), "id"), [], []
+    for partition in (each for table in seen["tables"] for each in table["partitions"]):
+        visible = partition["visibleVersion"]
+        for tablet in partition["tablets"]:
+            rows = [
+                {
+                    **row,
+                    **{"TabletId": tablet["id"], "visibleVersion": visible, "backend": find(backends, id=row["BackendId"])},
+                    **{"healthy": is_healthy(row), "complete": row["Version"] >= visible and not row["IsBad"] and row["State"] != "CLONE"},
+                }
+                for row in tablet["replicas"]
+            ]
+            replicas += rows
+            counts = {column: sum(row[column] for row in rows) for column in ("healthy", "complete")}
+            doubled = len(rows) - len({row["BackendId"] for row in rows})
+            tablets.append({**counts, "id": tablet["id"], "visibleVersion": visible, "replicationNum": partition["replicationNum"], "doubled": doubled})
+    return backends, remembering(tablets, before.get("tablets"), "id"), remembering(replicas, before.get("replicas"), "ReplicaId")
+
+
+def linked(seen, before, since):
+    """The views of `never`: each row with those that belong to it, and with itself one command earlier."""
+    if "sharedData" in seen:
+        return linked_jobs(seen["sharedData"], before)
+    now, (backends, tablets, replicas) = seen["nowMs"], linked_tablets(seen, before)
+
+    def task(row):
+        ends = {end: find(replicas, TabletId=row["TabletId"], BackendId=row[column]) for end, column in (("source", "SrcBe"), ("destination", "DestBe"))}
+        overdue = now - (now if row["LstSched"] is None else row["LstSched"]) - row["Timeout"] * 1000
+        return {**row, **ends, "tablet": find(tablets, id=row["TabletId"]), "backend": find(backends, id=row["DestBe"]), "overdueMs": overdue}
+
+    def slots(row):
+        path = (row["BeId"], row["PathHash"])
+        users = Counter(each["Type"] for each in seen["running"] if path in ((each["SrcBe"], each["SrcPath"]), (each["DestBe"], each["DestPath"])))
+        return {**row, "used": row["TotalSlots"] - row["AvailSlots"], "repairs": users["REPAIR"], "moves": users["BALANCE"]}
+
+    def statistic(row):
+        is_at_rest = not seen["pending"] and not seen["running"] and all(each["healthy"] for each in replicas)
+        rest = now - max([since] + [each["Finished"] or 0 for each in seen["history"]]) if is_at_rest else 0
+        curve = min(1, max(0.5, 2 * row["UsedCapacity"] / row["Capacity"] - 0.5))
+        held = sum(each["BackendId"] == row["BeId"] for each in replicas)
+        return {**row, "restMs": rest, "replicas": held, "coefficients": row["CapCoeff"] + row["ReplCoeff"], "offCurve": row["CapCoeff"] - curve}
+
+    tasks = {name: [task(row) for row in seen[name]] for name in ("pending", "running", "history")}
+    gone = [was for was in before.get("replicas", []) if find(replicas, ReplicaId=was["ReplicaId"]) is None]
+    return {
+        **{"backends": backends, "tablets": tablets, "replicas": replicas, **tasks, "clones": tasks["running"] + tasks["history"]},
+        "removed": [{**was, "tablet": find(tablets, id=was["TabletId"]), "backend": find(backends, id=was["BackendId"])} for was in gone],
+        "slots": remembering([slots(row) for row in seen["slots"]], before.get("slots"), "BeId", "PathHash"),
+        "statistics": [statistic(row) for rows in seen.get("load", {}).values() for row in rows if row["Capacity"] > 0],
+    }
+
+
+def broken(rules, links, step):
+    """The first row that must never be there, in words, or None."""
+    for rule in rules:
+        for row in links.get(rule["view"], []):
+            if fits({**row, "step": step}, rule["where"]):
+                plain = {column: value for column, value in row.items() if not isinstance(value, dict)}
+                return f"{rule['wrong']} ({rule['property']})\n  seen {json.dumps(plain)}"
+    return None
+
+
 def run_scenario(case, ask):
     """What is wrong, or None."""
-    scenario, names = case["scenario"], {}
+    scenario, names, links, since = case["scenario"], {}, {}, 0
     ask("open", topology=scenario["topology"])
     for nth, (command, expected) in enumerate(zip(scenario["commands"], case["expected"])):
         answer = ask("apply", command=command, choices=(scenario["choices"][nth:] or [[]])[0])
-        seen = answer.get("observation") or ask("observe")["observation"]
+        seen = answer.get("observation") or {**ask("observe")["observation"], **answer.get("changes", {})}
         names.update({backend["id"]: backend["name"] for backend in seen.get("backends", [])})
         shown = views(answer["outcome"], seen)
         for each in expected["shows"]:
             rows = [row for row in rows_of(each["view"], shown, names) if fits(row, each.get("where", {}))]
             if not matches(len(rows), each.get("count", {})) or not all(fits(row, each.get("each", {})) for row in rows):
                 return f"after command {nth + 1} {json.dumps(command)}\n  expected {json.dumps(each)}\n  seen {json.dumps(rows)}"
+        links, rules = linked(seen, links, since), [rule for rule in case.get("never", []) if nth < rule.get("until", nth + 1)]
+        wrong, since = broken(rules, links, {"do": command["do"], "kind": answer["outcome"]["kind"], "sinceMs": since}), seen["nowMs"]
+        if wrong:
+            return f"after command {nth + 1} {json.dumps(command)}\n  {wrong}"
     return None
 
 
@@ -70,7 +186,7 @@ def run(case, ask):
     if "scenario" in case:
         wrong = run_scenario(case, ask)
         ask("close")
-        return ("failed", wrong) if wrong else ("passed" if any(each["shows"] for each in case["expected"]) else "skipped", None)
+        return ("failed", wrong) if wrong else ("passed" if case.get("never") or any(each["shows"] for each in case["expected"]) else "skipped", None)
     verdict = "skipped"
     for call, expected in zip(case["calls"], case["expected"]):
         answer = ask("law", law=call["law"], args=call["args"]) if expected else {}
