@@ -34,7 +34,7 @@ describe('the main branch judged by the documents', () => {
     ]);
     expect(out).toMatch(/\nconforms with \d+ known deviations: \d+ pass, \d+ known\n/);
     expect(out).toMatch(
-      /(^|\n)SN-3 \(nothing listed\) is known, seen \(cause suspected from the source\): the old snapshot expires .* \[docs\/.*#hand-over\]\n/,
+      /(^|\n)SN-3 \(nothing listed\) is known, seen: the old snapshot expires .* \[docs\/.*#hand-over\]\n/,
     );
     expect(code).toBe(0);
     expect(readFileSync(join(report, 'report.md'), 'utf8')).toContain('## Known deviations');

@@ -86,6 +86,7 @@ function noteHarm({ command, ledger, before, after, index, isRunning }: Step, ha
 /** Only a backend that runs tells its leader of a new disk. */
 function noteReplacement({ command, outcome, after, ledger }: Step, { replacedMs }: Harm): void {
   if (command.do === 'replaceDisk' && outcome.kind === 'done') replacedMs.set(command.backend, after.nowMs);
+  if (command.do === 'failDisk') replacedMs.delete(command.backend);
   for (const name of replacedMs.keys()) {
     const isHeard = Cluster.backendNamed(after, name)?.alive === true && !ledger.crashed.has(name);
     if (!isHeard || ['changeLeader', 'restartBackend', 'heal'].includes(command.do)) replacedMs.set(name, after.nowMs);
