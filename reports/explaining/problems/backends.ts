@@ -4,7 +4,7 @@ import { type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
 import { allTasks, isOpen } from '../evidence/tasks.ts';
-import { type Problem, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
+import { type Problem, type Proviso, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
 import { colocateQuestion, settingsQuestion, unhealthyQuestions, unseenTasks } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
 import { agreeing, backendsText, durationText, sentence } from '../words.ts';
@@ -131,14 +131,7 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   );
   const base = { ...shown, what, why: leaves, clauses: ['R08', 'R11'] } as const;
   const { statistic, config } = evidence;
-  if (told.length > 0) {
-    const ends = told.every(({ outlook }) => outlook.ends === 'by itself') ? 'by itself' : 'unknown';
-    return {
-      ...base,
-      cause: 'decommission-under-way',
-      outlook: { ends, text: 'It ends when the repairs of its tablets do.' },
-    };
-  }
+  if (told.length > 0) return { ...base, cause: 'decommission-under-way', ...afterRepairs(evidence, told) };
   const isBusy = allTasks(evidence).some((task) => isOpen(task) || task.agoMs < 3 * config.checkerIntervalMs);
   const questions = [...unhealthyQuestions(evidence), ...unseenTasks(evidence, 'pending', 'running', 'history')];
   const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
@@ -169,29 +162,49 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   };
 }
 
+/** A backend leaves only when every one of its tablets is repaired. So it rests on all that those repairs rest on, and on the unseen ones. */
+function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Problem, 'outlook' | 'provisos'> {
+  const text = 'It ends when the repairs of its tablets do.';
+  if (!evidence.config.dropsDecommissioned || told.some(({ outlook }) => outlook.ends !== 'by itself'))
+    return { outlook: { ends: 'unknown', text } };
+  const { tablets, unhealthy } = evidence.statistic;
+  const hasAll = tablets !== undefined && told.flatMap((each) => each.tablets ?? []).length >= unhealthy;
+  const provisos = [
+    ...new Map(told.flatMap((each) => each.provisos ?? []).map((proviso) => [proviso.text, proviso])).values(),
+    ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : unhealthyQuestions(evidence)),
+    ...ifDropped(evidence),
+  ];
+  return { outlook: { ends: 'by itself', text }, provisos };
+}
+
+const dropping = 'drop_backend_after_decommission';
+
+function ifDropped({ settings }: Evidence): readonly Proviso[] {
+  return provided(
+    `${dropping} is true`,
+    settings.has(dropping) ? [] : [settingsQuestion(dropping, 'whether that is so')],
+  );
+}
+
 function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Problem {
   const shown = shownBy(empty);
-  const name = 'drop_backend_after_decommission';
   const what = sentence(areText(shown.backends, 'decommissioned and empty, but still listed'));
   const remedies = [[stepOf(evidence, { act: 'drop backends', backends: shown.backends }, [])]];
   const base = {
     ...shown,
     harm: 'uneven',
     what,
-    why: `An empty backend is dropped after its decommission only while ${name} is true.`,
+    why: `An empty backend is dropped after its decommission only while ${dropping} is true.`,
     clauses: ['R11'],
     remedies,
   } as const;
   if (!referenceRules.leaves(0, evidence.config.dropsDecommissioned))
     return { ...base, cause: 'backend-kept', outlook: stuck };
-  const provisos = evidence.settings.has(name)
-    ? []
-    : provided(`${name} is true`, [settingsQuestion(name, 'whether that is so')]);
   const inMs = evidence.config.statisticsIntervalMs;
   return {
     ...base,
     cause: 'decommission-under-way',
     outlook: { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` },
-    provisos,
+    provisos: ifDropped(evidence),
   };
 }
