@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
-import { type Case, needsOf } from '../../fixtures/expected/cases.ts';
+import { type Case, fullRunner, needsOf } from '../../fixtures/expected/cases.ts';
 import { exercises } from '../../fixtures/expected/exercises/exercises.ts';
 import { lawExercises } from '../../fixtures/expected/exercises/laws.ts';
 import { indexFile, indexText } from '../../fixtures/expected/pack.ts';
@@ -168,6 +168,7 @@ function printCases(
   const summary = [
     `${counted(cases.length, 'case')}, listed in ${join(out, indexFile)}`,
     `${counted(practised.length, 'exercise')}, and ${fixtures.length} for planted faults, of which ${fixtures.filter(({ needsJudge }) => needsJudge).length} need the judge`,
+    `a runner that does not know ${fullRunner} skips ${cases.filter(({ document }) => document.needs.includes(fullRunner)).length} of them, and checks less in the others`,
   ];
   print(
     context,

@@ -79,6 +79,9 @@ func holds(value any, condition string, argument, row any) bool {
 	case "with":
 		return fits(value, argument)
 	}
+	if !slices.Contains([]string{"above", "below", "unlike"}, condition) {
+		log.Fatalf("this runner is older than the pack: it does not know the match %q", condition)
+	}
 	other := cell(row, argument.(string))
 	return value != nil && other != nil && (condition == "above" && number > num(other) ||
 		condition == "below" && number < num(other) || condition == "unlike" && !reflect.DeepEqual(value, other))
@@ -336,9 +339,10 @@ func main() {
 		return answer
 	}
 	hello, verdicts := ask("hello", object{"protocol": 1, "profile": strings.Split(index[0], "\t")[1]}), map[string]int{}
+	able := append(list(hello["capabilities"]), "runner2")
 	for _, line := range index {
 		file, c, verdict, wrong := strings.Split(line, "\t")[0], object{}, "skipped", ""
-		if must(0, json.Unmarshal(read(file), &c)); matches(hello["capabilities"], object{"has": c["needs"]}, nil) {
+		if must(0, json.Unmarshal(read(file), &c)); matches(able, object{"has": c["needs"]}, nil) {
 			verdict, wrong = run(c, ask)
 		}
 		if verdicts[verdict]++; wrong != "" {

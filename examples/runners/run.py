@@ -36,6 +36,8 @@ def matches(value, match, row=None):
         "below": compares(operator.lt),
         "unlike": compares(operator.ne),
     }
+    for key in match.keys() - conditions.keys():
+        sys.exit(f"this runner is older than the pack: it does not know the match {key!r}")
     return all(conditions[key](argument) for key, argument in match.items())
 
 
@@ -209,7 +211,7 @@ def main(pack, *command):
     hello = ask("hello", protocol=1, profile=index[0][1])
     for file, *_ in index:
         case = json.loads(Path(pack, file).read_text("utf-8"))
-        verdict, wrong = run(case, ask) if set(case["needs"]) <= set(hello["capabilities"]) else ("skipped", None)
+        verdict, wrong = run(case, ask) if set(case["needs"]) <= {"runner2", *hello["capabilities"]} else ("skipped", None)
         verdicts[verdict] += 1
         if wrong:
             print(f"FAIL {file}: {case['title']}\n  {wrong}")
