@@ -4,6 +4,7 @@ import { profileNamed, profileNames, profiles } from '../../model/profile.ts';
 import { campaignDefaults } from '../../properties/campaign/index.ts';
 import { allowedMutants } from './allowed.ts';
 import { instrumentedAt } from './instrument.ts';
+import { packFateOf, packIn } from './pack.ts';
 import { allSites, type Site } from './sites.ts';
 import { baselineOf, fateOf } from './trial.ts';
 
@@ -14,6 +15,7 @@ interface Options {
   readonly seed: number;
   readonly runs: number;
   readonly profile: string;
+  readonly pack?: string;
 }
 
 function wholeNumber(text: string): number {
@@ -27,6 +29,7 @@ const program = new Command('npm run mutate --')
   .option('--sample <n>', 'only so many sites, drawn at random', wholeNumber)
   .option('--seed <n>', 'seed of the sample', wholeNumber, 1)
   .option('--runs <n>', 'number of scenarios', wholeNumber, campaignDefaults.runs)
+  .option('--pack <folder>', 'also run this pack on each mutant, and count what it finds without the judge')
   .addOption(new Option('--profile <name>', 'the model and its judge').choices(profileNames).default('documented-3.4'))
   .parse();
 
@@ -46,12 +49,25 @@ const allowed = allowedMutants();
 const profile = profileNamed(options.profile) ?? profiles['documented-3.4'];
 const baseline = await baselineOf(await instrumentedAt(sites), profile, options.runs);
 const counts = { caught: 0, allowed: 0, shown: 0, silent: 0, idle: 0 };
+const pack = options.pack === undefined ? undefined : packIn(options.pack, baseline);
+const reach = { bugs: 0, found: 0, tooStrict: 0 };
 for (const [number, { key, line }] of sites.entries()) {
-  const { is, detail } = await fateOf(baseline, number);
+  const { is, detail, throws } = await fateOf(baseline, number);
   const fate = is === 'shown' && allowed.has(key) ? 'allowed' : is;
   counts[fate] += 1;
   process.stdout.write(`${fate}\t${line}\t${key}\t${detail}\n`);
+  if (pack === undefined || throws) continue;
+  const { foundBy, tooStrict } = await packFateOf(pack, baseline, number);
+  reach.bugs += Number(is === 'caught');
+  reach.found += Number(is === 'caught' && foundBy !== undefined);
+  reach.tooStrict += tooStrict.length;
+  if (is === 'caught' || foundBy !== undefined) process.stdout.write(`\tthe pack: ${foundBy ?? 'missed'}\n`);
+  for (const file of tooStrict) process.stdout.write(`\t${file} fails, but its replay passes\n`);
 }
 const sums = Object.entries(counts).map(([fate, count]) => `${count} ${fate}`);
 process.stdout.write(`${sites.length} of ${all.length} sites: ${sums.join(', ')}\n`);
-process.exitCode = counts.shown > 0 ? 1 : 0;
+if (pack !== undefined)
+  process.stdout.write(
+    `the pack finds ${reach.found} of the ${reach.bugs} that are caught and do not throw; ${reach.tooStrict} cases expect too much\n`,
+  );
+process.exitCode = counts.shown + reach.tooStrict > 0 ? 1 : 0;

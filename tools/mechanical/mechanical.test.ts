@@ -1,7 +1,9 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { profiles } from '../../model/profile.ts';
 import { allowedMutants } from './allowed.ts';
 import { instrumentedAt, withProbes } from './instrument.ts';
+import { packFateOf, packIn } from './pack.ts';
 import * as probe from './probe.ts';
 import { allSites, sitesIn } from './sites.ts';
 import { baselineOf, fateOf } from './trial.ts';
@@ -45,4 +47,13 @@ test('a mutant is caught, shown or idle, as it deserves', { tags: 'long' }, asyn
   const fates: string[] = [];
   for (const site of sites.keys()) fates.push((await fateOf(baseline, site)).is);
   expect(fates).toEqual(['caught', 'shown', 'idle']);
+});
+
+test('a pack finds a mutant only by a case that it changes', { tags: 'long' }, async () => {
+  const sites = allSites().filter(({ key }) => /\tmajorityOf\t|\tnoteFinish\(draft, job\);/.test(key));
+  const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 1);
+  const pack = packIn(join(import.meta.dirname, '../../fixtures/released/packs/pack'), baseline);
+  const finders = new Set<string | undefined>();
+  for (const site of sites.keys()) finders.add((await packFateOf(pack, baseline, site)).foundBy);
+  expect([...finders]).toEqual(expect.arrayContaining(['majority-of-even-is-half.json', undefined]));
 });

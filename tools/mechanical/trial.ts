@@ -17,6 +17,8 @@ export interface Fate {
   readonly is: 'caught' | 'shown' | 'silent' | 'idle';
   /** What has caught it; or the first difference, and the notes that it gets. */
   readonly detail: string;
+  /** It has broken off, which anybody would notice. */
+  readonly throws?: true;
 }
 
 interface Seen {
@@ -75,7 +77,7 @@ function scenariosOf(profile: Profile, count: number): readonly Scenario[] {
 }
 
 /** Each scenario gets a topology of its own, or the model would answer from the run that it remembers. */
-function adapterOf({ memoryAdapter, probe }: Instrumented, profile: Profile): SyncAdapter {
+export function adapterOf({ memoryAdapter, probe }: Instrumented, profile: Profile): SyncAdapter {
   const adapter = memoryAdapter(profile);
   return {
     ...adapter,
@@ -111,7 +113,7 @@ export async function fateOf(baseline: Baseline, site: number): Promise<Fate> {
   try {
     return await tried(baseline, site);
   } catch (error) {
-    return { is: 'caught', detail: `throws: ${error instanceof Error ? error.message : String(error)}` };
+    return { is: 'caught', throws: true, detail: `throws: ${error instanceof Error ? error.message : String(error)}` };
   }
 }
 
