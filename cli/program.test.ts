@@ -141,6 +141,10 @@ test('spec lists the clauses with their properties, and what the kit has for eac
   const one = await tabletproof(['spec', 'r03']);
   expect(one.out).toMatch(/^R03 \(replication\): a load succeeds exactly when/);
   expect(one.out).toContain('majority-of-even-is-half');
+  const property = (await tabletproof(['spec', 'wq-8'])).out.replace(/\s+/g, ' ');
+  expect(property).toMatch(
+    /^WQ-8 \(must, replication\): .* is implied in .* "version skipped" is a convention .* R02 \(/,
+  );
   expect(await tabletproof(['spec', 'R99'])).toMatchObject({
     code: 64,
     err: expect.stringContaining("unknown clause or property 'R99'"),

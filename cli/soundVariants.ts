@@ -39,7 +39,13 @@ export async function judgeVariants(
 
 /** The table of all variants that `--list` prints. */
 export function listVariants(names: readonly string[], { format }: OutputOptions, context: Context): void {
-  const variants = chosenVariants(names).map(({ name, clauses, story }) => ({ name, clauses, story }));
+  const variants = chosenVariants(names).map(({ name, clauses, story, stated, differs = [] }) => ({
+    name,
+    clauses,
+    story,
+    stated,
+    differs,
+  }));
   print(context, format, { variants }, () =>
     alignedTable(
       [{ head: 'variant' }, { head: 'what it does otherwise' }],

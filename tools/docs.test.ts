@@ -14,10 +14,10 @@ describe('generated pages say what the code says', () => {
 
 describe('generated pages', () => {
   test.each([
-    ['docs/internals/mutants.md', ['majority-of-even-is-half', 'WQ-1']],
+    ['docs/internals/mutants.md', ['Sound variants', 'https://github.com/']],
     ['docs/habits.md', ['hint-lasts-seconds', 'starrocks-3.4']],
     ['docs/internals/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
-    ['docs/properties.md', ['WQ-1', 'SL-4', 'eventually', 'R03', 'S16', 'quorumSize']],
+    ['docs/properties.md', ['WQ-1', 'SL-4', 'in part convention', '#write-quorum', 'R03', 'S16']],
     ['docs/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],
   ])('%s holds something of each kind', (path, words) => {
     const page = generatedPages.find((candidate) => candidate.path === path)?.render() ?? '';

@@ -1,21 +1,20 @@
 import { type ClauseCoverage, coverage } from '../fixtures/coverage.ts';
 import { citationsOf } from '../reports/story/citations.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
-import { codes } from './page.ts';
 
 const intro = `A clause is one thing that the StarRocks documentation promises, in our own words: R01 to R31 are about replicated
 tablets, S01 to S16 about cluster snapshots. The edition 4.0 adds R32 to R34 and S17 to S21, which only the profile
-\`documented-4.0\` judges. \`npx tabletproof spec R05\` prints everything about one clause.
+\`documented-4.0\` judges. \`npx tabletproof spec R05\` prints its rules in the reference, its faults and its cases.
 
 A clause counts as covered when it has a rule in the reference, a property that judges it, a [planted fault](internals/mutants.md) that this
-property catches, a recorded case (fixtures), and a run over the MySQL protocol (wire).`;
+property catches, a recorded case, and a run over the MySQL protocol. \`npx tabletproof spec --coverage\` counts them.`;
 
 /** The section of `docs/properties.md` that says what the kit has for each clause. */
 export function coverageSection(): readonly string[] {
   const { clauses } = coverage();
   const gaps = clauses.filter((clause) => !isCovered(clause)).map(({ id }) => id);
   const summary = `Covered: ${clauses.length - gaps.length} of ${clauses.length} clauses${gaps.length === 0 ? '' : `, not ${gaps.join(', ')}`}.`;
-  const head = ['clause', 'suite', 'promise', 'made under', 'rules', 'properties', 'faults', 'fixtures', 'wire'];
+  const head = ['clause', 'promise', 'made under', 'properties'];
   return ['## By clause', intro, summary, markdownTable(head, clauses.map(row))];
 }
 
@@ -23,8 +22,7 @@ function isCovered({ rules, properties, mutants, fixtures, wire }: ClauseCoverag
   return wire && [rules, properties, mutants, fixtures].every((names) => names.length > 0);
 }
 
-function row({ id, suite, promise, rules, properties, mutants, fixtures, wire }: ClauseCoverage): readonly string[] {
-  const counts = [String(mutants.length), String(fixtures.length), wire ? 'yes' : 'no'];
+function row({ id, promise, properties }: ClauseCoverage): readonly string[] {
   const places = citationsOf([id]).map(({ heading, url }) => `[${heading}](${url})`);
-  return [id, suite, markdown(promise), places.join(', '), codes(rules), properties.join(' ') || '-', ...counts];
+  return [id, markdown(promise), places.join(', '), properties.join(' ') || '-'];
 }

@@ -48,7 +48,13 @@ export function defineMutants(command: Command, context: Context): void {
 }
 
 function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, context: Context): void {
-  const listed = chosen.map(({ name, clauses, expected, story }) => ({ name, clauses, expected, story }));
+  const listed = chosen.map(({ name, clauses, expected, story, source }) => ({
+    name,
+    clauses,
+    expected,
+    story,
+    source,
+  }));
   print(context, format, { mutants: listed }, () =>
     alignedTable(
       [{ head: 'mutant' }, { head: 'what is wrong' }],

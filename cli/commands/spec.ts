@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { type ClauseCoverage, coverage } from '../../fixtures/coverage.ts';
 import { properties } from '../../properties/catalog.ts';
 import type { Property } from '../../properties/judging/index.ts';
+import { basisText } from '../../reports/basis.ts';
 import { type Context, print } from '../context.ts';
 import { unknownName } from '../names.ts';
 import { type OutputOptions, withFormat } from '../options.ts';
@@ -12,7 +13,7 @@ type SpecOptions = OutputOptions & { readonly coverage?: true };
 /** `spec`: the clauses and their properties, all about a few of them, or with `--coverage` how much there is for each. */
 export function defineSpec(command: Command, context: Context): void {
   command
-    .argument('[clause...]', 'show everything about these clauses, or about the clauses of a property: R05, SL-4')
+    .argument('[clause...]', 'show everything about these clauses, or about a property and its clauses: R05, SL-4')
     .option(
       '--coverage',
       'count the rules, properties, known faults and fixtures of each clause, and say whether it is tested over MySQL',
@@ -20,7 +21,13 @@ export function defineSpec(command: Command, context: Context): void {
   withFormat(command).action((named: readonly string[], options: SpecOptions) => {
     const clauses = named.length === 0 ? coverage().clauses : [...new Set(named.flatMap(clausesOf))];
     if (options.coverage === true) return tellCoverage(clauses, options, context);
-    return named.length === 0 ? tellClauses(clauses, options, context) : tellAll(clauses, options, context);
+    if (named.length === 0) return tellClauses(clauses, options, context);
+    return tellAll(
+      properties.filter(({ id }) => named.some((name) => name.toUpperCase() === id)),
+      clauses,
+      options,
+      context,
+    );
   });
 }
 
@@ -30,7 +37,7 @@ function clausesOf(name: string): readonly ClauseCoverage[] {
   const property = properties.find(({ id }) => id === name.toUpperCase());
   const wanted = property?.clauses ?? [name.toUpperCase()];
   const found = clauses.filter(({ id }) => wanted.includes(id));
-  if (found.length > 0) return found;
+  if (property !== undefined || found.length > 0) return found;
   const ids = [...clauses, ...properties].map(({ id }) => id);
   throw unknownName('clause or property', name, ids);
 }
@@ -43,8 +50,37 @@ function tellClauses(clauses: readonly ClauseCoverage[], { format }: SpecOptions
   });
 }
 
-function tellAll(clauses: readonly ClauseCoverage[], { format }: SpecOptions, context: Context): void {
-  print(context, format, { clauses }, () => clauses.map(clauseText).join('\n\n'));
+function tellAll(
+  named: readonly Property[],
+  clauses: readonly ClauseCoverage[],
+  { format }: SpecOptions,
+  context: Context,
+): void {
+  const details = named.map((property) => {
+    const { form, needs, basis, basisOfKinds } = property;
+    return { ...shown(property), form, needs, basis, basisOfKinds };
+  });
+  print(context, format, { clauses, properties: details }, () =>
+    [...named.map(propertyText), ...clauses.map(clauseText)].join('\n\n'),
+  );
+}
+
+const looksAt: Readonly<Record<Property['form'], string>> = {
+  law: 'a pure decision that the target answers',
+  outcome: 'how one command ended, given what was seen before and after it',
+  always: 'every single look at the target',
+  step: 'two looks in a row',
+  eventually: 'a whole run: something must have happened within a certain time',
+};
+
+function propertyText({ id, level, suite, title, form, needs, basis, basisOfKinds = {} }: Property): string {
+  return [
+    `${id} (${level}, ${suite}): ${title}`,
+    ...(basis === undefined ? [] : [`this is ${basisText(basis)}`]),
+    ...Object.entries(basisOfKinds).map(([kind, each]) => `"${kind}" is ${basisText(each)}`),
+    `looks at: ${looksAt[form]}`,
+    `needs: ${listOf(needs)}`,
+  ].join('\n');
 }
 
 function clauseText({ id, suite, promise, rules, mutants, fixtures, wire }: ClauseCoverage): string {
