@@ -51,6 +51,8 @@ export interface Profile extends HealthRules, SnapshotProfile {
   readonly diskSafeThreshold: number;
   /** What the used share of a medium is none of whose disks works: 0, or no number, so that nobody has a score there. */
   readonly withoutCapacity: 'unused' | 'noNumber';
+  /** Whether load statistics count the files of other programs neither as used nor as capacity. */
+  readonly leavesOutOtherFiles?: boolean;
   /** `tablet_sched_max_balancing_tablets`, when nobody has set it. */
   readonly maxBalancingTablets: number;
   /** `tablet_sched_max_scheduling_tablets`, when nobody has set it. */
@@ -65,6 +67,8 @@ export interface Profile extends HealthRules, SnapshotProfile {
   readonly furtherRepairMs: number;
   /** A disk takes no tablet when it would be fuller than `share` and have less than `reserveBytes` left. */
   readonly diskLimit: { readonly share: number; readonly reserveBytes: number };
+  /** Whether a second, higher limit refuses loads. The reference takes them all the same; `explain` asks `hardDiskLimitOf`. */
+  readonly hasHardDiskLimit?: boolean;
   /** Which of the backends that fit gets a new replica: whichever is chosen, or the least loaded one. */
   readonly destinationBy: 'any' | 'loadScore';
   /**
@@ -239,6 +243,8 @@ const starrocksMain: Profile = {
   balanceBy: 'diskAndTablet',
   // balancing.md#load-statistics.
   withoutCapacity: 'noNumber',
+  // balancing.md#capacity-coefficient
+  leavesOutOtherFiles: true,
   // checker.md#lifetime-of-a-hint: 14,400 seconds are stored and compared as milliseconds.
   hintLifetimeMs: 14_400,
   hintsEndIdle: true,
@@ -246,6 +252,8 @@ const starrocksMain: Profile = {
   statusGivesHint: true,
   // scheduler.md#choosing-a-destination: storage_usage_soft_limit_percent and storage_usage_soft_limit_reserve_bytes.
   diskLimit: { share: 0.9, reserveBytes: 214_748_364_800 },
+  // loads.md#planning
+  hasHardDiskLimit: true,
   // scheduler.md#choosing-a-destination: backends in ascending order of their mixed load score.
   destinationBy: 'loadScore',
   // scheduler.md#choosing-a-source, #repair-in-place, #redundant-replicas.

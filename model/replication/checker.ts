@@ -1,15 +1,16 @@
 import { ordinalsIn } from '../ordinals.ts';
 import { set } from '../vector.ts';
-import { tabletWith } from './change.ts';
+import { tabletWith, taskWith } from './change.ts';
 import { removesReplica } from './decisions/health.ts';
 import type { Diagnosis } from './decisions/healthFacts.ts';
 import { isReadyForRepair } from './decisions/repairDelay.ts';
 import { backendById, type Draft, tabletAt } from './draft.ts';
 import { diagnosisOf, homeOf, isHinted } from './facts.ts';
 import { dropIdleHints } from './hints.ts';
+import { isStuck } from './shortcuts/stuckTasks.ts';
 import { clearSuspicion } from './shortcuts/suspects.ts';
 import type { State, Tablet } from './state.ts';
-import { enqueue } from './tasks.ts';
+import { enqueue, putTask } from './tasks.ts';
 
 /**
  * One round of the tablet checker (R06): every tablet that may be unhealthy is judged, and queued when it needs a task
@@ -40,10 +41,26 @@ function remainsSuspect(draft: Draft, tablet: Tablet, waiting: number[]): boolea
   const sinceMs = tablet.unhealthySinceMs < 0 ? lastRoundMs(draft) : tablet.unhealthySinceMs;
   setUnhealthySince(draft, tablet, sinceMs);
   const isWaiting = !isQueued(draft, tablet);
+  if (!isWaiting && hasSilentBackend(draft, tablet)) wakeIfOutdated(draft, tablet, diagnosis);
   if (isWaiting && draft.state.hints.length > 0) waiting.push(homeOf(draft.state, tablet)?.partition.id ?? -1);
   const isDue = isWaiting && draft.planted.checks(tablet.bucket) && isReady(draft, tablet, diagnosis, sinceMs);
   if (isDue && mayHaveSource(draft, tablet, diagnosis)) enqueue(draft, tablet, diagnosis);
   return true;
+}
+
+function hasSilentBackend({ state }: Draft, { replicas }: Tablet): boolean {
+  return (
+    state.config.backendDownToleranceMs > 0 &&
+    replicas.some(({ backendId }) => backendById(state, backendId)?.alive === false)
+  );
+}
+
+/** A task that is stuck is not tried until something changes. Time alone does that when a silent backend comes to count as dead. */
+function wakeIfOutdated(draft: Draft, { ordinal }: Tablet, { status }: Diagnosis): void {
+  const task = draft.state.pending.find((each) => each.ordinal === ordinal);
+  if (task?.type !== 'REPAIR' || task.status === status || !isStuck(draft.state, task)) return;
+  putTask(draft, taskWith(task, { stuckOn: undefined }));
+  draft.changes += 1;
 }
 
 /** Releases queue nothing that no replica could be copied for; its version is not looked at yet (checker.md#what-is-checked). */

@@ -35,6 +35,9 @@ type Special = Partial<Pick<ConfigItem, 'alias' | 'isMutable' | 'least' | 'isOur
 const SECOND_MS = 1000;
 const usual = { isMutable: true, least: Number.NEGATIVE_INFINITY, isOurs: false };
 
+const hardShare = kept('storage_usage_hard_limit_percent', 'int', 95);
+const hardReserve = kept('storage_usage_hard_limit_reserve_bytes', 'long', 107_374_182_400);
+
 /**
  * By name; an item is one line, and who reads the configuration of a target goes by the same lines. What has no effect in the
  * model is kept and shown all the same, as in a release.
@@ -61,8 +64,8 @@ export const configItems: readonly ConfigItem[] = [
   kept('quorum_publish_wait_time_ms', 'int', 5000),
   kept('recover_with_empty_tablet', 'boolean', false),
   kept('run_mode', 'String', 'shared_nothing', { isMutable: false }),
-  kept('storage_usage_hard_limit_percent', 'int', 95),
-  kept('storage_usage_hard_limit_reserve_bytes', 'long', 107_374_182_400),
+  hardShare,
+  hardReserve,
   gives('storage_usage_soft_limit_percent', 'int', ofDiskLimit('share', 100)),
   gives('storage_usage_soft_limit_reserve_bytes', 'long', ofDiskLimit('reserveBytes', 1)),
   kept('tablet_checker_lock_time_per_cycle_ms', 'int', 1000),
@@ -105,6 +108,11 @@ export const configItems: readonly ConfigItem[] = [
   // How often rows and sizes of tables are counted. The load of backends has a period of its own, which no item gives.
   kept('tablet_stat_update_interval_second', 'long', 300),
 ];
+
+/** The limit beyond which a disk of a release refuses loads (loads.md#planning). */
+export function hardDiskLimitOf(config: Config): Config['diskLimit'] {
+  return { share: Number(hardShare.value(config)) / 100, reserveBytes: Number(hardReserve.value(config)) };
+}
 
 /** An item that gives a number of the profile. */
 export function gives(

@@ -171,3 +171,22 @@ describe('a redundant replica that a load is writing to', () => {
     expect(tabletsOf(state)[0]?.replicas.map(({ state: each }) => each)).toEqual(['NORMAL', 'NORMAL', 'NORMAL']);
   });
 });
+
+it('a waiting task of a release is tried anew when a silent backend comes to count as dead', () => {
+  const backends = ['b1', 'b2'].map((name) => ({ name, disks: [disk] }));
+  const after = (start: State, ...commands: readonly Command[]): State =>
+    commands.reduce((state, command) => step(referenceRules, state, command, () => 0).state, start);
+  const stuck = after(
+    initialState(profiles['starrocks-main'], { backends }),
+    { do: 'createTable', table: 't1', replicationNum: 2, writeQuorum: 'ONE', partitions: ['p1'], buckets: 1 },
+    { do: 'failWrites', backend: 'b2', on: true },
+    { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] },
+    { do: 'crashBackend', backend: 'b1' },
+    { do: 'addBackend', backend: 'b3' },
+    wait(600),
+  );
+  const held = (state: State) => tabletsOf(state)[0]?.replicas.map(({ version }) => version);
+  expect([stuck.pending.map(({ status }) => status), held(stuck)]).toEqual([['VERSION_INCOMPLETE'], [2, 1]]);
+  // Nothing checks that a complete replica is left (scheduler.md#forced-removal).
+  expect(held(after(stuck, wait(360)))).toEqual([1]);
+});

@@ -160,3 +160,15 @@ describe('a move between the disks of a backend', () => {
     expect(cluster.moves().every(({ balance }) => balance === 'INTRA_NODE_TABLET_DISTRIBUTION')).toBe(true);
   });
 });
+
+it.each([
+  ['documented-3.4', 0.7],
+  ['starrocks-main', 0.25],
+] as const)('under %s a disk with a tenth of replicas and six of other files is used to %d', (name, share) => {
+  const cluster = new Cluster([[{ ...disk, usedBytes: 0.6 * terabyte }]], name);
+  const table = { table: 't1', partitions: ['p1'] };
+  cluster.do({ do: 'createTable', ...table, replicationNum: 1, buckets: 1, rowBytes: 0.1 * terabyte });
+  cluster.do({ do: 'load', load: 'l1', ...table });
+  cluster.do({ do: 'advance', seconds: 120 });
+  expect(cluster.state.statistics.load.HDD?.averages.usedShare).toBeCloseTo(share);
+});

@@ -1,7 +1,7 @@
-import { type BackendLoadFacts, type ClusterLoad, clusterLoad } from '../decisions/clusterLoad.ts';
+import { type BackendLoadFacts, type ClusterLoad, clusterLoad, type PathFacts } from '../decisions/clusterLoad.ts';
 import type { Draft } from '../draft.ts';
 import { inputsOf } from '../shortcuts/loadNews.ts';
-import { type Backend, isAvailable, type State, type Statistics } from '../state.ts';
+import { type Backend, type Disk, isAvailable, type State, type Statistics } from '../state.ts';
 import { countKey } from '../usage.ts';
 
 /** Nothing is stored anywhere. */
@@ -38,12 +38,13 @@ function loadFacts(state: State, backend: Backend): BackendLoadFacts {
       HDD: state.replicaCounts.get(countKey(backend.id, 'HDD')) ?? 0,
       SSD: state.replicaCounts.get(countKey(backend.id, 'SSD')) ?? 0,
     },
-    paths: backend.disks.map((disk) => ({
-      pathHash: disk.pathHash,
-      medium: disk.medium,
-      totalBytes: disk.totalBytes,
-      usedBytes: disk.usedBytes + (state.usedBytes.get(disk.pathHash) ?? 0),
-      online: disk.online,
-    })),
+    paths: backend.disks.map((disk) => pathFacts(state, disk)),
   };
+}
+
+function pathFacts(state: State, { pathHash, medium, totalBytes, usedBytes: otherBytes, online }: Disk): PathFacts {
+  const dataBytes = state.usedBytes.get(pathHash) ?? 0;
+  return state.config.leavesOutOtherFiles === true
+    ? { pathHash, medium, totalBytes: Math.max(dataBytes, totalBytes - otherBytes), usedBytes: dataBytes, online }
+    : { pathHash, medium, totalBytes, usedBytes: otherBytes + dataBytes, online };
 }

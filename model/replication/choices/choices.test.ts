@@ -29,7 +29,7 @@ function replica(backendId: number, facts: Partial<KnownReplica> = {}): KnownRep
   return { backendId, pathHash: `p${backendId}`, version: VISIBLE, lastSuccessVersion: VISIBLE, ...facts };
 }
 
-/** A cluster in which only the named paths have no free slot. */
+/** A cluster in which only the named paths have no free slot. What its disks hold is replicas. */
 function cluster(profile: Profile, known: KnownCluster, busy: readonly string[] = []) {
   const ends = [
     ...known.backends.flatMap(({ id, disks = [] }) => disks.map(({ pathHash }) => ({ backendId: id, pathHash }))),
@@ -38,7 +38,15 @@ function cluster(profile: Profile, known: KnownCluster, busy: readonly string[] 
   const slots = ends.map(
     (end) => [slotKey(end), { total: 1, available: busy.includes(end.pathHash) ? 0 : 1 }] as const,
   );
-  return knownCluster(referenceRules, profile, { ...known, state: { slots: new Map(slots) } });
+  const used = known.backends.flatMap(({ disks = [] }) =>
+    disks.map((each) => [each.pathHash, each.usedBytes] as const),
+  );
+  const backends = known.backends.map(({ disks = [], ...backend }) => ({
+    ...backend,
+    disks: disks.map((each) => ({ ...each, usedBytes: 0 })),
+  }));
+  const state = { slots: new Map(slots), usedBytes: new Map(used) };
+  return knownCluster(referenceRules, profile, { ...known, backends, state });
 }
 
 const three: readonly KnownBackend[] = [{ id: 1 }, { id: 2 }, { id: 3 }];

@@ -138,7 +138,11 @@ export function balanced(layout: Layout): readonly Store[] {
 function moved({ config, stores, altered }: Layout, pieces: readonly Piece[]): readonly Piece[] {
   const backends = [...grouped(stores, ({ backendId }) => backendId)].map(([id, own]) => ({
     ...backendOf({ id, alive: true, decommissioned: false }, 'HDD'),
-    disks: own.map((store) => diskOf(id, stores.indexOf(store), withoutReplicas(store, config), store.medium ?? 'HDD')),
+    // What replicas take comes with their stand-ins.
+    disks: own.map((store) => {
+      const space = { totalBytes: store.totalBytes, freeBytes: store.freeBytes + store.dataBytes };
+      return diskOf(id, stores.indexOf(store), space, store.medium ?? 'HDD');
+    }),
   }));
   const places = new Map<Piece | undefined, number>();
   for (const [medium, own] of grouped(pieces, ({ at }) => stores[at]?.medium ?? 'HDD')) {
@@ -171,12 +175,6 @@ function sampleOf(stores: readonly Store[]): readonly Store[] {
     { length: MOST_STORES },
     (_, nth) => sorted[Math.round((nth * (sorted.length - 1)) / (MOST_STORES - 1))] ?? [],
   ).flat();
-}
-
-/** Releases measure a disk by what replicas take and could take, and leave other files out (balancing.md#capacity-coefficient). */
-function withoutReplicas({ totalBytes, freeBytes, dataBytes }: Store, { balanceBy }: Config): Omit<Space, 'dataBytes'> {
-  const usable = freeBytes + dataBytes;
-  return { totalBytes: balanceBy === 'loadScore' ? totalBytes : usable, freeBytes: usable };
 }
 
 /** One piece of each store is as small as a real replica: where most backends are alike, no larger one would be moved. */

@@ -1,8 +1,9 @@
+import { hardDiskLimitOf } from '../../../model/replication/configItems.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import { roomWithin } from '../../../model/replication/usage.ts';
 import { counted } from '../../text.ts';
 import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
-import { type Evidence, settingOf } from '../evidence/evidence.ts';
+import type { Evidence } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
 import {
   type Doubt,
@@ -55,7 +56,9 @@ export function diskFindings(evidence: Evidence, told: readonly Problem[]): read
 }
 
 function fullFindings(evidence: Evidence, known: ReadonlySet<number>): readonly Finding[] {
-  const [filled, soft, hard] = [filledIn(evidence), evidence.config.diskLimit, hardLimitOf(evidence.config)];
+  const { config } = evidence;
+  const [filled, soft] = [filledIn(evidence), config.diskLimit];
+  const hard = config.hasHardDiskLimit === true ? hardDiskLimitOf(config) : undefined;
   const errors = evidence.messages.filter(({ complaint }) => complaint === 'full');
   const blamed = distinct(errors.flatMap((error) => error.blamed));
   if (hard !== undefined) {
@@ -111,14 +114,6 @@ function filledIn({ disks, backends }: Evidence): readonly Filled[] {
 
 function isBeyond({ share, totalBytes }: Filled, limit: Limit): boolean {
   return share >= limit.share && roomWithin(limit, (1 - share) * totalBytes, totalBytes) <= 0;
-}
-
-/** Only releases refuse loads for it (loads.md#planning). */
-function hardLimitOf(config: Config): Limit | undefined {
-  const [percent = 0, reserveBytes = 0] = ['percent', 'reserve_bytes'].map((name) =>
-    Number(settingOf(config, `storage_usage_hard_limit_${name}`)),
-  );
-  return config.name.startsWith('documented') ? undefined : { share: percent / 100, reserveBytes };
 }
 
 const onlyByMoves: Outlook = {
