@@ -40,6 +40,11 @@ export function measureOf(state: SharedDataState): number {
   return state.profile.measuredBy === 'wallClock' ? clockOf(state) : state.nowMs;
 }
 
+/** What the wall clock showed when the leader started, had it never been set since. */
+export function leaderStartOf(state: SharedDataState): number {
+  return state.upSinceMs + state.clockOffsetMs;
+}
+
 /** A number that never comes again. */
 export function takeSerial(draft: SharedDataDraft): number {
   const serial = draft.state.nextSerial;

@@ -38,6 +38,10 @@ export interface SwitchRules {
   dropVolumeRefusal(facts: DropVolumeFacts, profile: SnapshotProfile): string | undefined;
 }
 
+/** How ON and OFF are refused when there is nothing to switch. */
+export const IS_ON = 'Automated snapshot has been turn on';
+export const IS_OFF = 'Automated snapshot has not been turn on';
+
 export const referenceSwitchRules: Cited<SwitchRules> = {
   volumeForOn: cited(
     ['S02', 'S20'],
@@ -45,10 +49,10 @@ export const referenceSwitchRules: Cited<SwitchRules> = {
       named ?? (profile.defaultVolume === 'builtin' ? builtin : volumes.find(({ isDefault }) => isDefault)?.name),
   ),
   onRefusal: cited(['S01', 'S02'], ({ isOn, volume, volumeExists }) => {
-    if (isOn) return 'Automated snapshot has been turn on';
+    if (isOn) return IS_ON;
     return volumeExists ? undefined : `Unknown storage volume: ${volume}`;
   }),
-  offRefusal: cited(['S07'], (isOn) => (isOn ? undefined : 'Automated snapshot has not been turn on')),
+  offRefusal: cited(['S07'], (isOn) => (isOn ? undefined : IS_OFF)),
   offEndsJob: cited(['S07'], ({ jobAtOff }) => jobAtOff === 'ends'),
   offExpires: cited(['S07'], (job) => job.state === 'FINISHED'),
   dropVolumeRefusal: cited(['S02', 'S07'], ({ volume, snapshotVolume, hasTables }, { guardsVolume }) => {

@@ -47,7 +47,7 @@ export interface Explanation {
 export function explain(told: Told): Explanation {
   const { tabletId } = told;
   const evidence = narrowed(evidenceOf(told), tabletId);
-  const snapshots = tabletId === undefined ? snapshotsIn(evidence) : undefined;
+  const snapshots = tabletId === undefined ? snapshotsIn(evidence, told.answers) : undefined;
   const examination = examine(evidence);
   const found = findingsIn(evidence, examination, snapshots, tabletId);
   const open = openIn(told, evidence);

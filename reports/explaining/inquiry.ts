@@ -51,7 +51,7 @@ export async function inquire(informant: Informant, wishes: Pick<Told, 'profile'
   const ask = async (sql: string): Promise<void> => {
     answers.push({ ...(await informant.ask(sql)), sql, line: answers.length + 1 });
   };
-  for (const sql of ['SHOW FRONTENDS', configuration]) await ask(sql);
+  for (const sql of [questions.frontendsQuestion.statement, configuration]) await ask(sql);
   for (const { statement } of sharesData(answers) ? ofSnapshots : ofTablets) await ask(statement);
   for (const { statement } of detailQuestions(answers)) await ask(statement);
   for (;;) {

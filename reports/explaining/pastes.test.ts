@@ -123,6 +123,12 @@ const snapshots = (...days: readonly string[]): Exchange =>
   );
 const groups = (isStable: boolean): Exchange =>
   answer("SHOW PROC '/colocation_group'", 'GroupId,TableIds,IsStable', `7.8,8,${isStable}`);
+const frontends = (...started: readonly string[]): Exchange =>
+  answer(
+    'SHOW FRONTENDS',
+    'Role,Alive,LastHeartbeat,StartTime',
+    ...started.map((day, nth) => `${nth === 0 ? 'LEADER' : 'FOLLOWER'},true,${NOW},2026-05-${day}`),
+  );
 const clock = answer('select now()', 'now()', NOW);
 
 /** A name, the answers, the causes or else the verdict, and a part of the statement that is asked for first. */
@@ -370,7 +376,28 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
     'ADMIN SHOW AUTOMATED',
   ],
   ['no snapshot', [jobs(), snapshots()], 'undecided', 'ADMIN SHOW AUTOMATED'],
+  ['none under an old leader', [jobs(), snapshots(), frontends('01 08:00:00')], 'snapshots-off', 'AUTOMATED'],
+  [
+    'none after a change of the leader',
+    [jobs(), snapshots(), frontends('01 08:00:00', '06 11:55:00')],
+    'undecided',
+    'AUTOMATED',
+  ],
 ];
+
+test.each([
+  [
+    'ON',
+    'ERROR 1064 (HY000): Getting analyzing error. Detail message: Automated snapshot has been turn on.',
+    'snapshot-overdue',
+  ],
+  ['ON', 'Query OK, 0 rows affected (0.01 sec)', 'snapshot-overdue'],
+  ['OFF', 'ERROR 1064 (HY000): Automated snapshot has not been turn on', 'snapshots-off'],
+  ['OFF', 'Query OK, 0 rows affected (0.01 sec)', 'snapshots-off'],
+])('the answer to %s tells why there is no snapshot: %s', (wanted, said, cause) => {
+  const text = `${pasteOf([jobs(), snapshots()])}mysql> ADMIN SET AUTOMATED CLUSTER SNAPSHOT ${wanted};\n${said}\n`;
+  expect(explainedText(text)).toMatchObject({ problems: [{ cause }], doubts: [] });
+});
 
 test.for(cases)('%s', ([, exchanges, expected, asked]) => {
   const { verdict, problems, doubts } = explained(...exchanges);
@@ -425,6 +452,14 @@ test('the worst comes first, and what can lose data says so', () => {
   const { problems } = explained(backends({ other: 400 }, {}, {}), status('', '50,3,9,-1,9,true,true,NORMAL,DEAD'));
   expect(problems.map(({ cause }) => cause)).toEqual(['no-complete-replica', 'other-files']);
   expect(problems[0]?.remedies).toMatchObject([[{ act: 'mark as ok', risk: expect.stringContaining('damage') }]]);
+});
+
+test('it warns where the rules would remove the only complete replica, which lies on a dead backend', () => {
+  const replicas = status('', dead(3), ...[1, 2].map((nth) => `50,${nth},7,9,9,false,false,NORMAL,VERSION_ERROR`));
+  const died = { deadSince: '2026-05-06 11:55:00' };
+  const outlookIn = (list: Exchange) => explained(list, replicas).problems[0]?.outlook;
+  expect(outlookIn(backends({}, {}, died, {}))).toContain('Do not wait');
+  expect(outlookIn(backends({}, {}, died))).toBe('It does not end by itself.');
 });
 
 test('of colocate groups it says that it does not know them', () => {

@@ -39,6 +39,10 @@ export const snapshotsQuestion: Question = {
   statement: 'SELECT * FROM information_schema.cluster_snapshots',
   tells: 'whether there is a snapshot to restore from',
 };
+export const frontendsQuestion: Question = {
+  statement: 'SHOW FRONTENDS',
+  tells: 'whether the leader has been up for long enough to start a job',
+};
 export const switchQuestion: Question = {
   statement: 'ADMIN SHOW AUTOMATED CLUSTER SNAPSHOT',
   tells: 'whether snapshots are switched on, and how often they are due. Older releases do not have this statement',

@@ -1,7 +1,7 @@
 import { listing } from '../../../model/operations/answer.ts';
 import { backendRows } from '../../../model/operations/backendRows.ts';
 import { shownBackendsView } from '../../../model/operations/views.ts';
-import { clockOf } from '../../../model/snapshot/draft.ts';
+import { clockOf, leaderStartOf } from '../../../model/snapshot/draft.ts';
 import { time } from '../../../model/views/columns.ts';
 import type { Cell, Reply } from '../protocol/index.ts';
 import { textRows } from '../replies/index.ts';
@@ -30,7 +30,7 @@ const frontendColumns = (
   'ErrMsg StartTime Version'
 ).split(' ');
 
-/** SHOW FRONTENDS. A cluster with backends has one, which is started anew by a change of the leader. */
+/** SHOW FRONTENDS. A cluster with backends has one. A change of the leader starts all of them anew. */
 export function showFrontends({ cluster, clusters }: Session): Reply {
   const { state, shared, leaderSinceMs } = cluster;
   const moment = (ms: number): Cell => time.encode(ms, state.profile);
@@ -51,7 +51,7 @@ export function showFrontends({ cluster, clusters }: Session): Reply {
             role.toUpperCase(),
             shared.state.meta.journalId,
             clockOf(shared.state),
-            null,
+            moment(leaderStartOf(shared.state)),
           ),
         );
   return textRows(frontendColumns, rows);

@@ -89,6 +89,8 @@ function liesElsewhere(
 ): boolean {
   const listed = new Set(backends.map(({ id }) => id));
   const held = backends.reduce((sum, { replicas = Number.POSITIVE_INFINITY }) => sum + replicas, 0);
+  // People filter the list for the backends that are dead.
+  if (mayBeCut && !backends.some(({ alive }) => alive)) return true;
   if (mayBeCut && held < statistic.rows.reduce((sum, row) => sum + (row.id('ReplicaNum') ?? 0), 0)) return true;
   return [...tablets.values()].some(({ replicas }) =>
     replicas.some(({ backendId, liveness }) => (mayBeCut || liveness === 'alive') && !listed.has(backendId)),

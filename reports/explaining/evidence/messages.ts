@@ -1,4 +1,5 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
+import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
 import { has, type Sheet, sheetsIn } from './sheets.ts';
 
 /** At which stage a statement has failed. The message does not tell why. */
@@ -53,15 +54,17 @@ export function messagesIn(
   loose: readonly LooseLine[],
 ): readonly Message[] {
   const errors = answers.flatMap(({ line, sql = '', error }) =>
-    error === undefined || onlyShows.test(sql) || (ofTheUser.test(error.message) && !anyComplaint.test(error.message))
-      ? []
-      : [{ line, text: error.message }],
+    error === undefined || onlyShows.test(sql) || isOfTheUser(error.message) ? [] : [{ line, text: error.message }],
   );
   const cells = sheets
     .filter((sheet) => has(sheet, errorColumns.join('|')))
     .flatMap(({ line, rows }) => rows.map((row) => ({ line, text: row.text(...errorColumns) ?? '' })));
   const others = [...cells, ...loose].filter(({ text }) => anyComplaint.test(text) || isAboutReplicas(text));
   return [...errors, ...others.map(({ line, text }) => ({ line, text: unwrapped(text) }))].map(messageOf);
+}
+
+function isOfTheUser(text: string): boolean {
+  return (ofTheUser.test(text) && !anyComplaint.test(text)) || text.includes(IS_ON) || text.includes(IS_OFF);
 }
 
 function isAboutReplicas(text: string): boolean {

@@ -1,4 +1,6 @@
+import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { shownLengthMs } from '../../../model/snapshot/interval.ts';
+import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
 import type { Evidence } from './evidence.ts';
 import { has, latestIn, type Row, rowsWith, type Sheet } from './sheets.ts';
 
@@ -8,6 +10,10 @@ export interface Snapshots {
   readonly jobs: readonly Row[] | undefined;
   readonly listed: readonly Row[] | undefined;
   readonly status: Row | undefined;
+  /** Whether they are switched on, by the status or by the answer to ON or OFF. */
+  readonly isOn: boolean | undefined;
+  /** For how long no frontend that may lead has started anew. A leader that loses its role ends, so there was no other meanwhile. */
+  readonly steadyMs: number | undefined;
   /** The row of the newest snapshot that has finished. */
   readonly newest: Row | undefined;
   /** It is at least so late. */
@@ -24,12 +30,13 @@ export const intervalName = 'automated_cluster_snapshot_interval_seconds';
 const ZONES_MS = 20 * 3_600_000;
 
 /** Undefined when the text has nothing about snapshots. */
-export function snapshotsIn(evidence: Evidence): Snapshots | undefined {
+export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[]): Snapshots | undefined {
   const { sheets, config, settings } = evidence;
   const jobs = rowsOf(sheets, 'cluster_snapshot_jobs', 'SNAPSHOT_NAME|JOB_ID', 'STATE', 'CREATED_TIME|ERROR_MESSAGE');
   const listed = rowsOf(sheets, 'cluster_snapshots', 'SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME');
   const status = rowsWith(sheets, 'Enabled', 'LastSnapshotTime|Interval').at(-1);
-  if (jobs === undefined && listed === undefined && status === undefined) return undefined;
+  const isOn = switchIn(answers, status);
+  if (jobs === undefined && listed === undefined && isOn !== false && status === undefined) return undefined;
   const ownMs =
     latestIn([...(jobs ?? []), ...(listed ?? [])], 'CREATED_TIME', 'FINISHED_TIME') ?? Number.NEGATIVE_INFINITY;
   const clockMs = clockIn(evidence) ?? Number.NEGATIVE_INFINITY;
@@ -42,12 +49,34 @@ export function snapshotsIn(evidence: Evidence): Snapshots | undefined {
     jobs,
     listed,
     status,
+    isOn,
+    steadyMs: steadyMsIn(sheets),
     newest: listed === undefined ? jobs?.findLast((row) => row.text('STATE') === 'FINISHED') : listed.at(-1),
     nowMs: Math.max(ownMs, clockMs),
     hasClock: Number.isFinite(clockMs) && clockMs >= ownMs,
     intervalMs: shownMs ?? Math.max(config.snapshotIntervalMs, seenMs),
     isIntervalShown,
   };
+}
+
+/** Releases without a status tell it only by taking or refusing ON and OFF. The latest answer counts. */
+function switchIn(answers: readonly SessionAnswer[], status: Row | undefined): boolean | undefined {
+  const later = answers.filter(({ line }) => line > (status?.sheet.line ?? 0));
+  return later.map(switchAfter).findLast((isOn) => isOn !== undefined) ?? status?.flag('Enabled');
+}
+
+function switchAfter({ sql = '', error, ok }: SessionAnswer): boolean | undefined {
+  if (error !== undefined) return [true, false].find((isOn) => error.message.includes(isOn ? IS_ON : IS_OFF));
+  const [, wanted] = /^ADMIN\s+SET\s+AUTOMATED\s+CLUSTER\s+SNAPSHOT\s+(ON|OFF)\b/i.exec(sql) ?? [];
+  return wanted === undefined || ok !== true ? undefined : wanted.toUpperCase() === 'ON';
+}
+
+function steadyMsIn(sheets: readonly Sheet[]): number | undefined {
+  const sheet = sheets.findLast((each) => has(each, 'Role', 'StartTime', 'LastHeartbeat'));
+  const rows = sheet?.isWhole === true ? sheet.rows.filter((row) => row.text('Role') !== 'OBSERVER') : [];
+  const isLegible = rows.every((row) => row.flag('Alive') === true && row.moment('StartTime') !== undefined);
+  const [nowMs, startMs] = [latestIn(rows, 'LastHeartbeat'), latestIn(rows, 'StartTime')];
+  return isLegible && nowMs !== undefined && startMs !== undefined ? nowMs - startMs : undefined;
 }
 
 /** A client prints no columns where there is no row, so that only the statement tells whose answer that is. */

@@ -38,6 +38,8 @@ export interface Forecast {
   readonly inMs?: number;
   /** It gets well only once a committed load is visible, which other tablets may hold up. */
   readonly needsLoad?: boolean;
+  /** Left alone, the rules remove the complete replicas that lie on dead backends. */
+  readonly losesSource?: boolean;
   /** Each of these makes it well, if all of its measures are taken. */
   readonly cures: readonly (readonly Measure[])[];
 }
@@ -54,8 +56,13 @@ export function forecastOf(given: Case, config: Config): Forecast | undefined {
   }
   const cures = curesOf(state);
   if (now.harm !== 'unreadable') return { ...now, cause: cures[0]?.[0]?.cause ?? 'undecided', cures };
-  const comesBack = hasSource(after(state, [startBackends(state)], config.heartbeatIntervalMs));
-  return { ...now, cause: comesBack ? 'source-on-dead-backend' : 'no-complete-replica', cures };
+  if (!comesBack(state)) return { ...now, cause: 'no-complete-replica', cures };
+  const losesSource = !comesBack(after(state, [], ROUNDS * state.config.checkerIntervalMs));
+  return { ...now, cause: 'source-on-dead-backend', losesSource, cures };
+}
+
+function comesBack(state: State): boolean {
+  return hasSource(after(state, [startBackends(state)], state.config.heartbeatIntervalMs));
 }
 
 /** So many rounds of the checker see any repair through. Where they would not outlast the delays, the rounds are made longer. */

@@ -102,7 +102,8 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
   const since = downMs === undefined || dead.length > 1 ? '' : `, and has been silent for ${durationText(downMs)}`;
   const toleranceMs = evidence.config.backendDownToleranceMs;
   const when = toleranceMs === 0 ? 'They' : `Once it has been silent for ${durationText(toleranceMs)}, they`;
-  const limit = evidence.hasAllBackends ? `, for tablets with up to ${counted(hostsLeft(evidence), 'replica')}` : '';
+  const hosts = evidence.hasAllBackends ? hostsLeft(evidence) : 0;
+  const limit = hosts > 0 ? `, for tablets with up to ${counted(hosts, 'replica')}` : '';
   const holdsSome = dead.some(({ replicas }) => replicas !== 0);
   return {
     ...shown,

@@ -6,7 +6,9 @@ import { createdMs, intervalName, type Snapshots } from '../evidence/snapshots.t
 import {
   type Finding,
   isProblem,
+  type Outlook,
   type Problem,
+  type Proviso,
   provided,
   type Question,
   quotesOf,
@@ -14,7 +16,14 @@ import {
   stuck,
   untold,
 } from '../problem.ts';
-import { clockQuestion, jobsQuestion, settingsQuestion, snapshotsQuestion, switchQuestion } from '../questions.ts';
+import {
+  clockQuestion,
+  frontendsQuestion,
+  jobsQuestion,
+  settingsQuestion,
+  snapshotsQuestion,
+  switchQuestion,
+} from '../questions.ts';
 import { agreeing, durationText, sentence } from '../words.ts';
 
 const jobColumns = ['JOB_ID', 'CREATED_TIME', 'STATE'];
@@ -24,14 +33,14 @@ const HANGS_MS = 1_800_000;
 
 /** Snapshots that fail, hang, are switched off or are too old. */
 export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
-  const { jobs = [], status } = seen;
-  if (status?.flag('Enabled') === false) return [offProblem(seen, status)];
+  const { jobs = [] } = seen;
+  if (seen.isOn === false) return [offProblem(seen)];
   const failed = failedAtEnd(jobs);
   const [running] = jobs.slice(-1).filter(isUnfinished);
   if (running !== undefined && seen.nowMs - createdMs(running) > HANGS_MS)
     return unendedProblems(evidence, seen, running, failed);
   // Failures say nothing of today once no job starts any more.
-  const haveStopped = running === undefined && isOverdue(evidence, seen, jobs.slice(-1).map(createdMs)[0]);
+  const haveStopped = running === undefined && isOverdue(evidence, seen, ageOf(seen, jobs.at(-1)));
   if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(seen)];
   if (failed.length > 0 && !haveStopped) return [failingProblem(seen, failed)];
   const messages = failed.map((row) => row.text('ERROR_MESSAGE') ?? '');
@@ -64,7 +73,7 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
   const atUpload = messages.every((message) => /\bupload/i.test(message));
   const last = `the last ${failed.length === 1 ? 'snapshot job' : `${failed.length} snapshot jobs`}`;
   const count =
-    failed.length === jobs.length && jobs.length > 1
+    failed.length === jobs.length && jobs.length > 1 && jobs[0]?.sheet.isWhole === true
       ? `${failed.length} of ${counted(jobs.length, 'snapshot job')}`
       : last;
   const text = `mend what the message names${atUpload ? ': the leader FE must be able to write to the storage volume' : '; fe.log of the leader has more'}`;
@@ -91,7 +100,7 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
 /** In some releases a job that was under way at OFF stays as it is (snapshots.md#off-during-a-job). A snapshot shows that they are on. */
 function unendedProblems({ config }: Evidence, seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
   const hanging = hangingProblem(seen, job);
-  if (config.jobAtOff !== 'losesVolume' || seen.status !== undefined || seen.newest !== undefined)
+  if (config.jobAtOff !== 'losesVolume' || seen.isOn === true || seen.newest !== undefined)
     return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
   if (wereTakenAway(seen)) return [takenAwayProblem(seen)];
   return [
@@ -137,14 +146,17 @@ const switchOn: Step = {
   text: 'switch them on',
   statements: ['ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON'],
 };
-const switchOnIfOff: Step = { ...switchOn, text: 'if they are off, switch them on' };
+const switchOnIfOff: Step = {
+  ...switchOn,
+  text: 'switch them on; if they are on already, that is refused and changes nothing, and the refusal belongs in the text',
+};
 const schedule = {
   harm: 'unrestorable',
   why: 'While automated snapshots are on, a job starts once in each interval. They are off until somebody switches them on.',
   clauses: ['S02', 'S03'],
 } as const;
 
-function offProblem(seen: Snapshots, status: Row): Problem {
+function offProblem(seen: Snapshots): Problem {
   const what = sentence(
     `automated snapshots are switched off${seen.listed === undefined ? '' : `, and ${leftText(seen)}`}`,
   );
@@ -152,16 +164,16 @@ function offProblem(seen: Snapshots, status: Row): Problem {
     ...schedule,
     cause: 'snapshots-off',
     what,
-    quotes: quotesOf([status], 'Enabled'),
+    quotes: quotesOf(seen.status?.flag('Enabled') === false ? [seen.status] : [], 'Enabled'),
     outlook: stuck,
     remedies: [[switchOn]],
   };
 }
 
 /** Only OFF takes the newest snapshot away. */
-function wereTakenAway({ jobs = [], status, newest }: Snapshots): boolean {
+function wereTakenAway({ jobs = [], isOn, newest }: Snapshots): boolean {
   const hasFinished = (job: Row): boolean => ['FINISHED', 'EXPIRED', 'DELETED'].includes(job.text('STATE') ?? '');
-  return status === undefined && newest === undefined && jobs.some(hasFinished);
+  return isOn === undefined && newest === undefined && jobs.some(hasFinished);
 }
 
 function takenAwayProblem(seen: Snapshots): Problem {
@@ -179,70 +191,78 @@ function takenAwayProblem(seen: Snapshots): Problem {
   };
 }
 
-function openQuestions({ jobs, status }: Snapshots): readonly Question[] {
-  return [...(jobs === undefined ? [jobsQuestion] : []), ...(status === undefined ? [switchQuestion] : [])];
+function openQuestions({ jobs, isOn }: Snapshots): readonly Question[] {
+  return [...(jobs === undefined ? [jobsQuestion] : []), ...(isOn === undefined ? [switchQuestion] : [])];
 }
 
-/** Whether the model would long have started another job after one of this time. */
-function isOverdue({ config }: Evidence, { nowMs, intervalMs }: Snapshots, lastMs: number | undefined): boolean {
-  if (lastMs === undefined || lastMs === 0) return false;
-  const facts = {
-    onSinceMs: lastMs,
-    leaderSinceMs: lastMs,
-    lastStartedMs: lastMs,
-    lastStartedHereMs: lastMs,
-    lastFailed: false,
-  };
+/** Whether the model would long have started another job, so much time after one. */
+function isOverdue({ config }: Evidence, { intervalMs }: Snapshots, afterMs: number | undefined): boolean {
+  const facts = { onSinceMs: 0, leaderSinceMs: 0, lastStartedMs: 0, lastStartedHereMs: 0, lastFailed: false };
   // A new leader waits a whole interval before its first job, and the job takes a while.
   const dueMs = referenceJobRules.jobDueMs(facts, intervalMs, config) + 2 * intervalMs;
-  return referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs, dueMs });
+  return referenceJobRules.mayStartJob({ isOn: true, isBusy: false, nowMs: afterMs ?? 0, dueMs });
+}
+
+function ageOf({ nowMs }: Snapshots, row: Row | undefined): number | undefined {
+  const ms = row?.moment('CREATED_TIME', 'LastSnapshotTime');
+  return ms === undefined ? undefined : nowMs - ms;
 }
 
 function lateFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
-  const { jobs, status, newest, nowMs } = seen;
-  const lastMs = newest === undefined ? status?.moment('LastSnapshotTime') : createdMs(newest);
-  if (lastMs === undefined) return [noneFinding(seen)];
-  if (isOverdue(evidence, seen, lastMs)) return [lateProblem(seen, nowMs - lastMs)];
+  const { jobs, status, newest } = seen;
+  const ageMs = ageOf(seen, newest ?? status);
+  if (ageMs === undefined && newest === undefined) return [noneFinding(evidence, seen)];
+  if (ageMs !== undefined && isOverdue(evidence, seen, ageMs)) return [lateProblem(seen, ageMs)];
   const text = 'The text does not tell how old the snapshot is, nor whether later jobs have failed.';
   return jobs === undefined && !seen.hasClock ? [{ text, questions: [jobsQuestion, clockQuestion] }] : [];
 }
 
-function noneFinding(seen: Snapshots): Finding {
-  if (seen.listed === undefined)
-    return { text: 'The text shows no finished snapshot.', questions: [snapshotsQuestion] };
-  const [none, questions] = [
-    { ...schedule, what: 'There is no snapshot to restore from.', quotes: [] },
-    openQuestions(seen),
-  ];
-  if (questions.length > 0)
-    return {
-      ...none,
-      cause: 'undecided',
-      outlook: untold,
-      questions,
-      remedies: [[switchOnIfOff]],
-    };
-  const text = `Snapshots are on, so the next job starts within ${durationText(seen.intervalMs)}.`;
-  return { ...none, cause: 'snapshot-overdue', outlook: { ends: 'by itself', inMs: seen.intervalMs, text } };
+function noneFinding(evidence: Evidence, seen: Snapshots): Finding {
+  const { jobs, listed, isOn, steadyMs, intervalMs } = seen;
+  if (listed === undefined) return { text: 'The text shows no finished snapshot.', questions: [snapshotsQuestion] };
+  const none = { ...schedule, what: 'There is no snapshot to restore from.', quotes: [] };
+  if (jobs !== undefined && isOn === true)
+    return { ...none, cause: 'snapshot-overdue', outlook: firstJobOutlook(evidence, seen) };
+  if (jobs === undefined || steadyMs === undefined || !isOverdue(evidence, seen, steadyMs)) {
+    const why = `${schedule.why} A new leader may wait for an interval or two before its first job.`;
+    const questions = [...openQuestions(seen), frontendsQuestion];
+    return { ...none, why, cause: 'undecided', outlook: untold, questions, remedies: [[switchOnIfOff]] };
+  }
+  return {
+    ...offProblem(seen),
+    why: `${schedule.why} The leader has been up for ${durationText(steadyMs)}, and has started no job in the last ${durationText(3 * intervalMs)}.`,
+    provisos: [...provided('nobody has just switched them on', [switchQuestion]), ...ofInterval(seen)],
+  };
+}
+
+/** Releases count the interval anew under each leader (snapshots.md#first-job). */
+function firstJobOutlook({ config }: Evidence, { intervalMs }: Snapshots): Outlook {
+  const inMs = config.firstJobAfter === 'firstRound' ? 2 * intervalMs : intervalMs;
+  const text = `Snapshots are on, so the next job starts within ${durationText(inMs)}`;
+  return config.firstJobAfter === 'on'
+    ? { ends: 'by itself', inMs, text: `${text}.` }
+    : { ends: 'unknown', text: `${text}, unless the leader FE restarts or changes before that.` };
+}
+
+function ofInterval({ isIntervalShown, intervalMs }: Snapshots): readonly Proviso[] {
+  const questions = isIntervalShown ? [] : [settingsQuestion(intervalName, 'the interval')];
+  return provided(`the interval is ${durationText(intervalMs)}`, questions);
 }
 
 function lateProblem(seen: Snapshots, ageMs: number): Problem {
-  const { jobs, listed, status, newest } = seen;
+  const { jobs, listed, status, isOn, newest } = seen;
   const interval = durationText(seen.intervalMs);
   const what = sentence(
     `the newest snapshot is ${durationText(ageMs)} old, although one is due every ${interval}${jobs === undefined ? '' : `, and no job has started since ${jobs.at(-1)?.text('CREATED_TIME') ?? 'then'}`}`,
   );
-  const provisos = seen.isIntervalShown
-    ? []
-    : provided(`the interval is ${interval}`, [settingsQuestion(intervalName, 'the interval')]);
   const late = {
     ...schedule,
     what,
     quotes: quotesOf([newest ?? status ?? []].flat(), 'SNAPSHOT_NAME', 'CREATED_TIME', 'LastSnapshotTime'),
-    provisos,
+    provisos: ofInterval(seen),
   };
   // OFF takes the snapshots away, so that one which is still listed shows that they are on.
-  if (jobs === undefined || (status === undefined && listed === undefined))
+  if (jobs === undefined || (isOn === undefined && listed === undefined))
     return { ...late, cause: 'undecided', outlook: untold, questions: openQuestions(seen) };
   const restart: Step = {
     act: 'restart leader',

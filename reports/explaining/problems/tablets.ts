@@ -174,6 +174,10 @@ function merged(measures: readonly Measure[]): readonly Measure[] {
 
 function outlookOf({ config }: Evidence, group: Group): Outlook {
   const times = distinct(group.flatMap(({ forecasts }) => forecasts.map(({ inMs }) => inMs)));
+  if (group.some(({ forecasts }) => forecasts.some(({ losesSource }) => losesSource))) {
+    const text = `${stuck.text} Do not wait: once a backend has been silent for ${durationText(config.backendDownToleranceMs)}, the rules may remove its replica to make room, even the only complete one.`;
+    return { ...stuck, text };
+  }
   if (times.every((ms) => ms === undefined)) return stuck;
   if (times.includes(undefined)) return untold;
   const inMs = Math.max(...times.map((ms = 0) => ms));

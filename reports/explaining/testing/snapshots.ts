@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { readPasted } from '../../../fixtures/pasted/read.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
 import { intervalInForceMs } from '../../../model/snapshot/clock.ts';
-import { clockOf } from '../../../model/snapshot/draft.ts';
+import { clockOf, leaderStartOf } from '../../../model/snapshot/draft.ts';
 import { isUnfinished } from '../../../model/snapshot/jobRules.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { advance, interval, type TestCluster, testCluster } from '../../../model/snapshot/testing/cluster.ts';
@@ -12,7 +12,7 @@ import { columnsIn, encodeRow } from '../../../model/views/view.ts';
 import { intervalName } from '../evidence/snapshots.ts';
 import { type Explanation, explain } from '../explain.ts';
 import type { Cause } from '../problem.ts';
-import { clockQuestion, jobsQuestion, snapshotsQuestion, switchQuestion } from '../questions.ts';
+import { clockQuestion, frontendsQuestion, jobsQuestion, snapshotsQuestion, switchQuestion } from '../questions.ts';
 import { pasteOf } from './reference.ts';
 import { type Trial, trialBy } from './trial.ts';
 
@@ -99,6 +99,13 @@ export function pastedSnapshots(cluster: TestCluster): Explanation {
     [
       'ADMIN SHOW FRONTEND CONFIG',
       { columns: ['Key', 'Value'], rows: [[intervalName, String(state.config.intervalMs / 1000)]] },
+    ],
+    [
+      frontendsQuestion.statement,
+      {
+        columns: ['Role', 'Alive', 'LastHeartbeat', 'StartTime'],
+        rows: [['LEADER', 'true', ...[clockOf(state), leaderStartOf(state)].map((ms) => time.encode(ms, profile))]],
+      },
     ],
     [clockQuestion.statement, { columns: ['now()'], rows: [[time.encode(clockOf(state), profile)]] }],
   ];
