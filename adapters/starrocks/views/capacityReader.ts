@@ -69,7 +69,7 @@ export class CapacityReader {
     if (answer.kind === 'error' && answer.message.includes(`Backend[${backendId}] does not exist`)) return before;
     if (answer.kind === 'error') throw refusedStatement(sql, answer.errno, answer.message);
     const views = read(sql, this.#arrange(expectRows(sql, answer))).map((row, nth) =>
-      unlessEqual(before[nth], diskView(sql, row)),
+      unlessEqual(before[nth], diskView(sql, row, before[nth])),
     );
     return unlessSame(before, views);
   }
@@ -88,8 +88,9 @@ export async function rowsIfAny<Row>(wire: Wire, sql: string, read: RowReader<Ro
   return read(sql, answer.kind === 'rows' ? answer : { kind: 'rows', columns: [], rows: [] });
 }
 
-function diskView(sql: string, row: DiskRow): DiskView {
-  const medium = mediumNamed(row.StorageMedium);
+/** A leader knows the medium of a disk only once its backend has reported to it, which a dead one has not. */
+function diskView(sql: string, row: DiskRow, before: DiskView | undefined): DiskView {
+  const medium = row.StorageMedium === 'N/A' ? (before?.medium ?? 'HDD') : mediumNamed(row.StorageMedium);
   if (medium === undefined) {
     throw unreadable(sql, `column StorageMedium: expected HDD or SSD, got "${row.StorageMedium.slice(0, 80)}"`);
   }

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
-import { databasesView } from '../../../model/views/catalog.ts';
+import { databasesView, disksView } from '../../../model/views/catalog.ts';
+import { backendsView } from '../../../model/views/replication.ts';
 import { recordedLines } from '../../testing/recordedFrontend.ts';
 import type { Answer, Wire } from '../connection/wire.ts';
+import { CapacityReader } from './capacityReader.ts';
+import { neededOfBackends } from './needed.ts';
 import { Reader } from './reader.ts';
+import { createRowReader } from './rowCache.ts';
 
 /** A cluster with one empty database, and this history. */
 function showing(history: Answer): Wire {
@@ -40,4 +44,31 @@ test('a task that is read while it is being filed counts once, and one that stay
   };
   expect(await statesAfter(open, ended)).toEqual([ended[columns.indexOf('State')]]);
   expect(await statesAfter(open, open)).toEqual(['RUNNING']);
+});
+
+test('a disk keeps its medium under a leader that has not heard of it yet', async () => {
+  const line = recordedLines.find(({ sql }) => sql === "show proc '/backends'");
+  const listed = {
+    kind: 'rows',
+    columns: line?.columns?.map(({ name }) => name) ?? [],
+    rows: line?.rows ?? [],
+  } as const;
+  const backends = createRowReader(backendsView, neededOfBackends)('SHOW', listed).slice(0, 1);
+  const reader = new CapacityReader((answer) => answer, []);
+  const mediaUnder = async (medium: string) => {
+    const disk = {
+      ...Object.fromEntries(Object.keys(disksView.columns).map((name) => [name, ''])),
+      PathHash: '7',
+      StorageMedium: medium,
+      TotalCapacity: '1.000 GB',
+      AvailCapacity: '1.000 GB',
+      State: 'ONLINE',
+    };
+    const answer = { kind: 'rows', columns: Object.keys(disk), rows: [Object.values(disk)] } as const;
+    reader.forget();
+    const look = await reader.look({ ...showing(answer), ask: async () => answer }, backends);
+    return [...look.disks.values()].flat().map((each) => each.medium);
+  };
+  expect([await mediaUnder('SSD'), await mediaUnder('N/A')]).toEqual([['SSD'], ['SSD']]);
+  await expect(mediaUnder('TAPE')).rejects.toThrow('expected HDD or SSD');
 });
