@@ -102,3 +102,9 @@ test('WQ-16 objects to a load that waits for one silent backend of three, but no
   expect(kindsFound('WQ-16', [stall('b1'), stall('b2'), ...loading])).toEqual([]);
   expect(kindsFound('WQ-16', [stall('b1'), ...loading], undefined, [stall('b2')])).toEqual(['held up by a minority']);
 });
+
+test('DU-3 expects nothing of a replaced disk that fails again', () => {
+  const fail: Command = { do: 'failDisk', backend: 'b1', disk: 0 };
+  const replace: Command = { ...fail, do: 'replaceDisk' };
+  expect(kindsFound('DU-3', [fail, replace, { do: 'advance', seconds: 900 }, fail])).toEqual([]);
+});

@@ -3,7 +3,7 @@ import { memoryAdapter } from '../adapters/memory.ts';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { type Profile, profiles } from '../model/profile.ts';
-import type { Command } from '../model/scenario.ts';
+import type { Command, Outcome } from '../model/scenario.ts';
 import { properties } from './catalog.ts';
 import { newJudge } from './judging/index.ts';
 
@@ -66,4 +66,41 @@ test('statistics that leave other files out show as soon as they have been renew
   ];
   expect(kindsIn('LB-23', commands)).toEqual([]);
   expect(kindsIn('LB-23', commands, 'other-files-not-counted')).toEqual(['room that is not there']);
+});
+
+/** What a property says of a command that takes so many seconds, and may be answered otherwise than by the reference. */
+function kindsOfSlow(id: string, earlier: readonly Command[], last: Command, took: number, answer?: Outcome) {
+  const session = memoryAdapter(tuned).open(plainCluster(3));
+  const judge = newJudge(
+    properties.filter((each) => each.id === id),
+    tuned,
+  );
+  let before = session.observe();
+  judge.pass(before, before);
+  for (const command of [...earlier, last]) {
+    const outcome = session.apply(command, []);
+    if (command === last) session.apply({ do: 'advance', seconds: took }, []);
+    const after = session.observe();
+    judge.feed(command, command === last ? (answer ?? outcome) : outcome, before, after);
+    before = after;
+  }
+  return judge.failures.map(({ kind }) => kind);
+}
+
+test('a backend that is repaired while its restart is still being answered was not dead', () => {
+  const outage: readonly Command[] = [
+    table,
+    { do: 'crashBackend', backend: 'b3' },
+    ...seconds(5),
+    load('l1'),
+    { do: 'advance', seconds: 200 },
+  ];
+  expect(kindsOfSlow('SC-31', outage, { do: 'restartBackend', backend: 'b3' }, 100)).toEqual([]);
+});
+
+test('one replica on a full disk may refuse a load that has its quorum elsewhere', () => {
+  const fill: Command = { do: 'fillDisk', backend: 'b1', disk: 0, usedBytes: plainDisk.totalBytes };
+  const refusal: Outcome = { kind: 'refused', message: 'disk 1 on backend 2 exceed limit usage' };
+  expect(kindsOfSlow('WQ-12', [table, fill], load('l1'), 1, refusal)).toEqual([]);
+  expect(kindsOfSlow('WQ-12', [table], load('l1'), 1, refusal)).toEqual(['refused with quorum']);
 });

@@ -9,6 +9,8 @@ export interface Drift {
   readonly looks: number;
   /** Between a look and the effect of a command, or between that and the next look: rare on a real system. */
   readonly commands: number;
+  /** Up to so many seconds pass then, as on a busy machine; one when absent. */
+  readonly mostSeconds?: number;
 }
 
 /** The same target in real time; the same seconds pass every time. */
@@ -24,11 +26,12 @@ export function drifting(adapter: SyncAdapter, drift: Drift): AsyncAdapter {
   };
 }
 
-function driftingSession(session: SyncSession, { looks, commands }: Drift): AsyncSession {
+function driftingSession(session: SyncSession, { looks, commands, mostSeconds = 1 }: Drift): AsyncSession {
   let draws = 0;
   const drift = (oneIn: number): void => {
     draws += 1;
-    if (hashOf(draws) % oneIn === 0) session.apply({ do: 'advance', seconds: 1 }, []);
+    const seconds = 1 + (hashOf(hashOf(draws)) % mostSeconds);
+    if (hashOf(draws) % oneIn === 0) session.apply({ do: 'advance', seconds }, []);
   };
   let hasLooked = false;
   return {

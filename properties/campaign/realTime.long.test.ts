@@ -28,6 +28,11 @@ describe('a target whose time passes by itself', () => {
     expect(properties.length).toBeGreaterThan(90);
   });
 
+  it('gives none either where commands take many seconds, as on a busy machine', async () => {
+    const busy = drifting(memoryAdapter(profile), { looks: 2, commands: 5, mostSeconds: 8 });
+    expect((await judged(busy, 15)).counterexamples).toEqual([]);
+  });
+
   it('is convicted of a planted fault, with how often it showed again', async () => {
     const mutant = mutantNamed('unknown-quorum-becomes-majority') ?? expect.unreachable();
     const { properties, counterexamples } = await judged(drifting(memoryAdapter(profile, mutant), drift), 10, 20);

@@ -6,7 +6,7 @@ import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { properties } from '../catalog.ts';
 import { newJudge } from '../judging/index.ts';
-import { hasIntervened } from './realTime.ts';
+import { hasIntervened, openIfLeft } from './realTime.ts';
 
 const hint: Command = { do: 'repairTable', table: 't1' };
 
@@ -65,4 +65,13 @@ test('a priority that changes with a failed attempt is the work of a round, and 
     pending: before.pending.map((task) => ({ ...task, DynmPrio: 'LOW', FailedSched: task.FailedSched + attempts })),
   });
   expect([1, 0].map((attempts) => hasIntervened({ do: 'heal' }, before, lowered(attempts)))).toEqual([true, false]);
+});
+
+test('a read of a replica that has left meanwhile is open, and one of a replica that stays is not', () => {
+  const before = seenAfter({ do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 });
+  const read = (backend: string): Command => ({ do: 'readReplica', table: 't1', partition: 'p1', bucket: 0, backend });
+  const kindsIn = (after: Observation) =>
+    ['b1', 'b2', 'b3'].map((name) => openIfLeft(read(name), { kind: 'refused', message: '' }, after).kind).sort();
+  expect(kindsIn(before)).toEqual(['refused', 'refused', 'refused']);
+  expect(kindsIn(seenAfter(create('t1')))).toEqual(['indefinite', 'refused', 'refused']);
 });

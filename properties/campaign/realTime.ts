@@ -1,8 +1,8 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import type { Command, OnPartitions } from '../../model/scenario.ts';
+import type { Command, OnPartitions, Outcome } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
-import { Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, Tablets, Tasks } from '../judging/index.ts';
 
 /**
  * Whether something has happened by itself between two looks with a command between them: a round of the checker or the
@@ -18,6 +18,15 @@ export function hasIntervened(command: Command, before: Observation, after: Obse
 /** What was seen after a command, as of the moment before it: a command takes no time of its own. */
 export function atOnce(before: Observation, after: Observation): Observation {
   return { ...after, nowMs: before.nowMs };
+}
+
+/** The outcome, or that it is open when the replica that was read has left service meanwhile. */
+export function openIfLeft(command: Command, outcome: Outcome, after: Observation): Outcome {
+  if (command.do !== 'readReplica') return outcome;
+  const tablet = Cluster.tabletsIn(after, command.table, [command.partition])?.[command.bucket];
+  const row = Tablets.rowOn(tablet, Cluster.backendNamed(after, command.backend)?.id ?? '');
+  const serves = row?.State === 'NORMAL' && row.Status === 'OK';
+  return serves ? outcome : { kind: 'indefinite', message: 'the replica has left service' };
 }
 
 /** Tasks are born, begin and end in rounds only. An attempt that fails counts if the task is not what it was. */

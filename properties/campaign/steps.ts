@@ -2,7 +2,7 @@ import { type AsyncSession, mayStayOpen, type Observation } from '../../adapters
 import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
 import { Faults, type Judge } from '../judging/index.ts';
 import type { Crashes } from './crashes.ts';
-import { atOnce, hasIntervened } from './realTime.ts';
+import { atOnce, hasIntervened, openIfLeft } from './realTime.ts';
 
 /** One command with what was seen before and after it. */
 export interface TakenStep {
@@ -70,7 +70,7 @@ export function stepsInRealTime(crashes: Crashes): TakeStep {
       // What has changed is the work of time, and is judged as that.
       const unchanged = { ...before, touched: [], ended: [] };
       if (reportedLater.has(command.do)) judge.feed(command, outcome, before, unchanged);
-      else judge.feedBlurred(command, judged, before, unchanged);
+      else judge.feedBlurred(command, openIfLeft(command, judged, seen), before, unchanged);
       judge.pass(unchanged, seen);
       crashes.enter(command, outcome, seen);
       return { outcome, before, after: seen };

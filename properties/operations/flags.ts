@@ -1,6 +1,16 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, convention, type Property, type Say, type Step, Tablets, type Watcher } from '../judging/index.ts';
+import {
+  Cluster,
+  convention,
+  excuses,
+  Faults,
+  type Property,
+  type Say,
+  type Step,
+  Tablets,
+  type Watcher,
+} from '../judging/index.ts';
 import { replicaKey } from './results.ts';
 
 /** ADMIN SET REPLICA STATUS (R17; statements.md#admin-set-replica-status). */
@@ -38,11 +48,16 @@ function watchFlags(): Watcher {
     }
     const was = Tablets.rowOn(marking.before, marking.backend.id);
     if (was === undefined) return void judgeWithoutReplica(step, say, marking);
-    judgeFlag(say, marking, was, spoiled);
+    if (!mayBeMarkedAgain(say, step, marking)) judgeFlag(say, marking, was, spoiled);
     const isSpoiled = marking.status === 'bad' && Tablets.isComplete(was, marking.before.visibleVersion);
     spoiled = isSpoiled ? was : undefined;
   };
 }
+
+const mayBeMarkedAgain = excuses<[Step, Marking]>({
+  'a report may have shown that its data is gone': ({ isRunning, ledger }, { status, before, backend }) =>
+    isRunning === true && status === 'ok' && Faults.mayBeLost(ledger, before, backend.name),
+});
 
 function markingIn(step: Step): Marking | undefined {
   const { command, outcome } = step;

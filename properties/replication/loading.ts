@@ -144,11 +144,16 @@ export const mayFail = excuses<[step: Step, loading: Loading, needed: (tablet: T
   'the load names no partition': (_, { partitions }) => partitions.length === 0,
   'the cluster has changed since the load was written': ({ command, ledger }, { label }) =>
     command.do === 'commitLoad' && ledger.inFlight.get(label)?.disturbed !== false,
-  'a disk is so full that it may refuse loads; free some space': (step, loading, needed) =>
-    lacksSure(loading, needed) && !step.before.backends.every((backend) => hasRoomOnEveryDisk(step, backend)),
+  'a disk is so full that it may refuse loads; free some space': meetsFullDisk,
   'too few replicas are certain to store the load': (_, loading, needed) => lacksSure(loading, needed),
   'the primary replica may have failed': mayFailWithPrimary,
 });
+
+/** One replica on a disk that is nearly full refuses the load, whatever the quorum is (loads.md#what-the-kit-demands). */
+function meetsFullDisk(step: Step, { before }: Loading): boolean {
+  const full = step.before.backends.filter((backend) => !hasRoomOnEveryDisk(step, backend));
+  return full.some(({ id }) => before.some((tablet) => Tablets.rowOn(tablet, id) !== undefined));
+}
 
 function lacksSure({ before, sure }: Loading, needed: (tablet: TabletView) => number): boolean {
   return before.some((tablet, nth) => (sure()[nth] ?? 0) < needed(tablet));

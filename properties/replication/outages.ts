@@ -54,6 +54,8 @@ function watchDeadEnds(): Watcher {
   const deadSinceMs = new Map<string, number>();
   return (step, say) => {
     const { after, ledger, profile } = step;
+    // On a running system a clone can follow a restart before the command has ended.
+    if (mayRevive(step)) return deadSinceMs.clear();
     if (deadSinceMs.size + ledger.crashed.size === 0) return;
     const graceMs = profile.backendDownToleranceMs + profile.statisticsIntervalMs + profile.checkerIntervalMs;
     for (const task of deadSinceMs.size === 0 ? [] : [...after.running, ...after.ended].filter(wasSent)) {
@@ -64,7 +66,7 @@ function watchDeadEnds(): Watcher {
       say.violated('clone to a dead backend', `a repair of tablet ${task.TabletId} was sent to ${backend}`);
     }
     for (const { id, name, alive } of after.backends) {
-      if (alive || !ledger.crashed.has(name) || mayRevive(step)) deadSinceMs.delete(id);
+      if (alive || !ledger.crashed.has(name)) deadSinceMs.delete(id);
       else if (!deadSinceMs.has(id)) deadSinceMs.set(id, after.nowMs);
     }
   };

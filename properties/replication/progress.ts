@@ -51,7 +51,8 @@ export const progressProperties: readonly Property[] = [
 function watchRepairs(): Watcher {
   const finished = new Map<string, Set<TaskRow['Create']>>();
   return (step, say) => {
-    if (finished.size > 0 && !Faults.isQuiet(step.command)) finished.clear();
+    // What ends during a command may be its consequence, of which the ledger does not know yet.
+    if (!Faults.isQuiet(step.command)) return finished.clear();
     for (const task of step.after.ended) {
       const tablet = Tasks.isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
       if (tablet === undefined) continue;
