@@ -17,6 +17,9 @@ import { type Store, withStore } from './store.ts';
 /** The volume that a frontend makes from its `fe.conf`. */
 export const BUILTIN_VOLUME = 'builtin_storage_volume';
 
+/** Lists the snapshot jobs. It takes a compute node, as every query does. */
+export const JOBS = 'SELECT SNAPSHOT_NAME, STATE FROM information_schema.cluster_snapshot_jobs';
+
 /** What outlasts the clusters of a run. */
 export interface Ground {
   readonly keeper: Keeper;
@@ -73,7 +76,8 @@ export class Cluster {
     await mustDo(wire, PATIENT_PLANNER);
     for (const { name, location } of others) await mustDo(wire, this.volumeStatement(name, location));
     for (const name of this.spec.computeNodes) await this.#add(name);
-    await this.#awaitNodes();
+    const hindrance = await this.#awaitNodes();
+    if (hindrance !== undefined) throw new TargetError('timeout', hindrance);
   }
 
   /** Keeps an item of the configuration for the next start, as the other frontends of a cluster would. */
@@ -84,12 +88,12 @@ export class Cluster {
   /**
    * Starts the frontend again, from its journal or from a snapshot, and waits for its nodes.
    * @param isGivenUp ends the wait early
-   * @returns why it has ended instead
+   * @returns why it is down instead. One that leads and answers no query is of no use, and is ended
    */
   async start(restoreFile?: string, isGivenUp?: () => boolean): Promise<string | undefined> {
     const how = { configuration: [...this.#settings.values()], ...(restoreFile === undefined ? {} : { restoreFile }) };
-    const why = await this.ground.leader.start(how, isGivenUp);
-    if (why === undefined) await this.#awaitNodes();
+    const why = (await this.ground.leader.start(how, isGivenUp)) ?? (await this.#awaitNodes());
+    if (why !== undefined && this.ground.leader.isUp) await this.ground.leader.kill();
     return why;
   }
 
@@ -132,16 +136,23 @@ export class Cluster {
     await mustDo(await this.ground.leader.wire(), `ALTER SYSTEM ADD COMPUTE NODE "${host}:${port}"`);
   }
 
-  /** The frontend and its star manager each have heartbeats of their own, and a query needs both. */
-  async #awaitNodes(): Promise<void> {
+  /**
+   * The frontend and its star manager each have heartbeats of their own, and a query needs both.
+   * @returns why no query can be asked in the end
+   */
+  async #awaitNodes(): Promise<string | undefined> {
     const { leader, keeper } = this.ground;
     const wire = await leader.wire();
     if ((await computeNodesOf(wire)).length === 0) await this.#add(READER);
-    const areThere = async (): Promise<true | undefined> => {
+    let hindrance = 'has not taken its compute nodes on';
+    const answers = async (): Promise<true | undefined> => {
       const heard = await keeper.order('heardSince', leader.startedMs);
-      return (await computeNodesOf(wire)).every(({ host, isAlive }) => isAlive && heard.includes(host)) || undefined;
+      if (!(await computeNodesOf(wire)).every(({ host, isAlive }) => isAlive && heard.includes(host))) return undefined;
+      const answer = await wire.ask(JOBS);
+      if (answer.kind === 'error') hindrance = `refuses a query: ${answer.message}`;
+      return answer.kind !== 'error' || undefined;
     };
-    if ((await eventually(NODES_MS, areThere, 100, 250)) === undefined)
-      throw new TargetError('timeout', `the frontend has not taken its compute nodes on within ${NODES_MS / 1000} s`);
+    const isReady = await eventually(NODES_MS, answers, 100, 250);
+    return isReady ? undefined : `${NODES_MS / 1000} s after its start the frontend ${hindrance}`;
   }
 }

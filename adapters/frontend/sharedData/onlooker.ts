@@ -5,7 +5,7 @@ import { computeNodesOf } from '../../starrocks/live/sharedData/computeNodes.ts'
 import { createBucketReader } from '../../starrocks/sharedData/bucket.ts';
 import { type CatalogLook, cell, lookAtCatalog, rows } from '../../starrocks/sharedData/catalog.ts';
 import { type SharedLook, SharedReader } from '../../starrocks/sharedData/look.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, JOBS } from './cluster.ts';
 import { withStore } from './store.ts';
 import type { Course, Job } from './waiting.ts';
 
@@ -64,8 +64,7 @@ export class Onlooker {
 
   /** The jobs alone. */
   async jobs(): Promise<readonly Job[]> {
-    const sql = 'SELECT SNAPSHOT_NAME, STATE FROM information_schema.cluster_snapshot_jobs';
-    const found = await rows(await this.#cluster.ground.leader.wire(), sql);
+    const found = await rows(await this.#cluster.ground.leader.wire(), JOBS);
     return found.map((row) => ({ SNAPSHOT_NAME: cell(row, 'SNAPSHOT_NAME'), STATE: cell(row, 'STATE') }));
   }
 
