@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
@@ -15,6 +16,7 @@ import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
 import { expectVacant } from './attached.ts';
 import { addedConfiguration, ownConfiguration, PATIENT_PLANNER } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
+import { memoryBytes } from './keeper/frontendProcess.ts';
 import type { Boot } from './keeper/orders.ts';
 import { Keeper } from './keeper.ts';
 import { type Launch, launchConfined, launchOpenly } from './launch.ts';
@@ -33,11 +35,11 @@ export interface FrontendOptions {
   readonly profile?: Profile;
   /** Lines that are added to its `fe.conf`. */
   readonly configuration?: readonly string[];
-  /** The frontend runs with shared data, and the kit plays its compute nodes. It is alone then, and cannot be debugged or kept. */
+  /** The frontend runs with shared data, and the kit plays its compute nodes. It cannot be debugged or kept then. */
   readonly hasSharedData?: boolean;
   /** Where it keeps that data, in folders that are removed again; in the kit's memory when absent. */
   readonly store?: S3StoreOptions;
-  /** How many frontends a campaign runs side by side, up to three; one when absent. */
+  /** How many frontends a campaign runs side by side, up to three. When absent one, or with shared data two if the machine has room. */
   readonly frontends?: number;
   /** Where `frontend.log` and `backends.log` are kept; nowhere when absent. */
   readonly logFolder?: string;
@@ -77,6 +79,8 @@ const FOLDER_IN_IMAGE = '/opt/starrocks/fe';
 /** A load takes a twentieth of a second, or a second more when a backend does not publish. */
 const usualPatience = { timeoutMs: 30_000, loadSeconds: 3 };
 const debuggedPatience = { timeoutMs: 3_600_000 };
+/** Two frontends with their keepers, and what else runs on the machine. */
+const BYTES_FOR_TWO = 6 * 2 ** 30;
 const UNCONFINED = 'the frontend cannot be confined here and listens on all interfaces; root has got a password';
 
 /**
@@ -101,8 +105,13 @@ export async function startFrontend(
   const isWatched = 'url' in from || options.debugPort !== undefined || options.isKept === true;
   // Nobody waits for the others, and a recording has room for the statements of one.
   const { onProgress: _, onAnswer: __, tell: ___, ...quiet } = options;
-  const count = isWatched || options.hasSharedData === true ? 1 : Math.min(MOST_FRONTENDS, options.frontends ?? 1);
+  const wanted = options.frontends ?? (options.hasSharedData === true && hasRoomForTwo() ? 2 : 1);
+  const count = isWatched ? 1 : Math.min(MOST_FRONTENDS, wanted);
   return withSpares(first, count - 1, (nth, signal) => startOne(from, { ...quiet, numbers, signal }, nth + 1));
+}
+
+function hasRoomForTwo(): boolean {
+  return availableParallelism() >= 2 && memoryBytes() >= BYTES_FOR_TWO;
 }
 
 /** Those of one frontend among several. */

@@ -39,7 +39,8 @@ const RUNS_KEPT = 100;
 
 /**
  * The search on a target whose time passes by itself. The plan comes first. After it a chosen scenario has the cluster to itself, and
- * the next one is chosen meanwhile. Between two of them a crowd has its turn. Further clusters get crowds from the start.
+ * the next one is chosen meanwhile. Between two of them a crowd has its turn. Further clusters get crowds from the start, or
+ * share the plan where there are none.
  */
 export class LiveSearch {
   readonly #underway: Underway;
@@ -99,9 +100,23 @@ export class LiveSearch {
   async run(): Promise<void> {
     const { adapter } = this.#underway.options;
     const spares = adapter.mode === 'async' ? (adapter.spares ?? []) : [];
-    const works = [this.#onFirst(), ...spares.map((start, nth) => this.#onSpare(start, nth + 1))];
+    if (spares.length > 0 && !canShare(adapter.topology)) await this.#dividePlan([async () => adapter, ...spares]);
+    await this.#allOf([this.#onFirst(), ...spares.map((start, nth) => this.#onSpare(start, nth + 1))]);
+  }
+
+  async #allOf(works: readonly Promise<void>[]): Promise<void> {
     await Promise.all(works.map((work) => work.catch((error: unknown) => this.#errors.push(error))));
     if (this.#errors.length > 0) throw this.#errors[0];
+  }
+
+  /** Where there are no crowds, each cluster takes the next episode as soon as it is free. */
+  #dividePlan(clusters: readonly (() => Promise<Adapter>)[]): Promise<void> {
+    const groups = this.#plan?.opening() ?? [];
+    const work = async (start: () => Promise<Adapter>): Promise<void> => {
+      const adapter = await start();
+      for (const plays of groups) await this.#play(plays, adapter);
+    };
+    return this.#allOf(this.isOpen ? clusters.map(work) : []);
   }
 
   async #onFirst(): Promise<void> {
@@ -171,10 +186,10 @@ export class LiveSearch {
   }
 
   /** All begin at once. When one breaks off, the others still end and clean up. */
-  async #play(plays: readonly Play[]): Promise<void> {
+  async #play(plays: readonly Play[], adapter = this.#underway.options.adapter): Promise<void> {
     const judge = async (play: Play): Promise<void> => {
       const { scenario, run, follow } = this.#begin(play);
-      await judgeScenario(this.#underway, scenario, run, follow).catch((error: unknown) => {
+      await judgeScenario(this.#underway, scenario, run, follow, adapter).catch((error: unknown) => {
         if (!(error instanceof UnrestError)) this.#errors.push(error);
       });
       if (this.#errors.length === 0) saveCheckpoint(this.#underway);

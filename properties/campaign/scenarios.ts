@@ -83,6 +83,7 @@ interface Place {
  *
  * @param run its number in the campaign.
  * @param follow told of each step once it is judged.
+ * @param adapter the cluster that it runs on.
  * @returns the judge, who knows what this run has exercised.
  * @throws TargetError when the conversation breaks; what was seen until then is gathered, unless it was unreliable.
  */
@@ -91,9 +92,10 @@ export async function judgeScenario(
   scenario: Scenario,
   run: number,
   follow?: Follow,
+  adapter = underway.options.adapter,
 ): Promise<Judge> {
-  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), neverStopping(follow));
-  await repeatWhileInDoubt(underway, { scenario, run });
+  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), neverStopping(follow), { adapter });
+  await repeatWhileInDoubt(underway, { scenario, run }, { adapter });
   return judge;
 }
 
@@ -153,13 +155,13 @@ function runsOf({ repetition }: Found): number {
   return repetition?.runs ?? 0;
 }
 
-async function repeatWhileInDoubt(underway: Underway, played: Played): Promise<void> {
+async function repeatWhileInDoubt(underway: Underway, played: Played, place?: Place): Promise<void> {
   const { options, gathered } = underway;
   const untilMs = endAfter(options.timeLimitMs && options.timeLimitMs * FOR_A_DOUBT.share);
   for (let nth = 0; nth < FOR_A_DOUBT.runs; nth += 1) {
     const doubts = openDoubts(underway, played.scenario);
     if (doubts.length === 0 || gathered.bailed || isOver(Math.min(untilMs, shrinkingEnd(underway)))) return;
-    await repeat(underway, played, doubts);
+    await repeat(underway, played, doubts, place);
   }
 }
 

@@ -48,7 +48,7 @@ export class FrontendProcess {
     const folder = frontendIn(boot.folder);
     // Its connectors would otherwise ask a cloud for credentials.
     const env = { ...process.env, JAVA_HOME: javaHome(process.env), AWS_EC2_METADATA_DISABLED: 'true' };
-    expectMemory(Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY));
+    expectMemory(memoryBytes());
     if (!this.#isFurnished) furnish(this.#home, folder);
     this.#isFurnished = true;
     configure(this.#home, folder, boot, this.#ports);
@@ -101,6 +101,11 @@ export class FrontendProcess {
     writeFileSync(path, restoreFile);
     return ['--cluster_snapshot'];
   }
+}
+
+/** How much memory this machine or container has. */
+export function memoryBytes(): number {
+  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
 
 /**

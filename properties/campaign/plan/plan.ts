@@ -46,10 +46,14 @@ export class Plan {
   *pass(isExercised: (id: string) => boolean): Generator<readonly Play[]> {
     const starvesMust = (waiting: readonly string[]): boolean =>
       waiting.some((id) => this.#musts.includes(id) && !isExercised(id));
-    const isDue = (waiting: readonly string[], plays: number): boolean => waiting.length > 0 && plays < MOST_PLAYS;
-    yield* this.#among(this.#groups.first, isDue);
+    yield* this.opening();
     for (let again = 1; again < MOST_PLAYS; again += 1) yield* this.#among(this.#groups.first, starvesMust);
     yield* this.#among(this.#groups.last, isDue);
+  }
+
+  /** The beginning of a pass, which holds no episode twice. So several clusters can take from it. */
+  opening(): Generator<readonly Play[]> {
+    return this.#among(this.#groups.first, isDue);
   }
 
   /** What became of each situation. */
@@ -76,4 +80,8 @@ export class Plan {
     this.#plays.set(author, (this.#plays.get(author) ?? 0) + 1);
     return { scenario: episode.scenario, follow: this.#progress.follow(episode) };
   }
+}
+
+function isDue(waiting: readonly string[], plays: number): boolean {
+  return waiting.length > 0 && plays < MOST_PLAYS;
 }

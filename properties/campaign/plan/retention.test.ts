@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
+import type { AsyncAdapter } from '../../../adapters/adapter.ts';
 import { capabilities, refusalOf, usualSpec } from '../../../adapters/frontend/sharedData/abilities.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { withSnapshotFault } from '../../../adapters/mutants/mutant.ts';
+import { drifting } from '../../../adapters/testing/drifting.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { propertiesOf } from '../../catalog.ts';
 import { newJudge } from '../../judging/index.ts';
+import { runCampaign } from '../campaign.ts';
 import { runSync } from '../execute.ts';
 import { seeded } from '../generator/seeded.ts';
 import { walk } from '../generator/walk.ts';
@@ -74,4 +77,31 @@ test.each([
 
   expect(failuresOf(commands, profile)).toEqual([]);
   expect(failuresOf(commands, profile, once)).toContain(failure);
+});
+
+test('two frontends share that plan, and no episode is played twice or beside another on the same one', async () => {
+  const opened: { readonly by: string; readonly commands: readonly Command[] | undefined }[] = [];
+  const reference = memoryAdapter(options.profile);
+  const frontend = (by: string): AsyncAdapter => {
+    const still = drifting(reference, { looks: Number.MAX_SAFE_INTEGER, commands: Number.MAX_SAFE_INTEGER });
+    let isBusy = false;
+    const open: AsyncAdapter['open'] = async (cluster, commands) => {
+      expect(isBusy).toBe(false);
+      isBusy = true;
+      opened.push({ by, commands });
+      const close = async (): Promise<void> => {
+        isBusy = false;
+      };
+      return { ...(await still.open(cluster)), close };
+    };
+    return { ...still, capabilities, refusalOf, topology, open };
+  };
+  const suites = ['snapshot', 'restore'] as const;
+  const properties = propertiesOf(suites).filter(({ id }) => id === 'SN-2' || id === 'SN-8' || id === 'RS-12');
+  const adapter = { ...frontend('first'), spares: [async () => frontend('second')] };
+  const drawing = { seed: 1, runs: episodes.length, length: 5, timeLimitMs: undefined, shrinkExecutions: 0 };
+  await runCampaign({ adapter, reference, profile: options.profile, suites, properties, ...drawing });
+
+  expect(new Set(opened.map(({ by }) => by))).toEqual(new Set(['first', 'second']));
+  expect(opened.map(({ commands }) => commands)).toEqual(episodes.map(({ scenario }) => scenario.commands));
 });
