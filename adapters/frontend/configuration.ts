@@ -42,6 +42,8 @@ export const ownConfiguration: readonly string[] = Object.entries(settings).map(
 export const sharedDataConfiguration: readonly string[] = [
   'lake_autovacuum_grace_period_minutes = 0',
   'lake_autovacuum_partition_naptime_seconds = 1',
+  'star_mgr_meta_sync_interval_sec = 3',
+  'shard_group_clean_threshold_sec = 30',
   'starmgr_grpc_timeout_seconds = 30',
 ];
 

@@ -59,7 +59,10 @@ function unfitIn(command: Command): string | undefined {
     case 'restore':
       if (command.flaw !== undefined) return 'a file with a flaw';
       if (command.volumes?.every(isInStore) === false) return 'a location outside the store';
-      return (command.frontends ?? []).length > 0 ? 'a restore with other frontends' : undefined;
+      // The frontend calls each that is listed, and none of those calls may leave this machine.
+      return (command.frontends ?? []).every(({ host }) => /^127(?:\.\d{1,3}){3}$/.test(host))
+        ? undefined
+        : 'a frontend outside the loopback';
     default:
       return undefined;
   }

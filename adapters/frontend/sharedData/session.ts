@@ -5,6 +5,7 @@ import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import { type AsyncSession, carriesOut, GoneError, type Observation, TargetError, UnrestError } from '../../adapter.ts';
 import { sharedOutcome } from '../../starrocks/outcomes/sharedData.ts';
 import { SharedNames } from '../../starrocks/sharedData/names.ts';
+import { quoted } from '../../starrocks/statements/quoting.ts';
 import { sharedPlainStatement } from '../../starrocks/statements/script.ts';
 import { sharedDataStatement } from '../../starrocks/statements/sharedData.ts';
 import { withoutTablets } from '../../withoutTablets.ts';
@@ -37,6 +38,8 @@ export class SharedSession implements AsyncSession {
   /** The look since the last command, and when it ended. */
   #last: { readonly observation: Observation; readonly atMs: number } | undefined;
   #isStoreKeptStill = false;
+  /** How many tables the scenario has dropped. */
+  #drops = 0;
   /** The frontend may have metadata of which nothing is promised. */
   #isSpoiled = false;
 
@@ -161,6 +164,7 @@ export class SharedSession implements AsyncSession {
   }
 
   async #say(command: Command): Promise<Outcome> {
+    if (command.do === 'dropObject' && command.object.kind === 'table') await this.#emptyAtTimes(command.object.name);
     const statement = this.#statementOf(command);
     this.#onlooker.reader.note(command);
     if (command.do === 'createObject' && command.object.kind === 'table')
@@ -171,6 +175,13 @@ export class SharedSession implements AsyncSession {
     if (command.do === 'setConfig') this.#cluster.set(command.name, command.value);
     if (command.do === 'enableSnapshots') this.#names.enabled(command.volume ?? this.#cluster.spec.volumes[0]?.name);
     return outcome;
+  }
+
+  /** The recycle bin treats partitions by rules of their own, so the rows of every second table that is dropped go as one. */
+  async #emptyAtTimes(table: string): Promise<void> {
+    this.#drops += 1;
+    const sql = `TRUNCATE TABLE ${quoted(this.#names.databaseOf(table))}.${quoted(table)}`;
+    if (this.#drops % 2 === 0) await (await this.#cluster.ground.leader.wire()).ask(sql);
   }
 
   #statementOf(command: Command): string {

@@ -63,7 +63,7 @@ const lastForTablets: Groups = [
 ];
 
 /** The plan for shared data where the store is the kit's. Each episode has a cluster of its own. */
-const forOwnStore: Groups = [[failingStore], [protectedData], [killedFrontend], [disaster], [switchingOff]];
+const forOwnStore: Groups = [[protectedData], [switchingOff], [failingStore], [disaster], [killedFrontend]];
 
 /** Episodes in groups that run side by side. */
 export type Groups = readonly (readonly Author[])[];

@@ -1,8 +1,8 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
-import type { Restore } from '../../../model/snapshot/commands.ts';
+import type { Restore, RestoredFrontend } from '../../../model/snapshot/commands.ts';
 import { type Cast, wait } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
-import { create, oneJob, write } from './snapshotSteps.ts';
+import { create, heal, jobsFailingAt, jobUntilFile, next, oneJob, write } from './snapshotSteps.ts';
 
 const restores = about('restores');
 const retention = about('single-snapshot retention');
@@ -14,17 +14,21 @@ const byMeta: Restore = { do: 'restore', source: { from: 'meta', trailingSlashes
 const untilErased = wait(35_000);
 
 const t2 = { kind: 'table', name: 't2', database: 'd1' } as const;
+const t4 = { ...t2, name: 't4' } as const;
 const d2 = { kind: 'database', name: 'd2' } as const;
 
-/** Three tables with a row each, in two databases. */
+/** Nothing runs there. */
+const frontends: readonly RestoredFrontend[] = [{ host: '127.0.1.2' }, { host: '127.0.1.3', type: 'observer' }];
+
+/** Four tables with a row each, in two databases. */
 const tables: readonly Command[] = [
-  ...create({ kind: 'database', name: 'd1' }, { ...t2, name: 't1' }, t2, d2, { ...t2, name: 't3', database: 'd2' }),
-  ...['t1', 't2', 't3'].map((table, nth) => write(`l${nth + 1}`, table)),
+  ...create({ kind: 'database', name: 'd1' }, { ...t2, name: 't1' }, t2, d2, { ...t2, name: 't3', database: 'd2' }, t4),
+  ...['t1', 't2', 't3', 't4'].map((table) => write(`first_${table}`, table)),
 ];
 
-/** After a snapshot, one table gets a new version, one is dropped, and one goes with its database. */
+/** After a snapshot, one table gets a new version, two are dropped, and one goes with its database. */
 function losses(load: string): readonly Command[] {
-  return [write(load, 't1'), { do: 'dropObject', object: t2 }, { do: 'dropObject', object: d2 }, untilErased];
+  return [write(load, 't1'), ...[t2, t4, d2].map((object): Command => ({ do: 'dropObject', object }))];
 }
 
 /** What is replaced or dropped after the first snapshot of a cluster, or after a later one, comes back with a restore. */
@@ -36,6 +40,7 @@ export function protectedData(): Script {
     on,
     ...oneJob,
     ...losses('l4'),
+    untilErased,
     expecting(
       [
         retention('the first snapshot keeps what is dropped or replaced', 'SN-19'),
@@ -47,15 +52,26 @@ export function protectedData(): Script {
     expecting(restores('the same snapshot is restored by the folder meta', ['RS-4', 'RS-13']), byMeta),
     write('l6', 't1'),
     expecting(restores('snapshots go on after a restore', 'RS-9'), ...oneJob),
+    // The next snapshot is older than these losses though it ends after them, and jobs that fail do not replace it.
+    ...jobUntilFile(2),
     ...losses('l7'),
+    heal,
+    next,
+    ...jobsFailingAt(1, 1),
+    untilErased,
     expecting(
       [
         retention('a later snapshot keeps what is dropped or replaced', 'SN-19'),
         restores('a snapshot of a restored cluster is restored with other nodes', ['RS-11', 'RS-18']),
       ],
-      { ...byName, computeNodes: ['cn2', 'cn3'] },
+      { ...byName, computeNodes: ['cn2', 'cn3'], frontends },
     ),
     write('l8', 't1'),
+    expecting(
+      restores('a restored cluster is started again', 'SJ-15'),
+      { do: 'crashFrontend' },
+      { do: 'restartFrontend' },
+    ),
   ];
 }
 

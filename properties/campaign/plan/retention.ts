@@ -1,11 +1,23 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
 import { snapshotParts } from '../../../model/snapshot/commands.ts';
-import { type Cast, times, wait } from './script.ts';
+import { type Cast, setting, wait } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 import * as Steps from './snapshotSteps.ts';
 
-const { create, failing, heal, hurry, jobUntilDeletion, jobUntilFile, next, oneJob, pause, seen, untilTidy, write } =
-  Steps;
+const {
+  create,
+  heal,
+  hurry,
+  jobsFailingAt,
+  jobUntilDeletion,
+  jobUntilFile,
+  next,
+  oneJob,
+  pause,
+  seen,
+  untilTidy,
+  write,
+} = Steps;
 const retention = about('single-snapshot retention');
 
 const on: Command = { do: 'enableSnapshots' };
@@ -31,14 +43,7 @@ export function failingStore(): Script {
     ),
     expecting(
       retention('each file of a job fails in turn', ['SN-2', 'SP-6', 'SJ-11', 'SN-18'], hasFailed),
-      failing('put', 1),
-      hurry,
-      next,
-      // Each is armed while the one before hangs, so that no job gets through in between.
-      ...times(snapshotParts.length - 1, (nth) => [failing('put', nth + 1), next]),
-      pause,
-      next,
-      heal,
+      ...jobsFailingAt(1, ...snapshotParts.slice(1).map((_, nth) => nth + 2)),
     ),
     expecting(
       retention('the store refuses everything', 'SP-6'),
@@ -50,6 +55,8 @@ export function failingStore(): Script {
     expecting(retention('what failed jobs have left goes', 'SN-2', hasOne), ...oneJob, ...untilTidy),
     expecting(retention('a deletion fails halfway', 'SN-2', hasTwo), ...jobUntilDeletion(3), next, heal),
     expecting(retention('what a failed deletion has left goes', 'SN-2', hasOne), ...oneJob, ...untilTidy),
+    setting('max_historical_automated_cluster_snapshot_jobs', 2),
+    expecting(retention('failed jobs fill a short history', ['SN-2', 'SJ-14'], hasOne), ...jobsFailingAt(1, 1, 1)),
   ];
 }
 
@@ -73,11 +80,11 @@ export function switchingOff(_: Cast, { sharedData }: Topology): Script {
 }
 
 /** The frontend is killed while a job uploads, while it deletes, and after OFF. */
-export function killedFrontend(): Script {
+export function killedFrontend(_: Cast, { sharedData }: Topology): Script {
   return [
     ...create({ kind: 'database', name: 'd1' }, { kind: 'table', name: 't1', database: 'd1' }),
     write('l1', 't1'),
-    on,
+    { do: 'enableSnapshots', volume: sharedData?.volumes.at(-1)?.name ?? '' },
     ...oneJob,
     ...jobUntilFile(3),
     expecting(

@@ -37,6 +37,12 @@ export function jobUntilDeletion(nth: number): readonly Command[] {
 /** One job, from its start to its end. */
 export const oneJob: readonly Command[] = [...jobUntilFile(1), heal, next];
 
+/** One job after the other fails at its nth file. Each is armed while the one before hangs, so that no job gets through in between. */
+export function jobsFailingAt(first: number, ...others: readonly number[]): readonly Command[] {
+  const further = others.flatMap((nth) => [failing('put', nth), next]);
+  return [failing('put', first), hurry, next, ...further, pause, next, heal];
+}
+
 /** The nth request of a kind fails. */
 export function failing(request: Request, nth: number): Command {
   return { do: 'failStore', request, nth };
