@@ -117,7 +117,7 @@ describe('the program', () => {
     expect(commands.slice(0, 4).map(({ name }) => name)).toEqual(names);
     expect(commands.filter((each) => !(each.processorS > 0 && each.commands > 0))).toEqual([]);
     const costs = pastes.flatMap(({ certify, explain }) => [certify, explain]);
-    expect(costs.filter(({ processorS, peakMb }) => processorS > 0 && peakMb > 0)).toHaveLength(4);
+    expect(costs.filter(({ processorS, peakMb }) => processorS > 0 && peakMb > 0)).toHaveLength(6);
     const [own, earlier] = commands.map(({ processorS }) => processorS);
     expect(targets[0]?.ratio).toBeCloseTo((earlier ?? 0) / (own ?? 1), 1);
   });

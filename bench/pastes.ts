@@ -37,13 +37,47 @@ function statusOf(table: number, tablets: number): string {
   return printed(`ADMIN SHOW REPLICA STATUS FROM shop.t${table}`, [head, ...rows]);
 }
 
-/** One long answer, and many short ones. */
+/** Of forty backends three are dead and two are leaving. */
+const manyBackends = [
+  backends[0] ?? [],
+  ...Array.from({ length: 40 }, (_, nth) => [
+    `${10_001 + nth}`,
+    `10.0.0.${nth + 1}`,
+    `${nth > 2}`,
+    `${nth === 3 || nth === 4}`,
+  ]),
+];
+
+/** Hardly two tablets lie on the same backends, and every nineteenth replica has missed a load. */
+function scatteredReplicasOf(nth: number): readonly (readonly string[])[] {
+  const [id, version] = [100_000 + 4 * nth, 3 + (nth % 97)];
+  return [0, 1 + (nth % 17), 18 + (nth % 21)].map((offset, at) => {
+    const [backend, lags] = [(nth + offset) % 40, (3 * nth + at) % 19 === 0];
+    const held = lags ? version - 1 : version;
+    return [
+      ...[id, id + at + 1, 10_001 + backend, held, lags ? version : -1, held, version].map(String),
+      ...['1234567', '2', 'false', 'false', 'NORMAL', backend < 5 ? 'DEAD' : lags ? 'VERSION_ERROR' : 'OK'],
+    ];
+  });
+}
+
+function tabletsWithin(bytes: number): number {
+  return Math.ceil(bytes / (statusOf(0, 2).length - statusOf(0, 1).length));
+}
+
+/** One long answer of tablets that are alike, one of tablets that differ, and many short ones. */
 export const largePastes: readonly LargePaste[] = [
   {
     name: 'one table',
+    text: (bytes) => printed('SHOW BACKENDS', backends) + statusOf(0, tabletsWithin(bytes)),
+  },
+  {
+    name: 'forty backends',
     text: (bytes) => {
-      const tablets = Math.ceil(bytes / (statusOf(0, 2).length - statusOf(0, 1).length));
-      return printed('SHOW BACKENDS', backends) + statusOf(0, tablets);
+      const rows = Array.from({ length: tabletsWithin(bytes) }, (_, nth) => scatteredReplicasOf(nth)).flat();
+      return (
+        printed('SHOW BACKENDS', manyBackends) + printed('ADMIN SHOW REPLICA STATUS FROM shop.t0', [head, ...rows])
+      );
     },
   },
   {

@@ -30,3 +30,8 @@ const shortRunFlags: readonly string[] = [
 export function tuneForShortRun(): void {
   for (const flag of shortRunFlags) setFlagsFromString(flag);
 }
+
+/** Makes the engine collect sooner, for a large text that is read once: it leaves much garbage, and little compiled code to lose. */
+export function tuneForLargeText(): void {
+  setFlagsFromString('--heap-growing-percent=30');
+}

@@ -3,7 +3,10 @@ import { textLinesOf } from '../../fixtures/pasted/decode.ts';
 import { NoAnswerError, pastedSession } from '../../fixtures/pasted/session.ts';
 import type { Session } from '../../fixtures/runs/session.ts';
 import type { Told } from '../../reports/explaining/evidence/evidence.ts';
+import { tuneForLargeText } from '../compiling.ts';
 import { UsageError } from '../errors.ts';
+
+const LARGE_BYTES = 2_000_000;
 
 /**
  * What a file tells of a cluster, in any shape that `certify` reads as a session. A text without any answer tells little, but is no error.
@@ -12,6 +15,7 @@ import { UsageError } from '../errors.ts';
  */
 export async function readTold(path: string): Promise<Told> {
   const bytes = bytesOf(path);
+  if (bytes.length > LARGE_BYTES) tuneForLargeText();
   try {
     const { answers, remarks, isCopied = false } = await sessionIn(path, bytes);
     const texts = isCopied && remarks.length > 0 ? textLinesOf(bytes) : [];

@@ -1,9 +1,11 @@
+import { memoized } from '../../../model/memo.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { grouped } from '../evidence/sheets.ts';
 import type { SeenTablet } from '../evidence/tablets.ts';
 import { type Cause, type Harm, harms } from '../problem.ts';
 import { distinct } from '../words.ts';
 import type { Case } from './cases.ts';
+import { type BackendState, NOW_MS } from './cluster.ts';
 import { type Forecast, forecastOf } from './forecast.ts';
 import { createReadings, type Readings } from './readings.ts';
 
@@ -26,39 +28,28 @@ export interface Examination {
 /** Asks the model about every tablet of which all replicas were shown. Tablets that are alike are one question. */
 export function examine(evidence: Evidence): Examination {
   const [readingsOf, forecast] = [createReadings(evidence), createForecasts(evidence)];
+  const outcomeOf = memoized((readings: Readings) => outcomeIn(readings.cases.map(forecast)));
   const unwell: Examined[] = [];
   const well = new Set<number>();
   for (const tablet of evidence.tablets.values()) {
     if (!tablet.isWhole) continue;
     const readings = readingsOf(tablet);
-    const forecasts = readings.cases.map(forecast);
-    if (forecasts[0] === undefined) well.add(tablet.id);
-    else
-      unwell.push(
-        examined(
-          tablet,
-          readings,
-          forecasts.filter((each) => each !== undefined),
-        ),
-      );
+    const { forecasts, cause, harm } = outcomeOf(readings);
+    if (forecasts.length === 0) well.add(tablet.id);
+    else unwell.push({ cases: readings.cases, gaps: readings.gaps, tablet, forecasts, cause, harm });
   }
   return { unwell, well };
 }
 
-function examined(tablet: SeenTablet, readings: Readings, forecasts: readonly Forecast[]): Examined {
+/** It has no forecast if the first reading, which is the likeliest, is well. */
+function outcomeIn(all: readonly (Forecast | undefined)[]): Pick<Examined, 'forecasts' | 'cause' | 'harm'> {
+  const forecasts = all[0] === undefined ? [] : all.filter((each) => each !== undefined);
   const [cause = 'undecided', ...others] = distinct(forecasts.map((each) => each.cause));
   const harm = harms.findLast((each) => forecasts.some((forecast) => forecast.harm === each)) ?? 'weakened';
-  return {
-    cases: readings.cases,
-    gaps: readings.gaps,
-    tablet,
-    forecasts,
-    cause: others.length > 0 ? 'undecided' : cause,
-    harm,
-  };
+  return { forecasts, cause: others.length > 0 ? 'undecided' : cause, harm };
 }
 
-/** Backends that live, stay, have room and a host of their own may change places. */
+/** Backends that have room and a host of their own may change places with those in the same state. */
 function createForecasts({ config, backends }: Evidence): (given: Case) => Forecast | undefined {
   const onHost = grouped(backends, ({ host, id }) => host ?? id);
   const special = backends.filter(({ host, id, space, disks }) => {
@@ -66,22 +57,26 @@ function createForecasts({ config, backends }: Evidence): (given: Case) => Forec
     return isFilling || disks.some(({ isOnline }) => !isOnline) || (onHost.get(host ?? id)?.length ?? 0) > 1;
   });
   const apart = new Set(special.map(({ id }) => id));
+  const kindOf = ({ id, alive, decommissioned, downMs = NOW_MS, row }: BackendState): string => {
+    // Remedies name a dead or leaving backend. One that is not listed is known to the cases of its own tablets only.
+    const isNamed = apart.has(id) || (row === undefined && (!alive || decommissioned));
+    const silentMs = alive ? -1 : Math.min(downMs, config.backendDownToleranceMs + 1);
+    return `${isNamed ? id : ''} ${silentMs} ${decommissioned}`;
+  };
   const known = new Map<string, Forecast | undefined>();
   return (given) => {
-    const key = keyOf(given, apart);
+    const key = keyOf(given, kindOf);
     if (!known.has(key)) known.set(key, forecastOf(given, config));
     return known.get(key);
   };
 }
 
-function keyOf(given: Case, apart: ReadonlySet<number>): string {
+function keyOf(given: Case, kindOf: (backend: BackendState) => string): string {
   const { backends, replicas, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads } = given;
   const places = replicas.map(({ backendId, version, lastFailedVersion, state, bad, setBadForce }) => {
     const backend = backends.find(({ id }) => id === backendId);
-    const isNamed = setBadForce || waitingLoads > 0 || apart.has(backendId);
-    const isUsual = backend?.alive === true && !backend.decommissioned && !isNamed;
-    const place = isUsual ? '' : `${backendId} ${backend?.alive} ${backend?.decommissioned}`;
-    return `${place} ${version} ${lastFailedVersion} ${state} ${bad} ${setBadForce}`;
+    const name = setBadForce || waitingLoads > 0 ? backendId : '';
+    return `${name} ${backend && kindOf(backend)} ${version} ${lastFailedVersion} ${state} ${bad} ${setBadForce}`;
   });
   return [backends.length, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads, places].join();
 }

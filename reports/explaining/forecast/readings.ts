@@ -27,14 +27,22 @@ interface Surroundings {
   readonly unpublished: readonly Unpublished[];
 }
 
-/** Finds the readings of tablets. Many have one home, which is looked up once. */
+/** Where there are more kinds of tablets, as on many backends, few are alike. */
+const MOST_KEPT = 1_000;
+
+/** Finds the readings of tablets. Many have one home, which is looked up once. Tablets that are alike get the same object. */
 export function createReadings(evidence: Evidence): (tablet: SeenTablet) => Readings {
-  const known = new Map<string, Surroundings>();
+  const homes = new Map<string, Surroundings>();
   const keyOf = memoized((home: Home) => JSON.stringify(home));
+  const known = new Map<string, Readings>();
   return (tablet) => {
-    const surroundings = known.get(keyOf(tablet.home)) ?? surroundingsOf(evidence, tablet.home);
-    known.set(keyOf(tablet.home), surroundings);
-    return readingsOf(evidence, tablet, surroundings);
+    const around = homes.get(keyOf(tablet.home)) ?? surroundingsOf(evidence, tablet.home);
+    homes.set(keyOf(tablet.home), around);
+    const shown = shownOf(evidence, tablet, around);
+    const key = JSON.stringify(shown);
+    const readings = known.get(key) ?? readingsOf(evidence, shown);
+    if (known.size < MOST_KEPT) known.set(key, readings);
+    return readings;
   };
 }
 
@@ -60,35 +68,54 @@ function agreed<T>(values: readonly T[]): T | undefined {
   return distinct(values).length === 1 ? values[0] : undefined;
 }
 
-function readingsOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Readings {
+/** All that the readings of a tablet depend on. */
+interface Shown {
+  readonly given: Omit<Case, 'backends' | 'replicationNum'>;
+  /** How many replicas it may be meant to have. */
+  readonly numbers: readonly number[];
+  /** Its backends that the list lacks, if that may be cut. */
+  readonly unlisted: readonly Pick<SeenReplica, 'backendId' | 'liveness'>[];
+  readonly gaps: readonly Gap[];
+}
+
+function shownOf(evidence: Evidence, tablet: SeenTablet, around: Surroundings): Shown {
+  const { backends, hasAllBackends } = evidence;
   // The model begins an unfinished clone anew.
   const seen = tablet.replicas.filter(({ state }) => state !== 'CLONE');
   const shownNum = agreed(around.partitions.map(({ row }) => row.id('ReplicationNum', 'REPLICATION_NUM')));
   const wanted = tablet.missing > 0 ? tablet.replicas.length + tablet.missing : shownNum;
-  // Named one by one, because spreading takes several times the time and the memory.
-  const { replicas, writeQuorum, altering, medium, bytes, waitingLoads } = caseOf(evidence, tablet, seen, around);
-  const [first, ...others] = concatMap(
-    wanted === undefined ? numbersFor(evidence, tablet, seen) : [wanted],
-    (replicationNum) =>
-      clustersFor(evidence, seen).map((backends) => ({
-        replicas,
-        writeQuorum,
-        altering,
-        medium,
-        bytes,
-        waitingLoads,
-        backends,
-        replicationNum: Math.min(replicationNum, MOST_REPLICAS),
-      })),
-  );
-  if (first === undefined) throw new RangeError('every tablet has a reading');
   const gaps: readonly (Gap | false)[] = [
-    !evidence.hasAllBackends && 'backends',
+    !hasAllBackends && 'backends',
     wanted === undefined && 'replicationNum',
     around.writeQuorum === undefined && 'writeQuorum',
     around.tableState === undefined && 'tableState',
   ];
-  return { cases: [first, ...others], gaps: gaps.filter((gap) => gap !== false) };
+  const unlisted = hasAllBackends ? [] : seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
+  return {
+    given: caseOf(evidence, tablet, seen, around),
+    numbers: wanted === undefined ? numbersFor(evidence, tablet, seen) : [wanted],
+    unlisted: unlisted.map(({ backendId, liveness }) => ({ backendId, liveness })),
+    gaps: gaps.filter((gap) => gap !== false),
+  };
+}
+
+function readingsOf(evidence: Evidence, { given, numbers, unlisted, gaps }: Shown): Readings {
+  // Named one by one, because spreading takes several times the time and the memory.
+  const { replicas, writeQuorum, altering, medium, bytes, waitingLoads } = given;
+  const [first, ...others] = concatMap(numbers, (replicationNum) =>
+    clustersFor(evidence, unlisted).map((backends) => ({
+      replicas,
+      writeQuorum,
+      altering,
+      medium,
+      bytes,
+      waitingLoads,
+      backends,
+      replicationNum: Math.min(replicationNum, MOST_REPLICAS),
+    })),
+  );
+  if (first === undefined) throw new RangeError('every tablet has a reading');
+  return { cases: [first, ...others], gaps };
 }
 
 function caseOf(evidence: Evidence, tablet: SeenTablet, seen: readonly SeenReplica[], around: Surroundings) {
@@ -149,12 +176,8 @@ function numbersFor({ config, tasks }: Evidence, { id }: SeenTablet, seen: reado
 }
 
 /** Without the whole list of backends there may or may not be a spare one, and one that is shown as DEAD may be leaving or gone. */
-function clustersFor(
-  { backends, hasAllBackends }: Evidence,
-  seen: readonly SeenReplica[],
-): readonly Case['backends'][] {
+function clustersFor({ backends, hasAllBackends }: Evidence, unlisted: Shown['unlisted']): readonly Case['backends'][] {
   if (hasAllBackends) return [backends];
-  const unlisted = seen.filter(({ backendId }) => !backends.some(({ id }) => id === backendId));
   const isOpen = unlisted.some(({ liveness }) => liveness === 'unavailable');
   const meanings: readonly Liveness[] = isOpen ? ['dead', 'leaving', 'dropped'] : ['dead'];
   return meanings.flatMap((meaning) => {
