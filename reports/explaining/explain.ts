@@ -1,7 +1,8 @@
 import { counted } from '../text.ts';
 import { type Evidence, evidenceOf, type Told } from './evidence/evidence.ts';
 import { type Snapshots, snapshotsIn } from './evidence/snapshots.ts';
-import { type Examination, examine } from './forecast/examine.ts';
+import { says } from './evidence/tasks.ts';
+import { type Examination, type Examined, examine } from './forecast/examine.ts';
 import { doubtsOfHealth, notesOn, seenIn } from './limits.ts';
 import {
   type Cause,
@@ -21,7 +22,7 @@ import { diskFindings } from './problems/disks.ts';
 import { errorDoubts, withMessages, writeProblems } from './problems/errors.ts';
 import { sortedOut } from './problems/exceptions.ts';
 import { loadFindings } from './problems/loads.ts';
-import { obstacleOf, ofClones } from './problems/obstacles.ts';
+import { type Obstacle, obstacleOf, ofClones } from './problems/obstacles.ts';
 import { unexplainedTablets } from './problems/rest.ts';
 import { snapshotFindings } from './problems/snapshots.ts';
 import { tabletProblems } from './problems/tablets.ts';
@@ -113,7 +114,7 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
   const byTablet = new Map(obstacles.map((obstacle) => [obstacle.task.tabletId, obstacle]));
   // What the model would repair, and the cluster does not, has a cause that only the tasks show.
   const decided = unwell.filter(
-    ({ cause, tablet }) => cause !== 'repair-under-way' || (byTablet.get(tablet.id)?.kind ?? 'none') === 'none',
+    (each) => each.cause !== 'repair-under-way' || foresees(each, byTablet.get(each.tablet.id)),
   );
   const repairs = obstacles.filter(({ kind, task }) => !task.isMove || ofClones.includes(kind));
   const unseen = repairs.filter(
@@ -134,6 +135,16 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
     ),
   );
   return merged([...ofReplicas, ...ofTasks]);
+}
+
+/** Whether the model's task would say what the cluster's does, or has to wait for a load anyway. */
+function foresees({ forecasts }: Examined, obstacle: Obstacle | undefined): boolean {
+  if (obstacle === undefined || obstacle.kind === 'none') return true;
+  const { kind, task } = obstacle;
+  return forecasts.every(
+    ({ waitsWith, needsLoad }) =>
+      (needsLoad === true && kind === 'other') || (waitsWith !== undefined && says(task, waitsWith)),
+  );
 }
 
 /** Replicas and tasks may each show a part of one problem. */

@@ -419,6 +419,12 @@ test.for<readonly [string, readonly Exchange[], string]>([
   ['no queryable replica found in tablet: 50', sound, 'healthy'],
   [unstored, [], 'undecided unwritable'],
   [unstored, sound, 'writes-fail unwritable'],
+  [unstored.replaceAll('LFV:-1', 'LFV:8'), sound, 'healthy'],
+  [
+    'Commit failed. txn: 8 tablet: 50 quorum: 1<2 errorReplicas: 1:9/-1/9/0:NORMAL:ALIVE,2:-1/9/-1/0:CLONE:ALIVE, commitBackends: [1]',
+    sound,
+    'healthy',
+  ],
   ['Too many versions. tablet_id: 50, limit: 1000', sound, 'unknown'],
   ['Getting syntax error at line 1', sound, 'healthy'],
 ])('the error "%s" above other answers', ([error, below, expected]) => {

@@ -123,6 +123,21 @@ test('a repair ends about when it is said to', () => {
   expect([holds(seconds - 240), holds(seconds + 60)]).toEqual([9, 0]);
 });
 
+test('a task that waits until a silent backend counts as dead is no obstacle', () => {
+  const load: Command = { do: 'load', load: 'l2', table: 't1', partitions: ['p1'] };
+  const state = played(filled('starrocks-main', 4), [
+    { do: 'crashBackend', backend: 'b1' },
+    minutes(1),
+    load,
+    minutes(5),
+  ]);
+  const explanation = pasted(state, allStatements(state));
+  expect(explanation.problems.find(({ cause }) => cause === 'repair-under-way')?.messages).toContain(
+    'unable to choose dest replica (maybe no incomplete replica)',
+  );
+  expect(trialOf(state, explanation, { passing: true })).toMatchObject({ isNamed: true, wrongCauses: [] });
+});
+
 describe('a new backend that stays empty', () => {
   const add: Command = { do: 'addBackend', backend: 'b99' };
   const set = (name: string, value: string): Command => ({ do: 'setConfig', name, value });

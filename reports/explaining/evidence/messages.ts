@@ -82,11 +82,16 @@ function messageOf({ line, text }: LooseLine): Message {
   return { line, text, complaint, tabletId: tabletNamedIn(text), blamed: blamedIn(text) };
 }
 
+/** A replica that the message itself shows as unfit is not expected to store anything, however it looks later. */
 function blamedIn(text: string): readonly number[] {
+  const lagging = idsIn(text, /\bbe:(\d{1,15}) [^{}]{0,300}?LFV:\d/g);
   const named = idsIn(text, /\b(?:be:|on backend (?:\[id=)?)(\d{1,15})(?![.\d])/g);
   const [, stored] = /commitBackends: \[([\d, ]*)\]/.exec(text) ?? [];
-  if (named.length > 0 || stored === undefined) return named;
-  return idsIn(text, listedReplica).filter((id) => !idsIn(stored, /(\d+)/g).includes(id));
+  if (named.length > 0 || stored === undefined) return named.filter((id) => !lagging.includes(id));
+  const fit = [...text.matchAll(listedReplica)].filter(
+    ([, , , failed, , state, backend]) => Number(failed) < 0 && state === 'NORMAL' && backend !== 'DEAD',
+  );
+  return fit.map(([, id]) => Number(id)).filter((id) => !idsIn(stored, /(\d+)/g).includes(id));
 }
 
 function idsIn(text: string, pattern: RegExp): readonly number[] {

@@ -38,6 +38,8 @@ export interface Forecast {
   readonly inMs?: number;
   /** It gets well only once a committed load is visible, which other tablets may hold up. */
   readonly needsLoad?: boolean;
+  /** What its task says for now, if that has to wait although the tablet gets well. */
+  readonly waitsWith?: string | undefined;
   /** Left alone, the rules remove the complete replicas that lie on dead backends. */
   readonly losesSource?: boolean;
   /** Each of these makes it well, if all of its measures are taken. */
@@ -52,13 +54,19 @@ export function forecastOf(given: Case, config: Config): Forecast | undefined {
   const inMs = wellAfterMs(state);
   if (inMs !== undefined) {
     const needsLoad = given.waitingLoads > 0 && wellAfterMs({ ...state, loads: [] }) === undefined;
-    return { ...now, cause: 'repair-under-way', inMs, needsLoad, cures: [] };
+    return { ...now, cause: 'repair-under-way', inMs, needsLoad, waitsWith: messageNow(state), cures: [] };
   }
   const cures = curesOf(state);
   if (now.harm !== 'unreadable') return { ...now, cause: cures[0]?.[0]?.cause ?? 'undecided', cures };
   if (!comesBack(state)) return { ...now, cause: 'no-complete-replica', cures };
   const losesSource = !comesBack(after(state, [], ROUNDS * state.config.checkerIntervalMs));
   return { ...now, cause: 'source-on-dead-backend', losesSource, cures };
+}
+
+function messageNow(state: State): string | undefined {
+  const { config } = state;
+  const [task] = after({ ...state, config: { ...config, repairDelayMs: 0 } }, [], config.checkerIntervalMs).pending;
+  return task?.message || undefined;
 }
 
 function comesBack(state: State): boolean {

@@ -3,7 +3,7 @@ import type { Cause, Step } from '../problem.ts';
 import { endingOfChanges, settingStep } from '../remedies.ts';
 import { distinct, percentText } from '../words.ts';
 import { fewest } from './fewest.ts';
-import { balanced, type Layout, picksMoves, type Store } from './moves.ts';
+import { type Layout, picksMoves, type Store } from './moves.ts';
 
 /** Something that could be otherwise. If the balancer picks a move without it, it was in the way. */
 export interface Hindrance {
@@ -48,24 +48,20 @@ export interface Hindered {
   readonly all: readonly Hindrance[] | undefined;
 }
 
-/** @param isEven whether the problem is over with these stores. */
-export function hindrancesIn(
-  layout: Layout,
-  emptiest: number,
-  isEven: (stores: readonly Store[]) => boolean,
-): Hindered {
+/** @param getsEven whether the balancer ends the problem in a layout. */
+export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout: Layout) => boolean): Hindered {
   const without = (removed: readonly Hindrance[]): Layout =>
     removed.reduce((changed, { remove }) => remove(changed), layout);
   const known = candidates(layout, emptiest);
   const blocking = enoughOf(known, (removed) => picksMoves(without(removed))) ?? [];
   if (blocking.length === 0) return { blocking, all: undefined };
-  const ends = (more: readonly Hindrance[]): boolean => isEven(balanced(without([...blocking, ...more])));
-  const others = [
-    ...known.filter((each) => !blocking.includes(each) && each.step.act !== 'other'),
-    otherFiles(layout.stores),
-  ];
+  const files = otherFiles(layout.stores);
+  // Moves elsewhere change where the replicas end up, so that the balancer is not counted on to make up for other files.
+  const sure = filesDiffer(layout.stores) ? [...blocking, files] : blocking;
+  const ends = (more: readonly Hindrance[]): boolean => getsEven(without([...sure, ...more]));
+  const others = [...known.filter((each) => each.step.act !== 'other'), files].filter((each) => !sure.includes(each));
   const more = ends([]) ? [] : enoughOf(others, ends);
-  return { blocking, all: more === undefined ? undefined : [...blocking, ...more] };
+  return { blocking, all: more === undefined ? undefined : [...sure, ...more] };
 }
 
 /** The settings with which the balancer moves nothing at all. */
@@ -87,10 +83,18 @@ function enoughOf(
 /** Every file system has a few. */
 const FEW_FILES = 0.02;
 
+function shareOfFiles({ totalBytes, freeBytes, dataBytes }: Store): number {
+  return (totalBytes - freeBytes - dataBytes) / totalBytes;
+}
+
+function filesDiffer(stores: readonly Store[]): boolean {
+  const shares = stores.map(shareOfFiles);
+  return Math.max(...shares) - Math.min(...shares) > 3 * FEW_FILES;
+}
+
 /** Trash and logs make a disk fuller, and no balancer moves them. */
 export function otherFiles(stores: readonly Store[]): Hindrance {
-  const hasSome = ({ totalBytes, freeBytes, dataBytes }: Store): boolean =>
-    totalBytes - freeBytes - dataBytes > FEW_FILES * totalBytes;
+  const hasSome = (store: Store): boolean => shareOfFiles(store) > FEW_FILES;
   const backends = distinct(stores.filter(hasSome).map(({ backendId }) => backendId));
   return {
     cause: 'other-files',
@@ -111,6 +115,7 @@ function candidates({ config, altered }: Layout, emptiest: number): readonly Hin
     config.loadScoreThreshold > usual.loadScoreThreshold
       ? usual.loadScoreThreshold
       : Number((config.loadScoreThreshold / 5).toPrecision(2));
+  const counting = config.leavesOutOtherFiles === true ? ', without counting other files than replicas' : '';
   const measure =
     config.balanceBy === 'loadScore'
       ? 'one load score lies above their average and one below it, each by'
@@ -135,7 +140,7 @@ function candidates({ config, altered }: Layout, emptiest: number): readonly Hin
     },
     {
       cause: 'below-threshold',
-      why: `But it evens out the use of disks only once the fullest is ${percentText(config.diskSafeThreshold)} full.`,
+      why: `But it evens out the use of disks only once the fullest is ${percentText(config.diskSafeThreshold)} full${counting}.`,
       step: settingStep('let it begin sooner', 'tablet_sched_balance_load_disk_safe_threshold', '0.05'),
       remove: withConfig({ diskSafeThreshold: 0.05 }),
     },

@@ -118,13 +118,22 @@ export function picksMoves(layout: Layout): boolean {
 /** The balancer has done what it can after so many rounds, each with all the moves that it picks. */
 const ROUNDS = 6;
 
-/** The stores when the model's balancer has done what it can. */
+/** Views round. A difference that lies right at a threshold may lie below it. */
+const ROUNDING = 1.005;
+
+/** The stores when the model's balancer has done what it surely can. */
 export function balanced(layout: Layout): readonly Store[] {
   const stores = sampleOf(layout.stores);
+  const { loadScoreThreshold, diskSafeThreshold } = layout.config;
+  const config = {
+    ...layout.config,
+    loadScoreThreshold: ROUNDING * loadScoreThreshold,
+    diskSafeThreshold: ROUNDING * diskSafeThreshold,
+  };
   let pieces = piecesOf(stores, layout.partitions);
   for (let round = 0, before: unknown; round < ROUNDS && before !== pieces; round += 1) {
     before = pieces;
-    pieces = moved({ ...layout, stores }, pieces);
+    pieces = moved({ ...layout, config, stores }, pieces);
   }
   return stores.map((store, nth) => {
     const own = pieces.filter(({ at }) => at === nth);

@@ -55,7 +55,8 @@ export function shortageRemedies(evidence: Evidence, wanted: number): readonly R
   const measures = [
     ...(dead.length >= lacking ? [{ act: 'start backends', backends: dead } as const] : []),
     ...(leaving.length >= lacking ? [{ act: 'cancel decommission', backends: leaving } as const] : []),
-    { act: 'add backends', backends: [], count: lacking } as const,
+    // No new backend helps a tablet that lies on dead ones only.
+    ...(dead.length < wanted ? [{ act: 'add backends', backends: [], count: lacking } as const] : []),
   ];
   return measures.map((measure) => [stepOf(evidence, measure, [])]);
 }

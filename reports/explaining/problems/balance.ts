@@ -25,7 +25,7 @@ import {
 } from '../questions.ts';
 import { distinct, durationText, listed, sentence } from '../words.ts';
 import { byPace } from './clones.ts';
-import { isEven, type Unevenness, unevennessIn } from './unevenness.ts';
+import { getsEven, isEven, type Unevenness, unevennessIn } from './unevenness.ts';
 
 const columns = [
   'BackendId',
@@ -96,7 +96,7 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   if (between === 'backends' && holdsAll(evidence, uneven))
     return immovable(`But backend ${backendId} has a replica of every tablet already, and takes no second one.`);
   if (picksMoves(layout)) return wouldMove(evidence, uneven);
-  const { blocking, all } = hindrancesIn(layout, backendId, (after) => isEven(between, after));
+  const { blocking, all } = hindrancesIn(layout, backendId, (changed) => getsEven(evidence, between, changed));
   const [first, ...others] = blocking;
   if (first === undefined) {
     if (between === 'disks' && config.balanceBy === 'loadScore')

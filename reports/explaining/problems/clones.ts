@@ -3,7 +3,7 @@ import { counted } from '../../text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { has, type Row } from '../evidence/sheets.ts';
 import { allTasks } from '../evidence/tasks.ts';
-import { type Outlook, type Problem, provided, quotesOf, stuck, untold } from '../problem.ts';
+import { type Outlook, type Problem, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
 import { slotsQuestion, tasksQuestion, unseenTasks } from '../questions.ts';
 import { restartLeader, settingStep, stepOf } from '../remedies.ts';
 import { agreeing, backendsText, distinct, durationText, sentence, tabletsText } from '../words.ts';
@@ -68,9 +68,8 @@ export function failingProblem(evidence: Evidence, obstacles: Obstacles): Proble
   const shown = shownBy(obstacles, ['TabletId', 'State', 'SrcBe', 'DestBe', 'Timeout', 'Finished']);
   const failed = obstacles.flatMap((obstacle) => obstacle.failed);
   const timesOut = obstacles[0].kind === 'timeouts';
-  const backends = suspectsOf(
-    failed.map(({ row, destination }) => (timesOut ? [destination] : [row.id('SrcBe'), destination])),
-  );
+  const ends = failed.map(({ row, destination }) => (timesOut ? [destination] : [row.id('SrcBe'), destination]));
+  const [backends, others] = suspectsOf(ends);
   const verb = `${agreeing(failed.length, 'has', 'have')} ${timesOut ? 'timed out' : 'failed'}`;
   const where = backends.length === 0 ? '' : `, ${timesOut ? 'on' : 'from or to'} ${backendsText(backends)}`;
   const lead = shown.harm === 'uneven' ? 'balancing gets nowhere: ' : '';
@@ -93,20 +92,26 @@ export function failingProblem(evidence: Evidence, obstacles: Obstacles): Proble
     'tablet_sched_min_clone_task_timeout_sec',
     longer,
   );
-  const mend = stepOf(evidence, { act: 'mend backends', backends }, []);
+  const text = `if clones go on failing, do the same at their other end, on ${backendsText(others)}`;
+  const mending: Remedy = [
+    stepOf(evidence, { act: 'mend backends', backends }, []),
+    ...(others.length === 0 ? [] : [{ act: 'mend backends', backends: others, text } as const]),
+  ];
   return {
     ...base,
     cause: timesOut ? 'clones-time-out' : 'clones-fail',
     outlook: triedAgain,
-    remedies: [timesOut ? [mend, slow] : [mend]],
+    remedies: [timesOut ? [...mending, slow] : mending],
   };
 }
 
-/** The backends that had a part in every one of these clones; all that had any, if there is none. */
-function suspectsOf(ends: readonly (readonly (number | undefined)[])[]): readonly number[] {
+/** The backends that had a part in every one of these clones; all that had any, if there is none. And the others. */
+function suspectsOf(
+  ends: readonly (readonly (number | undefined)[])[],
+): readonly [suspects: readonly number[], others: readonly number[]] {
   const all = distinct(ends.flat()).filter((id) => id !== undefined);
   const common = all.filter((id) => ends.every((own) => own.includes(id)));
-  return common.length > 0 ? common : all;
+  return common.length > 0 ? [common, all.filter((id) => !common.includes(id))] : [all, []];
 }
 
 export function slotsProblem(evidence: Evidence, obstacles: Obstacles): Problem {

@@ -43,7 +43,8 @@ function isSound(evidence: Evidence, { tabletId }: Message, backendId: number): 
   const { backends, tablets, statistic } = evidence;
   if (!backends.some(({ id, row }) => id === backendId && row.flag('Alive') === true)) return false;
   const replica = tablets.get(tabletId ?? -1)?.replicas.find((each) => each.backendId === backendId);
-  if (replica !== undefined) return (flawOf(evidence, replica, false) ?? 'leaving') === 'leaving';
+  if (replica !== undefined)
+    return replica.state !== 'CLONE' && (flawOf(evidence, replica, false) ?? 'leaving') === 'leaving';
   return tabletId === undefined || (statistic.tablets !== undefined && statistic.unhealthy === 0);
 }
 

@@ -1,7 +1,7 @@
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { grouped, has, type Row } from '../evidence/sheets.ts';
-import { emptySpace, type Store, storesIn } from '../forecast/moves.ts';
+import { balanced, emptySpace, type Layout, type Store, storesIn } from '../forecast/moves.ts';
 import { percentText, sentence } from '../words.ts';
 
 /** Something that an operator would call uneven. Whether the cluster does too is for the model to say. */
@@ -30,6 +30,28 @@ export function unevennessIn(evidence: Evidence): readonly Unevenness[] {
 /** Whether nothing would be said of these stores: those of the cluster, or the disks of one backend. */
 export function isEven(between: Unevenness['between'], stores: readonly Store[]): boolean {
   return (between === 'disks' ? betweenDisks(stores) : betweenBackends(stores)).length === 0;
+}
+
+/**
+ * Whether the model's balancer makes it so. The disks of a backend must get even with and without moves by the numbers of replicas, which
+ * depend on what was not shown, and also when the backend has given to others what it has above the average.
+ */
+export function getsEven(evidence: Evidence, between: Unevenness['between'], layout: Layout): boolean {
+  if (between === 'backends') return isEven(between, balanced(layout));
+  const kept = Math.min(1, dataShareOf(storesIn(evidence)) / dataShareOf(layout.stores) || 1);
+  const drained = layout.stores.map((store) => {
+    const dataBytes = kept * store.dataBytes;
+    return { ...store, dataBytes, freeBytes: store.freeBytes + store.dataBytes - dataBytes };
+  });
+  const withoutCounts = { ...layout, partitions: Number.POSITIVE_INFINITY };
+  return [layout, withoutCounts, { ...withoutCounts, stores: drained }].every((each) =>
+    isEven(between, balanced(each)),
+  );
+}
+
+function dataShareOf(stores: readonly Store[]): number {
+  const sum = (part: 'dataBytes' | 'totalBytes'): number => stores.reduce((all, store) => all + store[part], 0);
+  return sum('dataBytes') / sum('totalBytes');
 }
 
 function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {

@@ -9,7 +9,7 @@ import { scenarioSurroundings } from '../../../model/operations/show.ts';
 import { tabletById } from '../../../model/operations/tabletById.ts';
 import { configItems } from '../../../model/replication/configItems.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
-import type { State, Table } from '../../../model/replication/state.ts';
+import type { Backend, State, Table } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
 import { type Explanation, explain } from '../explain.ts';
@@ -153,11 +153,7 @@ export function commandsOf(
     case 'add backends':
       return Array.from({ length: count }, (_, nth) => ({ do: 'addBackend', backend: `b${50 + nth}` }));
     case 'free disks':
-      return backends.flatMap(({ name: backend, disks }) =>
-        disks.map(({ online }, disk) =>
-          online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
-        ),
-      );
+      return backends.flatMap(freeing);
     case 'mend backends':
       return backends.flatMap(({ name: backend }) => faults.map((fault) => ({ do: fault, backend, on: false })));
     case 'end loads':
@@ -178,6 +174,15 @@ export function commandsOf(
     default:
       return [];
   }
+}
+
+/** Whoever replaces a disk starts its backend afterwards. The reference wants that done before. */
+function freeing({ name: backend, disks, running }: Backend): readonly Command[] {
+  const commands = disks.map(
+    ({ online }, disk): Command =>
+      online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
+  );
+  return running || disks.every(({ online }) => online) ? commands : [{ do: 'restartBackend', backend }, ...commands];
 }
 
 function unmarking(state: State, sql: string): readonly Command[] {

@@ -148,12 +148,15 @@ export function trialOfSnapshots({ cluster, causes, commands, goesOn }: Troubled
       isTrue: ({ cause, outlook: { ends } }) =>
         (cause === 'snapshot-job-hangs' ? cluster.jobs().slice(-1).some(isUnfinished) : causes.includes(cause)) &&
         ends !== (passes ? 'not by itself' : 'by itself'),
-      ends: (_problem, steps) =>
-        isFreshAfter([
+      ends: (_problem, steps) => {
+        const taken = [
           ...problems.flatMap(({ cause }) => cures[cause] ?? []),
           ...steps.flatMap(({ act }) => (act === 'restart leader' ? restarts : [])),
           wait,
-        ]),
+        ];
+        // The main branch lists no snapshot while it hands over to the next one (snapshots.md#hand-over).
+        return isFreshAfter(taken) || isFreshAfter([...taken, advance(intervalOf(cluster) / 2000)]);
+      },
     },
     problems,
   );

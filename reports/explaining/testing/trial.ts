@@ -142,6 +142,7 @@ function cured(state: State, problem: Problem, steps: Remedy, all: readonly Prob
 function isOver(state: State, { cause, tablets, backends = [] }: Problem): boolean {
   if (tablets !== undefined) return !idsOfUnwell(state).some((id) => tablets.includes(id));
   const concerned = state.backends.filter(({ id }) => backends.includes(id));
+  if (cause === 'too-few-backends') return unwellIn(state).length === 0;
   if (cause === 'backend-kept') return concerned.length === 0;
   if (cause === 'writes-fail') return concerned.every(({ faults: own }) => !own.writesFail);
   return !tabletsOf(state).some((tablet) => isTrueOf({ ...state, backends: concerned }, tablet, cause));

@@ -171,7 +171,9 @@ function isTrue(state: State, problem: Problem): boolean {
 function ends(state: State, problem: Problem, steps: Remedy): boolean | undefined {
   if (steps.some(({ act }) => act === 'other') || problem.outlook.ends === 'by itself') return undefined;
   const mending: readonly Command[] = problem.cause === 'clones-fail' ? [] : [{ do: 'heal' }];
-  const cured = played(state, [...steps.flatMap((step) => commandsOf(state, step)), ...mending, settling]);
+  // Replicas that come to an emptied backend may make its disks differ anew, which is another problem.
+  const wait = problem.cause === 'other-files' && complaintOf(problem) === 'disks' ? [] : [settling];
+  const cured = played(state, [...steps.flatMap((step) => commandsOf(state, step)), ...mending, ...wait]);
   return problem.cause === 'clones-fail' ? placesIn(cured) !== placesIn(state) : !remains(cured, problem);
 }
 
