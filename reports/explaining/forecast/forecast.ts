@@ -1,3 +1,4 @@
+import { isDestination } from '../../../model/replication/choices/destinations.ts';
 import { healthyReplicas } from '../../../model/replication/choices/sources.ts';
 import { backendById, tabletAt } from '../../../model/replication/draft.ts';
 import { diagnosisOf, homeOf } from '../../../model/replication/facts.ts';
@@ -165,7 +166,7 @@ function measuresFor(state: State): readonly Measure[] {
   );
   const fewer: readonly Command[] =
     hosts < wanted ? [{ do: 'alterReplicationNum', table: TABLE, replicationNum: hosts }] : [];
-  const shortage = hosts < wanted ? 'too-few-backends' : 'no-free-backend';
+  const shortage = hosts < wanted ? 'too-few-backends' : causeOfCrowding(state);
   return [
     onEach('mend backends', 'load-not-published', stalling, ({ name }) => [
       { do: 'stallPublish', backend: name, on: false },
@@ -192,6 +193,14 @@ function measuresFor(state: State): readonly Measure[] {
       commands: state.loads.length > 0 ? [{ do: 'alterWriteQuorum', table: TABLE, writeQuorum: 'ONE' }] : [],
     },
   ];
+}
+
+/** Where a backend is free, one more replica helps for another reason: it completes the quorum of a load. */
+function causeOfCrowding(state: State): Cause {
+  const isFree = (backend: Backend): boolean =>
+    isAvailable(backend) && isDestination(opened(state), tabletIn(state), backend) && !lacksRoom(state, backend);
+  if (!state.backends.some(isFree)) return 'no-free-backend';
+  return state.loads.length > 0 ? 'load-not-published' : 'undecided';
 }
 
 function onEach(

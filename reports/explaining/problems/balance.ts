@@ -99,14 +99,14 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   const { blocking, all } = hindrancesIn(layout, backendId, (changed) => getsEven(evidence, between, changed));
   const [first, ...others] = blocking;
   if (first === undefined) {
-    if (between === 'disks' && config.balanceBy === 'loadScore')
-      return immovable('By the documents it moves nothing between the disks of one backend.');
-    // The real tablets may differ from those that stand in for them.
-    const off = switchesIn(layout).map(({ step }) => step);
-    const [cause] = switchesIn(layout);
-    return cause === undefined
-      ? immovable('But no replica can be moved so that the difference gets smaller.')
-      : hindered([cause], [...off, makeRoom]);
+    // The real tablets may differ from those that stand in for them, and moves to other backends change the disks too.
+    const off = switchesIn(layout);
+    if (off[0] !== undefined) return hindered([off[0]], [...off.map(({ step }) => step), makeRoom]);
+    return immovable(
+      between === 'disks' && config.balanceBy === 'loadScore'
+        ? 'By the documents it moves nothing between the disks of one backend.'
+        : 'But no replica can be moved so that the difference gets smaller.',
+    );
   }
   // Backends of two media are meant to differ.
   if (first.cause === 'other-medium' && replicasOn(uneven) > 0) return undefined;

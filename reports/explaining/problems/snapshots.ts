@@ -37,8 +37,9 @@ export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly 
   if (seen.isOn === false) return [offProblem(seen)];
   const failed = failedAtEnd(jobs);
   const [running] = jobs.slice(-1).filter(isUnfinished);
-  if (running !== undefined && seen.nowMs - createdMs(running) > HANGS_MS)
-    return unendedProblems(evidence, seen, running, failed);
+  const ranMs = ageOf(seen, running) ?? 0;
+  const mayBeLeft = failed.length > 0 && mayBeLeftAtOff(evidence, seen) && isOverdue(evidence, seen, ranMs);
+  if (running !== undefined && (ranMs > HANGS_MS || mayBeLeft)) return unendedProblems(evidence, seen, running, failed);
   // Failures say nothing of today once no job starts any more.
   const haveStopped = running === undefined && isOverdue(evidence, seen, ageOf(seen, jobs.at(-1)));
   if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(seen)];
@@ -98,10 +99,13 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
 }
 
 /** In some releases a job that was under way at OFF stays as it is (snapshots.md#off-during-a-job). A snapshot shows that they are on. */
-function unendedProblems({ config }: Evidence, seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
+function mayBeLeftAtOff({ config }: Evidence, { isOn, newest }: Snapshots): boolean {
+  return config.jobAtOff === 'losesVolume' && isOn !== true && newest === undefined;
+}
+
+function unendedProblems(evidence: Evidence, seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
   const hanging = hangingProblem(seen, job);
-  if (config.jobAtOff !== 'losesVolume' || seen.isOn === true || seen.newest !== undefined)
-    return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
+  if (!mayBeLeftAtOff(evidence, seen)) return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
   if (wereTakenAway(seen)) return [takenAwayProblem(seen)];
   return [
     {
