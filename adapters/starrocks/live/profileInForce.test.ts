@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
-import { expectKnownRelease, profileInForce, profileOfRelease } from './profileInForce.ts';
+import { expectKnownRelease, profileInForce, profileOfRelease, versionText } from './profileInForce.ts';
 
 const documented = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
@@ -29,12 +29,23 @@ test.each([
   ['3.4.2-c15ba7c', 'starrocks-3.4'],
   ['3.5.0-rc01', 'starrocks-3.5'],
   ['4.0.1-1234567', 'starrocks-4.0'],
+  ['4.1.2-1234567', 'starrocks-4.1'],
+  ['branch-3.5-c15ba7c', 'starrocks-3.5'],
+  ['branch-4.1-c15ba7c', 'starrocks-4.1'],
   ['4.1.0-main-de0fe4a', 'starrocks-main'],
   ['main-70d1c24', 'starrocks-main'],
   ['UNKNOWN-UNKNOWN', 'starrocks-main'],
   ['documented-3.4-tabletproof', 'documented-3.4'],
 ])('the profile nearest to %s is %s', (version, name) => {
   expect(profileOfRelease(version).name).toBe(name);
+});
+
+test('a version that no profile describes is said to be taken for main', () => {
+  for (const version of ['4.2.0-1234567', 'branch-4.2-c15ba7c', 'my-branch-c15ba7c']) {
+    expect(profileOfRelease(version).name).toBe('starrocks-main');
+    expect(versionText(version)).toBe(`${version} (an unknown version, taken for main)`);
+  }
+  expect(['branch-3.5-c15ba7c', 'main-70d1c24'].map(versionText)).toEqual(['branch-3.5-c15ba7c', 'main-70d1c24']);
 });
 
 test('what a move evens out is told since 3.5.3', () => {
@@ -56,6 +67,7 @@ test('releases before 3.4 are refused in one sentence', () => {
   expect(() => expectKnownRelease('3.3.11-abcdef')).toThrow(
     'the target is StarRocks 3.3.11-abcdef; releases before 3.4 are not judged',
   );
+  expect(() => expectKnownRelease('branch-3.3-abcdef')).toThrow('before 3.4');
   expect(() => expectKnownRelease('2.5.22')).toThrow('before 3.4');
   expect(() => expectKnownRelease('NULL')).toThrow('try again soon');
 });
