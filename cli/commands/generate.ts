@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
 import { type Case, fullRunner, needsOf } from '../../fixtures/expected/cases.ts';
+import { drawnExercises } from '../../fixtures/expected/exercises/drawn.ts';
 import { exercises } from '../../fixtures/expected/exercises/exercises.ts';
 import { lawExercises } from '../../fixtures/expected/exercises/laws.ts';
 import { indexFile, indexText } from '../../fixtures/expected/pack.ts';
@@ -117,7 +118,9 @@ async function capabilitiesFor(
 }
 
 function exerciseDrafts({ profile, seed, suite }: GenerateOptions): readonly Draft[] {
-  const scenarios = exercises(profile, seed).filter(({ scenario }) => suite.some((each) => each === scenario.suite));
+  const scenarios = [...exercises(profile, seed), ...drawnExercises(profile, seed)].filter(({ scenario }) =>
+    suite.some((each) => each === scenario.suite),
+  );
   return [
     ...scenarios.map((document) => ({ file: `${document.id}.json`, document })),
     ...lawExercises(profile, seed, suite).map(({ id, law }) => ({ file: `${id}.json`, document: law })),

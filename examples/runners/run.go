@@ -174,14 +174,17 @@ func remembering(rows, earlier any, key ...string) []any {
 }
 
 // linkedJobs gives the view of `never` for a cluster with shared data.
-func linkedJobs(shared, before object) object {
+func linkedJobs(shared, before object, now float64) object {
 	if shared["isUp"] == false {
 		return nil
 	}
-	finished := filter(shared["jobs"], object{"STATE": "FINISHED"})
+	finished, last := filter(shared["jobs"], object{"STATE": "FINISHED"}), 0.0
+	for _, job := range list(shared["jobs"]) {
+		last = max(last, num(obj(job)["FINISHED_TIME"]))
+	}
 	jobs := extended(shared["jobs"], func(job object) object {
 		later := object{"CREATED_TIME": object{"not": object{"max": num(job["CREATED_TIME"])}}}
-		return object{"finishedJobs": float64(len(finished)), "newest": job["STATE"] == "FINISHED" && count(finished, later) == 0,
+		return object{"finishedJobs": float64(len(finished)), "restMs": now - last, "newest": job["STATE"] == "FINISHED" && count(finished, later) == 0,
 			"folder": find(cell(shared, "bucket.folders"), object{"name": job["SNAPSHOT_NAME"], "files.0.bytes": object{"min": 0.0}}),
 			"listed": count(shared["snapshots"], object{"SNAPSHOT_NAME": job["SNAPSHOT_NAME"]}) > 0}
 	})
@@ -189,7 +192,13 @@ func linkedJobs(shared, before object) object {
 }
 
 // linkedTablets gives backends, tablets and replicas for `never`.
-func linkedTablets(seen, before object) (backends, tablets, replicas []any) {
+func linkedTablets(seen, before object, since float64) (backends, tablets, replicas []any) {
+	hasRoom := func(disk any) bool {
+		return obj(disk)["online"] == true && 2*num(obj(disk)["freeBytes"]) > num(obj(disk)["totalBytes"])
+	}
+	homes := slices.DeleteFunc(filter(seen["backends"], object{"alive": true, "decommissioned": false}),
+		func(backend any) bool { return !slices.ContainsFunc(list(obj(backend)["disks"]), hasRoom) })
+	moves := filter(append(filter(seen["running"], nil), list(seen["history"])...), object{"Type": "BALANCE", "Finished": object{"not": object{"max": since}}})
 	backends = remembering(seen["backends"], before["backends"], "id")
 	for _, table := range list(seen["tables"]) {
 		for _, partition := range list(obj(table)["partitions"]) {
@@ -204,7 +213,9 @@ func linkedTablets(seen, before object) (backends, tablets, replicas []any) {
 				})
 				replicas = append(replicas, rows...)
 				tablets = append(tablets, object{"id": obj(tablet)["id"], "visibleVersion": visible, "replicationNum": obj(partition)["replicationNum"],
-					"healthy": count(rows, healthyReplica), "complete": count(rows, complete), "doubled": float64(len(rows) - len(holders))})
+					"healthy": count(rows, healthyReplica), "complete": count(rows, complete), "doubled": float64(len(rows) - len(holders)),
+					"replicas": float64(len(rows)), "staying": count(rows, object{"healthy": true, "backend.decommissioned": false}),
+					"homes": float64(len(homes)), "moves": count(moves, object{"TabletId": obj(tablet)["id"]})})
 			}
 		}
 	}
@@ -214,9 +225,9 @@ func linkedTablets(seen, before object) (backends, tablets, replicas []any) {
 // linked gives the views of `never`: each row with those that belong to it, and with itself one command earlier.
 func linked(seen, before object, since float64) object {
 	if seen["sharedData"] != nil {
-		return linkedJobs(obj(seen["sharedData"]), before)
+		return linkedJobs(obj(seen["sharedData"]), before, num(seen["nowMs"]))
 	}
-	backends, tablets, replicas := linkedTablets(seen, before)
+	backends, tablets, replicas := linkedTablets(seen, before, since)
 	task := func(row object) object {
 		on := func(end string) any {
 			return find(replicas, object{"TabletId": row["TabletId"], "BackendId": row[end]})
@@ -259,10 +270,42 @@ func statistics(seen object, replicas []any, since float64) []any {
 	})
 }
 
+// reads notes in loads what becomes of each. For a query it gives the view `reads` of `never`.
+func reads(loads map[any]object, command, outcome object) []any {
+	do, name := command["do"], command["load"]
+	if outcome["kind"] == "refused" {
+		return nil
+	}
+	if do == "load" || do == "beginLoad" {
+		loads[name] = object{"table": command["table"], "partitions": command["partitions"]}
+	}
+	if do == "load" || do == "commitLoad" {
+		loads[name] = with(loads[name], object{"ending": outcome})
+	}
+	for _, load := range loads {
+		if do == "dropTable" && load["table"] == command["table"] {
+			delete(load, "table")
+		}
+	}
+	if do != "query" {
+		return nil
+	}
+	return extended(outcome["contents"], func(row object) object {
+		due := object{"ending.status": "VISIBLE", "table": row["table"], "partitions": object{"has": []any{row["partition"]}}}
+		lost, unaccepted := 0.0, slices.DeleteFunc(filter(row["loads"], nil), func(name any) bool { return loads[name]["ending"] != nil })
+		for name, load := range loads {
+			if fits(load, due) && !slices.Contains(list(row["loads"]), name) {
+				lost++
+			}
+		}
+		return object{"lost": lost, "unaccepted": float64(len(unaccepted))}
+	})
+}
+
 // broken gives the first row that must never be there after the nth command, in words.
 func broken(rules any, links, step object, nth int) string {
 	for _, rule := range list(rules) {
-		if until, ends := obj(rule)["until"].(float64); ends && float64(nth) >= until {
+		if until, ends := obj(rule)["until"].(float64); ends && float64(nth) >= until || float64(nth) < num(obj(rule)["from"]) {
 			continue
 		}
 		for _, row := range list(links[obj(rule)["view"].(string)]) {
@@ -287,7 +330,7 @@ func run(c object, ask func(string, object) object) (verdict, wrong string) {
 			}
 		}
 	}
-	choices, links, since := list(scenario["choices"]), object{}, 0.0
+	choices, links, loads, since := list(scenario["choices"]), object{}, map[any]object{}, 0.0
 	if scenario != nil {
 		ask("open", object{"topology": scenario["topology"]})
 		defer ask("close", nil)
@@ -309,7 +352,7 @@ func run(c object, ask func(string, object) object) (verdict, wrong string) {
 			}
 			verdict = "passed"
 		}
-		links = linked(obj(answer["observation"]), links, since)
+		links = with(linked(obj(answer["observation"]), links, since), object{"reads": reads(loads, obj(command), obj(answer["outcome"]))})
 		if wrong := broken(c["never"], links, object{"do": obj(command)["do"], "kind": cell(answer, "outcome.kind"), "sinceMs": since}, nth); wrong != "" {
 			return "failed", fmt.Sprintf("after command %d %s\n  %s", nth+1, text(command), wrong)
 		}

@@ -82,7 +82,7 @@ def remembering(rows, earlier, *key):
     return [{**row, "was": find(earlier or [], **{column: row[column] for column in key})} for row in rows]
 
 
-def linked_jobs(shared, before):
+def linked_jobs(shared, before, now):
     """The view of `never` for a cluster with shared data."""
     finished = [job["CREATED_TIME"] or 0 for job in shared["jobs"] if job["STATE"] == "FINISHED"]
     folders = [folder for folder in shared["bucket"]["folders"] if folder["files"]]
@@ -93,14 +93,18 @@ def linked_jobs(shared, before):
             "listed": find(shared["snapshots"], SNAPSHOT_NAME=job["SNAPSHOT_NAME"]) is not None,
             "newest": job["STATE"] == "FINISHED" and (job["CREATED_TIME"] or 0) == max(finished),
             "finishedJobs": len(finished),
+            "restMs": now - max([0] + [each["FINISHED_TIME"] or 0 for each in shared["jobs"]]),
         }
         for job in shared["jobs"]
     ]
     return {"jobs": remembering(jobs, before.get("jobs"), "JOB_ID")} if shared.get("isUp", True) else {}
 
 
-def linked_tablets(seen, before):
+def linked_tablets(seen, before, since):
     """Backends, tablets and replicas for `never`."""
+    has_room = lambda backend: any(disk["online"] and 2 * disk["freeBytes"] > disk["totalBytes"] for disk in backend["disks"])
+    homes = sum(each["alive"] and not each["decommissioned"] and has_room(each) for each in seen["backends"])
+    moves = Counter(each["TabletId"] for each in seen["running"] + seen["history"] if each["Type"] == "BALANCE" and matches(each["Finished"], {"not": {"max": since}}))
     backends, tablets, replicas = remembering(seen["backends"], before.get("backends"), "id"), [], []
     for partition in (each for table in seen["tables"] for each in table["partitions"]):
         visible = partition["visibleVersion"]
@@ -115,6 +119,8 @@ def linked_tablets(seen, before):
             ]
             replicas += rows
             counts = {column: sum(row[column] for row in rows) for column in ("healthy", "complete")}
+            staying = sum(fits(row, {"healthy": True, "backend.decommissioned": False}) for row in rows)
+            counts.update(replicas=len(rows), staying=staying, homes=homes, moves=moves[tablet["id"]])
             doubled = len(rows) - len({row["BackendId"] for row in rows})
             tablets.append({**counts, "id": tablet["id"], "visibleVersion": visible, "replicationNum": partition["replicationNum"], "doubled": doubled})
     return backends, remembering(tablets, before.get("tablets"), "id"), remembering(replicas, before.get("replicas"), "ReplicaId")
@@ -123,8 +129,8 @@ def linked_tablets(seen, before):
 def linked(seen, before, since):
     """The views of `never`: each row with those that belong to it, and with itself one command earlier."""
     if "sharedData" in seen:
-        return linked_jobs(seen["sharedData"], before)
-    now, (backends, tablets, replicas) = seen["nowMs"], linked_tablets(seen, before)
+        return linked_jobs(seen["sharedData"], before, seen["nowMs"])
+    now, (backends, tablets, replicas) = seen["nowMs"], linked_tablets(seen, before, since)
 
     def task(row):
         ends = {end: find(replicas, TabletId=row["TabletId"], BackendId=row[column]) for end, column in (("source", "SrcBe"), ("destination", "DestBe"))}
@@ -153,6 +159,21 @@ def linked(seen, before, since):
     }
 
 
+def reads(loads, command, outcome):
+    """Notes in `loads` what becomes of each. For a query it gives the view `reads` of `never`."""
+    do = None if outcome["kind"] == "refused" else command["do"]
+    if do in ("load", "beginLoad"):
+        loads[command["load"]] = {"table": command["table"], "partitions": command["partitions"]}
+    if do in ("load", "commitLoad"):
+        loads.setdefault(command["load"], {})["ending"] = outcome.get("status", "open")
+    if do == "dropTable":
+        loads.update({name: {**load, "table": None} for name, load in loads.items() if load.get("table") == command["table"]})
+    due = lambda row: {name for name, load in loads.items() if fits(load, {"ending": "VISIBLE", "table": row["table"], "partitions": {"has": [row["partition"]]}})}
+    accepted = {name for name, load in loads.items() if "ending" in load}
+    rows = outcome.get("contents", []) if do == "query" else []
+    return [{**row, "lost": len(due(row) - set(row["loads"])), "unaccepted": len(set(row["loads"]) - accepted)} for row in rows]
+
+
 def broken(rules, links, step):
     """The first row that must never be there, in words, or None."""
     for rule in rules:
@@ -165,7 +186,7 @@ def broken(rules, links, step):
 
 def run_scenario(case, ask):
     """What is wrong, or None."""
-    scenario, names, links, since = case["scenario"], {}, {}, 0
+    scenario, names, links, loads, since = case["scenario"], {}, {}, {}, 0
     ask("open", topology=scenario["topology"])
     for nth, (command, expected) in enumerate(zip(scenario["commands"], case["expected"])):
         answer = ask("apply", command=command, choices=(scenario["choices"][nth:] or [[]])[0])
@@ -176,7 +197,8 @@ def run_scenario(case, ask):
             rows = [row for row in rows_of(each["view"], shown, names) if fits(row, each.get("where", {}))]
             if not matches(len(rows), each.get("count", {})) or not all(fits(row, each.get("each", {})) for row in rows):
                 return f"after command {nth + 1} {json.dumps(command)}\n  expected {json.dumps(each)}\n  seen {json.dumps(rows)}"
-        links, rules = linked(seen, links, since), [rule for rule in case.get("never", []) if nth < rule.get("until", nth + 1)]
+        links = {**linked(seen, links, since), "reads": reads(loads, command, answer["outcome"])}
+        rules = [rule for rule in case.get("never", []) if rule.get("from", 0) <= nth < rule.get("until", nth + 1)]
         wrong, since = broken(rules, links, {"do": command["do"], "kind": answer["outcome"]["kind"], "sinceMs": since}), seen["nowMs"]
         if wrong:
             return f"after command {nth + 1} {json.dumps(command)}\n  {wrong}"

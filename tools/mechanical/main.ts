@@ -4,7 +4,7 @@ import { profileNamed, profileNames, profiles } from '../../model/profile.ts';
 import { campaignDefaults } from '../../properties/campaign/index.ts';
 import { allowedMutants } from './allowed.ts';
 import { instrumentedAt } from './instrument.ts';
-import { packFateOf, packIn } from './pack.ts';
+import { failsReplay, finderOf, packIn } from './pack.ts';
 import { allSites, type Site } from './sites.ts';
 import { baselineOf, fateOf } from './trial.ts';
 
@@ -57,17 +57,18 @@ for (const [number, { key, line }] of sites.entries()) {
   counts[fate] += 1;
   process.stdout.write(`${fate}\t${line}\t${key}\t${detail}\n`);
   if (pack === undefined || throws) continue;
-  const { foundBy, tooStrict } = await packFateOf(pack, baseline, number);
+  const finder = finderOf(pack, baseline, number);
+  const isTooStrict = is !== 'caught' && finder !== undefined && !(await failsReplay(pack, baseline, number));
   reach.bugs += Number(is === 'caught');
-  reach.found += Number(is === 'caught' && foundBy !== undefined);
-  reach.tooStrict += tooStrict.length;
-  if (is === 'caught' || foundBy !== undefined) process.stdout.write(`\tthe pack: ${foundBy ?? 'missed'}\n`);
-  for (const file of tooStrict) process.stdout.write(`\t${file} fails, but its replay passes\n`);
+  reach.found += Number(is === 'caught' && finder !== undefined);
+  reach.tooStrict += Number(isTooStrict);
+  if (is === 'caught' || finder !== undefined)
+    process.stdout.write(`\tthe pack: ${finder ?? 'missed'}${isTooStrict ? ', although replay passes' : ''}\n`);
 }
 const sums = Object.entries(counts).map(([fate, count]) => `${count} ${fate}`);
 process.stdout.write(`${sites.length} of ${all.length} sites: ${sums.join(', ')}\n`);
 if (pack !== undefined)
   process.stdout.write(
-    `the pack finds ${reach.found} of the ${reach.bugs} that are caught and do not throw; ${reach.tooStrict} cases expect too much\n`,
+    `the pack finds ${reach.found} of the ${reach.bugs} that are caught and do not throw, and fails ${reach.tooStrict} that replay passes\n`,
   );
 process.exitCode = counts.shown + reach.tooStrict > 0 ? 1 : 0;

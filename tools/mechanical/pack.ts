@@ -5,7 +5,6 @@ import { type Case, passes } from '../../fixtures/expected/cases.ts';
 import { indexFile } from '../../fixtures/expected/pack.ts';
 import { replayableIn } from '../../fixtures/read.ts';
 import { replayAny } from '../../fixtures/replay.ts';
-import type { Profile } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
 import { adapterOf, type Baseline } from './trial.ts';
 
@@ -14,12 +13,6 @@ export interface PackCase {
   readonly file: string;
   readonly document: Case;
   readonly felt: ReadonlySet<number>;
-}
-
-/** What a pack makes of a mutant. A case finds it only if its `replay` fails too; otherwise it expects too much. */
-export interface PackFate {
-  readonly foundBy?: string;
-  readonly tooStrict: readonly string[];
 }
 
 /** Reads a pack, and plays it on the model while no site is mutated. */
@@ -36,30 +29,32 @@ export function packIn(folder: string, { model, profile }: Baseline): readonly P
   });
 }
 
-/** Runs the cases on the mutant of one site, as a runner without the kit would, until one finds it. */
-export async function packFateOf(
-  pack: readonly PackCase[],
-  { model, profile }: Baseline,
-  site: number,
-): Promise<PackFate> {
-  const adapter = adapterOf(model, profile);
-  const tooStrict: string[] = [];
-  model.probe.mutate(site);
-  for (const { file, document } of pack.filter(({ felt }) => felt.has(site))) {
-    const verdict = await verdictOf(document, adapter, profile);
-    if (verdict === 'found') return { foundBy: file, tooStrict };
-    if (verdict === 'too strict') tooStrict.push(file);
-  }
-  return { tooStrict };
+/** The first case that the mutant of a site fails, as a runner without the kit would tell. */
+export function finderOf(pack: readonly PackCase[], baseline: Baseline, site: number): string | undefined {
+  const adapter = mutantAt(site, baseline);
+  return pack.find(({ document, felt }) => felt.has(site) && fails(adapter, document))?.file;
 }
 
-async function verdictOf(document: Case, adapter: SyncAdapter, profile: Profile) {
+/** Whether `replay` objects to the mutant in any case. If not, a case that it fails expects too much. */
+export async function failsReplay(pack: readonly PackCase[], baseline: Baseline, site: number): Promise<boolean> {
+  const adapter = mutantAt(site, baseline);
+  for (const { document } of pack.filter(({ felt }) => felt.has(site))) {
+    const replayed = replayAny(replayableIn(document, 'a case'), adapter, properties, baseline.profile);
+    if ((await replayed.catch(() => ({ verdict: 'fail' }))).verdict === 'fail') return true;
+  }
+  return false;
+}
+
+function mutantAt(site: number, { model, profile }: Baseline): SyncAdapter {
+  model.probe.mutate(site);
+  return adapterOf(model, profile);
+}
+
+function fails(adapter: SyncAdapter, document: Case): boolean {
   try {
-    if (passes(adapter, document)) return 'passed';
-    const { verdict } = await replayAny(replayableIn(document, 'a case'), adapter, properties, profile);
-    return verdict === 'pass' ? 'too strict' : 'found';
+    return !passes(adapter, document);
   } catch {
     // A program that breaks off fails its runner too.
-    return 'found';
+    return true;
   }
 }

@@ -70,6 +70,11 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['replication', badBesideFullSpare],
 ];
 
+/** After so many turns the drills of a suite come again. */
+export function drillCount(suite: TabletSuite): number {
+  return drills.filter(([own]) => own === suite).length;
+}
+
 /** How a drill begins its scenario. */
 export interface DrillStart extends Start {
   readonly suite: TabletSuite;
