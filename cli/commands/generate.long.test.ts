@@ -3,6 +3,15 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { passes, withExpected } from '../../fixtures/expected/cases.ts';
+import { drawnExercises } from '../../fixtures/expected/exercises/drawn.ts';
+import { invariantsOf } from '../../fixtures/expected/invariants.ts';
+import { indexFile, indexText } from '../../fixtures/expected/pack.ts';
+import { caseText } from '../../fixtures/expected/text.ts';
+import { writeFileAtomically } from '../../fixtures/files.ts';
+import { profiles } from '../../model/profile.ts';
 import { tabletproof } from '../testing/judging.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -18,9 +27,9 @@ const reference = (mutant: string) => [
 const hasGo = spawnSync('go', ['version']).status === 0;
 const selection = [
   '--clause',
-  'R12,R18,S07',
+  'R18,S07',
   '--property',
-  'WQ-1,TH-2,SC-13',
+  'WQ-1,TH-2,SC-13,DU-1',
   '--without',
   'stallClones',
   '--jobs',
@@ -30,14 +39,38 @@ const released = join(root, 'fixtures/released/packs');
 const plainFaults = ['lagging-replica-read', 'majority-of-even-is-half'];
 /** One shows in what must never be there, and one in an answer that is no plain value. */
 const subtleFaults = ['bad-source', 'more-than-n-is-healthy'];
+/** Faults that drawn scenarios show, each in another view. */
+const drawnFaults = [
+  ['lagging-replica-read', 'a query lacks a load that was acknowledged'],
+  ['more-than-n-is-healthy', 'a tablet keeps a replica too many'],
+] as const;
 
 let folder = '';
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'tabletproof-pack-'));
   expect(await tabletproof(['generate', ...selection, '--out', join(folder, 'pack')])).toMatchObject({ code: 0 });
+  writeDrawn();
   if (hasGo) execFileSync('go', ['build', '-o', join(folder, 'run'), join(root, 'examples/runners/run.go')]);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** A pack with the shortest drawn scenario that shows each of these faults. All of them would take minutes. */
+function writeDrawn(): void {
+  const profile = profiles['documented-3.4'];
+  const drawn = drawnExercises(profile, 1).toSorted(
+    (one, other) => one.scenario.commands.length - other.scenario.commands.length,
+  );
+  const cases = drawnFaults.map(([name, wrong]) => {
+    for (const fixture of drawn) {
+      const whole = withExpected(fixture, profile);
+      const document = { ...whole, never: invariantsOf(fixture.scenario).filter((rule) => rule.wrong === wrong) };
+      if (!passes(memoryAdapter(profile, mutantNamed(name)), document)) return { file: `${name}.json`, document };
+    }
+    return expect.fail(`no drawn scenario shows ${name}`);
+  });
+  for (const { file, document } of cases) writeFileAtomically(join(folder, 'drawn', file), caseText(document));
+  writeFileAtomically(join(folder, 'drawn', indexFile), indexText(cases));
+}
 
 function filesIn(name: string): readonly (readonly string[])[] {
   return readdirSync(join(folder, name)).map((file) => [file, readFileSync(join(folder, name, file), 'utf8')]);
@@ -83,6 +116,11 @@ describe.for(['Python', 'Go'])('the runner in %s', (language) => {
   testHere.for([...plainFaults, ...subtleFaults])('is red with %s', (mutant) => {
     const stdout = expect.stringContaining(`FAIL ${mutant}.json`);
     expect(run(reference(mutant), packOf(mutant))).toMatchObject({ status: 1, stdout });
+  });
+
+  testHere('checks what must never show in drawn scenarios', () => {
+    expect(run(reference(''), 'drawn')).toMatchObject({ status: 0, stdout: expect.stringContaining('2 passed') });
+    for (const [mutant, wrong] of drawnFaults) expect(run(reference(mutant), 'drawn').stdout).toContain(wrong);
   });
 
   testHere('runs a pack of an earlier version', () => {

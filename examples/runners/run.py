@@ -18,27 +18,31 @@ def cell(row, path):
     return row
 
 
+COMPARISONS = {"above": operator.gt, "below": operator.lt, "unlike": operator.ne}
+
+
+def holds(value, condition, argument, row):
+    if condition in ("min", "max"):
+        return type(value) in (int, float) and (value >= argument if condition == "min" else value <= argument)
+    if condition in ("has", "lacks"):
+        return all((each in (value or [])) == (condition == "has") for each in argument)
+    if condition == "not":
+        return not matches(value, argument, row)
+    if condition == "with":
+        return fits(value, argument)
+    if condition not in COMPARISONS:
+        sys.exit(f"this runner is older than the pack: it does not know the match {condition!r}")
+    other = cell(row, argument)
+    return value is not None and other is not None and COMPARISONS[condition](value, other)
+
+
 def matches(value, match, row=None):
     if isinstance(match, list):
         return any(matches(value, each, row) for each in match)
-    is_number = type(value) in (int, float)
-    if not isinstance(match, dict):
-        return abs(value - match) <= 1e-9 if is_number and type(match) in (int, float) else type(value) is type(match) and value == match
-    compares = lambda holds: lambda column: None not in (value, cell(row, column)) and holds(value, cell(row, column))
-    conditions = {
-        "min": lambda bound: is_number and value >= bound,
-        "max": lambda bound: is_number and value <= bound,
-        "has": lambda members: all(each in (value or []) for each in members),
-        "lacks": lambda members: not any(each in (value or []) for each in members),
-        "not": lambda other: not matches(value, other, row),
-        "with": lambda pattern: fits(value, pattern),
-        "above": compares(operator.gt),
-        "below": compares(operator.lt),
-        "unlike": compares(operator.ne),
-    }
-    for key in match.keys() - conditions.keys():
-        sys.exit(f"this runner is older than the pack: it does not know the match {key!r}")
-    return all(conditions[key](argument) for key, argument in match.items())
+    if isinstance(match, dict):
+        return all(holds(value, condition, argument, row) for condition, argument in match.items())
+    both_numbers = type(value) in (int, float) and type(match) in (int, float)
+    return abs(value - match) <= 1e-9 if both_numbers else type(value) is type(match) and value == match
 
 
 def fits(row, pattern):
