@@ -93,6 +93,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-5',
+    conclusive: true,
     title: 'folders of superseded and of failed jobs go while ON',
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'only one snapshot is kept, so no older one stays in its place'),

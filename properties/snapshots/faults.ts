@@ -43,6 +43,7 @@ export const faultProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SP-7',
+    conclusive: ['deletion not tried again'],
     title: 'when the old snapshot cannot be deleted the new one stays finished, and the deletion is tried again',
     clauses: ['S06'],
     basis: declarable(

@@ -20,6 +20,7 @@ export const jobCourseProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-7',
+    conclusive: ['interrupted job goes on'],
     title: 'a job that was under way when the leader was lost ends as ERROR',
     clauses: ['S09'],
     basis: convention('ClusterSnapshotMgr', 'a new leader sets an unfinished job to ERROR'),

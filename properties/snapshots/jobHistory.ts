@@ -27,6 +27,7 @@ export const historyProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SJ-15',
+    conclusive: true,
     title: 'a restarted or another FE shows the same jobs as the one before it',
     clauses: ['S09'],
     basis: convention('ClusterSnapshotMgr', 'jobs are written to the journal, and so every FE has them'),

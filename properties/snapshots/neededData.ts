@@ -32,6 +32,7 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-19',
+    conclusive: ['needed data deleted'],
     title: 'the data that a live snapshot needs stays readable',
     clauses: ['S11'],
     basis: implied('Cluster Snapshot', 'a snapshot can restore the cluster only while its data is intact'),

@@ -60,6 +60,7 @@ export const switchingProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'SN-10',
+    conclusive: true,
     title: 'what OFF could not delete is deleted once the store works again',
     clauses: ['S07'],
     basis: declarable(

@@ -1,9 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { EPOCH_MS } from '../../../model/views/columns.ts';
 import { UnrestError } from '../../adapter.ts';
+import type { Wire } from '../../starrocks/connection/wire.ts';
 import { computeNodesOf } from '../../starrocks/live/sharedData/computeNodes.ts';
 import { createBucketReader } from '../../starrocks/sharedData/bucket.ts';
 import { type CatalogLook, cell, lookAtCatalog, rows } from '../../starrocks/sharedData/catalog.ts';
+import type { Locations } from '../../starrocks/sharedData/locations.ts';
 import { type SharedLook, SharedReader } from '../../starrocks/sharedData/look.ts';
 import { type Cluster, JOBS } from './cluster.ts';
 import { withStore } from './store.ts';
@@ -27,7 +29,7 @@ export class Onlooker {
       clockMs: async () => Date.now() - EPOCH_MS,
       restoreState: async () => (await ground.leader.restoreState()) ?? 'finished',
       catalog: async (wire) => {
-        this.#catalog ??= await lookAtCatalog(wire, locations, true);
+        this.#catalog ??= await lookTwiceIfUnreadable(wire, locations);
         return this.#catalog;
       },
       computeNodes: async (wire) => cluster.namesOf((await computeNodesOf(wire)).map(({ host }) => host)),
@@ -80,4 +82,10 @@ export class Onlooker {
   get #nowMs(): number {
     return Math.round(performance.now() - this.#startMs);
   }
+}
+
+/** A table that cannot be read is a finding at once, so a query that has failed by accident must not pass for that. */
+async function lookTwiceIfUnreadable(wire: Wire, locations: Locations): Promise<CatalogLook> {
+  const look = await lookAtCatalog(wire, locations, true);
+  return look.catalog.tables.every(({ loads }) => loads !== undefined) ? look : lookAtCatalog(wire, locations, true);
 }

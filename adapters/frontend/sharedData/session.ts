@@ -180,8 +180,10 @@ export class SharedSession implements AsyncSession {
   /** The recycle bin treats partitions by rules of their own, so the rows of every second table that is dropped go as one. */
   async #emptyAtTimes(table: string): Promise<void> {
     this.#drops += 1;
-    const sql = `TRUNCATE TABLE ${quoted(this.#names.databaseOf(table))}.${quoted(table)}`;
-    if (this.#drops % 2 === 0) await (await this.#cluster.ground.leader.wire()).ask(sql);
+    if (this.#drops % 2 === 1) return;
+    const wire = await this.#cluster.ground.leader.wire();
+    await wire.ask(`TRUNCATE TABLE ${quoted(this.#names.databaseOf(table))}.${quoted(table)}`);
+    await this.#waiter.letBinLook();
   }
 
   #statementOf(command: Command): string {

@@ -11,6 +11,8 @@ import { isOver } from './waiting.ts';
 const POLL_MS = 300;
 /** Within this time the frontend comes round to vacuum, or to a recycle bin that was hastened. */
 const ROUND_MS = 4_000;
+/** Several rounds of a recycle bin that was hastened. */
+const LOOK_MS = 1_500;
 
 /** The first job of a frontend loads much code, which has taken over a minute on a busy machine. Where one is due, time counts less. */
 const warmUp = { intervalMs: 60_000, pace: 1 / 4 };
@@ -70,6 +72,16 @@ export class Waiter {
     this.#isHangingKnown = gate.faults.isHanging;
   }
 
+  /** Lets the recycle bin look at what it has just got, if that takes no longer than one of its sleeps. */
+  async letBinLook(): Promise<void> {
+    const leftMs = Math.max(0, this.#quickMs() - performance.now());
+    if (leftMs <= ERASING_MS + ROUND_MS) await sleep(leftMs + LOOK_MS);
+  }
+
+  #quickMs(): number {
+    return this.#hastened.upMs === this.#ground.leader.upMs ? this.#hastened.quickMs : Number.POSITIVE_INFINITY;
+  }
+
   /** Not before a job needs it, since the first script costs a frontend a few seconds. */
   async #hasten(): Promise<void> {
     const { leader } = this.#ground;
@@ -84,8 +96,6 @@ export class Waiter {
 
   #garbageMs(): number {
     const { dropObject, writeTable } = this.#garbage;
-    const quickMs =
-      this.#hastened.upMs === this.#ground.leader.upMs ? this.#hastened.quickMs : Number.POSITIVE_INFINITY;
-    return ROUND_MS + Math.max(writeTable, Math.min(dropObject + ERASING_MS, Math.max(dropObject, quickMs)));
+    return ROUND_MS + Math.max(writeTable, Math.min(dropObject + ERASING_MS, Math.max(dropObject, this.#quickMs())));
   }
 }

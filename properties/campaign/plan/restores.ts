@@ -77,21 +77,28 @@ export function protectedData(): Script {
 
 /** A damaged snapshot is not restored, and its copy is, also after a try that was broken off. */
 export function disaster(_: Cast, { sharedData }: Topology): Script {
-  const volume = sharedData?.volumes[0]?.name ?? '';
-  const elsewhere = (location: string): Restore => ({
+  const names = (sharedData?.volumes ?? []).map(({ name }) => name);
+  const placesBelow = (folder: string) => names.map((name, nth) => ({ name, location: `${folder}/volume${nth + 1}` }));
+  const copiesTo = (folder: string): readonly Command[] =>
+    placesBelow(folder).map(({ name: volume, location }) => ({ do: 'copyVolume', volume, location }));
+  const elsewhere = (folder: string): Restore => ({
     ...byName,
     source: { from: 'snapshot', job: 1 },
-    volumes: [{ name: volume, location }],
+    volumes: placesBelow(folder),
   });
   const [first, second] = ['s3://lake/first-copy', 's3://lake/second-copy'];
   return [
-    ...tables,
+    ...create({ kind: 'database', name: 'd1' }),
+    ...names.flatMap((volume, nth) => [
+      ...create({ ...t2, name: `t${nth + 1}`, volume }),
+      write(`l${nth + 1}`, `t${nth + 1}`),
+    ]),
     on,
     ...oneJob,
-    { do: 'copyVolume', volume, location: first },
+    ...copiesTo(first),
     expecting(restores('a copy is restored at another location', ['RS-12', 'RS-14']), elsewhere(first)),
-    { do: 'copyVolume', volume, location: second },
-    write('l4', 't1'),
+    ...copiesTo(second),
+    write('later', 't1'),
     expecting(
       restores('a restore is broken off and begun again', 'RS-19'),
       { ...elsewhere(second), killedAfter: 3 },

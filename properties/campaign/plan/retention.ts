@@ -86,6 +86,9 @@ export function killedFrontend(_: Cast, { sharedData }: Topology): Script {
     write('l1', 't1'),
     { do: 'enableSnapshots', volume: sharedData?.volumes.at(-1)?.name ?? '' },
     ...oneJob,
+    // The next leader must know a job in every state.
+    ...oneJob,
+    ...jobsFailingAt(2),
     ...jobUntilFile(3),
     expecting(
       retention('the frontend is killed while a job uploads', ['SN-2', 'SJ-7', 'SJ-15']),

@@ -20,6 +20,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-10',
+    conclusive: true,
     title: 'after a restore there are the leader and the FEs of the file, without the section the leader alone',
     clauses: ['S14'],
     basis: stated(
@@ -33,6 +34,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-11',
+    conclusive: true,
     title: 'after a restore there are the compute nodes of the file, without the section those of the snapshot',
     clauses: ['S15'],
     basis: stated(
@@ -46,6 +48,7 @@ export const restoreNodeProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-12',
+    conclusive: true,
     title: 'after a restore the volumes of the file lie where it says, and their tables with them',
     clauses: ['S16'],
     basis: stated('Restore the cluster', 'the storage volumes are configured anew as the file says', 'S16'),

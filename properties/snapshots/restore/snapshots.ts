@@ -26,6 +26,7 @@ export const restoreSnapshotProperties: readonly SharedDataProperty[] = [
   {
     ...described,
     id: 'RS-8',
+    conclusive: true,
     title: 'the snapshot that a cluster was restored from is finished and stays until a newer one is',
     clauses: ['S12'],
     basis: implied(
