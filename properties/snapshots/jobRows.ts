@@ -167,11 +167,23 @@ function watchIds(): Watcher<SharedDataStep> {
   };
 }
 
-const stampedTwice = {
-  'this release stamps the finish time twice': ({ profile }: SharedDataStep) => profile.stampsFinishTwice,
-};
-const mayDifferOnFollowers = excuses<[SharedDataStep]>(stampedTwice);
-const mayStampAgain = excuses<Change>({ ...stampedTwice, ...forgotten, ...poisoned });
+const mayDifferOnFollowers = excuses<[SharedDataStep]>({
+  'this release stamps the finish time twice': ({ profile }) => profile.stampsFinishTwice,
+});
+const mayStampAgain = excuses<Change>({
+  'this release stamps the finish time twice': (step, _, is) =>
+    step.profile.stampsFinishTwice && (Clock.isUnsteady(step) || !isAfterNextStart(step, is)),
+  ...forgotten,
+  ...poisoned,
+});
+
+/** Both stamps are taken before the next job begins. */
+function isAfterNextStart(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  const finishedMs = row.FINISHED_TIME ?? 0;
+  return step.after.jobs.some(
+    (next) => Jobs.isNewer(step, next, row) && (next.CREATED_TIME ?? finishedMs) < finishedMs,
+  );
+}
 
 function watchFinishTimes(): Watcher<SharedDataStep> {
   let stillSinceMs = 0;

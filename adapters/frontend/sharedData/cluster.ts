@@ -92,7 +92,8 @@ export class Cluster {
    */
   async start(restoreFile?: string, isGivenUp?: () => boolean): Promise<string | undefined> {
     const how = { configuration: [...this.#settings.values()], ...(restoreFile === undefined ? {} : { restoreFile }) };
-    const why = (await this.ground.leader.start(how, isGivenUp)) ?? (await this.#awaitNodes());
+    const start = () => this.ground.leader.start(how, isGivenUp);
+    const why = (await (restoreFile === undefined ? start() : this.#withoutNodes(start))) ?? (await this.#awaitNodes());
     if (why !== undefined && this.ground.leader.isUp) await this.ground.leader.kill();
     return why;
   }
@@ -129,6 +130,14 @@ export class Cluster {
         objects.delete((await objects.list(this.locations.prefix)).map(({ key }) => key)),
       );
     }
+  }
+
+  /** The page has the nodes started after the leader. One that runs during a restore can leave the cluster unusable (restore.md#nodes-and-volumes). */
+  async #withoutNodes<T>(act: () => Promise<T>): Promise<T> {
+    const { keeper } = this.ground;
+    for (const [backend, { host }] of this.#nodes)
+      await keeper.order('inject', { command: { do: 'crashBackend', backend }, host });
+    return act().finally(() => keeper.order('heal', null));
   }
 
   async #add(name: string): Promise<void> {

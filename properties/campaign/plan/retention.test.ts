@@ -17,6 +17,7 @@ import { episodeOf, planFor } from './episodes.ts';
 import { setting, wait } from './script.ts';
 import { failing, heal } from './snapshotSteps.ts';
 
+const INTERVAL = 'automated_cluster_snapshot_interval_seconds';
 const topology = { backends: [], sharedData: usualSpec };
 const options = {
   profile: profiles['documented-3.4'],
@@ -62,7 +63,7 @@ test.each([
 ] as const)('what a failed %s has left must go with the next clean-up of a release', (request, state, failure) => {
   const profile = profiles['starrocks-main'];
   const commands: readonly Command[] = [
-    setting('automated_cluster_snapshot_interval_seconds', 60),
+    setting(INTERVAL, 60),
     { do: 'enableSnapshots' },
     wait(90_000),
     failing(request, 2),
@@ -104,4 +105,26 @@ test('two frontends share that plan, and no episode is played twice or beside an
 
   expect(new Set(opened.map(({ by }) => by))).toEqual(new Set(['first', 'second']));
   expect(opened.map(({ commands }) => commands)).toEqual(episodes.map(({ scenario }) => scenario.commands));
+});
+
+test('a release may stamp the finish time of a job again, but not after the next job has begun', () => {
+  const profile = profiles['starrocks-main'];
+  const kindsWith = (laterMs: number): readonly string[] => {
+    const session = memoryAdapter(profile).open(topology);
+    const judge = newJudge(
+      propertiesOf(['snapshot']).filter(({ id }) => id === 'SJ-4'),
+      profile,
+    );
+    for (const command of [setting(INTERVAL, 60), { do: 'enableSnapshots' } as const, wait(150_000)])
+      session.apply(command, []);
+    const before = session.observe();
+    const { jobs, ...rest } = before.sharedData ?? expect.unreachable();
+    const restamped = jobs.map((job, nth) =>
+      nth === 0 ? { ...job, FINISHED_TIME: (job.FINISHED_TIME ?? 0) + laterMs } : job,
+    );
+    judge.feed(wait(0), { kind: 'done' }, before, { ...before, sharedData: { ...rest, jobs: restamped } });
+    return judge.failures.map(({ kind }) => kind);
+  };
+
+  expect([kindsWith(1_000), kindsWith(70_000)]).toEqual([[], ['finish time changed']]);
 });

@@ -73,6 +73,9 @@ export function switchingOff(_: Cast, { sharedData }: Topology): Script {
     expecting(retention('snapshots go to another volume', 'SN-12', hasOne), ...oneJob),
     ...jobUntilFile(3),
     expecting(retention('OFF comes while a job uploads', 'SN-8'), off, heal, next, wait(40_000)),
+    on,
+    expecting(retention('what that job has left on its volume goes', ['SN-12', 'SJ-9']), ...oneJob),
+    off,
     // Some releases let it go, and make no snapshot ever after.
     { do: 'enableSnapshots', volume },
     { do: 'dropVolume', volume },
