@@ -3,6 +3,7 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import { eventually } from '../../starrocks/live/patience.ts';
+import { intervalItem } from '../../starrocks/sharedData/look.ts';
 import type { Ground } from './cluster.ts';
 import { ERASING_MS, hasten, wakeScheduler } from './daemons.ts';
 import type { Onlooker } from './onlooker.ts';
@@ -38,13 +39,20 @@ export class Waiter {
   }
 
   /** Learns of a command that was carried out. */
-  async note({ do: kind }: Command): Promise<void> {
+  async note(command: Command): Promise<void> {
+    const { do: kind } = command;
     if (kind === 'dropObject' || kind === 'writeTable') this.#garbage[kind] = performance.now();
     if (kind === 'enableSnapshots' || kind === 'restore' || kind === 'disableSnapshots')
       this.#isOn = kind !== 'disableSnapshots';
     this.#isHangingKnown &&= this.#ground.gate.faults.isHanging;
-    if (kind === 'setConfig' && this.#release.firstJobAfter === 'firstRound')
+    if (this.#release.firstJobAfter === 'firstRound' && this.#makesJobDue(command))
       await wakeScheduler(await this.#ground.leader.wire());
+  }
+
+  /** A scheduler that is woken starts a job at once, so the new interval must have passed, as far as whole seconds tell. */
+  #makesJobDue(command: Command): boolean {
+    if (command.do !== 'setConfig' || command.name !== intervalItem) return false;
+    return 1000 * (Number(command.value) - 1) <= performance.now() - this.#ground.gate.usedMs;
   }
 
   /**

@@ -30,7 +30,8 @@ export interface SharedLook {
 
 /** The error of an FE that does not run. */
 const serverDown = 1053;
-const intervalItem = 'automated_cluster_snapshot_interval_seconds';
+/** The item of the configuration that says how often snapshots are made. */
+export const intervalItem = 'automated_cluster_snapshot_interval_seconds';
 
 /** How often the bucket is listed until two listings around the statements agree. */
 const mostBrackets = 5;
