@@ -14,6 +14,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
+import { targetOf } from './loading.ts';
 
 /** So many repairs of one replica for one version are no accident any more. */
 const VAIN_REPAIRS = 5;
@@ -51,8 +52,7 @@ export const progressProperties: readonly Property[] = [
 function watchRepairs(): Watcher {
   const finished = new Map<string, Set<TaskRow['Create']>>();
   return (step, say) => {
-    // What ends during a command may be its consequence, of which the ledger does not know yet.
-    if (!Faults.isQuiet(step.command)) return finished.clear();
+    if (finished.size > 0 && !Faults.isQuiet(step.command)) finished.clear();
     for (const task of step.after.ended) {
       const tablet = Tasks.isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
       if (tablet === undefined) continue;
@@ -72,7 +72,9 @@ const mayRepairInVain = excuses<[Step, TabletView, TaskRow]>({
 /** Releases repair up to the visible version, and so in vain while a load waits (clones.md#incremental-and-full-clones). */
 function stopsShortOfLoad(step: Step, tablet: TabletView, task: TaskRow): boolean {
   const { profile, before } = step;
-  if (profile.repairsUpTo !== 'visible' || !Loads.mayBecomeVisible(step, tablet.table)) return false;
+  // Repairs also end while the load is still being answered, when the ledger does not know of it yet.
+  const isWaiting = Loads.mayBecomeVisible(step, tablet.table) || targetOf(step)?.table === tablet.table;
+  if (profile.repairsUpTo !== 'visible' || !isWaiting) return false;
   const was = Cluster.tabletWithId(before, tablet.tabletId);
   if (was === undefined) return true;
   const wasDueFirst = (row: ReplicaStatusRow): boolean =>
