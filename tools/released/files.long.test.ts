@@ -143,10 +143,12 @@ describe('a data folder', () => {
     readonly rows: readonly (readonly (string | null)[])[];
   }
 
-  /** By the names of the columns. The port is another one each time. */
+  /** By the names of the columns. The port is another one each time, and the time of a start was left empty then. */
   function rowsOf({ columns, rows }: Answer) {
     return rows.map((row) =>
-      Object.fromEntries(columns.map((column, nth) => [column, column === 'QueryPort' ? 'any' : row[nth]])),
+      Object.fromEntries(
+        columns.map((column, nth) => [column, /^(?:QueryPort|StartTime)$/.test(column) ? 'any' : row[nth]]),
+      ),
     );
   }
 });
