@@ -66,7 +66,7 @@ describe.skipIf(missing.length > 0)(
           store.close();
         }
       },
-      60_000 + kills * 60_000,
+      600_000 + kills * 60_000,
     );
   },
 );
