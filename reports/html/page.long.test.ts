@@ -69,7 +69,8 @@ describe.skipIf(executablePath === '')('report.html in Chromium', () => {
     await last.getByRole('button', { name: /Copied|Selected/ }).waitFor();
   });
 
-  test('of 100,000 commands the end is shown', async () => {
+  // So many steps take minutes to judge, and twenty on a crowded machine.
+  test('of 100,000 commands the end is shown', { timeout: 3_000_000 }, async () => {
     const short = recordedCase('lagging-replica-read');
     const idle = Array.from({ length: 100_000 - short.commands.length }, () => ({ do: 'heal' }) as const);
     const long = {
