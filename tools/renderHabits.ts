@@ -24,7 +24,7 @@ export function renderHabits(): string {
     'Releases: habits and profiles',
     intro,
     '## Seen on a real frontend',
-    '[examples/found](../examples/found/README.md) has scenarios that show most of these.',
+    '[found.md](found.md) has scenarios that show most of these.',
     tableOf('seen'),
     '## Suspected from the source',
     'No run against a real frontend has shown these.',
