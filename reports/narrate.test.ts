@@ -98,6 +98,10 @@ describe('commands on shared-data clusters in words', () => {
     ],
     [{ do: 'createObject', object: { kind: 'grant', user: 'u1', table: 't1' } }, 'grant SELECT on t1 to u1'],
     [{ do: 'dropObject', object: { kind: 'grant', user: 'u1', table: 't1' } }, 'revoke SELECT on t1 from u1'],
+    [
+      { do: 'dropObject', object: { kind: 'table', name: 't1', database: 'd1' }, truncatedFirst: true },
+      'truncate and drop table t1',
+    ],
     [{ do: 'dropObject', object: { kind: 'loadJob', name: 'j1', table: 't1' } }, 'drop continuous load j1'],
     [
       { do: 'damageSnapshot', job: 2, part: 'starmgrImage', how: 'remove' },

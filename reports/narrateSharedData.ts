@@ -41,7 +41,7 @@ export function narrateSharedData(command: SnapshotCommand): string {
     case 'dropObject':
       return command.object.kind === 'grant'
         ? `revoke ${right(command.object, 'from')}`
-        : `drop ${nounOf(command.object)} ${command.object.name}`;
+        : `${command.truncatedFirst === true ? 'truncate and ' : ''}drop ${nounOf(command.object)} ${command.object.name}`;
     case 'recoverTable':
       return `recover table ${command.table}`;
     case 'writeTable':

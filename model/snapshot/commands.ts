@@ -123,7 +123,12 @@ export type SnapshotCommand =
   | { readonly do: 'describeVolume'; readonly volume: string }
   | { readonly do: 'createObject'; readonly object: ClusterObject }
   /** A dropped table goes to the recycle bin; with a database all that lies in it goes. */
-  | { readonly do: 'dropObject'; readonly object: ClusterObject }
+  | {
+      readonly do: 'dropObject';
+      readonly object: ClusterObject;
+      /** For a table that is never recovered: a real frontend truncates it first. The effect must be the same. */
+      readonly truncatedFirst?: boolean;
+    }
   | { readonly do: 'recoverTable'; readonly table: string }
   /** A load into a table: answered when visible, or COMMITTED while publishing is held up. */
   | { readonly do: 'writeTable'; readonly load: string; readonly table: string }

@@ -91,7 +91,15 @@ export const snapshotCommands: Cases<SnapshotCommand, 'do'> = {
   setDefaultVolume: ['Makes a storage volume the default one.', { volume: name }],
   describeVolume: ['Describes a storage volume, as DESC STORAGE VOLUME does.', { volume: name }],
   createObject: ['Creates an object that a snapshot must hold (S10).', { object: clusterObject }],
-  dropObject: ['Drops an object, and with a database all that lies in it.', { object: clusterObject }],
+  dropObject: [
+    'Drops an object, and with a database all that lies in it.',
+    {
+      object: clusterObject,
+      truncatedFirst: optional(
+        described('For a table that is never recovered: a real frontend truncates it first.', flag),
+      ),
+    },
+  ],
   recoverTable: ['Recovers a table from the recycle bin.', { table: name }],
   writeTable: ['A load into a table.', { load: name, table: name }],
   readTable: ['Reads a table.', { table: name }],

@@ -38,8 +38,6 @@ export class SharedSession implements AsyncSession {
   /** The look since the last command, and when it ended. */
   #last: { readonly observation: Observation; readonly atMs: number } | undefined;
   #isStoreKeptStill = false;
-  /** How many tables the scenario has dropped. */
-  #drops = 0;
   /** The frontend may have metadata of which nothing is promised. */
   #isSpoiled = false;
 
@@ -164,7 +162,8 @@ export class SharedSession implements AsyncSession {
   }
 
   async #say(command: Command): Promise<Outcome> {
-    if (command.do === 'dropObject' && command.object.kind === 'table') await this.#emptyAtTimes(command.object.name);
+    if (command.do === 'dropObject' && command.object.kind === 'table' && command.truncatedFirst === true)
+      await this.#truncate(command.object.name);
     const statement = this.#statementOf(command);
     this.#onlooker.reader.note(command);
     if (command.do === 'createObject' && command.object.kind === 'table')
@@ -177,10 +176,8 @@ export class SharedSession implements AsyncSession {
     return outcome;
   }
 
-  /** The recycle bin treats partitions by rules of their own, so the rows of every second table that is dropped go as one. */
-  async #emptyAtTimes(table: string): Promise<void> {
-    this.#drops += 1;
-    if (this.#drops % 2 === 1) return;
+  /** The rows then lie in the recycle bin as a partition, which has rules of its own. */
+  async #truncate(table: string): Promise<void> {
     const wire = await this.#cluster.ground.leader.wire();
     await wire.ask(`TRUNCATE TABLE ${quoted(this.#names.databaseOf(table))}.${quoted(table)}`);
     await this.#waiter.letBinLook();

@@ -26,9 +26,14 @@ const tables: readonly Command[] = [
   ...['t1', 't2', 't3', 't4'].map((table) => write(`first_${table}`, table)),
 ];
 
-/** After a snapshot, one table gets a new version, two are dropped, and one goes with its database. */
+/** After a snapshot, one table gets a new version, one is dropped, one is truncated before that, and one goes with its database. */
 function losses(load: string): readonly Command[] {
-  return [write(load, 't1'), ...[t2, t4, d2].map((object): Command => ({ do: 'dropObject', object }))];
+  return [
+    write(load, 't1'),
+    { do: 'dropObject', object: t2 },
+    { do: 'dropObject', object: t4, truncatedFirst: true },
+    { do: 'dropObject', object: d2 },
+  ];
 }
 
 /** What is replaced or dropped after the first snapshot of a cluster, or after a later one, comes back with a restore. */
