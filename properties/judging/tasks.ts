@@ -131,9 +131,9 @@ export function removesReplica({ Status }: TaskRow): boolean {
   return Status === 'REDUNDANT' || Status === 'FORCE_REDUNDANT';
 }
 
-/** Whether the task has a source and a destination, as a clone has and a removal has not. */
-export function hasEnds({ SrcBe, DestBe }: TaskRow): boolean {
-  return SrcBe !== '-1' && DestBe !== '-1';
+/** Whether the task has a source and a destination, as a clone has. A move that has turned into a removal only goes on showing them. */
+export function hasEnds(task: TaskRow): boolean {
+  return task.SrcBe !== '-1' && task.DestBe !== '-1' && !removesReplica(task);
 }
 
 /** Whether the task has copied a replica, for a repair or for a move. */

@@ -107,7 +107,9 @@ function judgeRaised({ command, outcome, before, after }: Step, say: Say): void 
     if (was === undefined || tablet === undefined) continue;
     const isMeant = named.includes(partitionOf(tablet));
     say.exercised();
-    if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH')
+    // Each attempt puts a removal that waits for loads back to NORMAL.
+    const mayHaveSunk = Tasks.removesReplica(task) && task.FailedSched > was.FailedSched;
+    if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH' && !mayHaveSunk)
       say.violated(
         'not raised',
         `a task of ${tablet.table}.${tablet.partition} waits with ${task.DynmPrio} after the hint`,

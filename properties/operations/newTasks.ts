@@ -35,7 +35,8 @@ export function watchLateUrgency(): Watcher {
   let listsHints = false;
   return (step, say) => {
     listsHints ||= step.after.hints.length > 0;
-    for (const task of newTasks(step)) {
+    // A round may fall between the look and a new hint, which then raises what that round has queued.
+    for (const task of step.command.do === 'repairTable' ? [] : newTasks(step)) {
       const tablet = Cluster.tabletWithId(step.after, task.TabletId);
       if (tablet === undefined || Tasks.removesReplica(task)) continue;
       if (task.OrigPrio !== 'VERY_HIGH') ordinary.add(task.Status);
