@@ -4,6 +4,9 @@ import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import { Cluster, Tablets, Tasks } from '../judging/index.ts';
 
+/** A command that takes longer may have had its effect at any time, and what is overdue cannot be counted from its start. */
+const LONGEST_MOMENT_MS = 5_000;
+
 /**
  * Whether something has happened by itself between two looks with a command between them: a round of the checker or the
  * scheduler, a heartbeat, a step of a snapshot. Then nobody can tell what the command has met.
@@ -12,6 +15,7 @@ export function hasIntervened(command: Command, before: Observation, after: Obse
   const { sharedData: earlier } = before;
   const { sharedData: later } = after;
   if (earlier !== undefined && later !== undefined) return isMoving(earlier) || isMoving(later);
+  if (after.nowMs - before.nowMs > LONGEST_MOMENT_MS) return true;
   return hasRound(before, after) || !sameTexts(aliveIn(before), aliveIn(after)) || losesHints(command, before, after);
 }
 

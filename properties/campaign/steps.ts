@@ -35,6 +35,11 @@ function leavesViews(command: Command): boolean {
   return Faults.isQuiet(command) || ['stallClones', 'failClones', 'failWrites'].includes(command.do);
 }
 
+/** A reader may have found a version that the look before it did not show. */
+function mayHaveReadAhead(outcome: Outcome, before: Observation, after: Observation): boolean {
+  return outcome.kind === 'answered' && before.tables !== after.tables;
+}
+
 /** Nothing happens but the command. */
 export const stepInVirtualTime: TakeStep = async (session, command, choices, before, judge) => {
   const outcome = await session.apply(command, choices);
@@ -66,7 +71,10 @@ export function stepsInRealTime(crashes: Crashes): TakeStep {
     const seen = await session.observe();
     const judged = crashes.openIfUnnoticed(command, outcome, before);
     const isBlurred = hasIntervened(command, before, seen);
-    if (reportedLater.has(command.do) || (isBlurred && leavesViews(command))) {
+    if (
+      reportedLater.has(command.do) ||
+      (isBlurred && leavesViews(command) && !mayHaveReadAhead(outcome, before, seen))
+    ) {
       // What has changed is the work of time, and is judged as that.
       const unchanged = { ...before, touched: [], ended: [] };
       if (reportedLater.has(command.do)) judge.feed(command, outcome, before, unchanged);
