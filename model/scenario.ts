@@ -123,6 +123,12 @@ export interface SwitchFault<Name extends string> extends OnBackend<Name> {
 
 export interface OnReplica<Name extends string> extends TabletRef, OnBackend<Name> {}
 
+/** The data of a replica is destroyed. */
+export interface LoseReplica extends OnReplica<'loseReplica'> {
+  /** A backend that the kit plays goes on reporting it, as unusable. The effect must be the same. */
+  readonly leavesRuin?: boolean;
+}
+
 /** Something that happens to one storage path of a backend, counted from 0. */
 export interface OnDisk<Name extends string> extends OnBackend<Name> {
   readonly disk: number;
@@ -227,7 +233,7 @@ export type TabletCommand =
   | OnBackend<'addBackend'>
   | OnBackend<'dropBackend'>
   | OnBackend<'decommissionBackend'>
-  | OnReplica<'loseReplica'>
+  | LoseReplica
   | OnReplica<'compact'>
   | SetReplicaStatus
   | SwitchFault<'failWrites'>

@@ -4,6 +4,7 @@ import { memoryAdapter } from '../adapters/memory.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
+import { set } from '../model/vector.ts';
 import { properties } from './catalog.ts';
 import { Cluster, newJudge } from './judging/index.ts';
 
@@ -107,4 +108,43 @@ test('DU-3 expects nothing of a replaced disk that fails again', () => {
   const fail: Command = { do: 'failDisk', backend: 'b1', disk: 0 };
   const replace: Command = { ...fail, do: 'replaceDisk' };
   expect(kindsFound('DU-3', [fail, replace, { do: 'advance', seconds: 900 }, fail])).toEqual([]);
+});
+
+test('WQ-10 objects to a commit that has counted a replica with a gap, though nothing becomes visible', () => {
+  const failing = (backend: string, on: boolean): Command => ({ do: 'failWrites', backend, on });
+  const load = (label: string): Command => ({ do: 'load', load: label, table: 't1', partitions: ['p1'] });
+  const kindsAfter = (commands: readonly Command[]): readonly string[] => {
+    const session = memoryAdapter(profile).open(plainCluster(3));
+    const judge = newJudge(
+      properties.filter(({ id }) => id === 'WQ-10'),
+      profile,
+    );
+    for (const command of commands) {
+      const before = session.observe();
+      judge.feed(command, session.apply(command, []), before, session.observe());
+    }
+    const seen = { ...session.observe(), witnessed: [] };
+    judge.feedBlurred(load('l2'), { kind: 'loaded', status: 'COMMITTED' }, seen, seen);
+    return judge.failures.map(({ kind }) => kind);
+  };
+  const lagging = [table('t1'), failing('b1', true), load('l1'), failing('b1', false)];
+  expect(kindsAfter(lagging)).toEqual([]);
+  expect(kindsAfter([...lagging, failing('b2', true)])).toEqual(['gap counted']);
+});
+
+test('CL-10 objects to a last successful version that was never published there', () => {
+  const commands = [table('t1'), { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] } as const];
+  const crediting =
+    (newest: number): Show =>
+    (seen) => {
+      const [tablet = expect.unreachable()] = Cluster.allTablets(seen);
+      const replicas = tablet.replicas.map((row) => ({ ...row, LastSuccessVersion: 4 }));
+      const witnessed = replicas.map(
+        ({ TabletId: tabletId, BackendId: backendId }) =>
+          ({ tabletId, backendId, saw: 'holds', version: 2, newest }) as const,
+      );
+      return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }), witnessed };
+    };
+  expect(kindsFound('CL-10', commands, crediting(4))).toEqual([]);
+  expect(kindsFound('CL-10', commands, crediting(3))).toEqual(['version never held']);
 });

@@ -40,7 +40,7 @@ export function narrate(command: Command): string {
     case 'decommissionBackend':
       return `decommission backend ${command.backend}`;
     case 'loseReplica':
-      return `lose the replica of ${place(command)} on ${command.backend}`;
+      return `${command.leavesRuin === true ? 'ruin' : 'lose'} the replica of ${place(command)} on ${command.backend}`;
     case 'compact':
       return `compact the replica of ${place(command)} on ${command.backend}`;
     case 'setReplicaStatus':

@@ -49,6 +49,9 @@ export const ownTableKinds: readonly CommandKind[] = [
   'advance',
 ];
 
+/** Faults that backends which the kit plays can keep to the tablets of one scenario. Stalled clones would take the slots of all. */
+export const ownFaultKinds = ['failWrites', 'failClones', 'stallPublish', 'repeatReports'] as const;
+
 /** Commands that affect every scenario on a cluster. */
 export const clusterKinds: readonly CommandKind[] = [
   'crashBackend',
@@ -57,11 +60,7 @@ export const clusterKinds: readonly CommandKind[] = [
   'dropBackend',
   'decommissionBackend',
   'cancelDecommission',
-  'failWrites',
-  'failClones',
   'stallClones',
-  'stallPublish',
-  'repeatReports',
   'failDisk',
   'replaceDisk',
   'fillDisk',

@@ -58,8 +58,12 @@ export interface TabletView {
 }
 
 /** Something that a backend has seen of one tablet, where the kit plays the backends. */
-export type Sighting = { readonly tabletId: string; readonly backendId: string } & (
-  | { readonly saw: 'holds' | 'read'; readonly version: number }
+export type Sighting = {
+  readonly tabletId: string;
+  readonly backendId: string;
+} /** `version` has no gap below it, and `newest` may have. Older recordings lack that. */ & (
+  | { readonly saw: 'holds'; readonly version: number; readonly newest?: number }
+  | { readonly saw: 'read'; readonly version: number }
   | { readonly saw: 'cloneOrder'; readonly version: number; readonly sourceId: string }
   | { readonly saw: 'cloned' | 'dropped' }
 );

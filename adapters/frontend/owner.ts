@@ -18,7 +18,8 @@ export function faultsOf(keeper: Keeper, restart: (() => Promise<void>) | undefi
     inject: async (command, backend) => {
       if (backend === undefined) return restart?.();
       const tablet = backend.tabletId === undefined ? {} : { tabletId: Number(backend.tabletId) };
-      const refusal = await keeper.order('inject', { command, host: backend.host, ...tablet });
+      const only = backend.onlyTablets && { onlyTablets: backend.onlyTablets.map(Number) };
+      const refusal = await keeper.order('inject', { command, host: backend.host, ...tablet, ...only });
       if (refusal !== null) throw new FaultRefused(`${backend.name}: ${refusal}`);
     },
     heal: async () => void (await keeper.order('heal', null)),

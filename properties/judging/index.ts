@@ -73,4 +73,4 @@ export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
 export { mayHaveSuccessor, Twins } from './twins.ts';
-export { witnessing } from './witnessed.ts';
+export { type Witnessed, witnessing } from './witnessed.ts';

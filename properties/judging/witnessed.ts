@@ -10,6 +10,7 @@ export class Witnessed {
   readonly #highest = new Map<string, number>();
   /** For each tablet, the versions of the copies that the frontend has not had dropped. Data that the kit has destroyed still counts. */
   readonly #kept = new Map<string, Map<string, number>>();
+  readonly #newest = new Map<string, number>();
   readonly #clones = new Map<string, number>();
 
   /** The highest version that this backend, or any, has ever held of a tablet without a gap; 0 if there has been no copy. */
@@ -17,12 +18,17 @@ export class Witnessed {
     return this.#highest.get(pairKey(tabletId, backendId)) ?? 0;
   }
 
+  /** The same whatever it has lacked below; undefined if it has not told. */
+  newest(tabletId: string, backendId: string): number | undefined {
+    return this.#newest.get(pairKey(tabletId, backendId));
+  }
+
   /** The backends that hold this version of a tablet, unless the kit has destroyed their copy. */
   keepers(tabletId: string, version: number): readonly string[] {
     return [...(this.#kept.get(tabletId) ?? [])].flatMap(([backendId, held]) => (held >= version ? [backendId] : []));
   }
 
-  /** How many clones of a tablet have succeeded on a backend. */
+  /** How often a backend has told that a clone of a tablet has succeeded. */
   clones(tabletId: string, backendId: string): number {
     return this.#clones.get(pairKey(tabletId, backendId)) ?? 0;
   }
@@ -34,6 +40,7 @@ export class Witnessed {
     if (sighting.saw === 'cloned') this.#clones.set(key, this.clones(tabletId, backendId) + 1);
     if (sighting.saw === 'dropped') this.#kept.get(tabletId)?.delete(backendId);
     if (sighting.saw !== 'holds') return;
+    if (sighting.newest !== undefined) this.#newest.set(key, Math.max(sighting.newest, this.#newest.get(key) ?? 0));
     for (const holder of [backendId, ''])
       this.#highest.set(pairKey(tabletId, holder), Math.max(sighting.version, this.highest(tabletId, holder)));
     this.#kept.set(tabletId, (this.#kept.get(tabletId) ?? new Map()).set(backendId, sighting.version));

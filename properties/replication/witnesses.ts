@@ -1,7 +1,8 @@
 import type { Observation, Sighting, TabletView } from '../../adapters/adapter.ts';
 import { pairKey } from '../../model/pairKey.ts';
 import { at } from '../../model/vector.ts';
-import { Cluster, Faults, Tablets, Tasks, type Watcher, witnessing } from '../judging/index.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import { Cluster, Faults, Tablets, Tasks, type Watcher, type Witnessed, witnessing } from '../judging/index.ts';
 
 /** The promises that can be judged by what the backends have seen. None of these depends on the moment of a look. */
 
@@ -10,18 +11,30 @@ export function recordedVersions(): Watcher {
   return witnessing({
     look: (soFar, { after, ledger }, say) => {
       for (const tablet of touchedIn(after)) {
-        for (const { BackendId, Version } of tablet.replicas.filter((row) => row.Version > 1)) {
-          const [held, backend] = [soFar.highest(tablet.tabletId, BackendId), Cluster.backendName(after, BackendId)];
+        for (const row of tablet.replicas.filter(
+          ({ Version, LastSuccessVersion }) => Math.max(Version, LastSuccessVersion) > 1,
+        )) {
+          const backend = Cluster.backendName(after, row.BackendId);
           // A backend that has lost the tablet tells of no failure when a load is published.
           if (Faults.mayBeLost(ledger, tablet, backend)) continue;
           say.exercised();
-          if (held >= Version) continue;
-          const shown = `${Tablets.describe(tablet)} is recorded with version ${Version} on ${backend}`;
-          say.violated('version never held', `${shown}, which has never held more than ${held}`);
+          const excess = excessOf(row, soFar);
+          if (excess !== undefined)
+            say.violated('version never held', `${Tablets.describe(tablet)} is recorded on ${backend} with ${excess}`);
         }
       }
     },
   });
+}
+
+function excessOf(
+  { TabletId, BackendId, Version, LastSuccessVersion }: ReplicaStatusRow,
+  soFar: Witnessed,
+): string | undefined {
+  const [held, newest = LastSuccessVersion] = [soFar.highest(TabletId, BackendId), soFar.newest(TabletId, BackendId)];
+  if (Version > held) return `version ${Version}, but has never held more than ${held} there`;
+  if (LastSuccessVersion <= newest) return undefined;
+  return `the last successful version ${LastSuccessVersion}, but has published no more than ${newest} there`;
 }
 
 /** Some backend has held each version that is visible. */

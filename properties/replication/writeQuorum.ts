@@ -1,5 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
@@ -9,8 +10,10 @@ import {
   stated,
   type TabletProperty,
   Tablets,
+  Tasks,
 } from '../judging/index.ts';
 import {
+  couldStore,
   type Loading,
   loadingOf,
   markedSinceWritten,
@@ -60,6 +63,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     title: 'a replica with a gap does not count towards the quorum, even when it reports success',
     clauses: ['R05'],
     basis: convention('OlapTableTxnStateListener', 'a replica that has missed a version does not count at a commit'),
+    witness: () => judgeCommit,
     form: 'outcome',
     on: loadKinds,
     judge: judgeGaps,
@@ -129,6 +133,32 @@ function judgeGaps(step: Step, say: Say): void {
       'gap counted',
       `the load succeeded, but only ${withoutGap(step, short)} of ${loading.quorumOf(short)} replicas of ${Tablets.describe(short)} held every earlier version`,
     );
+}
+
+/** A load that counted a gap may never become visible. So this goes by the commit, and by the tablets that nothing has repaired meanwhile. */
+function judgeCommit(step: Step, say: Say): void {
+  const loading = step.command.do === 'load' && step.outcome.kind === 'loaded' ? loadingOf(step) : undefined;
+  for (const tablet of loading?.before.filter((each) => isUnrepaired(step, each)) ?? []) {
+    const whole = tablet.replicas.filter(
+      (row) => row.LastFailedVersion < 0 && couldStore(step, Cluster.backendName(step.before, row.BackendId)),
+    );
+    const needed = loading?.quorumOf(tablet) ?? 0;
+    say.exercised();
+    if (whole.length < needed)
+      say.violated(
+        'gap counted',
+        `the load was committed, but only ${whole.length} of ${needed} replicas of ${Tablets.describe(tablet)} could store it and had missed no version`,
+      );
+  }
+}
+
+function isUnrepaired({ after }: Step, was: TabletView): boolean {
+  const is = Cluster.tabletWithId(after, was.tabletId);
+  const isRepaired =
+    Tasks.endedFor(after, was.tabletId).some(Tasks.isFinishedClone) || Tasks.isInHand(after, was.tabletId);
+  const staysBehind = ({ ReplicaId, LastFailedVersion, Version }: ReplicaStatusRow): boolean =>
+    LastFailedVersion < 0 || Tablets.rowWithId(is, ReplicaId)?.Version === Version;
+  return !isRepaired && Tablets.haveSameReplicas(was, is) && was.replicas.every(staysBehind);
 }
 
 function judgeQuorum(step: Step, say: Say): void {

@@ -42,7 +42,13 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
   addBackend: ['Adds a backend to the cluster.', { backend: name }],
   dropBackend: ['Removes a backend from the cluster.', { backend: name }],
   decommissionBackend: ['Asks a backend to hand over its replicas and leave.', { backend: name }],
-  loseReplica: ['Destroys the data of a replica on its disk.', onReplica],
+  loseReplica: [
+    'Destroys the data of a replica on its disk.',
+    {
+      ...onReplica,
+      leavesRuin: optional(described('A backend that the kit plays goes on reporting it, as unusable.', flag)),
+    },
+  ],
   compact: ['Merges the versions of a replica, so that single ones can no longer be copied from it.', onReplica],
   setReplicaStatus: ['Marks a replica, as ADMIN SET REPLICA STATUS does.', { ...onReplica, status: word }],
   failWrites: ['Makes every write to a backend fail, or ends that.', { backend: name, on: flag }],

@@ -117,3 +117,26 @@ test('a task of an unknown type fails with a message, and is named', async () =>
   expect(whyOf(await carryOut({ type: 22, signature: 1 }))).toMatch(/do not know a task of type 22/);
   expect(notOffered).toEqual(['a task of type 22']);
 });
+
+test('a fault for some tablets spares the others, and ends with all faults', async () => {
+  const { source, own, carryOut } = setting();
+  holding(source, 2);
+  own.switches.turn('failClones', true, [7]);
+  own.switches.turn('stallPublish', true, [8]);
+  expect(whyOf(await carryOut(cloneUpTo(2)))).toMatch(/download snapshot failed/);
+  own.switches.heal();
+  own.switches.turn('failClones', true, [8]);
+  own.switches.turn('stallPublish', true, [8]);
+  expect((await carryOut(cloneUpTo(2)))?.tablets).toMatchObject([{ version: 2 }]);
+  expect(await carryOut(publishing(3))).toBeDefined();
+  own.switches.turn('stallPublish', true, [7]);
+  expect(await carryOut(publishing(3))).toBeUndefined();
+});
+
+test('a ruined tablet is reported as unusable until it is dropped', async () => {
+  const { own, carryOut } = setting();
+  own.storage.lose(holding(own, 2), true);
+  expect(own.storage.tabletInfos()).toMatchObject([{ tabletId: 7, isUsable: false }]);
+  await carryOut({ type: taskTypes.drop, signature: 7, drop: { tabletId: 7 } });
+  expect(own.storage.tabletInfos()).toEqual([]);
+});

@@ -61,12 +61,16 @@ export class Agent {
     const finished = { type, signature, ...ended };
     await this.#tellPatiently(finished);
     // As when the answer to the first call was lost.
-    if (type !== taskTypes.clone || !this.#life.machine.switches.has('repeatReports')) return;
+    if (type !== taskTypes.clone || !this.#life.machine.switches.has('repeatReports', signature)) return;
     await wait(telling.pauseMs);
     await this.#tellPatiently(finished);
   }
 
   async #tellPatiently(finished: Finished): Promise<void> {
+    const { machine, surroundings } = this.#life;
+    // A report names only the tablet, so that one which comes twice may rightly end the next task as well.
+    if (finished.type === taskTypes.clone && finished.status === ok)
+      surroundings.witness.note(machine, finished.signature, { saw: 'cloned' });
     for (let tried = 0; tried < telling.tries && !this.#life.signal.aborted; tried += 1) {
       try {
         return void (await this.#tell(finished));
@@ -127,7 +131,8 @@ export class Agent {
 
   /** storage/tablet_manager.cpp, drop_tablet */
   #drop(tabletId: number): TaskResult {
-    const { tablets } = this.#life.machine.storage;
+    const { tablets, ruins } = this.#life.machine.storage;
+    ruins.delete(tabletId);
     if (tablets.has(tabletId) && this.#running.get(taskTypes.clone)?.has(tabletId) === true)
       throw new Refusal('DROP tablet skipped because CLONE task is in progress');
     if (tablets.delete(tabletId))

@@ -150,7 +150,9 @@ export class Backend implements Machine {
         return { status: ok };
       }),
       handler(Messages.getTabletsInfo, () => ({ status: ok, ...this.#tablets(agent) })),
-      handler(Messages.getTabletStat, () => ({ sizes: new Map(this.#infos().map((info) => [info.tabletId, info])) })),
+      handler(Messages.getTabletStat, () => ({
+        sizes: new Map(this.storage.tabletInfos().map((info) => [info.tabletId, info])),
+      })),
     ];
   }
 
@@ -165,11 +167,10 @@ export class Backend implements Machine {
   }
 
   #tablets({ reportVersion }: Agent) {
-    return { reportVersion, tablets: new Map(this.#infos().map((info) => [info.tabletId, { infos: [info] }])) };
-  }
-
-  #infos(): readonly Messages.TabletInfo[] {
-    return [...this.storage.tablets.values()].map((tablet) => tablet.info());
+    return {
+      reportVersion,
+      tablets: new Map(this.storage.tabletInfos().map((info) => [info.tabletId, { infos: [info] }])),
+    };
   }
 }
 

@@ -3,7 +3,7 @@ import { Worker } from '../computeNodes/worker.ts';
 import type { Address } from '../wire/network.ts';
 import { Backend } from './backend.ts';
 import { ById, type Exchange } from './exchange.ts';
-import { injectInto } from './faults.ts';
+import { type Aim, injectInto } from './faults.ts';
 import { callOn, type Surroundings } from './machine.ts';
 import { Refusal } from './refusal.ts';
 import { Storage } from './storage.ts';
@@ -85,11 +85,10 @@ export class Backends {
 
   /**
    * Makes a fault, or ends one.
-   * @param tabletId of the tablet that it is about
    * @throws Refusal when it cannot be made there
    */
-  inject(command: Command, host: string, tabletId: number | undefined): Promise<void> {
-    return injectInto(this.#at(host), command, tabletId);
+  inject(command: Command, host: string, aim: Aim): Promise<void> {
+    return injectInto(this.#at(host), command, aim);
   }
 
   /** Starts the backends that have crashed, and switches all faults off. Disks stay as they are. */

@@ -7,14 +7,9 @@ import { given, Refusal } from './refusal.ts';
 import { type Disk, ROW_BYTES, Tablet } from './tablet.ts';
 
 /** Copies a tablet from another backend, or the versions that the local one lacks (storage/task/engine_clone_task.cpp). */
-export async function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
-  const { machine, surroundings } = life;
+export function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
   const { tabletId, isLocal, pathHash } = request;
-  const result = await (isLocal === true
-    ? migrate(life, tabletId, machine.storage.diskAt(pathHash))
-    : fetchCopy(life, request));
-  surroundings.witness.note(machine, tabletId, { saw: 'cloned' });
-  return result;
+  return isLocal === true ? migrate(life, tabletId, life.machine.storage.diskAt(pathHash)) : fetchCopy(life, request);
 }
 
 async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult> {
@@ -40,7 +35,7 @@ async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult>
 export async function migrate(life: Life, tabletId: number, disk: Disk): Promise<TaskResult> {
   const startMs = performance.now();
   movable(life.machine, tabletId, disk);
-  await copyFiles(life, life.machine);
+  await copyFiles(life, life.machine, tabletId);
   const tablet = movable(life.machine, tabletId, disk);
   tablet.disk = disk;
   return { tablets: [tablet.info()], copiedBytes: tablet.bytes, copyMs: msSince(startMs) };
@@ -70,7 +65,7 @@ async function download(
   const snapshot = original === undefined ? undefined : snapshotOf(original, missing);
   if (source === undefined || original === undefined || snapshot === undefined)
     throw new Refusal(`make snapshot failed. backend_ip: ${host}`);
-  await copyFiles(life, source);
+  await copyFiles(life, source, tabletId);
   const bytes = ROW_BYTES * snapshot.rowsets.flatMap(({ loads }) => loads).length;
   if (!storage.hasRoom(disk, bytes)) throw new Refusal('Disk reach capacity limit');
   const tablet = local ?? new Tablet(original.identity, disk, blankCopy(0));
@@ -85,10 +80,10 @@ function snapshotOf({ copy, newest }: Tablet, missing: readonly number[] | undef
   return newest === copy.version ? copy : undefined;
 }
 
-async function copyFiles({ machine, surroundings, signal }: Life, source: Machine): Promise<void> {
+async function copyFiles({ machine, surroundings, signal }: Life, source: Machine, tabletId: number): Promise<void> {
   await wait(surroundings.cloneMs, undefined, { signal });
-  await machine.switches.outwait('stallClones', signal);
-  if (!source.isUp || source.switches.has('failClones') || machine.switches.has('failClones'))
+  await machine.switches.outwait('stallClones', [tabletId], signal);
+  if (!source.isUp || [source, machine].some(({ switches }) => switches.has('failClones', tabletId)))
     throw new Refusal(`download snapshot failed. backend_ip: ${source.host}`);
 }
 

@@ -19,12 +19,19 @@ export const faultKinds = [
   'fillDisk',
 ] as const satisfies readonly CommandKind[];
 
+/** The tablets that a fault is about. */
+export interface Aim {
+  readonly tabletId?: number;
+  /** A switch is turned for these alone. */
+  readonly onlyTablets?: readonly number[];
+}
+
 /**
  * Makes one of {@link faultKinds}, or ends it.
  * @throws Refusal when that cannot be done there, and nothing has happened
  */
-export async function injectInto(backend: Backend, command: Command, tabletId: number | undefined): Promise<void> {
-  if ('on' in command && 'backend' in command) return backend.switches.turn(command.do, command.on);
+export async function injectInto(backend: Backend, command: Command, { tabletId, onlyTablets }: Aim): Promise<void> {
+  if ('on' in command && 'backend' in command) return backend.switches.turn(command.do, command.on, onlyTablets);
   if (backend.isUp === (command.do === 'restartBackend'))
     throw new Refusal(backend.isUp ? 'the backend is not stopped' : 'the backend does not run');
   switch (command.do) {
@@ -33,7 +40,7 @@ export async function injectInto(backend: Backend, command: Command, tabletId: n
     case 'restartBackend':
       return backend.start();
     case 'loseReplica':
-      return void backend.storage.tablets.delete(tabletOn(backend, tabletId).identity.tabletId);
+      return backend.storage.lose(tabletOn(backend, tabletId), command.leavesRuin === true);
     case 'compact':
       return tabletOn(backend, tabletId).compact();
     case 'failDisk':

@@ -7,12 +7,15 @@ export async function publish(
   { transactionId, partitions, isSynchronous }: PublishRequest,
 ): Promise<TaskResult> {
   const { storage, switches } = machine;
-  await switches.outwait('stallPublish', signal);
   const due = new Map(partitions.map(({ partitionId, version }) => [partitionId, version]));
-  const targets = [...storage.tablets].flatMap(([tabletId, tablet]) => {
-    const version = due.get(tablet.identity.partitionId);
-    return version === undefined ? [] : [{ tabletId, tablet, version }];
-  });
+  const concerned = () =>
+    [...storage.tablets].flatMap(([tabletId, tablet]) => {
+      const version = due.get(tablet.identity.partitionId);
+      return version === undefined ? [] : [{ tabletId, tablet, version }];
+    });
+  const tabletIds = concerned().map(({ tabletId }) => tabletId);
+  await switches.outwait('stallPublish', tabletIds, signal);
+  const targets = concerned();
   const published = targets.filter(({ tablet, version }) => tablet.publish(transactionId, version));
   for (const { tablet } of published) surroundings.witness.holds(machine, tablet);
   // A tablet that lags counts as failed only if the backend had nothing at all to publish.

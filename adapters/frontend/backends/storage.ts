@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { DiskSpec } from '../../../model/scenario.ts';
-import { type DiskInfo, media } from '../messages/agent.ts';
+import { type DiskInfo, media, type TabletInfo } from '../messages/agent.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
 
@@ -14,6 +14,8 @@ export class Storage {
   readonly disks: readonly Disk[];
   /** By their ids. */
   readonly tablets = new Map<number, Tablet>();
+  /** Those that cannot be used any more, but are reported until the frontend has them dropped (storage/tablet.h, is_used). */
+  readonly ruins = new Map<number, Tablet>();
   #turn = 0;
 
   /** @param host tells the hashes of its paths from those of other backends (storage/data_dir.cpp) */
@@ -66,10 +68,24 @@ export class Storage {
     return disk.isOnline && !isFull;
   }
 
+  /** The data of a tablet is destroyed. */
+  lose(tablet: Tablet, leavesRuin: boolean): void {
+    this.tablets.delete(tablet.identity.tabletId);
+    if (leavesRuin) this.ruins.set(tablet.identity.tabletId, tablet);
+  }
+
+  /** How its tablets are reported. */
+  tabletInfos(): readonly TabletInfo[] {
+    const ruins = [...this.ruins].filter(([id]) => !this.tablets.has(id));
+    const unusable = ruins.map(([, tablet]) => ({ ...tablet.info(), isUsable: false }));
+    return [...[...this.tablets.values()].map((tablet) => tablet.info()), ...unusable];
+  }
+
   /** A disk breaks, and the backend goes on without its tablets, as with `max_percentage_of_error_disk = 100` (_start_disk_stat_monitor). */
   fail(disk: Disk): void {
     disk.isOnline = false;
-    for (const [id, tablet] of this.tablets) if (tablet.disk === disk) this.tablets.delete(id);
+    for (const held of [this.tablets, this.ruins])
+      for (const [id, tablet] of held) if (tablet.disk === disk) held.delete(id);
   }
 
   #share(disk: Disk, bytes: number): number {

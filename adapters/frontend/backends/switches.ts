@@ -1,29 +1,35 @@
 import { EventEmitter, once } from 'node:events';
 import type { FaultSwitch } from '../../../model/replication/state.ts';
 
+/** In place of a tablet: all that a backend has or will have. */
+const ALL = -1;
+
 /** The faults of a backend that last until they are switched off. They outlast a crash. */
 export class Switches {
-  readonly #on = new Set<FaultSwitch>();
+  /** The tablets that each fault hits. */
+  readonly #on = new Map<FaultSwitch, Set<number>>();
   readonly #ended = new EventEmitter().setMaxListeners(0);
 
-  /** Whether this fault is in force. */
-  has(fault: FaultSwitch): boolean {
-    return this.#on.has(fault);
+  /** Whether this fault is in force for any of these tablets. */
+  has(fault: FaultSwitch, ...tabletIds: readonly number[]): boolean {
+    return [ALL, ...tabletIds].some((id) => this.#on.get(fault)?.has(id));
   }
 
-  /** Begins or ends a fault. */
-  turn(fault: FaultSwitch, isOn: boolean): void {
-    if (isOn) this.#on.add(fault);
-    else if (this.#on.delete(fault)) this.#ended.emit(fault);
+  /** Begins or ends a fault: for these tablets, or for all. */
+  turn(fault: FaultSwitch, isOn: boolean, tabletIds: readonly number[] = [ALL]): void {
+    const hit = this.#on.get(fault) ?? new Set();
+    for (const id of tabletIds) hit[isOn ? 'add' : 'delete'](id);
+    this.#on.set(fault, hit);
+    if (!isOn) this.#ended.emit(fault);
   }
 
   /** Ends all of them. */
   heal(): void {
-    for (const fault of this.#on) this.turn(fault, false);
+    for (const [fault, hit] of this.#on) this.turn(fault, false, [...hit]);
   }
 
-  /** Waits while a fault is in force. Rejects at the signal. */
-  async outwait(fault: FaultSwitch, signal: AbortSignal): Promise<void> {
-    while (this.has(fault)) await once(this.#ended, fault, { signal });
+  /** Waits while a fault is in force for any of these tablets. Rejects at the signal. */
+  async outwait(fault: FaultSwitch, tabletIds: readonly number[], signal: AbortSignal): Promise<void> {
+    while (this.has(fault, ...tabletIds)) await once(this.#ended, fault, { signal });
   }
 }

@@ -22,8 +22,8 @@ export class Witness {
   }
 
   /** Notes the version that a copy has now. */
-  holds(backend: { readonly id: number | undefined }, { identity, copy }: Tablet): void {
-    this.note(backend, identity.tabletId, { saw: 'holds', version: copy.version });
+  holds(backend: { readonly id: number | undefined }, { identity, copy, newest }: Tablet): void {
+    this.note(backend, identity.tabletId, { saw: 'holds', version: copy.version, newest });
   }
 
   /** What was noted of these tablets since the last time, each in its order. */

@@ -27,8 +27,8 @@ export function handlersFor(
       for (const { host, disks } of wanted) backends.equip(host, disks);
       return null;
     },
-    inject: ({ command, host, tabletId }) =>
-      backends.inject(command, host, tabletId).then(nothing, (error: unknown) => {
+    inject: ({ command, host, ...aim }) =>
+      backends.inject(command, host, aim).then(nothing, (error: unknown) => {
         if (error instanceof Refusal) return error.message;
         throw error;
       }),

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Command, DiskSpec, Outcome } from '../../../model/scenario.ts';
 import type { Sighting } from '../../adapter.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
+import type { Aim } from '../backends/faults.ts';
 import type { Login } from '../backends/streamLoads.ts';
 import type { Address } from '../wire/network.ts';
 
@@ -38,7 +39,7 @@ export interface Orders {
   /** Leaves only the backends on these hosts, with these disks. */
   shape(backends: readonly { readonly host: string; readonly disks: readonly DiskSpec[] }[]): null;
   /** @returns why nothing has happened; null when it has */
-  inject(fault: { readonly command: Command; readonly host: string; readonly tabletId?: number }): string | null;
+  inject(fault: Aim & { readonly command: Command; readonly host: string }): string | null;
   heal(nothing: null): null;
   sightings(tabletIds: readonly string[]): readonly Sighting[];
   beginLoad(load: TwoStepLoad & Login): Outcome;

@@ -51,6 +51,7 @@ const tabletInfoType = struct({
   rowsets: optional(9, i64),
   pathHash: optional(10, i64),
   hasGap: optional(11, bool),
+  isUsable: optional(12, bool),
   partitionId: optional(13, i64),
   minReadableVersion: optional(16, i64),
   maxReadableVersion: optional(19, i64),

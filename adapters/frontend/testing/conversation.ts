@@ -41,6 +41,6 @@ export function conversationWith(release: string): Conversation {
 export async function perform(backends: Backends, deed: Deed): Promise<Outcome> {
   if ('begin' in deed) return backends.loads.begin(deed.begin, { user: 'root', password: '' });
   if ('end' in deed) return backends.loads.end(deed.end.database, deed.end.label, deed.how);
-  await backends.inject(deed.fault, deed.host, deed.tabletId);
+  await backends.inject(deed.fault, deed.host, deed);
   return { kind: 'done' };
 }

@@ -14,10 +14,16 @@ export async function blockedBackends(wire: Wire): Promise<readonly string[]> {
 /**
  * The outcome, or that it is open when backends were refused that a blocked one was needed for: their replicas are sound, and the documents
  * promise nothing about the time until the frontend tries them again.
+ * @param isRunning whether the process of a backend runs, by its id. One that does not is of no use anyway
  */
-export async function openIfBlocked(wire: Wire, kind: CommandKind, outcome: Outcome): Promise<Outcome> {
+export async function openIfBlocked(
+  wire: Wire,
+  kind: CommandKind,
+  outcome: Outcome,
+  isRunning: (id: string) => boolean,
+): Promise<Outcome> {
   if (outcome.kind !== 'refused' || !backendKinds.includes(kind)) return outcome;
-  const blocked = await blockedBackends(wire);
+  const blocked = (await blockedBackends(wire)).filter(isRunning);
   if (blocked.length === 0) return outcome;
   const why = `SHOW BACKEND BLACKLIST lists ${blocked.join(', ')}`;
   return { kind: 'indefinite', message: `${outcome.message} (${why})` };

@@ -9,6 +9,8 @@ export interface FaultyBackend {
   readonly heartbeatPort: number;
   /** The tablet that the fault is about, if it is about one of which the backend has a replica. */
   readonly tabletId?: string;
+  /** In a crowd the tablets of the scenario, to which a fault of its own is to keep. */
+  readonly onlyTablets?: readonly string[];
 }
 
 /** A fault cannot be made at this place or moment, and nothing has happened. The scenario goes on. */

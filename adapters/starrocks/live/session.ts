@@ -1,6 +1,6 @@
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, ResultSet } from '../../../model/scenario.ts';
-import { type AsyncSession, clusterKinds, type Observation, UnrestError } from '../../adapter.ts';
+import { type AsyncSession, clusterKinds, type Observation, ownFaultKinds, UnrestError } from '../../adapter.ts';
 import { type Memory, newMemory, remember } from '../../observing/remember.ts';
 import type { Names } from '../names.ts';
 import { carryOut } from '../outcomes/carryOut.ts';
@@ -10,7 +10,7 @@ import type { Reader } from '../views/reader.ts';
 import { openIfBlocked } from './blocklist.ts';
 import type { Company, Deed } from './company.ts';
 import type { LiveConnection } from './connection.ts';
-import { FaultRefused } from './faultInjector.ts';
+import { FaultRefused, type FaultyBackend } from './faultInjector.ts';
 import { dropDatabase } from './homes.ts';
 import { OwnedCommands } from './ownedCommands.ts';
 import type { OwnPart } from './ownPart.ts';
@@ -202,7 +202,6 @@ export class LiveSession implements AsyncSession {
 
   /** Waits until nothing will change any more by itself, and at most so long. */
   async #letPass(seconds: number): Promise<Outcome> {
-    const isRunning = (id: string): boolean => !this.#stopped.has(this.#names.nameOf(id));
     // The balancer only acts on new statistics, so only a wait of that length is one for moves. One of exactly that length ends with them.
     const movesUntilMs =
       seconds * 1000 < STATISTICS_MS || this.#company.isCrowded ? 0 : performance.now() + STATISTICS_MS;
@@ -216,12 +215,14 @@ export class LiveSession implements AsyncSession {
       const hasMoved = seconds * 1000 === STATISTICS_MS && look.running.some(({ Type }) => Type === 'BALANCE');
       const awaited =
         this.#company.isCrowded && performance.now() > hopeEndMs ? withoutHopeless(look, this.#lost) : look;
-      const isStill = isAtRest(awaited, isRunning, this.#lost) && !this.#awaitsDisk(look);
+      const isStill = isAtRest(awaited, this.#isRunning, this.#lost) && !this.#awaitsDisk(look);
       return hasMoved || (isStill && !mayMove) ? 'rest' : undefined;
     };
     await eventually(seconds * 1000, rest, POLL_MS);
     return { kind: 'done' };
   }
+
+  readonly #isRunning = (id: string): boolean => !this.#stopped.has(this.#names.nameOf(id));
 
   #awaitsDisk({ disks }: SqlLook): boolean {
     return [...disks].some(([id, own]) => own[this.#replaced.get(this.#names.nameOf(id)) ?? -1]?.online === false);
@@ -236,7 +237,7 @@ export class LiveSession implements AsyncSession {
     const backend =
       name === undefined || row === undefined
         ? undefined
-        : { name, id: row.BackendId, host: row.IP, heartbeatPort: row.HeartbeatPort, ...this.#replicaOf(command) };
+        : { name, id: row.BackendId, host: row.IP, heartbeatPort: row.HeartbeatPort, ...this.#aimOf(command) };
     try {
       await this.#site.faults?.inject(command, backend);
     } catch (error) {
@@ -246,7 +247,9 @@ export class LiveSession implements AsyncSession {
     return { kind: 'done' };
   }
 
-  #replicaOf(command: Command): { readonly tabletId?: string } {
+  #aimOf(command: Command): Pick<FaultyBackend, 'tabletId' | 'onlyTablets'> {
+    if (this.#company.isCrowded && ownFaultKinds.some((kind) => kind === command.do))
+      return { onlyTablets: [...this.#ownPart.tablets] };
     const isThere = 'bucket' in command && 'backend' in command && this.#names.hasReplica(command, command.backend);
     return isThere ? { tabletId: this.#names.tabletId(command) } : {};
   }
@@ -262,7 +265,7 @@ export class LiveSession implements AsyncSession {
     const send = (): Promise<Outcome> => carryOut(wire, command, this.#names);
     const ended =
       (await this.#owned?.carryOut(command)) ?? (await (isCounting(command) ? this.#site.inTurn(send) : send()));
-    const outcome = await openIfBlocked(wire, command.do, ended);
+    const outcome = await openIfBlocked(wire, command.do, ended, this.#isRunning);
     if (outcome.kind !== 'listed') return outcome;
     const { results } = outcome;
     const own = command.do === 'showProc' ? results.map((result) => this.#ownPart.ofResult(result)) : results;

@@ -86,12 +86,13 @@ export function isAtRest(
 /**
  * A look without the tablets that cannot become healthy, and without their tasks: no copy is left to clone from, there are too few
  * backends for their replicas, or a load of their table can never be published (loads.md#publication). Hints are left out too, since such
- * a tablet keeps its own.
+ * a tablet keeps its own. And a decommission counts only while it concerns the others, since such a tablet can keep it from ending.
  */
 export function withoutHopeless(look: SqlLook, lost: ReadonlySet<string>): Resting {
   const members = new Set(look.backends.map(({ BackendId }) => BackendId));
+  const staying = look.backends.filter(({ SystemDecommissioned }) => !SystemDecommissioned);
   const isHopeful = ({ replicas }: TabletLook, { replicationNum, visibleVersion }: PartitionLook): boolean =>
-    replicationNum <= members.size &&
+    replicationNum <= staying.length &&
     replicas.some(
       (row) => members.has(row.BackendId) && !lost.has(row.ReplicaId) && !isBad(row) && row.Version >= visibleVersion,
     );
@@ -113,7 +114,9 @@ export function withoutHopeless(look: SqlLook, lost: ReadonlySet<string>): Resti
   const kept = new Set(replicasIn({ tables }).map(({ TabletId }) => TabletId));
   const isKept = ({ TabletId }: TaskRow): boolean => kept.has(TabletId);
   const [pending, running] = [look.pending.filter(isKept), look.running.filter(isKept)];
-  return { ...look, tables, pending, running, scheduled: look.scheduled.filter((id) => kept.has(id)), hints: [] };
+  const used = new Set(replicasIn({ tables }).map(({ BackendId }) => BackendId));
+  const backends = look.backends.filter((backend) => staying.includes(backend) || used.has(backend.BackendId));
+  return { backends, tables, pending, running, scheduled: look.scheduled.filter((id) => kept.has(id)), hints: [] };
 }
 
 /** Whether the balancer has a reason to move a replica: a live backend holds two more of some partition than another. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Capability, clusterKinds, ownTableKinds } from '../../../adapters/adapter.ts';
+import { type Capability, clusterKinds, ownFaultKinds, ownTableKinds } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
@@ -76,4 +76,19 @@ test('steered crowds meet more than as many that are drawn blindly, and the reac
   }
   const { known, missed } = steering.reach ?? expect.unreachable();
   expect(known - missed.length).toBeGreaterThan(1.1 * blind.size);
+});
+
+test('members have faults of their own, and make no table that these would miss', async () => {
+  const crowd = await crowdOf(4, 3);
+  const ownOf = ({ commands }: Scenario) =>
+    commands.filter((command) => ownFaultKinds.some((kind) => kind === command.do));
+  expect(new Set(crowd.map((member) => JSON.stringify(ownOf(member)))).size).toBeGreaterThan(2);
+  for (const member of crowd) {
+    const inForce = new Set<string>();
+    for (const command of member.commands) {
+      if (command.do === 'createTable') expect([...inForce]).toEqual([]);
+      if ('on' in command && 'backend' in command && ownOf(member).includes(command))
+        inForce[command.on ? 'add' : 'delete'](`${command.do} ${command.backend}`);
+    }
+  }
 });

@@ -8,7 +8,7 @@ import type { Steering } from './steering.ts';
 import { drawWeather } from './weather.ts';
 
 /** So many scenarios share a cluster, and so each of its waits. */
-export const CROWD_SIZE = 16;
+export const CROWD_SIZE = 24;
 
 /** Among so many a weather is chosen, and each member. */
 const candidates = { weathers: 6, members: 3 };
@@ -26,7 +26,7 @@ export function drawCluster({ topology, takesAnyTopology }: Adapter, random: Ran
   return { backends: Array.from({ length: 4 + random.below(2) }, (_, nth) => ({ name: `b${nth + 1}`, disks })) };
 }
 
-/** Draws scenarios that can run side by side: each has tables of its own, and all have the same faults. */
+/** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same weather. */
 export async function drawCrowd(
   given: WalkOptions & { readonly topology: Topology; readonly sharesFaults: boolean },
   size: number,

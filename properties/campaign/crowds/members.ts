@@ -1,24 +1,25 @@
-import { clusterKinds } from '../../../adapters/adapter.ts';
+import { ownFaultKinds } from '../../../adapters/adapter.ts';
 import { nameOf } from '../../../model/replication/names.ts';
-import type { State } from '../../../model/replication/state.ts';
+import { type Backend, faultSwitches, type State } from '../../../model/replication/state.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { settleMs } from '../../judging/index.ts';
 import { type Letter, type Weights, weighed } from '../generator/alphabet.ts';
 import { backendLetters } from '../generator/draws/backends.ts';
 import { loadLetters } from '../generator/draws/loads.ts';
+import { drawReplica, hasTable } from '../generator/draws/places.ts';
 import { statementLetters } from '../generator/draws/statements.ts';
 import { createTableLetter, tableLetters } from '../generator/draws/tables.ts';
 import { advanceFor } from '../generator/draws/time.ts';
-import { oneIn, type Random } from '../generator/random.ts';
+import { oneIn, oneOf, type Random } from '../generator/random.ts';
 import { type WalkOptions, walkTablets } from '../generator/walk.ts';
 import type { Weather } from './weather.ts';
 
 /** Commands of a member's own in each phase, before it lets time pass. */
-const OWN_COMMANDS = 6;
+const OWN_COMMANDS = 7;
 /** Nobody waits longer for one command, whatever intervals a system is configured with. */
 const LONGEST_SECONDS = 60;
 
-const createTable = createTableLetter({
+const anyTable = createTableLetter({
   most: 2,
   partitions: ['p1', 'p2'],
   buckets: { least: 1, most: 4 },
@@ -28,9 +29,51 @@ const createTable = createTableLetter({
   rowBytes: [],
 });
 
+type OwnFault = (typeof ownFaultKinds)[number];
+
+/** A fault of its own hits the tablets that a member has at that moment, so it makes no more meanwhile. */
+const createTable: Letter = {
+  ...anyTable,
+  isEnabled: (state) => anyTable.isEnabled(state) && ownFaultKinds.every((kind) => hitBy(kind, state).length === 0),
+};
+
+/** Ends as often as it begins, so that faults come and go instead of piling up. */
+function ownFault(kind: OwnFault): Letter {
+  return {
+    kind,
+    isEnabled: hasTable,
+    draw: (state, random) => {
+      const hit = hitBy(kind, state);
+      const backend = oneOf(random, hit.length > 0 && oneIn(random, 2) ? hit : state.backends);
+      return { do: kind, backend: backend.name, on: !hit.includes(backend) };
+    },
+  };
+}
+
+function hitBy(kind: OwnFault, { backends }: State): readonly Backend[] {
+  return backends.filter(({ faults }) => faults[faultSwitches[kind]]);
+}
+
+const loseReplica: Letter = {
+  kind: 'loseReplica',
+  isEnabled: hasTable,
+  draw: (state, random) => ({ do: 'loseReplica', ...drawReplica(state, random), leavesRuin: oneIn(random, 2) }),
+};
+
+/** A load that cannot be published takes seconds, for which the whole crowd waits at its next fault. One of those is enough. */
+function unlessPublicationHangs(letter: Letter): Letter {
+  if (letter.kind !== 'load' && letter.kind !== 'commitLoad') return letter;
+  const hangs = ({ loads }: State): boolean => loads.some(({ versions }) => versions.length > 0);
+  return { ...letter, isEnabled: (state) => letter.isEnabled(state) && !hangs(state) };
+}
+
 const weights: Weights = {
+  failWrites: 6,
+  stallPublish: 3,
+  failClones: 3,
+  repeatReports: 1,
   advance: 3,
-  load: 16,
+  load: 20,
   query: 8,
   readReplica: 5,
   beginLoad: 4,
@@ -41,7 +84,7 @@ const weights: Weights = {
   alterWriteQuorum: 2,
   alterReplicationNum: 5,
   setReplicaStatus: 7,
-  loseReplica: 1,
+  loseReplica: 2,
   compact: 2,
   repairTable: 3,
   cancelRepair: 2,
@@ -50,13 +93,20 @@ const weights: Weights = {
   showTablets: 4,
   showTablet: 2,
   showStatistic: 1,
-  showProc: 1,
+  showProc: 3,
 };
 
 const ownLetters = weighed(
-  [advanceFor([1]), createTable, ...loadLetters, ...tableLetters, ...backendLetters, ...statementLetters].map(
-    (letter) => [letter.kind, letter] as const,
-  ),
+  [
+    advanceFor([1]),
+    createTable,
+    loseReplica,
+    ...ownFaultKinds.map(ownFault),
+    ...backendLetters.filter(({ kind }) => kind === 'compact' || kind === 'setReplicaStatus'),
+    ...loadLetters.map(unlessPublicationHangs),
+    ...tableLetters,
+    ...statementLetters,
+  ].map((letter) => [letter.kind, letter] as const),
   weights,
 );
 
@@ -92,7 +142,7 @@ export function drawMember(
 
 /** Half of the members do without some kinds of commands, so that others get room. */
 function lettersFor({ capabilities }: WalkOptions, random: Random): readonly Letter[] {
-  const able = ownLetters.filter(({ kind }) => capabilities.has(kind) && !clusterKinds.includes(kind));
+  const able = ownLetters.filter(({ kind }) => capabilities.has(kind));
   if (oneIn(random, 2)) return able;
   const spared = new Set([...new Set(able.map(({ kind }) => kind))].filter(() => oneIn(random, 3)));
   return able.filter(({ kind }) => ['load', 'createTable', 'advance'].includes(kind) || !spared.has(kind));

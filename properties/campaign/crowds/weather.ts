@@ -1,5 +1,4 @@
 import type { Capability } from '../../../adapters/adapter.ts';
-import type { FaultSwitch } from '../../../model/replication/state.ts';
 import type { BackendSpec, Command, Topology } from '../../../model/scenario.ts';
 import { freeName } from '../generator/freeName.ts';
 import { oneIn, oneOf, type Random } from '../generator/random.ts';
@@ -19,7 +18,7 @@ type DrawSpell = (backend: BackendSpec, topology: Topology, random: Random) => S
 const PHASES = 5;
 /** A stalled clone times out within a weather. */
 const CLONE_TIMEOUT_SECONDS = 6;
-const SPELLS = { fewest: 4, most: 6 };
+const SPELLS = { fewest: 2, most: 4 };
 
 const crash: DrawSpell = ({ name: backend }) => ({
   begin: [{ do: 'crashBackend', backend }],
@@ -27,13 +26,11 @@ const crash: DrawSpell = ({ name: backend }) => ({
 });
 
 /** On one backend, and now and then on a second one. */
-function switched(kind: FaultSwitch): DrawSpell {
-  return ({ name }, { backends }, random) => {
-    const names = [...new Set([name, ...(oneIn(random, 2) ? [oneOf(random, backends).name] : [])])];
-    const turned = (on: boolean): Command[] => names.map((backend) => ({ do: kind, backend, on }));
-    return { begin: turned(true), end: turned(false) };
-  };
-}
+const stalledClones: DrawSpell = ({ name }, { backends }, random) => {
+  const names = [...new Set([name, ...(oneIn(random, 2) ? [oneOf(random, backends).name] : [])])];
+  const turned = (on: boolean): Command[] => names.map((backend) => ({ do: 'stallClones', backend, on }));
+  return { begin: turned(true), end: turned(false) };
+};
 
 const brokenDisk: DrawSpell = ({ name: backend, disks }, _, random) => {
   const disk = random.below(Math.max(1, disks.length));
@@ -59,12 +56,7 @@ const decommission: DrawSpell = ({ name: backend }, _, random) => ({
 const spells: readonly DrawSpell[] = [
   crash,
   crash,
-  switched('failWrites'),
-  switched('failWrites'),
-  switched('stallPublish'),
-  switched('stallClones'),
-  switched('failClones'),
-  switched('repeatReports'),
+  stalledClones,
   brokenDisk,
   fullDisks,
   (backend, topology, random) =>
