@@ -9,13 +9,13 @@ const LONGEST_MOMENT_MS = 5_000;
 
 /**
  * Whether something has happened by itself between two looks with a command between them: a round of the checker or the
- * scheduler, a heartbeat, a step of a snapshot. Then nobody can tell what the command has met.
+ * scheduler, a heartbeat, a report, a step of a snapshot. Then nobody can tell what the command has met.
  */
 export function hasIntervened(command: Command, before: Observation, after: Observation): boolean {
   const { sharedData: earlier } = before;
   const { sharedData: later } = after;
   if (earlier !== undefined && later !== undefined) return isMoving(earlier) || isMoving(later);
-  if (after.nowMs - before.nowMs > LONGEST_MOMENT_MS) return true;
+  if (after.nowMs - before.nowMs > LONGEST_MOMENT_MS || hasReport(command, before, after)) return true;
   return hasRound(before, after) || !sameTexts(aliveIn(before), aliveIn(after)) || losesHints(command, before, after);
 }
 
@@ -31,6 +31,19 @@ export function openIfLeft(command: Command, outcome: Outcome, after: Observatio
   const row = Tablets.rowOn(tablet, Cluster.backendNamed(after, command.backend)?.id ?? '');
   const serves = row?.State === 'NORMAL' && row.Status === 'OK';
   return serves ? outcome : { kind: 'indefinite', message: 'the replica has left service' };
+}
+
+/** Whether a report of a backend has made a replica bad. */
+function hasReport(command: Command, before: Observation, after: Observation): boolean {
+  if (command.do === 'setReplicaStatus' || after.touched.length === 0) return false;
+  const known = new Set(badIn(before));
+  return badIn(after).some((id) => !known.has(id));
+}
+
+function badIn(seen: Observation): readonly string[] {
+  return Tablets.rowsOf(Cluster.allTablets(seen))
+    .filter(Tablets.isBad)
+    .map(({ ReplicaId }) => ReplicaId);
 }
 
 /** Tasks are born, begin and end in rounds only. An attempt that fails counts if the task is not what it was. */

@@ -167,7 +167,8 @@ async function repeatWhileInDoubt(underway: Underway, played: Played, place?: Pl
 
 /**
  * Plays a scenario again until these failures have shown, or to its end: what time brings about shows at another step in each run. It
- * was the chance of a failure if it got as far as the first time, and the property had something to judge.
+ * was the chance of a failure if it got as far as the first time, and the property had something to judge. In a crowd the first will do:
+ * what the others did to the cluster cannot be brought back, so waiting for a better chance would never end.
  */
 async function repeat(underway: Underway, played: Played, doubts: readonly Found[], place?: Place): Promise<void> {
   const { judged, gathered } = underway;
@@ -181,7 +182,8 @@ async function repeat(underway: Underway, played: Played, doubts: readonly Found
   );
   for (const { failure } of doubts) {
     const found = gathered.found.get(findingKey(failure));
-    const wasJudged = (exercised[judged.findIndex(({ id }) => id === failure.property)] ?? 0) > 0;
+    const wasJudged =
+      place?.crowd !== undefined || (exercised[judged.findIndex(({ id }) => id === failure.property)] ?? 0) > 0;
     if (found !== undefined && isInDoubt(found) && wasJudged && steps > failure.index)
       gathered.found.set(findingKey(failure), afterRun(found, false));
   }

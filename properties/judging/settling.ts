@@ -144,7 +144,9 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves, first }: Quiet
 
 /** What tells apart why a tablet is not repaired. */
 export function factsOfUnrepaired(tablet: TabletView): Facts {
-  const sources = Tablets.completeRows(tablet);
+  const complete = Tablets.completeRows(tablet);
+  const living = complete.filter(({ Status }) => Status === 'OK');
+  const sources = living.length > 0 ? living : complete;
   return {
     onlySourceLeaves: sources.length > 0 && sources.every(({ State }) => State === 'DECOMMISSION'),
     anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),

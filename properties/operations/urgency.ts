@@ -160,7 +160,8 @@ function lacks(tablet: TabletView, observation: Observation): boolean {
     (row) =>
       !Tablets.isBad(row) && row.State !== 'CLONE' && Cluster.backendWithId(observation, row.BackendId) !== undefined,
   );
-  const source = Tablets.completeRows(tablet).some((row) => row.Status === 'OK');
+  // Whether one that is about to go will do is the subject of CK-1.
+  const source = Tablets.completeRows(tablet).some((row) => row.Status === 'OK' && row.State === 'NORMAL');
   return source && sound.length < tablet.replicationNum;
 }
 
