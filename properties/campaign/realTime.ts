@@ -1,4 +1,4 @@
-import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { backendKinds, type Observation, type TabletView } from '../../adapters/adapter.ts';
 import type { Command, OnPartitions, Outcome } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
@@ -33,17 +33,15 @@ export function openIfLeft(command: Command, outcome: Outcome, after: Observatio
   return serves ? outcome : { kind: 'indefinite', message: 'the replica has left service' };
 }
 
-/** Whether a report of a backend has made a replica bad. */
+/** Whether a report of a backend has made a replica bad, or has taken one away while it was loaded or read. */
 function hasReport(command: Command, before: Observation, after: Observation): boolean {
   if (command.do === 'setReplicaStatus' || after.touched.length === 0) return false;
-  const known = new Set(badIn(before));
-  return badIn(after).some((id) => !known.has(id));
-}
-
-function badIn(seen: Observation): readonly string[] {
-  return Tablets.rowsOf(Cluster.allTablets(seen))
-    .filter(Tablets.isBad)
-    .map(({ ReplicaId }) => ReplicaId);
+  return Cluster.allTablets(before).some(({ tabletId, replicas }) =>
+    replicas.some((was) => {
+      const is = Tablets.rowWithId(Cluster.tabletWithId(after, tabletId), was.ReplicaId);
+      return is === undefined ? backendKinds.includes(command.do) : Tablets.isBad(is) && !Tablets.isBad(was);
+    }),
+  );
 }
 
 /** Tasks are born, begin and end in rounds only. An attempt that fails counts if the task is not what it was. */

@@ -35,9 +35,9 @@ function leavesViews(command: Command): boolean {
   return Faults.isQuiet(command) || ['stallClones', 'failClones', 'failWrites'].includes(command.do);
 }
 
-/** A reader may have found a version that the look before it did not show. */
-function mayHaveReadAhead(outcome: Outcome, before: Observation, after: Observation): boolean {
-  return outcome.kind === 'answered' && before.tables !== after.tables;
+/** A reader may have found a version that the look before it did not show, and a refusal is wrong only if neither look explains it. */
+function needsLaterLook(command: Command, { kind }: Outcome, before: Observation, after: Observation): boolean {
+  return kind === 'answered' ? before.tables !== after.tables : command.do === 'query';
 }
 
 /** Nothing happens but the command. */
@@ -73,7 +73,7 @@ export function stepsInRealTime(crashes: Crashes): TakeStep {
     const isBlurred = hasIntervened(command, before, seen);
     if (
       reportedLater.has(command.do) ||
-      (isBlurred && leavesViews(command) && !mayHaveReadAhead(outcome, before, seen))
+      (isBlurred && leavesViews(command) && !needsLaterLook(command, outcome, before, seen))
     ) {
       // What has changed is the work of time, and is judged as that.
       const unchanged = { ...before, touched: [], ended: [] };

@@ -57,9 +57,10 @@ export function takesWrites(ledger: Ledger, backend: string): boolean {
   return !ledger.crashed.has(backend) && !ledger.dropped.has(backend) && !ledger.writesFail.has(backend);
 }
 
-/** Whether clones to this backend may fail by the kit's doing. A real backend gives up a download that hangs. */
-export function mayFailClones({ ledger, isRunning }: Pick<Step, 'ledger' | 'isRunning'>, backend: string): boolean {
-  return ledger.clonesFail.has(backend) || (isRunning === true && ledger.clonesStall.has(backend));
+/** Whether clones to this backend may fail by the kit's doing. A real backend gives up a download that hangs, and a played one does not. */
+export function mayFailClones({ ledger, isRunning, after }: Step, backend: string): boolean {
+  const mayGiveUp = isRunning === true && after.witnessed === undefined;
+  return ledger.clonesFail.has(backend) || (mayGiveUp && ledger.clonesStall.has(backend));
 }
 
 const latestPlace = memoizedLatest(placeOf);

@@ -123,11 +123,19 @@ function isChanged(
   was: ReplicaStatusRow,
   is: ReplicaStatusRow | undefined,
 ): boolean {
-  if (is !== undefined && is.Version < was.Version) return true;
+  if (is !== undefined && (is.Version < was.Version || isMarkedAgain(step, tablet, was, is))) return true;
   const isNoLongerBad = is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is);
   if ((!isNoLongerBad && isKept(was, is)) || mayChangeAnyway(say, step, tablet, was)) return false;
   const isOpen = step.isRunning === true && !isNoLongerBad;
   return !declines(say, isOpen ? 'a task may have ended unseen' : undefined);
+}
+
+/** Whether a leader has read a bad mark from its journal that was taken back. Only played backends are known not to have reported it. */
+function isMarkedAgain(step: Step, tablet: TabletView, was: ReplicaStatusRow, is: ReplicaStatusRow): boolean {
+  const { command, before, after, ledger } = step;
+  if (command.do !== 'changeLeader' || after.witnessed === undefined) return false;
+  const isIntact = !Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, was.BackendId));
+  return isIntact && !Tablets.isBad(was) && Tablets.isBad(is);
 }
 
 /** An unfinished copy may go or stay. */

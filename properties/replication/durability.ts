@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
@@ -30,6 +31,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
     conclusive: ['acknowledged load is gone', 'read where the version never was', 'bad replica read'],
     form: 'outcome',
     on: ['query'],
+    allowsForTime: true,
     judge: (step, say) => {
       if (step.outcome.kind === 'answered') judgeAnswer(step, say, step.outcome.contents);
       else if (step.outcome.kind === 'refused') judgeRefusal(step, say, step.outcome.message);
@@ -67,15 +69,18 @@ function queriedIn({ command, before }: Step): readonly TabletView[] {
   return Cluster.tabletsIn(before, table?.name ?? '', partitions) ?? [];
 }
 
+/** By one and the same replica before and after the query, so that it does not matter what has happened to the others meanwhile. */
 function isReadable(step: Step, tablet: TabletView): boolean {
-  return Tablets.completeRows(tablet).some((row) => {
-    const name = Cluster.backendName(step.before, row.BackendId);
-    // Queries may already avoid a replica that is about to go.
-    return (
-      row.Status === 'OK' &&
-      row.State !== 'DECOMMISSION' &&
-      !step.ledger.crashed.has(name) &&
-      !Faults.mayBeLost(step.ledger, tablet, name)
-    );
+  const later = servingIn(Cluster.tabletWithId(step.after, tablet.tabletId));
+  return servingIn(tablet).some(({ ReplicaId, BackendId }) => {
+    const name = Cluster.backendName(step.before, BackendId);
+    const isIntact = !step.ledger.crashed.has(name) && !Faults.mayBeLost(step.ledger, tablet, name);
+    return isIntact && later.some((row) => row.ReplicaId === ReplicaId);
   });
+}
+
+/** Queries may already avoid a replica that is about to go. */
+function servingIn(tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
+  const complete = tablet === undefined ? [] : Tablets.completeRows(tablet);
+  return complete.filter(({ Status, State }) => Status === 'OK' && State !== 'DECOMMISSION');
 }

@@ -11,11 +11,15 @@ export type Naming = (command: Command, before: Observation, after: Observation)
  */
 export function naming(): Naming {
   const faults = new Map<string, string>();
+  /** The table of each load that was begun and has not ended. */
+  const open = new Map<string, string>();
   return (command, before, after) => {
     const inForce = [...new Set([...faults.values(), ...shownFaults(before)])];
     enter(faults, command);
     const tablets = Cluster.allTablets(before);
-    const conditions = tablets.map((tablet) => conditionsOf(tablet, before));
+    const conditions = tablets.map((tablet) => conditionsOf(tablet, before, [...open.values()].includes(tablet.table)));
+    if (command.do === 'beginLoad') open.set(command.load, command.table);
+    if (command.do === 'commitLoad' || command.do === 'abortLoad') open.delete(command.load);
     const concerned = conditions.filter((_, nth) => !('table' in command) || tablets[nth]?.table === command.table);
     const ends = after.ended.map(({ Type, Status, State }) => `${Type} of ${Status} ends ${State}`);
     return [
@@ -52,7 +56,7 @@ function shownFaults({ backends }: Observation): readonly string[] {
   });
 }
 
-function conditionsOf(tablet: TabletView, seen: Observation): readonly string[] {
+function conditionsOf(tablet: TabletView, seen: Observation, isUnderLoad: boolean): readonly string[] {
   const { replicas, replicationNum, visibleVersion, tabletId } = tablet;
   const words = wordsFor({
     dead: replicas.some(({ Status }) => Status === 'DEAD'),
@@ -66,7 +70,11 @@ function conditionsOf(tablet: TabletView, seen: Observation): readonly string[] 
     unpublished: replicas.some(({ CommittedVersion }) => CommittedVersion > visibleVersion),
   });
   if (words.length === 0) return ['healthy'];
-  return [...words, ...wordsFor({ single: replicationNum === 1, everywhere: replicas.length >= seen.backends.length })];
+  const everywhere = replicas.length >= seen.backends.length;
+  return [
+    ...words,
+    ...wordsFor({ single: replicationNum === 1, double: replicationNum === 2, everywhere, loading: isUnderLoad }),
+  ];
 }
 
 /** A load by its quorum, and by how many replicas of how many can take it. */

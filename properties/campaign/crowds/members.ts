@@ -1,7 +1,7 @@
 import { ownFaultKinds } from '../../../adapters/adapter.ts';
 import { nameOf } from '../../../model/replication/names.ts';
 import { type Backend, faultSwitches, type State } from '../../../model/replication/state.ts';
-import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
+import type { Command, CommandKind, Scenario, Topology } from '../../../model/scenario.ts';
 import { settleMs } from '../../judging/index.ts';
 import { type Letter, type Weights, weighed } from '../generator/alphabet.ts';
 import { backendLetters } from '../generator/draws/backends.ts';
@@ -16,6 +16,8 @@ import type { Weather } from './weather.ts';
 
 /** Commands of a member's own in each phase, before it lets time pass. */
 const OWN_COMMANDS = 7;
+/** Within this time a load that was held up becomes visible. */
+const PUBLISHING_SECONDS = 2;
 /** Nobody waits longer for one command, whatever intervals a system is configured with. */
 const LONGEST_SECONDS = 60;
 
@@ -34,6 +36,13 @@ type OwnFault = (typeof ownFaultKinds)[number];
 /** A fault of its own hits the tablets that a member has at that moment, so it makes no more meanwhile. */
 const createTable: Letter = {
   ...anyTable,
+  draw: (state, random, serial) => {
+    const command = anyTable.draw(state, random, serial);
+    // With one or two replicas each of them is needed, so that a wrong decision has consequences.
+    return command.do === 'createTable' && oneIn(random, 3)
+      ? { ...command, replicationNum: 1 + random.below(2) }
+      : command;
+  },
   isEnabled: (state) => anyTable.isEnabled(state) && ownFaultKinds.every((kind) => hitBy(kind, state).length === 0),
 };
 
@@ -72,17 +81,17 @@ const weights: Weights = {
   stallPublish: 3,
   failClones: 3,
   repeatReports: 1,
-  advance: 3,
-  load: 20,
+  advance: 4,
+  load: 14,
   query: 8,
   readReplica: 5,
-  beginLoad: 4,
+  beginLoad: 6,
   commitLoad: 8,
   abortLoad: 2,
   createTable: 2,
   dropTable: 1,
   alterWriteQuorum: 2,
-  alterReplicationNum: 5,
+  alterReplicationNum: 6,
   setReplicaStatus: 7,
   loseReplica: 2,
   compact: 2,
@@ -133,19 +142,22 @@ export function drawMember(
     ...(phase > 0 && phase < weather.length - 1 ? [...own, pause] : []),
   ]);
   const plan = { topology, opening, letters: lettersFor(options, random), length: opening.length };
-  const untilRepaired = seconds(settleMs(profile, profile.cloneTimeoutMinMs) + 4 * profile.checkerIntervalMs);
+  const untilRepaired = seconds(settleMs(profile, profile.cloneTimeoutMinMs) + 10 * profile.checkerIntervalMs);
   const end = (state: State, soFar: readonly Command[]): readonly Command[] =>
     [...commits(soFar), ...endOf(state, untilRepaired)].filter((command) => capabilities.has(command.do));
   const drawn = walkTablets({ ...plan, suite: 'replication', settles: true }, options, random, end);
   return { profile: profile.name, suite, ...drawn };
 }
 
-/** Half of the members do without some kinds of commands, so that others get room. */
+/** What every member may do. */
+const indispensable: readonly CommandKind[] = ['load', 'createTable', 'advance'];
+
+/** Most members do without half of the kinds of commands or more. Then the others follow each other closely, as deep bugs need it. */
 function lettersFor({ capabilities }: WalkOptions, random: Random): readonly Letter[] {
   const able = ownLetters.filter(({ kind }) => capabilities.has(kind));
-  if (oneIn(random, 2)) return able;
-  const spared = new Set([...new Set(able.map(({ kind }) => kind))].filter(() => oneIn(random, 3)));
-  return able.filter(({ kind }) => ['load', 'createTable', 'advance'].includes(kind) || !spared.has(kind));
+  const keptOneIn = oneOf(random, [1, 2, 2, 3]);
+  const kept = new Set([...new Set(able.map(({ kind }) => kind))].filter(() => oneIn(random, keptOneIn)));
+  return able.filter(({ kind }) => indispensable.includes(kind) || kept.has(kind));
 }
 
 /** The target may have begun a load that the reference has refused. One that stays open keeps replicas from being removed. */
@@ -163,11 +175,14 @@ function endOf(state: State, seconds: number): readonly Command[] {
     table: nameOf(table),
     partitions: table.partitions.map(({ name }) => name),
   }));
+  const loads = (label: string): Command[] =>
+    tables.map((into) => ({ do: 'load', load: `${label}_${into.table}`, ...into }));
+  // The time for repairs counts from the last thing that was done, and only for tables whose loads were visible by then.
   return [
+    { do: 'advance', seconds: PUBLISHING_SECONDS },
+    ...loads('healed'),
     { do: 'advance', seconds },
-    ...tables.flatMap(({ table, partitions }): Command[] => [
-      { do: 'load', load: `last_${table}`, table, partitions },
-      { do: 'query', table },
-    ]),
+    ...loads('last'),
+    ...tables.map(({ table }): Command => ({ do: 'query', table })),
   ];
 }

@@ -19,16 +19,17 @@ import { about, expecting, type Script } from './situation.ts';
 const members = about('leaders, backends and disks that go');
 
 /**
- * The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. What else a
- * journal must keep is tried by crowds.
+ * The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. Its journal holds
+ * each statement about a table, and one that takes another back. What the scheduler writes there is tried by crowds.
  */
 export function newLeader({ all, profile }: Cast): Script {
   return [
     noBalance,
     table('t1', 2, all.length),
     load('l1', 't1'),
-    table('t2', 1, 1),
-    ...all.map((backend) => setBad('t2', 0, backend)),
+    { do: 'alterWriteQuorum', table: 't1', writeQuorum: 'ALL' },
+    table('t2', 1, 2),
+    ...all.flatMap((backend) => [setBad('t2', 0, backend), setBad('t2', 1, backend), setOk('t2', 1, backend)]),
     { do: 'query', table: 't2' },
     { do: 'repairTable', table: 't2' },
     replicate('t1', 3),
@@ -67,6 +68,10 @@ export function leavingBackend({ one, all, profile }: Cast): Script {
     expecting(members('a backend leaves when its replicas have moved', 'DC-4'), ...untilLeft(profile)),
     { do: 'query', table: 't1' },
   ];
+}
+
+function setOk(name: string, bucket: number, backend: string): Command {
+  return { do: 'setReplicaStatus', table: name, partition: 'p1', bucket, backend, status: 'ok' };
 }
 
 function decommission(backend: string): Command {

@@ -38,11 +38,11 @@ const manySlots = setting('tablet_sched_slot_num_per_path', 32);
 const LONGEST_ROUNDS = 10;
 
 /**
- * While balancing is off a backend loses most of its replicas of a table. It keeps some, so that a move could also go the wrong way. Then
- * balancing is switched on, and the first moves hang long enough to be seen.
+ * While balancing is off a backend loses most of its replicas of a table. It keeps some, so that a move could also go the wrong way. Another
+ * backend loses those of a smaller table, so that the source of a move is not always the fullest backend. Then balancing is switched on, and the first moves hang long enough to be seen.
  */
 export function unevenTable(cast: Cast): Script {
-  const { one, all, profile } = cast;
+  const { one, other, all, profile } = cast;
   const round = wait(STATISTICS_MS + 2 * profile.schedulerIntervalMs);
   const holding = (on: boolean) => ifAble(cast, ...fault('stallClones', all, on));
   const counted = score('the statistics after replicas have moved', ['LB-17', 'LB-20']);
@@ -56,6 +56,8 @@ export function unevenTable(cast: Cast): Script {
     table('t1', 2, 4 * all.length),
     load('l1', 't1'),
     ...times(3 * all.length, (nth) => [setBad('t1', nth - 1, one)]),
+    table('t2', 2, 2 * all.length),
+    ...times(2 * all.length, (nth) => [setBad('t2', nth - 1, other)]),
     ...untilRest(neglectMs(profile), profile),
     expecting([balancing('the load is uneven while balancing is off', 'LB-9', staysUneven), counted], round),
     ...holding(true),
