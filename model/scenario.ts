@@ -125,7 +125,7 @@ export interface OnReplica<Name extends string> extends TabletRef, OnBackend<Nam
 
 /** The data of a replica is destroyed. */
 export interface LoseReplica extends OnReplica<'loseReplica'> {
-  /** A backend that the kit plays goes on reporting it, as unusable. The effect must be the same. */
+  /** A backend that the kit plays goes on reporting it, as unusable, and has it again after `heal` unless it was dropped. */
   readonly leavesRuin?: boolean;
 }
 

@@ -63,7 +63,7 @@ export type Sighting = {
   readonly backendId: string;
 } /** `version` has no gap below it, and `newest` may have. Older recordings lack that. */ & (
   | { readonly saw: 'holds'; readonly version: number; readonly newest?: number }
-  | { readonly saw: 'read'; readonly version: number }
+  | { readonly saw: 'read' | 'recovered'; readonly version: number }
   | { readonly saw: 'cloneOrder'; readonly version: number; readonly sourceId: string }
   | { readonly saw: 'cloned' | 'dropped' }
 );

@@ -110,6 +110,9 @@ function isRevived({ command, before, isRunning }: Step, tablet: TabletView, row
 
 const mayChangeAnyway = excuses<[Step, TabletView, ReplicaStatusRow]>({
   'a task of the tablet has ended meanwhile': ({ after }, { tabletId }) => Tasks.endedFor(after, tabletId).length > 0,
+  // A release learns anew from the backend that a replica is broken, and that one no longer reports.
+  'the backend of the replica has left': ({ isRunning, before }, _, { BackendId }) =>
+    isRunning === true && Cluster.backendWithId(before, BackendId) === undefined,
   // A backend that was made to drop a tablet finds its files again when it starts.
   'the backend may have found a lost replica again': ({ isRunning, ledger, before }, tablet, { BackendId }) =>
     isRunning === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),

@@ -3,7 +3,8 @@ import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, excuses, Faults, implied, Limits, settleBoundMs, Tablets } from '../judging/index.ts';
+import { Cluster, convention, excuses, Faults, implied, Limits, settleBoundMs, Tablets } from '../judging/index.ts';
+import { recoveries } from './witnesses.ts';
 
 /** What is done to a backend without touching its data. */
 const harmless: readonly CommandKind[] = ['addBackend', 'stallClones', 'repeatReports'];
@@ -21,6 +22,13 @@ export const damageProperties: readonly Property[] = [
       'Automatic replica repair',
       'replicas fail when backends crash or loads fail; a system that breaks them by itself does not keep them available',
     ),
+    basisOfKinds: {
+      'replica stays bad': convention(
+        'ReportHandler',
+        'a report of a whole replica takes back the bad mark of an earlier one',
+      ),
+    },
+    witness: recoveries,
     form: 'eventually',
     start: watchDamage,
   },

@@ -46,7 +46,9 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     'Destroys the data of a replica on its disk.',
     {
       ...onReplica,
-      leavesRuin: optional(described('A backend that the kit plays goes on reporting it, as unusable.', flag)),
+      leavesRuin: optional(
+        described('A backend that the kit plays reports it as unusable, and has it again after heal.', flag),
+      ),
     },
   ],
   compact: ['Merges the versions of a replica, so that single ones can no longer be copied from it.', onReplica],

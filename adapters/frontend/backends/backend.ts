@@ -151,7 +151,7 @@ export class Backend implements Machine {
       }),
       handler(Messages.getTabletsInfo, () => ({ status: ok, ...this.#tablets(agent) })),
       handler(Messages.getTabletStat, () => ({
-        sizes: new Map(this.storage.tabletInfos().map((info) => [info.tabletId, info])),
+        sizes: new Map([...this.storage.tablets].map(([id, tablet]) => [id, tablet.info()])),
       })),
     ];
   }

@@ -91,10 +91,12 @@ export class Backends {
     return injectInto(this.#at(host), command, aim);
   }
 
-  /** Starts the backends that have crashed, and switches all faults off. Disks stay as they are. */
+  /** Starts the backends that have crashed, switches all faults off, and makes ruins usable again. Disks stay as they are. */
   async heal(): Promise<void> {
     for (const backend of this.#all.values()) {
       backend.switches.heal();
+      for (const { identity, copy } of backend.storage.recover())
+        this.witness.note(backend, identity.tabletId, { saw: 'recovered', version: copy.version });
       await backend.start();
     }
   }

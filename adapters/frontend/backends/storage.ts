@@ -9,13 +9,16 @@ const flood = { share: 0.95, leftBytes: 100 * 2 ** 30 };
 /** `storage_high_usage_disk_protect_ratio`: a disk that is so much fuller than the average gets no new tablet. */
 const PROTECTED_SHARE = 0.1;
 
+/** A frontend has taken in one of so many reports. */
+const HEARD_REPORTS = 2;
+
 /** The disks of a backend and the tablets on them (storage/storage_engine.cpp). They outlast a crash. */
 export class Storage {
   readonly disks: readonly Disk[];
   /** By their ids. */
   readonly tablets = new Map<number, Tablet>();
   /** Those that cannot be used any more, but are reported until the frontend has them dropped (storage/tablet.h, is_used). */
-  readonly ruins = new Map<number, Tablet>();
+  readonly ruins = new Map<number, { readonly tablet: Tablet; reports: number }>();
   #turn = 0;
 
   /** @param host tells the hashes of its paths from those of other backends (storage/data_dir.cpp) */
@@ -71,21 +74,32 @@ export class Storage {
   /** The data of a tablet is destroyed. */
   lose(tablet: Tablet, leavesRuin: boolean): void {
     this.tablets.delete(tablet.identity.tabletId);
-    if (leavesRuin) this.ruins.set(tablet.identity.tabletId, tablet);
+    if (leavesRuin) this.ruins.set(tablet.identity.tabletId, { tablet, reports: 0 });
+  }
+
+  /** The fault has passed, and gives back the ruins that the frontend has heard of and has kept. */
+  recover(): readonly Tablet[] {
+    const known = [...this.ruins].filter(([id, { reports }]) => reports >= HEARD_REPORTS && !this.tablets.has(id));
+    for (const [id, { tablet }] of known) {
+      this.ruins.delete(id);
+      this.tablets.set(id, tablet);
+    }
+    return known.map(([, { tablet }]) => tablet);
   }
 
   /** How its tablets are reported. */
   tabletInfos(): readonly TabletInfo[] {
     const ruins = [...this.ruins].filter(([id]) => !this.tablets.has(id));
-    const unusable = ruins.map(([, tablet]) => ({ ...tablet.info(), isUsable: false }));
+    for (const [, ruin] of ruins) ruin.reports += 1;
+    const unusable = ruins.map(([, { tablet }]) => ({ ...tablet.info(), isUsable: false }));
     return [...[...this.tablets.values()].map((tablet) => tablet.info()), ...unusable];
   }
 
   /** A disk breaks, and the backend goes on without its tablets, as with `max_percentage_of_error_disk = 100` (_start_disk_stat_monitor). */
   fail(disk: Disk): void {
     disk.isOnline = false;
-    for (const held of [this.tablets, this.ruins])
-      for (const [id, tablet] of held) if (tablet.disk === disk) held.delete(id);
+    for (const [id, tablet] of this.tablets) if (tablet.disk === disk) this.tablets.delete(id);
+    for (const [id, { tablet }] of this.ruins) if (tablet.disk === disk) this.ruins.delete(id);
   }
 
   #share(disk: Disk, bytes: number): number {

@@ -18,7 +18,7 @@ import { eventually, patiently } from './patience.ts';
 import { expectHarmless } from './refusals.ts';
 import type { Site } from './site.ts';
 import { SteadyLooks } from './steadyLooks.ts';
-import { isAtRest, isSkewed, replicasIn, withoutHopeless } from './stillness.ts';
+import { isAtRest, isBad, isSkewed, replicasIn, withoutHopeless } from './stillness.ts';
 
 /** Nothing comes to rest sooner than in a round of the scheduler. */
 export const POLL_MS = 500;
@@ -184,9 +184,9 @@ export class LiveSession implements AsyncSession {
     this.#names.update(look);
     this.#backends = look.backends;
     this.#isStale = false;
-    // The frontend has noticed the loss of these, and may repair them in place.
+    // The frontend has noticed the loss of these, and may repair them in place or get them back.
     for (const row of this.#lost.size === 0 ? [] : replicasIn(look))
-      if (row.Status === 'VERSION_ERROR') this.#lost.delete(row.ReplicaId);
+      if (row.Status === 'VERSION_ERROR' || isBad(row)) this.#lost.delete(row.ReplicaId);
     return this.#ownPart.of(look);
   }
 

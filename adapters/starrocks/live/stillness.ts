@@ -163,6 +163,7 @@ function isSound(row: ReplicaStatusRow, visibleVersion: number): boolean {
   return isGood && Version === visibleVersion && CommittedVersion <= visibleVersion;
 }
 
-function isBad({ IsBad }: ReplicaStatusRow): boolean {
+/** Whether a replica is marked bad. */
+export function isBad({ IsBad }: ReplicaStatusRow): boolean {
   return IsBad.toLowerCase() === 'true';
 }

@@ -5,7 +5,7 @@ import type { Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
 import * as Backlogs from './backlogs.ts';
 import { compactedVersions, laggingReplicas, loadDuringClone, missingReplicas, twoFullClones } from './clones.ts';
-import { brokenDisk, decommissions, leavingBackend, lostData, newLeader } from './members.ts';
+import { brokenDisk, decommissions, leavingBackend, lostData, newLeader, passingFault } from './members.ts';
 import { unevenTable } from './moves.ts';
 import { openLoads } from './openLoads.ts';
 import { latePublication, stalledPublication, twoLaggingReplicas } from './publication.ts';
@@ -53,6 +53,7 @@ const forTablets: Groups = [
 
 /** After a backend has left, a frontend needs up to 20 s until it knows the next one, so that episode is the very last. */
 const lastForTablets: Groups = [
+  [passingFault],
   [laggingSurplus],
   [stalledPublication],
   [twoLaggingReplicas],

@@ -8,6 +8,7 @@ import {
   neglectMs,
   noBalance,
   replicate,
+  rounds,
   STATISTICS_MS,
   setBad,
   table,
@@ -92,6 +93,20 @@ export function lostData(cast: Cast): Script {
     ...[0, 1].map((bucket): Command => ({ do: 'loseReplica', table: 't1', partition: 'p1', bucket, backend: one })),
     { do: 'query', table: 't1' },
     expecting(members('a replica has lost its data', 'DU-2'), ...untilRepaired(cast)),
+    { do: 'query', table: 't1' },
+  ];
+}
+
+/** The only replica of a tablet is unusable for a while. Where nothing brings it back, it is just lost. */
+export function passingFault({ all, profile }: Cast): Script {
+  const first = { table: 't1', partition: 'p1', bucket: 0 };
+  return [
+    table('t1', 1, 1),
+    load('l1', 't1'),
+    ...all.map((backend): Command => ({ do: 'loseReplica', ...first, backend, leavesRuin: true })),
+    expecting(members('the only replica is unusable', 'DU-2'), ...rounds(3, profile)),
+    { do: 'heal' },
+    ...rounds(7, profile),
     { do: 'query', table: 't1' },
   ];
 }
