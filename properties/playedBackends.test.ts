@@ -148,3 +148,52 @@ test('CL-10 objects to a last successful version that was never published there'
   expect(kindsFound('CL-10', commands, crediting(4))).toEqual([]);
   expect(kindsFound('CL-10', commands, crediting(3))).toEqual(['version never held']);
 });
+
+test('WQ-21 objects to a version that a quorum has and that does not become visible, even during a fault', () => {
+  const commands: readonly Command[] = [
+    table('t1'),
+    ...['b1', 'b2'].map((backend): Command => ({ do: 'stallPublish', backend, on: true })),
+    { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] },
+    { do: 'advance', seconds: 1 },
+    { do: 'advance', seconds: 15 },
+  ];
+  const publishedOn =
+    (count: number): Show =>
+    (seen, _, command) => {
+      const [tablet = expect.unreachable()] = Cluster.allTablets(seen);
+      const replicas = tablet.replicas.map((row, nth) => ({ ...row, Version: nth < count ? 2 : 1 }));
+      return command.do === 'advance' ? { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }) } : seen;
+    };
+  expect(kindsFound('WQ-21', commands, publishedOn(1))).toEqual([]);
+  expect(kindsFound('WQ-21', commands, publishedOn(2))).toEqual(['published but not visible']);
+});
+
+test('DU-3 objects to a replica that stays bad although its backend has it whole again', () => {
+  const commands: readonly Command[] = [
+    table('t1'),
+    { do: 'heal' },
+    { do: 'advance', seconds: 2 },
+    { do: 'advance', seconds: 9 },
+  ];
+  const badFor =
+    (looks: number): Show =>
+    (seen, { length }, command) => {
+      const [tablet = expect.unreachable()] = Cluster.allTablets(seen);
+      const [first = expect.unreachable(), ...others] = tablet.replicas;
+      const replicas = [{ ...first, IsBad: String(length <= looks) }, ...others];
+      const recovery = { tabletId: tablet.tabletId, backendId: first.BackendId, saw: 'recovered', version: 1 } as const;
+      const witnessed = command.do === 'heal' ? [recovery] : [];
+      return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }), witnessed };
+    };
+  expect(kindsFound('DU-3', commands, badFor(4))).toEqual([]);
+  expect(kindsFound('DU-3', commands, badFor(5))).toEqual(['replica stays bad']);
+});
+
+test('CK-13 objects to a bad mark that only the next leader has', () => {
+  const marking: Show = (seen, _, command) => {
+    const [tablet = expect.unreachable()] = Cluster.allTablets(seen);
+    const replicas = tablet.replicas.map((row) => ({ ...row, IsBad: String(command.do === 'changeLeader') }));
+    return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }), touched: [0] };
+  };
+  expect(kindsFound('CK-13', [table('t1'), { do: 'changeLeader' }], marking)).toEqual(['replica changed']);
+});

@@ -3,6 +3,7 @@ import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
 import { CROWD_SIZE, drawCluster, drawCrowd } from './crowds/crowd.ts';
 import { Steering } from './crowds/steering.ts';
+import { deal, WEATHERS_A_DECK } from './crowds/weather.ts';
 import { coverageGuided, type Seek } from './generator/coverageGuided.ts';
 import type { Random } from './generator/random.ts';
 import { seeded, seededForRun } from './generator/seeded.ts';
@@ -19,8 +20,6 @@ import type { CampaignResult } from './types.ts';
 /** After the plan, crowds have the first cluster for this part of the time. */
 const CROWDED_TIME = 0.5;
 
-/** A target that takes any backends gets others after so many crowds. The change costs it up to 20 s. */
-const CROWDS_A_CLUSTER = 3;
 /** A new leader takes as long as half a crowd, so only one in so many has one. */
 const CROWDS_A_LEADER = 5;
 
@@ -167,13 +166,16 @@ export class LiveSearch {
     const count = this.#crowds.get(nth) ?? 0;
     this.#crowds.set(nth, count + 1);
     const chanceFor = (turn: number): Random => seededForRun(options.seed, this.#firstDraw - 1_000_000 * nth - turn);
-    const topology = drawCluster(adapter, chanceFor(count - (count % CROWDS_A_CLUSTER)));
+    // A target that takes any backends gets others with each deck. The change costs it up to 20 s.
+    const ofDeck = chanceFor(count - (count % WEATHERS_A_DECK));
+    const topology = drawCluster(adapter, ofDeck);
     if (topology === undefined) return [];
     const isLeaderKept = count % CROWDS_A_LEADER !== 1;
     const drawing = {
       ...walkOptionsOf(options),
       capabilities: new Set([...adapter.capabilities].filter((each) => each !== 'changeLeader' || !isLeaderKept)),
       topology,
+      hand: deal(count, ofDeck),
       sharesFaults: adapter.mode === 'async' && adapter.sharesFaults === true,
     };
     return drawCrowd(drawing, CROWD_SIZE, this.#steering, chanceFor(count));

@@ -21,6 +21,7 @@ import {
   whileRepairing,
 } from '../judging/index.ts';
 import { type Contents, clonesLeaveOpenLoads, couldStore, loadingOf, visibleLoadOf } from './loading.ts';
+import { watchPublished } from './published.ts';
 import { quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -98,6 +99,7 @@ export const publishingProperties: readonly Property[] = [
       ),
     ),
     needs: ['advance'],
+    witness: watchPublished,
     form: 'eventually',
     start: () => watchCommitted(canRecover),
   },

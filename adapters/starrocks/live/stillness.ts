@@ -1,5 +1,6 @@
+import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
 import type { BackendRow, ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
-import type { PartitionLook, TabletLook } from '../../observing/look.ts';
+import type { PartitionLook, TableLook, TabletLook } from '../../observing/look.ts';
 import { sameElements } from '../../observing/same.ts';
 import type { SqlLook } from '../views/look.ts';
 
@@ -96,14 +97,15 @@ export function withoutHopeless(look: SqlLook, lost: ReadonlySet<string>): Resti
     replicas.some(
       (row) => members.has(row.BackendId) && !lost.has(row.ReplicaId) && !isBad(row) && row.Version >= visibleVersion,
     );
-  const isBlocked = (partition: PartitionLook): boolean => {
+  const isBlocked = (partition: PartitionLook, { writeQuorum }: TableLook): boolean => {
+    if (partition.tablets.every((tablet) => holdsNextVersion(tablet, partition, writeQuorum))) return false;
     const rows = partition.tablets.flatMap(({ replicas }) => replicas);
     const isWaiting = rows.some(({ Version }) => Version > partition.visibleVersion);
     const hasMissed = rows.some(({ LastFailedVersion }) => LastFailedVersion > partition.visibleVersion);
     return hasMissed || (isWaiting && !partition.tablets.every((tablet) => isHopeful(tablet, partition)));
   };
   const tables = look.tables
-    .filter(({ partitions }) => !partitions.some(isBlocked))
+    .filter((table) => !table.partitions.some((partition) => isBlocked(partition, table)))
     .map((table) => ({
       ...table,
       partitions: table.partitions.map((each) => ({
@@ -117,6 +119,16 @@ export function withoutHopeless(look: SqlLook, lost: ReadonlySet<string>): Resti
   const used = new Set(replicasIn({ tables }).map(({ BackendId }) => BackendId));
   const backends = look.backends.filter((backend) => staying.includes(backend) || used.has(backend.BackendId));
   return { backends, tables, pending, running, scheduled: look.scheduled.filter((id) => kept.has(id)), hints: [] };
+}
+
+/** Whether a write quorum has published the version that is to become visible next. */
+function holdsNextVersion(
+  { replicas }: TabletLook,
+  { visibleVersion, replicationNum }: PartitionLook,
+  quorum: string,
+): boolean {
+  const ahead = replicas.filter((row) => !isBad(row) && row.LastFailedVersion < 0 && row.Version > visibleVersion);
+  return ahead.length >= quorumSize(replicationNum, quorum === 'ONE' || quorum === 'ALL' ? quorum : 'MAJORITY');
 }
 
 /** Whether the balancer has a reason to move a replica: a live backend holds two more of some partition than another. */

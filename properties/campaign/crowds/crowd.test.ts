@@ -12,7 +12,7 @@ import { naming } from './circumstances.ts';
 import { drawCrowd } from './crowd.ts';
 import { drawMember } from './members.ts';
 import { Steering } from './steering.ts';
-import { drawWeather } from './weather.ts';
+import { deal, drawWeather, WEATHERS_A_DECK } from './weather.ts';
 
 const profile = { ...profiles['documented-3.4'], checkerIntervalMs: 1_000, heartbeatIntervalMs: 1_000 };
 const reference = memoryAdapter(profile);
@@ -85,10 +85,23 @@ test('members have faults of their own, and make no table that these would miss'
   expect(new Set(crowd.map((member) => JSON.stringify(ownOf(member)))).size).toBeGreaterThan(2);
   for (const member of crowd) {
     const inForce = new Set<string>();
+    const stays = (backend: string): boolean =>
+      !aboutCluster(member).some(
+        (each) => (each.do === 'dropBackend' || each.do === 'decommissionBackend') && each.backend === backend,
+      );
     for (const command of member.commands) {
       if (command.do === 'createTable') expect([...inForce]).toEqual([]);
-      if ('on' in command && 'backend' in command && ownOf(member).includes(command))
+      if ('on' in command && 'backend' in command && ownOf(member).includes(command) && stays(command.backend))
         inForce[command.on ? 'add' : 'delete'](`${command.do} ${command.backend}`);
     }
   }
+});
+
+test.each([1, 2, 3])('the weathers of one deck have every fault of a cluster between them (seed %i)', (seed) => {
+  const weathers = Array.from({ length: WEATHERS_A_DECK }, (_, nth) =>
+    drawWeather(options.topology, capabilities, seeded(10 * seed + nth), deal(nth, seeded(seed))),
+  );
+  expect(weathers.flat(2).map((command) => command.do)).toEqual(
+    expect.arrayContaining(['stallClones', 'failDisk', 'fillDisk', 'decommissionBackend', 'dropBackend', 'addBackend']),
+  );
 });

@@ -5,7 +5,7 @@ import { oneOf, type Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
 import { drawMember } from './members.ts';
 import type { Steering } from './steering.ts';
-import { drawWeather } from './weather.ts';
+import { drawWeather, type Hand } from './weather.ts';
 
 /** So many scenarios share a cluster, and so each of its waits. */
 export const CROWD_SIZE = 24;
@@ -28,7 +28,7 @@ export function drawCluster({ topology, takesAnyTopology }: Adapter, random: Ran
 
 /** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same weather. */
 export async function drawCrowd(
-  given: WalkOptions & { readonly topology: Topology; readonly sharesFaults: boolean },
+  given: WalkOptions & { readonly topology: Topology; readonly sharesFaults: boolean; readonly hand?: Hand },
   size: number,
   steering: Steering,
   random: Random,
@@ -37,7 +37,7 @@ export async function drawCrowd(
     given.sharesFaults || ownTableKinds.some((kind) => kind === capability);
   const options = { ...given, capabilities: new Set([...given.capabilities].filter(isAllowed)) };
   const { weather, scenario: first } = await steering.best(candidates.weathers, () => {
-    const drawn = drawWeather(options.topology, options.capabilities, random);
+    const drawn = drawWeather(options.topology, options.capabilities, random, given.hand);
     return { weather: drawn, scenario: drawMember(options, drawn, random) };
   });
   const members = [first];

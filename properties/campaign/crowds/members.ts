@@ -136,17 +136,28 @@ export function drawMember(
   const seconds = (ms: number): number => Math.min(LONGEST_SECONDS, Math.ceil(ms / 1000));
   const pause = advanceFor([seconds(profile.schedulerIntervalMs)]);
   const own = Array.from({ length: OWN_COMMANDS }, () => anyLetter);
+  const capped = fittedTo(weather, topology);
   const opening = weather.flatMap((commands, phase) => [
     ...commands.map(given),
-    ...(phase === 0 ? [createTable, ...own.slice(0, OWN_COMMANDS / 2)] : []),
+    ...(phase === 0 ? [capped(createTable), ...own.slice(0, OWN_COMMANDS / 2)] : []),
     ...(phase > 0 && phase < weather.length - 1 ? [...own, pause] : []),
   ]);
-  const plan = { topology, opening, letters: lettersFor(options, random), length: opening.length };
+  const plan = { topology, opening, letters: lettersFor(options, random).map(capped), length: opening.length };
   const untilRepaired = seconds(settleMs(profile, profile.cloneTimeoutMinMs) + 10 * profile.checkerIntervalMs);
   const end = (state: State, soFar: readonly Command[]): readonly Command[] =>
     [...commits(soFar), ...endOf(state, untilRepaired)].filter((command) => capabilities.has(command.do));
   const drawn = walkTablets({ ...plan, suite: 'replication', settles: true }, options, random, end);
   return { profile: profile.name, suite, ...drawn };
+}
+
+/** A single table with a replica on every backend would have a decommission refused, for the whole crowd. */
+function fittedTo(weather: Weather, { backends }: Topology): (letter: Letter) => Letter {
+  if (!weather.flat().some((command) => command.do === 'decommissionBackend')) return (letter) => letter;
+  const capped = (command: Command): Command =>
+    'replicationNum' in command && command.replicationNum === backends.length
+      ? { ...command, replicationNum: backends.length - 1 }
+      : command;
+  return (letter) => ({ ...letter, draw: (...drawing) => capped(letter.draw(...drawing)) });
 }
 
 /** What every member may do. */

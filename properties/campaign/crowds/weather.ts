@@ -18,7 +18,6 @@ type DrawSpell = (backend: BackendSpec, topology: Topology, random: Random) => S
 const PHASES = 5;
 /** A stalled clone times out within a weather. */
 const CLONE_TIMEOUT_SECONDS = 6;
-const SPELLS = { fewest: 2, most: 4 };
 
 const crash: DrawSpell = ({ name: backend }) => ({
   begin: [{ do: 'crashBackend', backend }],
@@ -49,37 +48,45 @@ const fullDisks: DrawSpell = ({ name: backend, disks }, _, random) => {
 
 const decommission: DrawSpell = ({ name: backend }, _, random) => ({
   begin: [{ do: 'decommissionBackend', backend }],
-  end: oneIn(random, 2) ? [{ do: 'cancelDecommission', backend }] : [],
+  end: oneIn(random, 4) ? [{ do: 'cancelDecommission', backend }] : [],
 });
 
-/** Each is drawn at most once for a weather. */
-const spells: readonly DrawSpell[] = [
-  crash,
-  crash,
-  stalledClones,
-  brokenDisk,
-  fullDisks,
-  (backend, topology, random) =>
-    oneIn(random, 3)
-      ? { begin: [{ do: 'dropBackend', backend: backend.name }] }
-      : decommission(backend, topology, random),
-  (_, { backends }) => ({
-    begin: [
-      {
-        do: 'addBackend',
-        backend: freeName(
-          'b',
-          backends.map(({ name }) => name),
-        ),
-      },
-    ],
-  }),
-];
+const droppedBackend: DrawSpell = ({ name: backend }) => ({ begin: [{ do: 'dropBackend', backend }] });
+
+const newBackend: DrawSpell = (_, { backends }) => {
+  const names = backends.map(({ name }) => name);
+  return { begin: [{ do: 'addBackend', backend: freeName('b', names) }] };
+};
+
+/** A run has only a few weathers, so these are dealt out like cards. Crashes come on top. */
+const deck: readonly DrawSpell[] = [stalledClones, brokenDisk, fullDisks, decommission, droppedBackend, newBackend];
+
+/** So many weathers in a row have every spell. */
+export const WEATHERS_A_DECK = 3;
+
+/** The spells that one weather must have. */
+export type Hand = readonly DrawSpell[];
+
+/**
+ * Deals the nth hand.
+ * @param random shuffles the deck, and so must be the same for all of its hands
+ */
+export function deal(nth: number, random: Random): Hand {
+  const left = [...deck];
+  const shuffled = deck.flatMap(() => left.splice(random.below(left.length), 1));
+  return shuffled.filter((_, place) => place % WEATHERS_A_DECK === nth % WEATHERS_A_DECK);
+}
 
 /** Draws faults that overlap, of those that the target can make. Tables are made in the first phase, which has none. The leader changes if it can. */
-export function drawWeather(topology: Topology, capabilities: ReadonlySet<Capability>, random: Random): Weather {
+export function drawWeather(
+  topology: Topology,
+  capabilities: ReadonlySet<Capability>,
+  random: Random,
+  hand = deal(0, random),
+): Weather {
   const isPossible = (command: Command): boolean => capabilities.has(command.do);
-  const left = spells
+  const crashes = Array.from({ length: oneOf(random, [0, 1, 1, 1, 2]) }, () => crash);
+  const spells = [...new Set([...hand, ...(oneIn(random, 2) ? [oneOf(random, deck)] : [])]), ...crashes]
     .map((draw) => draw(oneOf(random, topology.backends), topology, random))
     .filter(({ begin, end = [] }) => [...begin, ...end].every(isPossible));
   const phases: Command[][] = Array.from({ length: PHASES + 1 }, () => []);
@@ -91,12 +98,12 @@ export function drawWeather(topology: Topology, capabilities: ReadonlySet<Capabi
     value: String(CLONE_TIMEOUT_SECONDS),
   });
   phases[PHASES]?.push({ do: 'heal' });
-  const count = SPELLS.fewest + random.below(SPELLS.most - SPELLS.fewest + 1);
-  for (let nth = 0; nth < count && left.length > 0; nth += 1) {
-    const [{ begin, end = [] } = { begin: [] }] = left.splice(random.below(left.length), 1);
-    const first = 1 + random.below(PHASES - 2);
+  for (const { begin, end = [] } of spells) {
+    // Once a backend is dead or gone, a decommission would mostly be refused.
+    const isEarly = begin.some((command) => command.do === 'decommissionBackend');
+    const first = isEarly ? 1 : 1 + random.below(PHASES - 2);
     const last = first + 1 + random.below(PHASES - first);
-    phases[first]?.push(...begin);
+    phases[first]?.[isEarly ? 'unshift' : 'push'](...begin);
     // A disk is put right only on a backend that runs, so that waits until all do.
     for (const command of end) {
       if ('disk' in command) phases[PHASES]?.push(command);
