@@ -113,6 +113,12 @@ function wasThere(step: Step, replicaId: string): boolean {
   );
 }
 
+/** A release shows the replicas of a decommissioned backend as DEAD, and writes to them all the same. */
+function wasThereLeaving({ command, ledger, before }: Step, { ReplicaId, BackendId }: ReplicaStatusRow): boolean {
+  const wasPresent = command.do === 'commitLoad' && ledger.inFlight.get(command.load)?.present.has(ReplicaId) === true;
+  return wasPresent && Cluster.backendWithId(before, BackendId)?.decommissioned === true;
+}
+
 /** Of each tablet the replicas that must succeed: complete, believed alive, and untouched by any fault of the kit. */
 function sureReplicas(step: Step, tablets: readonly TabletView[]): number[] {
   const able = step.before.backends.filter((backend) => isSure(step, backend));
@@ -197,7 +203,7 @@ export function markedSinceWritten(step: Step, tablet: TabletView | undefined): 
   return tablet.replicas.filter(
     (row) =>
       Tablets.isBad(row) &&
-      wasThere(step, row.ReplicaId) &&
+      (wasThere(step, row.ReplicaId) || wasThereLeaving(step, row)) &&
       row.LastFailedVersion < 0 &&
       row.Version >= tablet.visibleVersion,
   );
