@@ -4,7 +4,7 @@ import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
 import { Cluster, convention, excuses, Faults, implied, Limits, settleBoundMs, Tablets } from '../judging/index.ts';
-import { recoveries } from './witnesses.ts';
+import { recoveries } from './recoveries.ts';
 
 /** What is done to a backend without touching its data. */
 const harmless: readonly CommandKind[] = ['addBackend', 'stallClones', 'repeatReports'];

@@ -2,16 +2,7 @@ import type { Observation, Sighting, TabletView } from '../../adapters/adapter.t
 import { pairKey } from '../../model/pairKey.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import {
-  Cluster,
-  Faults,
-  type Step,
-  Tablets,
-  Tasks,
-  type Watcher,
-  type Witnessed,
-  witnessing,
-} from '../judging/index.ts';
+import { Cluster, Faults, Tablets, Tasks, type Watcher, type Witnessed, witnessing } from '../judging/index.ts';
 
 /** The promises that can be judged by what the backends have seen. None of these depends on the moment of a look. */
 
@@ -134,38 +125,6 @@ export function finishedClones(): Watcher {
       }
     },
   });
-}
-
-/** Played backends report every second. The rest is for a busy machine. */
-const RECOVERED_MS = 5_000;
-
-/** A replica that was bad by a report is good again when its backend reports it whole. */
-export function recoveries(): Watcher {
-  const waiting = new Map<Extract<Sighting, { version: number }>, number>();
-  return witnessing({
-    event: (sighting, _, { after }) => {
-      if (sighting.saw === 'recovered') waiting.set(sighting, after.nowMs);
-    },
-    look: (_, step, say) => {
-      for (const [recovery, sinceMs] of waiting) {
-        const tablet = Cluster.tabletWithId(step.after, recovery.tabletId);
-        const row = Tablets.rowOn(tablet, recovery.backendId);
-        const isOpen = tablet !== undefined && row?.Version === recovery.version && !mayStayBad(step, tablet, row);
-        if (isOpen && Tablets.isBad(row) && step.after.nowMs - sinceMs < RECOVERED_MS) continue;
-        waiting.delete(recovery);
-        if (!isOpen) continue;
-        say.exercised();
-        const replica = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(step.after, row.BackendId)}`;
-        if (Tablets.isBad(row)) say.violated('replica stays bad', `${replica} is whole again, but stays bad`);
-      }
-    },
-  });
-}
-
-function mayStayBad({ command, ledger }: Step, { table, partition }: TabletView, row: ReplicaStatusRow): boolean {
-  const isHarmed = ['loseReplica', 'failDisk', 'crashBackend', 'changeLeader', 'setReplicaStatus'].includes(command.do);
-  const isMarked = ledger.statusSet.has(Cluster.partitionKey(table, partition));
-  return isHarmed || isMarked || row.State !== 'NORMAL' || row.LastFailedVersion >= 0;
 }
 
 function touchedIn({ touched, tablets }: Observation): readonly TabletView[] {
