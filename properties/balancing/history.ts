@@ -89,8 +89,8 @@ export const historyProperties: readonly Property[] = [
 
 /** Whether a backend has left during the step, or so shortly before that the load statistics still had it. */
 function hasJustLeft({ before, after }: Step, { ErrMsg }: TaskRow): boolean {
-  // Among many other scenarios the statistics are not read, and only the exception tells.
-  if (before.load.HDD.length + before.load.SSD.length === 0 && /getBackend\(long\)" is null/.test(ErrMsg ?? ''))
+  // Among many other scenarios the statistics are not read, and only the exception tells. 3.4 and 3.5 do not even show that.
+  if (before.load.HDD.length + before.load.SSD.length === 0 && /getBackend\(long\)" is null|^$/.test(ErrMsg ?? ''))
     return true;
   const known = [
     ...before.backends.map(({ id }) => id),

@@ -1,5 +1,6 @@
 import type { Sighting } from '../../adapters/adapter.ts';
 import { pairKey } from '../../model/pairKey.ts';
+import { tabletsIn } from './cluster.ts';
 import type { Say, Step, Watcher } from './property.ts';
 
 /**
@@ -7,6 +8,8 @@ import type { Say, Step, Watcher } from './property.ts';
  * so it is never behind a view: what a view claims beyond it is untrue, however the moments fell.
  */
 export class Witnessed {
+  /** The tablets of which an operator has ever set the status of a replica. That outlasts reports and leaders. */
+  readonly marked = new Set<string>();
   readonly #highest = new Map<string, number>();
   /** For each tablet, the versions of the copies that the frontend has not had dropped. Data that the kit has destroyed still counts. */
   readonly #kept = new Map<string, Map<string, number>>();
@@ -59,8 +62,11 @@ export interface Witness {
 export function witnessing(witness: Witness): Watcher {
   const soFar = new Witnessed();
   return (step, say) => {
+    const { command, before } = step;
     const { witnessed = [] } = step.after;
-    for (const sighting of witnessed === step.before.witnessed ? [] : witnessed) {
+    if (command.do === 'setReplicaStatus')
+      soFar.marked.add(tabletsIn(before, command.table, [command.partition])?.[command.bucket]?.tabletId ?? '');
+    for (const sighting of witnessed === before.witnessed ? [] : witnessed) {
       witness.event?.(sighting, soFar, step, say);
       soFar.enter(sighting);
     }

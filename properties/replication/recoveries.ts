@@ -1,4 +1,4 @@
-import type { Sighting, TabletView } from '../../adapters/adapter.ts';
+import type { Sighting } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, type Say, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
 
@@ -11,8 +11,8 @@ type Recovery = Extract<Sighting, { version: number }>;
 export function recoveries(): Watcher {
   const sinceMs = new Map<Recovery, number>();
   return witnessing({
-    event: (sighting, _, { after }) => {
-      if (sighting.saw === 'recovered') sinceMs.set(sighting, after.nowMs);
+    event: (sighting, soFar, { after }) => {
+      if (sighting.saw === 'recovered' && !soFar.marked.has(sighting.tabletId)) sinceMs.set(sighting, after.nowMs);
     },
     look: (_, step, say) => {
       for (const [recovery, ms] of sinceMs) if (isSettled(step, say, recovery, ms)) sinceMs.delete(recovery);
@@ -25,7 +25,7 @@ function isSettled(step: Step, say: Say, { tabletId, backendId, version }: Recov
   const { after } = step;
   const tablet = Cluster.tabletWithId(after, tabletId);
   const row = Tablets.rowOn(tablet, backendId);
-  if (tablet === undefined || row?.Version !== version || mayStayBad(step, tablet, row)) return true;
+  if (tablet === undefined || row?.Version !== version || mayStayBad(step, row)) return true;
   if (Tablets.isBad(row) && after.nowMs - sinceMs < RECOVERED_MS) return false;
   say.exercised();
   const replica = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, backendId)}`;
@@ -33,8 +33,7 @@ function isSettled(step: Step, say: Say, { tabletId, backendId, version }: Recov
   return true;
 }
 
-function mayStayBad({ command, ledger }: Step, { table, partition }: TabletView, row: ReplicaStatusRow): boolean {
+function mayStayBad({ command }: Step, row: ReplicaStatusRow): boolean {
   const isHarmed = ['loseReplica', 'failDisk', 'crashBackend', 'changeLeader', 'setReplicaStatus'].includes(command.do);
-  const isMarked = ledger.statusSet.has(Cluster.partitionKey(table, partition));
-  return isHarmed || isMarked || row.State !== 'NORMAL' || row.LastFailedVersion >= 0;
+  return isHarmed || row.State !== 'NORMAL' || row.LastFailedVersion >= 0;
 }

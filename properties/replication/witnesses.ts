@@ -15,8 +15,9 @@ export function recordedVersions(): Watcher {
           ({ Version, LastSuccessVersion }) => Math.max(Version, LastSuccessVersion) > 1,
         )) {
           const backend = Cluster.backendName(after, row.BackendId);
-          // A backend that has lost the tablet tells of no failure when a load is published.
-          if (Faults.mayBeLost(ledger, tablet, backend)) continue;
+          // A backend that has lost the tablet, or has left, tells of no failure when a load is published.
+          if (Faults.mayBeLost(ledger, tablet, backend) || Cluster.backendWithId(after, row.BackendId) === undefined)
+            continue;
           say.exercised();
           const excess = excessOf(row, soFar);
           if (excess !== undefined)
@@ -102,7 +103,7 @@ export function dropOrders(): Watcher {
       const [keeper, ...others] = soFar.keepers(tabletId, tablet.visibleVersion);
       const backend = Cluster.backendName(after, backendId);
       if (keeper !== backendId || others.length > 0 || Faults.mayBeLost(ledger, tablet, backend)) return;
-      if (ledger.statusSet.has(Cluster.partitionKey(tablet.table, tablet.partition))) return;
+      if (soFar.marked.has(tabletId)) return;
       const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
       say.violated('last copy dropped', `${backend} was told to drop ${copy}`);
     },
