@@ -81,14 +81,14 @@ export class ConfirmedFaults implements FaultInjector {
       throw this.#noBite('crashBackend', `${answering.name} has answered heartbeats for another ${limitMs / 1000} s`);
   }
 
-  /** A backend that was away only briefly is shown as alive all the time, so a new heartbeat is what counts. */
+  /** A backend that was away only briefly is shown as alive all the time, so a new heartbeat is what counts. One that was dropped gets none. */
   async #awaitBoot(backends: readonly FaultyBackend[]): Promise<void> {
     const before = await this.#read(heartbeatsOf);
     const limitMs = startLimitMs(this.#profile);
     let late = backends;
     const isBack = await this.#until(limitMs, async (wire) => {
       const now = await heartbeatsOf(wire);
-      late = late.filter(({ id }) => !hasAnswered(before, now, id));
+      late = late.filter(({ id }) => now.has(id) && !hasAnswered(before, now, id));
       return late.length === 0;
     });
     if (isBack) return;
