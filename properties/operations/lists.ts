@@ -1,5 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import { excuses, type Property, type Say, type Step, stated } from '../judging/index.ts';
+import { excuses, type Property, type Say, type Step, stated, Tasks } from '../judging/index.ts';
 import { isSame, resultsOf, shownRows, some, surplus } from './results.ts';
 
 /** A list that is shown holds no more tasks than this (statements.md#lists-of-tasks). */
@@ -33,13 +33,29 @@ const isListOpen = excuses<[before: readonly string[], after: readonly string[]]
   'the list has changed meanwhile': (before, after) => !isSame(before, after),
 });
 
+/** A running scheduler takes the waiting tasks out of their list for each attempt (scheduler.md#sets-of-tasks). */
+const mayHaveBeenInHand = excuses<[Step]>({
+  'the tasks were tried meanwhile': ({ isRunning, before, after }) =>
+    isRunning === true &&
+    after.pending.some((task) => {
+      const was = Tasks.sameIn(before.pending, task);
+      return (
+        was?.FailedSched !== task.FailedSched || was.LstVisit !== task.LstVisit || Tasks.isInHand(after, task.TabletId)
+      );
+    }),
+});
+
 function judgeList(step: Step, say: Say): void {
   const { command, before, after } = step;
   const [result] = resultsOf(step);
   const listed = command.do === 'showProc' ? lists.get(command.path) : undefined;
   if (command.do !== 'showProc' || result === undefined || listed === undefined) return;
   const expected = listed(before);
-  if (isListOpen(say, expected, listed(after))) return;
+  if (
+    isListOpen(say, expected, listed(after)) ||
+    (command.path.endsWith('pending_tablets') && mayHaveBeenInHand(say, step))
+  )
+    return;
   say.exercised();
   const shown = shownRows(result).map((row) => row.cell('TabletId'));
   const [absent, extra] = [surplus(expected, shown), surplus(shown, expected)];

@@ -2,7 +2,16 @@ import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/lists.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, convention, excuses, Faults, hasRoomOnEveryDisk, type Step, Tablets } from '../judging/index.ts';
+import {
+  Cluster,
+  convention,
+  excuses,
+  type Facts,
+  Faults,
+  hasRoomOnEveryDisk,
+  type Step,
+  Tablets,
+} from '../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
 /** The documentation lets a clone copy the files of a replica, and does not except those of a load that is still open. */
@@ -159,6 +168,11 @@ export const mayFail = excuses<[step: Step, loading: Loading, needed: (tablet: T
 function meetsFullDisk(step: Step, { before }: Loading): boolean {
   const full = step.before.backends.filter((backend) => !hasRoomOnEveryDisk(step, backend));
   return full.some(({ id }) => before.some((tablet) => Tablets.rowOn(tablet, id) !== undefined));
+}
+
+/** What tells apart why a load was refused. */
+export function factsOfRefusal({ before }: Loading): Facts {
+  return { aReplicaLeaves: Tablets.rowsOf(before).some(({ State }) => State === 'DECOMMISSION') };
 }
 
 function lacksSure({ before, sure }: Loading, needed: (tablet: TabletView) => number): boolean {

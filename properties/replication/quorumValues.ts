@@ -12,7 +12,7 @@ import {
   Tablets,
   type Watcher,
 } from '../judging/index.ts';
-import { isVisible, type Loading, loadingOf, markedSinceWritten, mayFail } from './loading.ts';
+import { factsOfRefusal, isVisible, type Loading, loadingOf, markedSinceWritten, mayFail } from './loading.ts';
 import { knownQuorums, quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
@@ -139,6 +139,7 @@ function judgeLoad(step: Step, say: Say, loading: Loading, needed: (tablet: Tabl
     say.violated(
       'refused by another number',
       `every tablet has a quorum of the replicas of its own partition, but: ${outcome.message}`,
+      factsOfRefusal(loading),
     );
   const lacksQuorum = (tablet: TabletView, nth: number): boolean =>
     Tablets.completeRows(tablet).length + markedSinceWritten(step, loading.before[nth]).length < needed(tablet);

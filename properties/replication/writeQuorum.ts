@@ -14,6 +14,7 @@ import {
 } from '../judging/index.ts';
 import {
   couldStore,
+  factsOfRefusal,
   type Loading,
   loadingOf,
   markedSinceWritten,
@@ -84,6 +85,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
         say.violated(
           'refused with quorum',
           `every tablet has a quorum of healthy replicas, but the load failed: ${step.outcome.message}`,
+          factsOfRefusal(loading),
         );
     },
   },
@@ -231,6 +233,7 @@ function judgeSingleFailure(step: Step, say: Say): void {
     say.violated(
       'one failure fails the load',
       `two of three replicas are healthy everywhere, but: ${step.outcome.message}`,
+      factsOfRefusal(loading),
     );
 }
 

@@ -85,7 +85,8 @@ export function isAtRest(
 }
 
 /**
- * A look without the tablets that cannot become healthy, and without their tasks: no copy is left to clone from, there are too few
+ * A look without the tablets that cannot become healthy, and without their tasks: no copy is left to clone from but one that is about to go
+ * (checker.md#what-is-checked), there are too few
  * backends for their replicas, or a load of their table can never be published (loads.md#publication). Hints are left out too, since such
  * a tablet keeps its own. And a decommission counts only while it concerns the others, since such a tablet can keep it from ending.
  */
@@ -95,7 +96,12 @@ export function withoutHopeless(look: SqlLook, lost: ReadonlySet<string>): Resti
   const isHopeful = ({ replicas }: TabletLook, { replicationNum, visibleVersion }: PartitionLook): boolean =>
     replicationNum <= staying.length &&
     replicas.some(
-      (row) => members.has(row.BackendId) && !lost.has(row.ReplicaId) && !isBad(row) && row.Version >= visibleVersion,
+      (row) =>
+        members.has(row.BackendId) &&
+        !lost.has(row.ReplicaId) &&
+        !isBad(row) &&
+        row.State !== 'DECOMMISSION' &&
+        row.Version >= visibleVersion,
     );
   const isBlocked = (partition: PartitionLook, { writeQuorum }: TableLook): boolean => {
     if (partition.tablets.every((tablet) => holdsNextVersion(tablet, partition, writeQuorum))) return false;
