@@ -107,9 +107,10 @@ function judgeRaised({ command, outcome, before, after }: Step, say: Say): void 
     if (was === undefined || tablet === undefined) continue;
     const isMeant = named.includes(partitionOf(tablet));
     say.exercised();
-    // Each attempt puts a removal that waits for loads back to NORMAL.
-    const mayHaveSunk = Tasks.removesReplica(task) && task.FailedSched > was.FailedSched;
-    if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH' && !mayHaveSunk)
+    // A hint misses a task that the scheduler has in hand, and each attempt puts a removal that waits for loads back to NORMAL.
+    const wasTried =
+      task.FailedSched > was.FailedSched || [before, after].some((seen) => Tasks.isInHand(seen, task.TabletId));
+    if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH' && !wasTried)
       say.violated(
         'not raised',
         `a task of ${tablet.table}.${tablet.partition} waits with ${task.DynmPrio} after the hint`,
