@@ -62,6 +62,16 @@ test('CK-13 objects to a removed replica that the next leader has again', () => 
   expect(kindsFound('CK-13', commands, reviving)).toEqual(['replica changed']);
 });
 
+test('CK-13 lets a new backend report its disks while the leader changes, but lets none lose them', () => {
+  const disklessAt =
+    (kind: Command['do']): Show =>
+    (seen, _, command) =>
+      command.do === kind ? { ...seen, backends: seen.backends.map((backend) => ({ ...backend, disks: [] })) } : seen;
+  const commands: readonly Command[] = [table('t1'), { do: 'changeLeader' }];
+  expect(kindsFound('CK-13', commands, disklessAt('createTable'))).toEqual([]);
+  expect(kindsFound('CK-13', commands, disklessAt('changeLeader'))).toEqual(['backend changed']);
+});
+
 test('DU-3 objects to a disk that stays offline once it was replaced', () => {
   const commands: readonly Command[] = [
     { do: 'failDisk', backend: 'b1', disk: 0 },

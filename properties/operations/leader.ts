@@ -67,11 +67,13 @@ const mayHaveLeft = excuses<[after: Observation, BackendView]>({
     decommissioned && Cluster.backendWithId(after, id) === undefined,
 });
 
-function changedBackend({ before, after }: Step, say: Say): string | undefined {
+function changedBackend({ before, after, isRunning }: Step, say: Say): string | undefined {
   for (const backend of [...before.backends, ...after.backends]) {
     const [was, is] = [Cluster.backendWithId(before, backend.id), Cluster.backendWithId(after, backend.id)];
     const hasPaths = knowsPaths(was) && knowsPaths(is);
-    const [earlier, later] = [standing(was, hasPaths), standing(is, hasPaths)];
+    // A backend that has just joined may report its disks at any moment.
+    const isNew = isRunning === true && was?.disks.length === 0;
+    const [earlier, later] = [standing(was, hasPaths), standing(isNew && is ? { ...is, disks: [] } : is, hasPaths)];
     if (earlier !== later && !mayHaveLeft(say, after, backend)) return became(backend.name, earlier, later);
   }
   return undefined;
