@@ -15,9 +15,8 @@ export function recordedVersions(): Watcher {
           ({ Version, LastSuccessVersion }) => Math.max(Version, LastSuccessVersion) > 1,
         )) {
           const backend = Cluster.backendName(after, row.BackendId);
-          // A backend that has lost the tablet, or has left, tells of no failure when a load is published.
-          if (Faults.mayBeLost(ledger, tablet, backend) || Cluster.backendWithId(after, row.BackendId) === undefined)
-            continue;
+          // A backend that has lost the tablet tells of no failure when a load is published.
+          if (Faults.mayBeLost(ledger, tablet, backend) || hasLeft(after, row)) continue;
           say.exercised();
           const excess = excessOf(row, soFar);
           if (excess !== undefined)
@@ -44,6 +43,7 @@ export function visibleVersions(): Watcher {
     look: (soFar, { after, ledger }, say) => {
       for (const tablet of touchedIn(after).filter(({ visibleVersion }) => visibleVersion > 1)) {
         if (after.backends.some(({ name }) => Faults.mayBeLost(ledger, tablet, name))) continue;
+        if (tablet.replicas.some((row) => hasLeft(after, row))) continue;
         if (soFar.highest(tablet.tabletId) >= tablet.visibleVersion) continue;
         const shown = `version ${tablet.visibleVersion} of ${Tablets.describe(tablet)} is visible`;
         say.violated('visible though never held', `${shown}, but no backend has ever held it`);
@@ -126,6 +126,11 @@ export function finishedClones(): Watcher {
       }
     },
   });
+}
+
+/** Nobody asks a backend that was dropped to publish a load, and so nobody learns that it has not. */
+function hasLeft(seen: Observation, { BackendId }: ReplicaStatusRow): boolean {
+  return Cluster.backendWithId(seen, BackendId) === undefined;
 }
 
 function touchedIn({ touched, tablets }: Observation): readonly TabletView[] {
