@@ -58,3 +58,18 @@ test('a pack finds a mutant only by a case that it changes', { tags: 'long' }, a
   expect(await failsReplay(pack, baseline, finders.indexOf('majority-of-even-is-half.json'))).toBe(true);
   expect(await failsReplay(pack, baseline, finders.indexOf(undefined))).toBe(false);
 });
+
+test('a mutant whose step never ends does not decide the fate of the next one', { tags: 'long' }, async () => {
+  const sites = allSites().filter(({ key }) => key.includes('usedBytes += path.usedBytes;'));
+  const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
+  expect(() => {
+    for (;;) baseline.model.probe.departs(0);
+  }).toThrow('a step never ends');
+  expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringMatching(/^LB-/) });
+});
+
+test('a mutant that leaves a MUST with nothing to judge is caught', { tags: 'long' }, async () => {
+  const sites = allSites().filter(({ key }) => key.includes('\tmakeStatistics\tstate.statistics ='));
+  const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
+  expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringContaining('has nothing to judge') });
+});

@@ -6,7 +6,16 @@ import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import { campaignDefaults, coverageFirst, judgeLaw, OPENING_RUNS, runSync } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
-import { basisOf, essenceOf, type LawProperty, newJudge, suites } from '../../properties/judging/index.ts';
+import {
+  basisOf,
+  essenceOf,
+  isConventional,
+  type Judge,
+  type LawProperty,
+  newJudge,
+  type Property,
+  suites,
+} from '../../properties/judging/index.ts';
 import type { Instrumented } from './instrument.ts';
 
 /**
@@ -37,6 +46,8 @@ export interface Baseline {
     readonly scenario: Scenario;
     readonly steps: readonly Seen[];
     readonly felt: ReadonlySet<number>;
+    /** The MUSTs that have something to judge there. */
+    readonly musts: readonly string[];
   }[];
 }
 
@@ -54,12 +65,26 @@ export async function baselineOf(model: Instrumented, profile: Profile, count: n
     await judgeLaw(law, adapter, profile, campaignDefaults.seed, LAW_SAMPLES);
     laws.push({ law, felt: model.probe.takeFelt() });
   }
-  const runs = scenariosOf(profile, count).map((scenario) => ({
-    scenario,
-    steps: play(adapter, scenario),
-    felt: model.probe.takeFelt(),
-  }));
+  const runs = scenariosOf(profile, count).map((scenario) => {
+    const steps = play(adapter, scenario);
+    return { scenario, steps, felt: model.probe.takeFelt(), musts: mustsOf(judgeOf(steps, profile), profile) };
+  });
   return { profile, model, laws, runs };
+}
+
+function judgeOf(steps: readonly Seen[], profile: Profile): Judge {
+  const judge = newJudge(judged, profile);
+  for (const { command, outcome, before, after } of steps) judge.feed(command, outcome, before, after);
+  return judge;
+}
+
+function mustsOf({ exercised }: Judge, profile: Profile): readonly string[] {
+  const binds = (property: Property): boolean => bindsConventions(profile) || !isConventional(property);
+  return judged.filter((each, nth) => exercised[nth] !== 0 && each.level === 'must' && binds(each)).map(({ id }) => id);
+}
+
+function bindsConventions({ name }: Profile): boolean {
+  return name.startsWith('starrocks-');
 }
 
 function scenariosOf(profile: Profile, count: number): readonly Scenario[] {
@@ -82,6 +107,7 @@ export function adapterOf({ memoryAdapter, probe }: Instrumented, profile: Profi
   return {
     ...adapter,
     open: (topology) => {
+      probe.beginStep();
       const session = adapter.open({ ...topology });
       const apply = (command: Command, choices: readonly number[]): Outcome => {
         probe.beginStep();
@@ -124,7 +150,7 @@ async function tried({ model, profile, laws, runs }: Baseline, site: number): Pr
     const isNote =
       basisOf(properties.find(({ id }) => id === failure.property) ?? {}, failure.kind)?.is === 'convention';
     if (isNote) notes.add(failure.property);
-    return !isNote || profile.name.startsWith('starrocks-');
+    return !isNote || bindsConventions(profile);
   };
   const asked = laws.filter(({ felt }) => felt.has(site));
   for (const law of asked.flatMap((each) => [each.law, ...essenceOf(each.law)])) {
@@ -133,16 +159,20 @@ async function tried({ model, profile, laws, runs }: Baseline, site: number): Pr
   }
   const played = [...runs.entries()].filter(([, { felt }]) => felt.has(site));
   const differences: string[] = [];
+  const musts = runs.map((run) => run.musts);
   for (const [nth, { scenario, steps: expected }] of played) {
     const steps = play(adapter, scenario);
     const difference = firstDifference(expected, steps);
     if (difference === undefined) continue;
     differences.push(`run ${nth + 1}, ${difference}`);
-    const judge = newJudge(judged, profile);
-    for (const { command, outcome, before, after } of steps) judge.feed(command, outcome, before, after);
+    const judge = judgeOf(steps, profile);
     const failure = judge.failures.find(accuses);
     if (failure !== undefined) return { is: 'caught', detail: `${failure.property} in run ${nth + 1}` };
+    musts[nth] = mustsOf(judge, profile);
   }
+  const exercised = new Set(musts.flat());
+  const vacuous = runs.flatMap((run) => run.musts).find((id) => !exercised.has(id));
+  if (vacuous !== undefined) return { is: 'caught', detail: `${vacuous} has nothing to judge` };
   const noted = notes.size === 0 ? [] : [`notes ${[...notes].join(' ')}`];
   const shown = differences.length === 0 ? [] : [`in ${differences.length} runs, first in ${differences[0]}`];
   if (shown.length + noted.length > 0) return { is: 'shown', detail: [...shown, ...noted].join('; ') };
@@ -166,15 +196,31 @@ const views = [
 function firstDifference(expected: readonly Seen[], steps: readonly Seen[]): string | undefined {
   for (const [nth, one] of steps.entries()) {
     const other = expected[nth] ?? one;
-    const differs = (of: (seen: Observation) => unknown): boolean =>
-      (of(one.before) !== of(one.after) || of(other.before) !== of(other.after)) &&
-      !isDeepStrictEqual(of(one.after), of(other.after));
-    const where = `step ${nth + 1} (${one.command.do})`;
-    if (!isDeepStrictEqual(one.outcome, other.outcome)) return `${where}: the answer`;
+    const differing = (name: string, of: (seen: Observation) => unknown): readonly string[] =>
+      of(one.before) === of(one.after) && of(other.before) === of(other.after)
+        ? []
+        : cellsApart(name, of(one.after), of(other.after));
     const touched = [...one.after.touched, ...other.after.touched];
-    if (touched.some((index) => differs(({ tablets }) => at(tablets, index)))) return `${where}: replicas`;
-    const view = views.find((name) => differs((seen) => seen[name]));
-    if (view !== undefined) return `${where}: ${view}`;
+    const cells = [
+      ...cellsApart('answer', one.outcome, other.outcome),
+      ...touched.flatMap((index) => differing('tablets', ({ tablets }) => at(tablets, index))),
+      ...views.flatMap((name) => differing(name, (seen) => seen[name])),
+    ];
+    if (cells.length > 0) return `step ${nth + 1} (${one.command.do}): ${[...new Set(cells)].slice(0, 8).join(' ')}`;
   }
   return undefined;
+}
+
+/** The names of the members in which two values differ, such as `pending.LstVisit`. Lists of different lengths count as a whole. */
+function cellsApart(name: string, one: unknown, other: unknown): readonly string[] {
+  if (isDeepStrictEqual(one, other)) return [];
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length ? one.flatMap((each, nth) => cellsApart(name, each, other[nth])) : [name];
+  const [members, others] = [new Map(membersOf(one)), new Map(membersOf(other))];
+  const inner = [...members].flatMap(([key, value]) => cellsApart(`${name}.${key}`, value, others.get(key)));
+  return inner.length > 0 && others.size > 0 ? inner : [name];
+}
+
+function membersOf(value: unknown): readonly (readonly [string, unknown])[] {
+  return typeof value === 'object' && value !== null ? Object.entries(value) : [];
 }
