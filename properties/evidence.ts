@@ -43,6 +43,7 @@ const table: readonly (readonly [ids: string, ...Proving[]])[] = [
   ['SN-11 SN-15', answer, job],
   ['SQL-4 SQL-5 SQL-13 SQL-18', answer, replica],
   ['SQL-15 SQL-19 SQL-20 SQL-21', answer, task],
+  ['SQL-24', ['task', 'State', 'Created']],
   ['BS', answer, backend, replica],
   ['DC', backend, answer, replica],
   ['SL', freeSlots, ends],

@@ -23,6 +23,20 @@ export const cellMutants: readonly Mutant[] = [
     rules: withFault({ shownRows: () => 0 }),
   },
   {
+    name: 'start-is-no-visit',
+    clauses: ['R28'],
+    expected: ['SQL-24'],
+    story: 'A task that starts its clone keeps the LstVisit that it had before.',
+    rules: withFault({ forgetsVisit: (list) => list === 'running' }),
+  },
+  {
+    name: 'failed-attempt-is-no-visit',
+    clauses: ['R28'],
+    expected: ['SQL-24'],
+    story: 'A task that cannot be scheduled shows no LstVisit, however often it was tried.',
+    rules: withFault({ forgetsVisit: (list) => list === 'pending' }),
+  },
+  {
     name: 'rate-never-shown',
     clauses: ['R28'],
     expected: ['SQL-23'],

@@ -186,6 +186,13 @@ export const repairMutants: readonly Mutant[] = [
     }),
   },
   {
+    name: 'query-leaves-out-a-tablet',
+    clauses: ['R12'],
+    expected: ['DU-1'],
+    story: 'A query answers without the second tablet of each partition.',
+    rules: withFault({ reads: (bucket) => bucket !== 1 }),
+  },
+  {
     name: 'query-asks-for-next-version',
     clauses: ['R02', 'R12'],
     expected: ['DU-1'],

@@ -2,16 +2,22 @@ import type { Draft } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import { isOf } from '../../model/replication/hints.ts';
 import { freeAllSlots, takeSlotOf } from '../../model/replication/slots/slots.ts';
+import type { Task } from '../../model/replication/state.ts';
 import { isAvailable } from '../../model/replication/state.ts';
-import { end, PATH_BUSY, wait } from '../../model/replication/tasks.ts';
+import { end, PATH_BUSY, putTask, wait } from '../../model/replication/tasks.ts';
 
 /** A scheduler that loses slots, stops early, ends tasks that should go on, or goes by old statistics. */
 export const schedulingEffects: Effects<Draft> = {
   withoutSource(draft, destination) {
     if (!draft.planted.attemptLeavesSlots()) takeSlotOf(draft, 'REPAIR', destination);
   },
-  endsRound: ({ state, planted }, { id }) =>
-    !planted.goesOnAfterBusy() && state.pending.some((task) => task.id === id && task.message === PATH_BUSY),
+  endsRound(draft, visited) {
+    const { state, planted } = draft;
+    forgetVisit(draft, visited);
+    return (
+      !planted.goesOnAfterBusy() && state.pending.some(({ id, message }) => id === visited.id && message === PATH_BUSY)
+    );
+  },
   beforeTaskEnds(draft, task, ended) {
     if (task.state === 'PENDING' && ended !== 'FINISHED' && !draft.planted.purgeKeepsSlots()) freeAllSlots(draft);
   },
@@ -33,3 +39,10 @@ export const schedulingEffects: Effects<Draft> = {
     return state.statistics.backends?.find(({ id }) => id === backend.id) ?? backend;
   },
 };
+
+function forgetVisit(draft: Draft, { id, lastVisitedMs }: Task): void {
+  for (const list of ['pending', 'running'] as const) {
+    const task = draft.planted.forgetsVisit(list) ? draft.state[list].find((each) => each.id === id) : undefined;
+    if (task !== undefined) putTask(draft, { ...task, lastVisitedMs });
+  }
+}

@@ -20,7 +20,7 @@ export function query(draft: Draft, name: string, partitions?: readonly string[]
     for (const tablet of tabletsOf(draft, partition)) {
       const copy = readableCopy(draft, tablet, partition);
       if (copy === undefined) return refused(`no queryable replica found in tablet: ${tablet.id}`);
-      contents.push(contentOf(table, partition, tablet, copy));
+      if (draft.planted.reads(tablet.bucket)) contents.push(contentOf(table, partition, tablet, copy));
     }
   }
   return { kind: 'answered', contents };

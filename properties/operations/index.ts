@@ -15,6 +15,7 @@ import { statisticProperties } from './statistic.ts';
 import { statusProperties } from './status.ts';
 import { summaryProperties } from './summaries.ts';
 import { tabletProperties } from './tables.ts';
+import { taskTimeProperties } from './taskTimes.ts';
 import { unknownProperties } from './unknown.ts';
 import { urgencyProperties } from './urgency.ts';
 
@@ -41,5 +42,6 @@ export const operationsProperties: readonly Property[] = [
   ...statisticProperties,
   ...tabletProperties,
   ...cellProperties,
+  ...taskTimeProperties,
   ...balanceStateProperties,
 ];

@@ -41,7 +41,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
 
 function judgeAnswer(step: Step, say: Say, contents: Contents): void {
   say.exercised();
-  for (const content of contents) {
+  for (const content of [...contents, ...leftOutOf(step, contents)]) {
     const lost = lostFrom(step, content.table, content.partition, content.loads);
     if (lost !== undefined) {
       say.violated(
@@ -50,6 +50,14 @@ function judgeAnswer(step: Step, say: Say, contents: Contents): void {
       );
     }
   }
+}
+
+/** A tablet that the answer does not name has given no rows. */
+function leftOutOf(step: Step, contents: Contents): Contents {
+  const named = new Set(contents.map(Cluster.placeOf));
+  return queriedIn(step)
+    .filter((tablet) => !named.has(Cluster.placeOf(tablet)))
+    .map(({ table, partition, bucket }) => ({ table, partition, bucket, loads: [] }));
 }
 
 /** A table may be unreadable only while some tablet has no replica that is complete, alive and intact. */

@@ -25,6 +25,8 @@ export interface Guards {
   dropsOrphans(): boolean;
   /** Whether the checker's round looks at this tablet. */
   checks(bucket: number): boolean;
+  /** Whether a query reads this tablet. */
+  reads(bucket: number): boolean;
   /** Whether an ended task frees its tablet for the next one. */
   freesTablet(ended: TaskState, type?: Task['type']): boolean;
   /** Whether the FE learns that the data of a replica has vanished from its disk. */
@@ -57,6 +59,7 @@ export const referenceGuards: Cited<Guards> = {
   marksForFurtherRepair: cited(['R11', 'R23'], () => true),
   dropsOrphans: cited(['R10', 'R22'], () => true),
   checks: cited(['R06', 'R14'], () => true),
+  reads: cited(['R12'], () => true),
   freesTablet: cited(['R09', 'R14'], () => true),
   noticesLoss: cited(['R06', 'R14'], () => true),
   occupiesSlot: cited(['R29'], () => true),

@@ -45,6 +45,8 @@ export interface Switches {
   rebuildsInOneTask(): boolean;
   /** Whether the scheduler goes on to the next task when one finds no free slot. */
   goesOnAfterBusy(): boolean;
+  /** Whether a task keeps its former time of visit when a visit leaves it waiting, or running. */
+  forgetsVisit(list: 'pending' | 'running'): boolean;
   /** Whether an attempt that finds no free slot at the source leaves the destination's alone. */
   attemptLeavesSlots(): boolean;
   /** Whether running clones keep their slots when a waiting task is purged from the queue. */
@@ -98,6 +100,7 @@ export const referenceSwitches: Cited<Switches> = {
   trimsAfterClone: cited(['R11'], () => false),
   rebuildsInOneTask: cited(['R08', 'R11'], () => false),
   goesOnAfterBusy: cited(['R29'], () => true),
+  forgetsVisit: cited(['R28'], () => false),
   attemptLeavesSlots: cited(['R29'], () => true),
   purgeKeepsSlots: cited(['R29'], () => true),
   cancelEndsTasks: cited(['R22'], () => false),
