@@ -61,6 +61,8 @@ interface Described {
   readonly behaviour?: Profile;
   /** It is the reference or a sound variant, so that a finding against it is not tried on those first. */
   readonly isSound?: boolean;
+  /** Its clock is virtual and its steps cost far more than the reference's, so it pays to choose each scenario among several. */
+  readonly isSteered?: boolean;
 }
 
 export interface SyncAdapter extends Described {

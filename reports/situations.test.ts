@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SituationResult } from '../properties/campaign/index.ts';
-import { situationLines, situationsMarkdown } from './situations.ts';
+import { reachedText, situationLines, situationsMarkdown } from './situations.ts';
 
 const reason = 'the target cannot do stallClones';
 const situations: readonly SituationResult[] = [
@@ -25,4 +25,10 @@ test('the report has a row for each situation', () => {
 
 test('a target without a plan gets no word about it', () => {
   expect([...situationLines({}), ...situationsMarkdown({})]).toEqual([]);
+});
+
+test('a program has no plan, and gets its share of the combinations', () => {
+  const reach = { known: 3, missed: ['load on dead'] };
+  expect(reachedText({ reach })).toEqual(['put to the test in 66 % of 3 combinations']);
+  expect(situationLines({ reach })).toEqual([expect.stringMatching(/^met 66 % .* among the others: load on dead$/)]);
 });

@@ -1,12 +1,12 @@
 import type { CampaignResult, SituationResult } from '../properties/campaign/index.ts';
 import { counted, markdown, markdownTable } from './text.ts';
 
-/** How many situations of the plan a run has reached; nothing for a target without a plan. */
+/** How many situations of the plan and how many combinations a run has reached; nothing for a target that has neither. */
 export function reachedText({
   situations = [],
   reach,
 }: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
-  if (situations.length === 0) return [];
+  if (situations.length === 0) return reach === undefined ? [] : [`put to the test in ${shareText(reach)}`];
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const part = reached === situations.length ? 'all' : `only ${reached} of`;
   return [
@@ -14,12 +14,13 @@ export function reachedText({
   ];
 }
 
-/** Which core promises were put to the test on a running cluster, and why the others were not. */
+/** Which core promises were put to the test on a running cluster and why the others were not, and which combinations were met. */
 export function situationLines({
   situations = [],
   reach,
 }: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
-  if (situations.length === 0) return [];
+  const combinations = reach === undefined ? [] : [reachLine(reach)];
+  if (situations.length === 0) return combinations;
   const reached = situations.filter(({ reason }) => reason === undefined);
   const tested = groups(reached, ({ subject }) => subject).map(([subject, each]) => `${subject} (${each.length})`);
   const missed = situations.filter(({ reason }) => reason !== undefined);
@@ -28,7 +29,7 @@ export function situationLines({
     ...groups(missed, ({ reason = '' }) => reason).map(
       ([reason, each]) => `not put to the test, as ${reason}: ${named(each)}`,
     ),
-    ...(reach === undefined ? [] : [reachLine(reach)]),
+    ...combinations,
   ];
 }
 
@@ -44,7 +45,7 @@ function shareText({ known, missed }: Reach): string {
 function reachLine(reach: Reach): string {
   const { missed } = reach;
   const some = missed.filter((_, nth) => nth % Math.ceil(missed.length / MOST_NAMED) === 0);
-  const met = `met ${shareText(reach)} of commands, conditions of tablets and faults that the reference has shown`;
+  const met = `met ${shareText(reach)} of commands, conditions and faults that the reference has shown`;
   return some.length === 0 ? met : `${met}; among the others: ${some.join('; ')}`;
 }
 

@@ -126,7 +126,11 @@ const $defs = {
       found: arrayOf(found),
       counterexamples: arrayOf(counterexample),
     },
-    { skipped: mapOf(mapOf(count)), interrupted: record({ fault: text, message: text }) },
+    {
+      skipped: mapOf(mapOf(count)),
+      interrupted: record({ fault: text, message: text }),
+      reach: record({ known: count, missed: texts }),
+    },
   ),
   witness: record({ scenario, trace: arrayOf(step) }, { timeline }),
 };

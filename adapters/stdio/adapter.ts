@@ -44,6 +44,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
     target: `${target} (${name})`,
     profile: profile.name,
     capabilities: able,
+    isSteered: true,
     ...(config === undefined ? {} : { inForce: declared(program, profile, config) }),
     open: (topology) => openSession(connection, topology),
     law: async ({ law, args }) => {

@@ -21,12 +21,15 @@ test('certify writes the same bytes with three threads', async () => {
   expect(reportIn('threads')).toBe(reportIn('alone'));
 });
 
-test('a program is judged alike by one copy and by two', async () => {
+test('a program is judged alike by one copy, by two, and in shards', async () => {
   const program = ['--target', 'stdio:python3 examples/python/main.py', '--runs', '26', '--length', '8'];
   await certify('program-1', ...program);
   await certify('program-2', ...program, '--jobs', '2');
-  expect(JSON.parse(reportIn('program-2'))).toMatchObject({ runs: 26 });
+  expect(JSON.parse(reportIn('program-2'))).toMatchObject({ runs: 26, reach: { known: expect.any(Number) } });
   expect(reportIn('program-2')).toBe(reportIn('program-1'));
+  for (const index of [1, 2]) await certify(`parts/${index}`, ...program, '--shard', `${index}/2`);
+  await tabletproof(['merge', at('parts'), '--out', at('program-merged')]);
+  expect(reportIn('program-merged')).toBe(reportIn('program-1'));
 });
 
 test('mutants prints the same with two threads', async () => {

@@ -138,6 +138,19 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
     expect((await campaign('work', 'program', ...target)).out).toContain('this worker made 2 runs');
   });
 
+  test('keeps the combinations that every job has missed', () =>
+    withRedis(server.url, async (redis) => {
+      const store = new CampaignStore(redis, 'reach');
+      const after = async (job: number, missed: readonly string[]) => {
+        await store.add(job, { ...tallyOf(sumOf([])), reach: { known: 5, missed } });
+        return (await store.standing()).gathered.reach;
+      };
+      expect(await after(0, ['a', 'b', 'c'])).toEqual({ known: 5, missed: ['a', 'b', 'c'] });
+      expect(await after(1, ['b', 'c', 'd'])).toEqual({ known: 5, missed: ['b', 'c'] });
+      expect(await after(2, [])).toEqual({ known: 5, missed: [] });
+      expect(await after(3, ['a'])).toEqual({ known: 5, missed: [] });
+    }));
+
   test('says why the server cannot be used, and shows no password', async () => {
     const { code, err } = await campaign('status', '--redis', server.url.replace(password, 'a-wrong-secret'));
     expect({ code, err }).toMatchObject({ code: 78, err: expect.stringContaining('WRONGPASS') });

@@ -34,7 +34,18 @@ redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
 redis.call('HSET', KEYS[2], ARGV[1], ARGV[3])
 redis.call('INCR', KEYS[3])`;
 
-const parts = ['manifest', 'done', 'counts', 'ranks', 'findings', 'shrunk', 'revision'] as const;
+/** Keeps the names that every job so far has missed. The first job also says how many there are in all. */
+const KEEP_MISSED = `
+local isFirst, missed = redis.call('SETNX', KEYS[1], ARGV[1]) == 1, {}
+for nth = 2, #ARGV do
+  if isFirst then redis.call('SADD', KEYS[2], ARGV[nth]) end
+  missed[ARGV[nth]] = true
+end
+for _, name in ipairs(redis.call('SMEMBERS', KEYS[2])) do
+  if not missed[name] then redis.call('SREM', KEYS[2], name) end
+end`;
+
+const parts = ['manifest', 'done', 'counts', 'known', 'missed', 'ranks', 'findings', 'shrunk', 'revision'] as const;
 const nothing: Tally = tallyOf(sumOf([]));
 
 /** How far a queued campaign has come. */
@@ -84,12 +95,14 @@ export class CampaignStore {
 
   /** Enters a job. Its findings go first: it must not count as done while a kill could still lose them. */
   async add(job: number, tally: Tally): Promise<void> {
-    const { runs, commands, exercised, counterexamples, unanswered, interrupted } = tally;
+    const { runs, commands, exercised, counterexamples, unanswered, interrupted, reach } = tally;
     await this.addFailures(tally.found);
     if (counterexamples.length + Object.keys(unanswered).length > 0) {
       await this.#keep('findings', `law ${job}`, [job], { counterexamples, unanswered });
     }
     if (interrupted !== undefined) await this.#keep('findings', 'interrupted', [job], { interrupted });
+    if (reach !== undefined)
+      await this.redis.eval(KEEP_MISSED, 2, this.#key('known'), this.#key('missed'), reach.known, ...reach.missed);
     const counts = Object.entries({ ...exercised, ...skipCounts(tally), runs, commands }).filter(
       ([, count]) => count > 0,
     );
@@ -159,7 +172,14 @@ export class CampaignStore {
       ...exercised
     } = Object.fromEntries(counts.filter(([name]) => !name.includes(SKIPPED)));
     const skipped = skippedIn(counts);
-    return expectValue(this.#key('counts'), checkTally({ ...nothing, runs, commands, exercised, skipped }));
+    const tally = { ...nothing, runs, commands, exercised, skipped, ...(await this.#reach()) };
+    return expectValue(this.#key('counts'), checkTally(tally));
+  }
+
+  async #reach(): Promise<Pick<Tally, 'reach'>> {
+    const known = await this.redis.get(this.#key('known'));
+    if (known === null) return {};
+    return { reach: { known: Number(known), missed: (await this.redis.smembers(this.#key('missed'))).sort() } };
   }
 
   async #tallies(part: 'findings' | 'shrunk'): Promise<Map<string, Tally>> {

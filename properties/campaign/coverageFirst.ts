@@ -6,7 +6,7 @@ import { runSync } from './execute.ts';
 import { ScenarioArbitrary, type ScenarioOptions } from './generator/arbitrary.ts';
 import type { Random } from './generator/random.ts';
 import { chanceOfRun } from './generator/seeded.ts';
-import { drawableSuites } from './generator/suites.ts';
+import { drawableSuites, drawSuite } from './generator/suites.ts';
 import { type WalkOptions, walk, walkDrill } from './generator/walk.ts';
 import { OPENING_RUNS } from './jobs.ts';
 
@@ -38,6 +38,7 @@ export interface Chooser {
  * @param properties those that the judges of the runs are made of, in the same order.
  * @param behaviour the profile that the target behaves by. A release waits before it repairs, so other scenarios make its tasks compete.
  * @param runs how many the campaign has.
+ * @param choose takes one of several scenarios of a suite, for the later runs that are no drills.
  */
 export function coverageFirst(
   options: ScenarioOptions,
@@ -45,6 +46,7 @@ export function coverageFirst(
   seed: number,
   behaviour = options.profile,
   runs = OPENING_RUNS,
+  choose = (draw: () => Scenario): Scenario => draw(),
 ): Chooser {
   const isLong = runs >= LONG_CAMPAIGN;
   const worthSeeking = isLong ? properties.filter(({ level }) => level === 'must') : properties;
@@ -57,11 +59,15 @@ export function coverageFirst(
   // Whether a release keeps a promise late or never shows only in scenarios that wait as long as it takes.
   const isSlower = isRelease(behaviour) && !isRelease(options.profile) && behaviour.edition === options.profile.edition;
   const drawing = isSlower ? { ...options, profile: behaviour } : options;
+  const chosen = (random: Random): Scenario => {
+    const suite = drawSuite(drawing.suite, drawing.capabilities, random);
+    return choose(() => walk(drawing, random, suite));
+  };
   const draw = (run: number, random: Random): Scenario => {
     if (run <= OPENING_RUNS && sought.size > 0)
       return bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
-    const drill = run > OPENING_RUNS ? drillIn(run, drawing, random) : undefined;
-    return { ...(drill ?? walk(drawing, random)), profile: options.profile.name };
+    const drawn = run > OPENING_RUNS ? (drillIn(run, drawing, random) ?? chosen(random)) : walk(drawing, random);
+    return { ...drawn, profile: options.profile.name };
   };
   return {
     scenarioOf: (run) =>

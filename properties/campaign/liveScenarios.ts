@@ -2,7 +2,6 @@ import { type Adapter, type AsyncAdapter, type SyncAdapter, UnrestError } from '
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
 import { CROWD_SIZE, drawCluster, drawCrowd } from './crowds/crowd.ts';
-import { Steering } from './crowds/steering.ts';
 import { deal, WEATHERS_A_DECK } from './crowds/weather.ts';
 import { coverageGuided, type Seek } from './generator/coverageGuided.ts';
 import type { Random } from './generator/random.ts';
@@ -13,6 +12,7 @@ import { backlogsFor, type Episode, episodeOf } from './plan/episodes.ts';
 import { Plan, type Play } from './plan/plan.ts';
 import type { Follow } from './plan/progress.ts';
 import { judgeCrowd, judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
+import { Steering } from './steering/steering.ts';
 import { tallyOf } from './tally.ts';
 import { isOver } from './timeLimit.ts';
 import type { CampaignResult } from './types.ts';
@@ -67,7 +67,7 @@ export class LiveSearch {
     const random = gathered.runs === 0 ? seeded(options.seed) : seededForRun(options.seed, gathered.runs);
     this.#underway = underway;
     this.#random = random;
-    this.#steering = new Steering(reference, options.profile);
+    this.#steering = new Steering(reference);
     this.#firstDraw = -1 - gathered.runs;
     const seekOn = (where: WalkOptions): Seek =>
       coverageGuided({ ...where, length }, reference, judged.filter(isChosen), this.#isExercised);

@@ -6,7 +6,7 @@ import { isUntried, unconfirmedIn } from './doubts.ts';
 import { accuses, basisOfFinding, isNote, levelIn } from './notes.ts';
 import { situationsLacking } from './plan/progress.ts';
 import { reasonOf } from './repetition.ts';
-import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult } from './types.ts';
+import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult, Reach } from './types.ts';
 
 /** Why a conversation with a target ended early. */
 export interface Interruption {
@@ -29,6 +29,8 @@ export interface Gathered {
   interrupted: Interruption | undefined;
   /** A finding has ended the search. */
   bailed?: true;
+  /** Only of a target that is steered job by job. */
+  reach?: Reach;
 }
 
 /** Nothing gathered yet. */
@@ -62,6 +64,7 @@ export function resultOf(
     ...(setAside.length === 0 ? {} : { setAside }),
     ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
     ...(gathered.bailed ? { bailed: true } : {}),
+    ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
     ...account,
   };
 }

@@ -3,7 +3,7 @@ import { joined } from './deviations/occurrences.ts';
 import { isInDoubt } from './doubts.ts';
 import { worseOf } from './harm.ts';
 import { type Gathered, nothingGathered } from './result.ts';
-import type { Finding, Found, Tally } from './types.ts';
+import type { Finding, Found, Reach, Tally } from './types.ts';
 
 /** What tells a finding from all others. */
 export function findingKey({ property, kind }: Finding): string {
@@ -12,7 +12,7 @@ export function findingKey({ property, kind }: Finding): string {
 
 /** What was gathered, as plain data for another thread, a file or a queue. */
 export function tallyOf(gathered: Gathered): Tally {
-  const { runs, commands, interrupted } = gathered;
+  const { runs, commands, interrupted, reach } = gathered;
   const skipped = [...gathered.skipped].map(([id, reasons]) => [id, Object.fromEntries(reasons)] as const);
   return {
     runs,
@@ -23,6 +23,7 @@ export function tallyOf(gathered: Gathered): Tally {
     found: [...gathered.found.values()],
     counterexamples: [...gathered.counterexamples],
     ...(interrupted === undefined ? {} : { interrupted }),
+    ...(reach === undefined ? {} : { reach }),
   };
 }
 
@@ -36,6 +37,14 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const [id, reasons] of Object.entries(tally.skipped ?? {})) addSkipped(gathered, id, Object.entries(reasons));
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
+  addReach(gathered, tally.reach);
+}
+
+/** What other scenarios have met is missed no longer. */
+export function addReach(gathered: Gathered, reach: Reach | undefined): void {
+  if (reach === undefined) return;
+  const missed = new Set(reach.missed);
+  gathered.reach = { ...reach, missed: (gathered.reach ?? reach).missed.filter((name) => missed.has(name)) };
 }
 
 /** How little a failure tells. In this order: it counts against the target, is in doubt, is a false alarm, is a known deviation. */

@@ -96,6 +96,8 @@ export interface Tally {
   readonly found: readonly Found[];
   readonly counterexamples: readonly Counterexample[];
   readonly interrupted?: { readonly fault: string; readonly message: string };
+  /** Only of a target that is steered. */
+  readonly reach?: Reach;
 }
 
 /** Threads that do jobs, each on a target of its own. */
@@ -285,7 +287,7 @@ export interface TraceStep {
   readonly changes: readonly string[];
 }
 
-/** How much a run has met of the combinations of commands, conditions of tablets and faults that the reference has shown to exist. */
+/** How much a run has met of the combinations of commands, conditions and faults that the reference has shown to exist. */
 export interface Reach {
   readonly known: number;
   readonly missed: readonly string[];
@@ -306,7 +308,7 @@ export interface CampaignResult {
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
-  /** Absent where no scenario was chosen by it. */
+  /** Absent unless the target is steered by it: a program, or the crowds of a running cluster. */
   readonly reach?: Reach;
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;

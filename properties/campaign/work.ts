@@ -6,10 +6,13 @@ import { releaseOf } from './deviations/release.ts';
 import { interruption } from './execute.ts';
 import { judgedOf, lawsOf } from './jobs.ts';
 import { judgeLaw } from './laws.ts';
+import type { Follow } from './plan/progress.ts';
 import { nothingGathered } from './result.ts';
 import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
 import { shrunk } from './shrinkFindings.ts';
-import { tallyOf } from './tally.ts';
+import { naming } from './steering/circumstances.ts';
+import { sampleFor } from './steering/sample.ts';
+import { addReach, tallyOf } from './tally.ts';
 import { type EndMs, isOver, never } from './timeLimit.ts';
 import type { CampaignOptions, Job, Tally } from './types.ts';
 import { yielding } from './yielding.ts';
@@ -64,7 +67,8 @@ function samplesOf({ adapter, runs }: CampaignOptions): number {
 }
 
 async function judgeRuns(underway: Underway, first: number, last: number): Promise<void> {
-  const { options, judged } = underway;
+  const { options, judged, gathered } = underway;
+  const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
   const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
   const behaviour = likely === options.profile.name ? undefined : profileNamed(likely);
   const chooser = coverageFirst(
@@ -73,9 +77,17 @@ async function judgeRuns(underway: Underway, first: number, last: number): Promi
     options.seed,
     behaviour,
     options.runs,
+    sample && ((draw) => sample.choose(draw)),
   );
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
-    chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run));
+    const met = new Set<string>();
+    chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run, sample && following(met)));
+    addReach(gathered, sample?.reachOf(met));
     await yieldNowAndThen();
   }
+}
+
+function following(met: Set<string>): Follow {
+  const step = naming((name) => met.add(name));
+  return (_, before, after, command) => step(command, before, after);
 }

@@ -253,7 +253,7 @@ const report = described(
     ),
     reach: optional(
       described(
-        'How many combinations of commands, conditions of tablets and faults the reference has shown to exist, and those that the target has not met.',
+        'How many combinations of commands, conditions and faults the reference has shown to exist, and those that the target has not met.',
         closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
       ),
     ),

@@ -8,10 +8,10 @@ import { propertiesOf } from '../../catalog.ts';
 import { newJudge } from '../../judging/index.ts';
 import { runSync } from '../execute.ts';
 import { seeded } from '../generator/seeded.ts';
-import { naming } from './circumstances.ts';
+import { metBy } from '../steering/circumstances.ts';
+import { Steering } from '../steering/steering.ts';
 import { drawCrowd } from './crowd.ts';
 import { drawMember } from './members.ts';
-import { Steering } from './steering.ts';
 import { deal, drawWeather, WEATHERS_A_DECK } from './weather.ts';
 
 const profile = { ...profiles['documented-3.4'], checkerIntervalMs: 1_000, heartbeatIntervalMs: 1_000 };
@@ -23,7 +23,7 @@ function aboutCluster({ commands }: Scenario) {
   return commands.filter((command) => clusterKinds.includes(command.do));
 }
 
-function crowdOf(size: number, seed: number, sharesFaults = true, steering = new Steering(reference, profile)) {
+function crowdOf(size: number, seed: number, sharesFaults = true, steering = new Steering(reference)) {
   return drawCrowd({ ...options, sharesFaults }, size, steering, seeded(seed));
 }
 
@@ -54,7 +54,7 @@ test('members accuse the reference of nothing', { tags: 'long' }, () => {
 test('steered crowds meet more than as many that are drawn blindly, and the reach counts what the target has met', {
   tags: 'long',
 }, async () => {
-  const [steering, random] = [new Steering(reference, profile), seeded(1)];
+  const [steering, random] = [new Steering(reference), seeded(1)];
   const blind = new Set<string>();
   const judge = newJudge([], profile);
   const play = (scenario: Scenario, follow: ReturnType<Steering['follow']>): void =>
@@ -69,10 +69,8 @@ test('steered crowds meet more than as many that are drawn blindly, and the reac
     if (seed === 1) expect(steering.reach?.missed.length).toBe(steering.reach?.known);
     for (const scenario of crowd) play(scenario, steering.follow());
     const weather = drawWeather(options.topology, capabilities, random);
-    for (const namesOf of crowd.map(naming))
-      play(drawMember(options, weather, random), (_, before, after, command) => {
-        for (const name of namesOf(command, before, after)) blind.add(name);
-      });
+    for (const member of crowd.map(() => drawMember(options, weather, random)))
+      for (const name of metBy(reference, member)) blind.add(name);
   }
   const { known, missed } = steering.reach ?? expect.unreachable();
   expect(known - missed.length).toBeGreaterThan(1.1 * blind.size);

@@ -3,8 +3,8 @@ import { plainDisk } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';
 import { oneOf, type Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
+import type { Steering } from '../steering/steering.ts';
 import { drawMember } from './members.ts';
-import type { Steering } from './steering.ts';
 import { drawWeather, type Hand } from './weather.ts';
 
 /** So many scenarios share a cluster, and so each of its waits. */

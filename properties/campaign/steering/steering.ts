@@ -1,25 +1,28 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { SyncAdapter } from '../../../adapters/adapter.ts';
-import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import { newJudge } from '../../judging/index.ts';
-import { runSync } from '../execute.ts';
 import type { Follow } from '../plan/progress.ts';
 import type { Reach } from '../types.ts';
-import { naming } from './circumstances.ts';
+import { metBy, naming } from './circumstances.ts';
+
+interface Previewed<T> {
+  readonly candidate: T;
+  readonly names: ReadonlySet<string>;
+  readonly gain: number;
+}
 
 /** Chooses scenarios by what they meet on the reference, and the target has met least. */
 export class Steering {
   readonly #reference: SyncAdapter;
-  readonly #profile: Profile;
   /** What the reference has met in any candidate, and in how many scenarios that were chosen. */
-  readonly #foreseen = new Map<string, number>();
+  readonly #foreseen: Map<string, number>;
   /** In how many scenarios the target has met each. */
   readonly #met = new Map<string, number>();
 
-  constructor(reference: SyncAdapter, profile: Profile) {
+  /** @param usual in how many scenarios each combination counts as chosen from the start. */
+  constructor(reference: SyncAdapter, usual: ReadonlyMap<string, number> = new Map()) {
     this.#reference = reference;
-    this.#profile = profile;
+    this.#foreseen = new Map(usual);
   }
 
   /** How much of what the reference has shown to exist the target has met; undefined before anything was chosen. */
@@ -30,35 +33,35 @@ export class Steering {
 
   /** The best of so many candidates. Between two of them others get their turn, since scenarios may be under way. */
   async best<T extends { readonly scenario: Scenario }>(count: number, draw: () => T): Promise<T> {
-    let best = this.#previewed(draw());
-    for (let nth = 1; nth < count; nth += 1) {
+    const previews = [this.#previewed(draw())];
+    while (previews.length < count) {
       await turn();
-      const next = this.#previewed(draw());
-      if (next.gain > best.gain) best = next;
+      previews.push(this.#previewed(draw()));
     }
-    for (const name of best.names) this.#foreseen.set(name, (this.#foreseen.get(name) ?? 0) + 1);
-    return best.candidate;
+    return this.#chosenOf(previews);
+  }
+
+  /** The same where nothing else is under way. */
+  bestAtOnce(count: number, draw: () => Scenario): Scenario {
+    return this.#chosenOf(Array.from({ length: count }, () => this.#previewed({ scenario: draw() }))).scenario;
   }
 
   /** Follows one scenario on the target. */
   follow(): Follow {
-    const [own, namesOf] = [new Set<string>(), naming()];
-    return (_, before, after, command) => {
-      for (const name of namesOf(command, before, after)) {
-        if (!own.has(name)) this.#met.set(name, (this.#met.get(name) ?? 0) + 1);
-        own.add(name);
-      }
-    };
+    const step = naming((name) => this.#met.set(name, (this.#met.get(name) ?? 0) + 1));
+    return (_, before, after, command) => step(command, before, after);
   }
 
-  #previewed<T extends { readonly scenario: Scenario }>(candidate: T) {
-    const [names, namesOf] = [new Set<string>(), naming()];
-    runSync(this.#reference, candidate.scenario, newJudge([], this.#profile), (command, _, before, after) => {
-      for (const name of namesOf(command, before, after)) names.add(name);
-      return undefined;
-    });
+  #previewed<T extends { readonly scenario: Scenario }>(candidate: T): Previewed<T> {
+    const names = metBy(this.#reference, candidate.scenario);
     for (const name of names) this.#foreseen.set(name, this.#foreseen.get(name) ?? 0);
     return { candidate, names, gain: [...names].reduce((sum, name) => sum + this.#worthOf(name), 0) };
+  }
+
+  #chosenOf<T>(previews: readonly Previewed<T>[]): T {
+    const best = previews.reduce((one, other) => (other.gain > one.gain ? other : one));
+    for (const name of best.names) this.#foreseen.set(name, (this.#foreseen.get(name) ?? 0) + 1);
+    return best.candidate;
   }
 
   /** A bug seldom shows at the first occasion, so each further one is worth half. What was hoped for in vain loses less. */

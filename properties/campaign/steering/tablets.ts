@@ -1,41 +1,55 @@
 import type { Observation, TabletView } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { Cluster, Tablets } from '../../judging/index.ts';
+import { type Combinations, wordsFor } from './combinations.ts';
 
-/** Told of each step of one scenario; gives a name for each combination that the step has met. */
-export type Naming = (command: Command, before: Observation, after: Observation) => readonly string[];
-
-/**
- * Names what a step meets, two things at a time: its command with its clauses, the conditions of the tablets, the faults in force, and
- * how tasks end. Bugs hide in such pairs, and there are few enough of them to meet most.
- */
-export function naming(): Naming {
+/** Notes what the steps of one scenario meet among replicated tablets. */
+export function tabletNaming(met: Combinations): (command: Command, before: Observation, after: Observation) => void {
   const faults = new Map<string, string>();
   /** The table of each load that was begun and has not ended. */
   const open = new Map<string, string>();
+  let survey: Survey | undefined;
   return (command, before, after) => {
-    const inForce = [...new Set([...faults.values(), ...shownFaults(before)])];
+    const inForce = [...faults.values(), ...shownFaults(before)];
     enter(faults, command);
-    const tablets = Cluster.allTablets(before);
-    const conditions = tablets.map((tablet) => conditionsOf(tablet, before, [...open.values()].includes(tablet.table)));
+    if (survey === undefined || !looksAlike(survey.seen, before)) survey = surveyOf(before, [...open.values()], met);
+    const ends = after.ended.map(({ Type, Status, State }) => `${Type} of ${Status} ends ${State}`);
+    met.addPairs([command.do], 'on', 'table' in command ? (survey.byTable.get(command.table) ?? []) : survey.all);
+    met.addPairs([command.do, ...survey.all, ...ends], 'while', inForce);
+    for (const name of [...loadsIn(command, before), ...ends]) met.add(name);
     if (command.do === 'beginLoad') open.set(command.load, command.table);
     if (command.do === 'commitLoad' || command.do === 'abortLoad') open.delete(command.load);
-    const concerned = conditions.filter((_, nth) => !('table' in command) || tablets[nth]?.table === command.table);
-    const ends = after.ended.map(({ Type, Status, State }) => `${Type} of ${Status} ends ${State}`);
-    return [
-      withClauses(command),
-      ...pairs([command.do], 'on', concerned.flat()),
-      ...pairs([command.do, ...conditions.flat(), ...ends], 'while', inForce),
-      ...conditions.flatMap((each) => each.flatMap((one, nth) => pairs([one], 'and', each.slice(nth + 1)))),
-      ...loadsIn(command, before),
-      ...ends,
-    ];
+    if ('load' in command) survey = undefined;
   };
 }
 
-function pairs(left: readonly string[], word: string, right: readonly string[]): readonly string[] {
-  const others = [...new Set(right)];
-  return [...new Set(left)].flatMap((one) => others.map((other) => `${one} ${word} ${other}`));
+/** The conditions that tablets are in at one look. */
+interface Survey {
+  readonly seen: Observation;
+  readonly all: readonly string[];
+  readonly byTable: ReadonlyMap<string, readonly string[]>;
+}
+
+function looksAlike(one: Observation, other: Observation): boolean {
+  const views = ['tablets', 'tables', 'pending', 'running'] as const;
+  return views.every((view) => one[view] === other[view]) && one.backends.length === other.backends.length;
+}
+
+/** Also notes the conditions that come together in one tablet. */
+function surveyOf(seen: Observation, underLoad: readonly string[], met: Combinations): Survey {
+  const words = new Map<string, Set<string>>();
+  let latest: readonly string[] = [];
+  for (const tablet of Cluster.allTablets(seen)) {
+    const conditions = conditionsOf(tablet, seen, underLoad.includes(tablet.table));
+    const ofTable = words.get(tablet.table) ?? new Set();
+    for (const word of conditions) ofTable.add(word);
+    words.set(tablet.table, ofTable);
+    if (conditions.length !== latest.length || conditions.some((word, nth) => word !== latest[nth]))
+      met.addAmong(conditions);
+    latest = conditions;
+  }
+  const byTable = new Map([...words].map(([table, own]) => [table, [...own]]));
+  return { seen, byTable, all: [...new Set([...byTable.values()].flat())] };
 }
 
 /** Faults that no view shows, by their kind and backend. */
@@ -87,17 +101,4 @@ function loadsIn(command: Command, seen: Observation): readonly string[] {
       const sound = replicas.filter(({ Status }) => Status === 'OK').length;
       return `load under ${quorum?.toUpperCase()} with ${sound} of ${replicationNum}`;
     });
-}
-
-function withClauses(command: Command): string {
-  return [
-    command.do,
-    ...Object.keys(command)
-      .filter((key) => key !== 'do')
-      .sort(),
-  ].join(' ');
-}
-
-function wordsFor(holds: Readonly<Record<string, boolean>>): readonly string[] {
-  return Object.keys(holds).filter((word) => holds[word]);
 }
