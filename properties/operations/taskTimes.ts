@@ -6,11 +6,11 @@ import { declarable, declines, implied, settleMs, stated, Tasks } from '../judgi
 export const taskTimeProperties: readonly Property[] = [
   {
     id: 'SQL-24',
-    title: 'a task shows when it was scheduled and visited, and its times are in order',
+    title: 'a task shows when it was visited and for which version it was started, and its times are in order',
     clauses: ['R28'],
     basis: stated(
       'Check tablet scheduling tasks',
-      'LstSched is when a task was last scheduled, and LstVisit when it was last scheduled or reported on',
+      'LstSched and LstVisit tell when a task was last scheduled and visited, VisibleVer which version its clone goes by',
       'R28',
     ),
     basisOfKinds: {
@@ -48,14 +48,19 @@ const order = [
   ['LstSched', 'Finished'],
 ] as const;
 
+/** The columns that the start of a clone fills, each with what it holds until then. */
+const setByStart = [
+  ['LstSched', null],
+  ['LstVisit', null],
+  ['VisibleVer', -1],
+] as const;
+
 function judgeRow(say: Say, task: TaskRow): void {
   say.exercised();
   const hasRun = task.State === 'RUNNING' || Tasks.isFinishedClone(task);
-  if (hasRun && (task.LstSched === null || task.LstVisit === null))
-    say.violated(
-      'no start shown',
-      `the clone of tablet ${task.TabletId} is ${task.State}, but has no ${task.LstSched === null ? 'LstSched' : 'LstVisit'}`,
-    );
+  const absent = hasRun ? setByStart.find(([column, none]) => task[column] === none)?.[0] : undefined;
+  if (absent !== undefined)
+    say.violated('no start shown', `the clone of tablet ${task.TabletId} is ${task.State}, but has no ${absent}`);
   for (const [first, second] of order) {
     const [firstMs, secondMs] = [task[first], task[second]];
     if (firstMs === null || secondMs === null || firstMs <= secondMs) continue;
