@@ -137,6 +137,8 @@ export interface OnDisk<Name extends string> extends OnBackend<Name> {
 /** Other programs take this much of a disk from now on. */
 export interface FillDisk extends OnDisk<'fillDisk'> {
   readonly usedBytes: number;
+  /** A backend that the kit plays reports them as the data of other tables, which is all that a release balances by. */
+  readonly isData?: boolean;
 }
 
 export interface StatusFilter {

@@ -76,7 +76,7 @@ export function narrate(command: Command): string {
     case 'replaceDisk':
       return `replace disk ${command.disk} of ${command.backend}`;
     case 'fillDisk':
-      return `let others use ${command.usedBytes} bytes of disk ${command.disk} of ${command.backend}`;
+      return `let ${command.isData === true ? 'other tables' : 'others'} use ${command.usedBytes} bytes of disk ${command.disk} of ${command.backend}`;
     case 'changeLeader':
       return 'change the leader';
     case 'readReplica':

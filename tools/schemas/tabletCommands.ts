@@ -69,7 +69,16 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
   cancelDecommission: ['Lets a backend that was to leave stay.', { backend: name }],
   failDisk: ['Breaks a disk of a backend, with all that it holds.', onDisk],
   replaceDisk: ['Puts a new disk in the place of a broken one.', onDisk],
-  fillDisk: ['Lets other programs take so much of a disk.', { ...onDisk, usedBytes: count }],
+  fillDisk: [
+    'Lets other programs take so much of a disk.',
+    {
+      ...onDisk,
+      usedBytes: count,
+      isData: optional(
+        described('A backend that the kit plays reports these bytes as the data of other tables.', flag),
+      ),
+    },
+  ],
   changeLeader: ['Makes another FE the leader (R22).', {}],
   readReplica: ['Reads one replica.', onReplica],
   showReplicaStatus: [

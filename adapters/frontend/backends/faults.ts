@@ -1,4 +1,4 @@
-import type { Command, CommandKind, OnDisk } from '../../../model/scenario.ts';
+import type { Command, CommandKind, FillDisk, OnDisk } from '../../../model/scenario.ts';
 import type { Backend } from './backend.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
@@ -48,10 +48,10 @@ export async function injectInto(backend: Backend, command: Command, { tabletId,
       // storage/storage_engine.cpp, _start_disk_stat_monitor
       return backend.report(true);
     case 'replaceDisk':
-      Object.assign(diskOn(backend, command, false), { isOnline: true, usedBytes: 0 });
+      Object.assign(diskOn(backend, command, false), { isOnline: true, usedBytes: 0, isData: false });
       return backend.report(false);
     case 'fillDisk':
-      fill(diskOn(backend, command, true), command.usedBytes);
+      fill(diskOn(backend, command, true), command);
       return backend.report(false);
     default:
       throw new Refusal(`${command.do} is no fault of a backend`);
@@ -71,8 +71,8 @@ function diskOn({ storage }: Backend, { disk: nth }: OnDisk<string>, isOnline: b
   return disk;
 }
 
-function fill(disk: Disk, usedBytes: number): void {
+function fill(disk: Disk, { usedBytes, isData = false }: FillDisk): void {
   if (usedBytes < 0 || usedBytes > disk.totalBytes)
     throw new Refusal(`the disk has ${disk.totalBytes} bytes, of which ${usedBytes} cannot be used`);
-  disk.usedBytes = usedBytes;
+  Object.assign(disk, { usedBytes, isData });
 }

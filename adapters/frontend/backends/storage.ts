@@ -25,7 +25,7 @@ export class Storage {
   constructor(host: string, disks: readonly DiskSpec[]) {
     this.disks = disks.map(({ medium, totalBytes, usedBytes = 0 }, nth) => {
       const path = `/data${nth + 1}`;
-      return { path, pathHash: crc32(host + path), medium, totalBytes, usedBytes, isOnline: true };
+      return { path, pathHash: crc32(host + path), medium, totalBytes, usedBytes, isData: false, isOnline: true };
     });
   }
 
@@ -34,13 +34,13 @@ export class Storage {
     return this.disks.map((disk) => ({
       ...disk,
       medium: media.indexOf(disk.medium),
-      dataBytes: this.#dataBytes(disk),
+      dataBytes: this.#dataBytes(disk) + (disk.isData ? disk.usedBytes : 0),
       freeBytes: this.freeBytes(disk),
     }));
   }
 
   /**
-   * The disk for a new tablet. A backend with one medium takes any; it draws lots where this takes turns (get_stores_for_create_tablet).
+   * The disk for a new tablet. A backend with one medium takes any, and among equals it draws lots (get_stores_for_create_tablet).
    * @throws Refusal when there is none
    */
   diskFor(medium = 0): Disk {
@@ -50,7 +50,7 @@ export class Storage {
     const average = fit.reduce((sum, disk) => sum + this.#share(disk, 0), 0) / fit.length;
     const preferred = fit.filter((disk) => this.#share(disk, 0) <= average + PROTECTED_SHARE);
     this.#turn += 1;
-    const disk = preferred[this.#turn % preferred.length];
+    const disk = preferred[lot(this.disks, this.#turn) % preferred.length];
     if (disk === undefined) throw new Refusal('there is no available disk that can be used to create tablet');
     return disk;
   }
@@ -116,4 +116,9 @@ export class Storage {
     for (const tablet of this.tablets.values()) if (tablet.disk === disk) bytes += tablet.bytes;
     return bytes;
   }
+}
+
+/** The same backend draws the same lots. A checksum is linear in its lowest bits, so those are left out. */
+function lot(disks: readonly Disk[], turn: number): number {
+  return Math.imul(crc32(`${disks[0]?.pathHash} ${turn}`), 0x9e3779b1) >>> 16;
 }

@@ -11,6 +11,8 @@ export interface Disk extends DiskSpec {
   readonly pathHash: number;
   /** What other programs take. */
   usedBytes: number;
+  /** It counts as the data of tablets. */
+  isData: boolean;
   isOnline: boolean;
 }
 

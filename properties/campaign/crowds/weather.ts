@@ -1,5 +1,5 @@
 import type { Capability } from '../../../adapters/adapter.ts';
-import type { BackendSpec, Command, Topology } from '../../../model/scenario.ts';
+import type { BackendSpec, Command, FillDisk, Topology } from '../../../model/scenario.ts';
 import { freeName } from '../generator/freeName.ts';
 import { oneIn, oneOf, type Random } from '../generator/random.ts';
 
@@ -10,6 +10,10 @@ export type Weather = readonly (readonly Command[])[];
 interface Spell {
   readonly begin: readonly Command[];
   readonly end?: readonly Command[];
+  /** It begins before all others. */
+  readonly isEarly?: boolean;
+  /** It gives the balancer work, so balancing stays on. */
+  readonly isForMoves?: boolean;
 }
 
 type DrawSpell = (backend: BackendSpec, topology: Topology, random: Random) => Spell;
@@ -18,6 +22,8 @@ type DrawSpell = (backend: BackendSpec, topology: Topology, random: Random) => S
 const PHASES = 5;
 /** A stalled clone times out within a weather. */
 const CLONE_TIMEOUT_SECONDS = 6;
+/** A disk that is so full is relieved, and still takes loads and clones. */
+const HEAVY_SHARE = 0.7;
 
 const crash: DrawSpell = ({ name: backend }) => ({
   begin: [{ do: 'crashBackend', backend }],
@@ -36,17 +42,30 @@ const brokenDisk: DrawSpell = ({ name: backend, disks }, _, random) => {
   return { begin: [{ do: 'failDisk', backend, disk }], end: [{ do: 'replaceDisk', backend, disk }] };
 };
 
-const fullDisks: DrawSpell = ({ name: backend, disks }, _, random) => {
-  const share = oneOf(random, [0.93, 0.99]);
-  const filled = (bytesOf: (disk: BackendSpec['disks'][number]) => number): Command[] =>
-    disks.map((each, disk) => ({ do: 'fillDisk', backend, disk, usedBytes: bytesOf(each) }));
+function filled({ name: backend, disks }: BackendSpec, share: number, how: Pick<FillDisk, 'isData'> = {}): Spell {
+  const fill = (disk: number, usedBytes: number): FillDisk => ({ do: 'fillDisk', backend, disk, usedBytes });
   return {
-    begin: filled(({ totalBytes }) => Math.round(share * totalBytes)),
-    end: filled(({ usedBytes = 0 }) => usedBytes),
+    begin: disks.map(({ totalBytes }, disk) => ({ ...fill(disk, Math.round(share * totalBytes)), ...how })),
+    end: disks.map(({ usedBytes = 0 }, disk) => fill(disk, usedBytes)),
   };
-};
+}
 
+const fullDisks: DrawSpell = (backend, _, random) => filled(backend, oneOf(random, [0.93, 0.99]));
+
+/** Replicas are moved to other backends. */
+const heavyBackend: DrawSpell = (backend) => ({
+  ...filled(backend, HEAVY_SHARE, { isData: true }),
+  isEarly: true,
+  isForMoves: true,
+});
+
+/** Replicas are moved to the other disks of their backend. */
+const heavyDisk: DrawSpell = (backend, ...rest) =>
+  heavyBackend({ ...backend, disks: backend.disks.slice(0, 1) }, ...rest);
+
+/** Once a backend is dead or gone, a decommission would mostly be refused. */
 const decommission: DrawSpell = ({ name: backend }, _, random) => ({
+  isEarly: true,
   begin: [{ do: 'decommissionBackend', backend }],
   end: oneIn(random, 4) ? [{ do: 'cancelDecommission', backend }] : [],
 });
@@ -61,6 +80,9 @@ const newBackend: DrawSpell = (_, { backends }) => {
 /** A run has only a few weathers, so these are dealt out like cards. Crashes come on top. */
 const deck: readonly DrawSpell[] = [stalledClones, brokenDisk, fullDisks, decommission, droppedBackend, newBackend];
 
+/** Each hand has at most one of these, since a balancer attends to disks only when backends need nothing. */
+const forMoves: readonly (readonly DrawSpell[])[] = [[heavyBackend], [heavyDisk], []];
+
 /** So many weathers in a row have every spell. */
 export const WEATHERS_A_DECK = 3;
 
@@ -72,12 +94,16 @@ export type Hand = readonly DrawSpell[];
  * @param random shuffles the deck, and so must be the same for all of its hands
  */
 export function deal(nth: number, random: Random): Hand {
-  const left = [...deck];
-  const shuffled = deck.flatMap(() => left.splice(random.below(left.length), 1));
-  return shuffled.filter((_, place) => place % WEATHERS_A_DECK === nth % WEATHERS_A_DECK);
+  const isDealt = (_: unknown, place: number): boolean => place % WEATHERS_A_DECK === nth % WEATHERS_A_DECK;
+  return [...shuffled(deck, random).filter(isDealt), ...shuffled(forMoves, random).filter(isDealt).flat()];
 }
 
-/** Draws faults that overlap, of those that the target can make. Tables are made in the first phase, which has none. The leader changes if it can. */
+function shuffled<T>(cards: readonly T[], random: Random): readonly T[] {
+  const left = [...cards];
+  return cards.flatMap(() => left.splice(random.below(left.length), 1));
+}
+
+/** Draws faults that overlap, of those that the target can make. Tables are made in the first phase, in which nothing is broken. The leader changes if it can. */
 export function drawWeather(
   topology: Topology,
   capabilities: ReadonlySet<Capability>,
@@ -90,17 +116,16 @@ export function drawWeather(
     .map((draw) => draw(oneOf(random, topology.backends), topology, random))
     .filter(({ begin, end = [] }) => [...begin, ...end].every(isPossible));
   const phases: Command[][] = Array.from({ length: PHASES + 1 }, () => []);
-  // Moves could hide that a repair went wrong.
-  if (oneIn(random, 2)) phases[0]?.push({ do: 'setConfig', name: 'tablet_sched_disable_balance', value: 'true' });
+  // Moves could hide that a repair went wrong, so one weather of a deck has none.
+  if (!spells.some(({ isForMoves }) => isForMoves))
+    phases[0]?.push({ do: 'setConfig', name: 'tablet_sched_disable_balance', value: 'true' });
   phases[0]?.push({
     do: 'setConfig',
     name: 'tablet_sched_min_clone_task_timeout_sec',
     value: String(CLONE_TIMEOUT_SECONDS),
   });
   phases[PHASES]?.push({ do: 'heal' });
-  for (const { begin, end = [] } of spells) {
-    // Once a backend is dead or gone, a decommission would mostly be refused.
-    const isEarly = begin.some((command) => command.do === 'decommissionBackend');
+  for (const { begin, end = [], isEarly = false } of spells) {
     const first = isEarly ? 1 : 1 + random.below(PHASES - 2);
     const last = first + 1 + random.below(PHASES - first);
     phases[first]?.[isEarly ? 'unshift' : 'push'](...begin);
