@@ -24,6 +24,7 @@ import {
 } from '../judging/index.ts';
 import { judgeLastCopy, judgeNeededCopies, judgeRemovals } from './copiesKept.ts';
 import { watchDestinations } from './destinations.ts';
+import { orphans } from './orphans.ts';
 import { cloneOrders, dropOrders } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
@@ -161,6 +162,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-16',
     title: 'a task removes one redundant replica, and only of a tablet with more than N',
     clauses: ['R11'],
+    witness: orphans,
     basis: stated('Automatic replica repair', 'the replicas that a repair removes are the redundant ones', 'R11'),
     basisOfKinds: {
       'removed without a task': convention('TabletScheduler', 'each removal is a task of its own'),

@@ -84,3 +84,32 @@ test('a copy may be dropped once another one is complete, and not before', () =>
   expect(failuresWhen(dropping('cloned'))).toEqual([]);
   expect(failuresWhen(dropping('cloneOrder'))).toEqual(['SC-15 last copy dropped']);
 });
+
+test.each([
+  [true, []],
+  [false, ['SC-16 removed replica keeps its data']],
+])('the data of a removed replica must be dropped (dropped: %s)', (isDropped, expected) => {
+  const session = memoryAdapter(profile).open(plainCluster(2));
+  const judge = newJudge(witnessing, profile);
+  let before: Observation = session.observe();
+  const play = (command: Command, tell: (seen: Observation) => readonly Sighting[] = () => []): void => {
+    const outcome = session.apply(command, []);
+    const seen = session.observe();
+    const after = { ...seen, witnessed: tell(seen) };
+    judge.feed(command, outcome, before, after);
+    before = after;
+  };
+  const placesIn = (seen: Observation) =>
+    Cluster.allTablets(seen).flatMap(({ tabletId, replicas }) =>
+      replicas.map(({ BackendId }) => ({ tabletId, backendId: BackendId })),
+    );
+  play({ do: 'createTable', table: 't1', replicationNum: 2, partitions: ['p1'], buckets: 1 }, (seen) =>
+    placesIn(seen).map((place) => ({ ...place, saw: 'holds', version: 1 })),
+  );
+  const all = placesIn(before);
+  play({ do: 'alterReplicationNum', table: 't1', replicationNum: 1 });
+  play({ do: 'advance', seconds: 100 });
+  const gone = all.filter(({ backendId }) => backendId !== placesIn(before)[0]?.backendId);
+  play({ do: 'advance', seconds: 11 }, () => (isDropped ? gone.map((place) => ({ ...place, saw: 'dropped' })) : []));
+  expect(judge.failures.map(({ property, kind }) => `${property} ${kind}`)).toEqual(expected);
+});
