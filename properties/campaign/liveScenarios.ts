@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { type Adapter, type AsyncAdapter, type SyncAdapter, UnrestError } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../judging/index.ts';
@@ -19,6 +20,10 @@ import type { CampaignResult } from './types.ts';
 
 /** After the plan, crowds have the first cluster for this part of the time. */
 const CROWDED_TIME = 0.5;
+
+/** The opening of the plan is reckoned to take this part of the time. While its rest would not fit, crowds pause. */
+const TIME_FOR_PLAN = 0.85;
+const PAUSE_MS = 500;
 
 /** A new leader takes as long as half a crowd, so only one in so many has one. */
 const CROWDS_A_LEADER = 5;
@@ -140,8 +145,18 @@ export class LiveSearch {
   async #onSpare(start: () => Promise<AsyncAdapter>, nth: number): Promise<void> {
     if (this.#runsToSpare() <= 0) return;
     let [adapter, crowd] = await Promise.all([start(), this.#drawCrowd(nth)]);
-    while (this.#runsToSpare() > 0)
+    while (this.#runsToSpare() > 0) {
       [crowd] = await Promise.all([this.#drawCrowd(nth), this.#playCrowd(adapter, crowd)]);
+      while (this.#runsToSpare() > 0 && this.#isPlanLate()) await setTimeout(PAUSE_MS);
+    }
+  }
+
+  /** The certificate rests on the plan, so on a busy machine crowds leave the processor to it. */
+  #isPlanLate(): boolean {
+    const { timeLimitMs } = this.#underway.options;
+    if (timeLimitMs === undefined || this.#plan === undefined) return false;
+    const leftMs = scenariosEnd(this.#underway) - performance.now();
+    return 1 - this.#plan.progress > leftMs / (timeLimitMs * TIME_FOR_PLAN);
   }
 
   readonly #isExercised = (id: string): boolean => (this.#underway.gathered.exercised.get(id) ?? 0) > 0;

@@ -22,6 +22,8 @@ export class Plan {
   readonly #groups: ReturnType<typeof planFor>;
   /** How often each episode was played. */
   readonly #plays = new Map<Author, number>();
+  /** Those that have had their turn, whether they were needed or not. */
+  readonly #offered = new Set<Author>();
 
   /**
    * @param chosen the properties of the chosen suites.
@@ -56,6 +58,12 @@ export class Plan {
     return this.#among(this.#groups.first, isDue);
   }
 
+  /** Which part of the opening has had its turn, from 0 to 1. */
+  get progress(): number {
+    const { first } = this.#groups;
+    return first.filter((group) => group.some((author) => this.#offered.has(author))).length / first.length;
+  }
+
   /** What became of each situation. */
   results(): readonly SituationResult[] {
     return this.#progress.results();
@@ -68,6 +76,7 @@ export class Plan {
   ): Generator<readonly Play[]> {
     for (const group of groups) {
       yield group.flatMap((author) => {
+        this.#offered.add(author);
         const episode = this.#write(author);
         return isNeeded(this.#progress.waitingFor(episode), this.#plays.get(author) ?? 0)
           ? [this.#play(author, episode)]
