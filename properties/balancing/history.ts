@@ -116,14 +116,17 @@ const SHORT_HISTORY = 100;
 /** How many tasks have ended since the leader has had a history. */
 function watchHistory(): Watcher {
   let ended = 0;
+  // The tasks of others push rows out of the history, and are not shown to the scenario.
+  let isShared = false;
   return (step, say) => {
     const { command, after } = step;
+    isShared ||= after.backends.some(({ foreignReplicas = 0 }) => foreignReplicas > 0);
     if (command.do === 'changeLeader') {
       ended = 0;
       return;
     }
     if (command.do === 'showProc' && command.path === '/cluster_balance/history_tablets')
-      judgeListing(step, say, ended);
+      judgeListing(step, say, isShared ? 0 : ended);
     if (Tasks.areUnchanged(step)) return;
     ended += after.ended.length;
     for (const task of Tasks.allIn(after)) judgeState(say, task);

@@ -88,7 +88,14 @@ const mayBeChosenFull = excuses<[step: Step, tablet: TabletView, fullSinceMs: nu
 
 const mayBeChosenUnavailable = excuses<[step: Step, row: ReplicaStatusRow, availableUntilMs: number | undefined]>({
   'the statistics may still offer the backend': maySeemAvailable,
+  'a report may have brought back a former copy': mayBeAdopted,
 });
+
+/** A release takes a copy into its catalog that a backend reports and the tablet lacks. Nobody has chosen that place (clones.md#tablet-reports). */
+function mayBeAdopted({ isRunning, after }: Step, { TabletId, BackendId, State }: ReplicaStatusRow): boolean {
+  const isCloned = Tasks.allIn(after).some((task) => task.TabletId === TabletId && task.DestBe === BackendId);
+  return isRunning === true && State !== 'CLONE' && !isCloned;
+}
 
 /** A destination may be chosen by load statistics, which take a while to learn that a backend has died or is leaving. */
 function maySeemAvailable(

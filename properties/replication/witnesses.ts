@@ -95,19 +95,31 @@ function isBadIn(seen: Observation, { tabletId, backendId }: Sighting): boolean 
 
 /** The only copy of the visible version is not dropped while its table stays, unless somebody has called it bad. */
 export function dropOrders(): Watcher {
+  // A release forces these out without looking for another complete one (scheduler.md#forced-removal).
+  const leaving = new Set<string>();
   return witnessing({
-    event: ({ saw, tabletId, backendId }, soFar, { before, after, ledger }, say) => {
+    look: (_, { after }) => {
+      for (const row of touchedIn(after).flatMap(({ replicas }) => replicas))
+        leaving[isLeaving(after, row) ? 'add' : 'delete'](pairKey(row.TabletId, row.BackendId));
+    },
+    event: ({ saw, tabletId, backendId }, soFar, { before, after, ledger, profile }, say) => {
       const tablet = Cluster.tabletWithId(before, tabletId);
       if (saw !== 'dropped' || tablet === undefined || Cluster.tabletWithId(after, tabletId) === undefined) return;
       say.exercised();
       const [keeper, ...others] = soFar.keepers(tabletId, tablet.visibleVersion);
       const backend = Cluster.backendName(after, backendId);
       if (keeper !== backendId || others.length > 0 || Faults.mayBeLost(ledger, tablet, backend)) return;
-      if (soFar.marked.has(tabletId)) return;
+      if (soFar.marked.has(tabletId) || (!profile.keepsLastCopy && leaving.has(pairKey(tabletId, backendId)))) return;
       const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
       say.violated('last copy dropped', `${backend} was told to drop ${copy}`);
     },
   });
+}
+
+/** Whether the replica is marked for removal, or its backend is decommissioned or dead. */
+function isLeaving(seen: Observation, { State, BackendId }: ReplicaStatusRow): boolean {
+  const backend = Cluster.backendWithId(seen, BackendId);
+  return State === 'DECOMMISSION' || backend?.alive !== true || backend.decommissioned;
 }
 
 /** No more clones are filed as FINISHED than have succeeded. */

@@ -150,8 +150,8 @@ export function isSkewed({ backends, tables }: SqlLook): boolean {
 }
 
 /**
- * The tablets that are held as scheduled without a task, and the paths whose slots do not match their clones. Both are normal for a moment:
- * a frontend takes a task out of its lists while it works on it, and may wait for a lock meanwhile.
+ * The tablets that are held as scheduled without a task or the other way round, and the paths whose slots do not match their clones. All are
+ * normal for a moment: a frontend takes a task out of its lists while it works on it, and a round may end one between two statements.
  */
 export function looseEnds({ pending, running, scheduled, slots }: SqlLook): readonly string[] {
   const listed = new Set([...pending, ...running].map(({ TabletId }) => TabletId));
@@ -160,7 +160,8 @@ export function looseEnds({ pending, running, scheduled, slots }: SqlLook): read
     const path = `${BeId}/${PathHash}`;
     return ends.filter((end) => end === path).length === TotalSlots - AvailSlots ? [] : [path];
   });
-  return [...scheduled.filter((id) => !listed.has(id)), ...paths];
+  const unheld = [...listed].filter((id) => !scheduled.includes(id));
+  return [...scheduled.filter((id) => !listed.has(id)), ...unheld, ...paths];
 }
 
 /** The replicas of all tablets. */
