@@ -207,9 +207,9 @@ const clonesIn = memoizedLatest((step: Step): readonly TaskRow[] => {
   return [...running, ...ended].filter((task) => Tasks.hasEnds(task) && hasRun(task));
 });
 
-/** A move has its ends before it starts, so one that was cancelled may never have run. */
-function hasRun({ Type, State }: TaskRow): boolean {
-  return Type === 'REPAIR' || State === 'RUNNING' || State === 'FINISHED';
+/** A move has its ends before it starts, and keeps them when it becomes a repair. Only a clone gives that a timeout. */
+function hasRun({ Type, State, Timeout }: TaskRow): boolean {
+  return (Type === 'REPAIR' && Timeout > 0) || State === 'RUNNING' || State === 'FINISHED';
 }
 
 /** Whether the clone was started by this step: of an older one the source may have changed since. */
