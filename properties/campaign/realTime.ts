@@ -2,10 +2,7 @@ import { backendKinds, type Observation, type TabletView } from '../../adapters/
 import type { Command, OnPartitions, Outcome } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
-import { Cluster, Tablets, Tasks } from '../judging/index.ts';
-
-/** A command that takes longer may have had its effect at any time, and what is overdue cannot be counted from its start. */
-const LONGEST_MOMENT_MS = 5_000;
+import { Cluster, LONGEST_MOMENT_MS, Tablets, Tasks } from '../judging/index.ts';
 
 /**
  * Whether something has happened by itself between two looks with a command between them: a round of the checker or the

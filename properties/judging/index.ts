@@ -73,4 +73,5 @@ export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
 export { mayHaveSuccessor, Twins } from './twins.ts';
+export { LONGEST_MOMENT_MS } from './undisturbed.ts';
 export { type Witnessed, witnessing } from './witnessed.ts';

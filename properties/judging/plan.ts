@@ -5,6 +5,7 @@ import { at } from '../../model/vector.ts';
 import { ByCommand } from './byCommand.ts';
 import type { Property, Say, SharedDataProperty, SharedDataStep, Step, Watcher } from './property.ts';
 import { areNamesShared } from './sharedData/sharedNames.ts';
+import { isUndisturbedLoad } from './undisturbed.ts';
 
 /** Judges steps by those of some properties that each of them concerns. */
 export interface Plan<S> {
@@ -68,8 +69,9 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
     },
     judgeOutcome,
     judgeSeen: (step) => {
-      declineBlurred(outcomes.of(step.command.do));
-      judgeEach(lenient.of(step.command.do), step);
+      const isClear = isUndisturbedLoad(step);
+      if (!isClear) declineBlurred(outcomes.of(step.command.do));
+      judgeEach((isClear ? outcomes : lenient).of(step.command.do), step);
       judgeDuties(seen, step);
       if (step.after.witnessed !== undefined) judgeEach(witnesses, step);
     },

@@ -13,6 +13,7 @@ export class Witnessed {
   readonly #highest = new Map<string, number>();
   /** For each tablet, the versions of the copies that the frontend has not had dropped. Data that the kit has destroyed still counts. */
   readonly #kept = new Map<string, Map<string, number>>();
+  readonly #everKept = new Map<string, Set<string>>();
   readonly #newest = new Map<string, number>();
   readonly #clones = new Map<string, number>();
 
@@ -21,7 +22,12 @@ export class Witnessed {
     return this.#highest.get(pairKey(tabletId, backendId)) ?? 0;
   }
 
-  /** The same whatever it has lacked below; undefined if it has not told. */
+  /** How many backends have ever held this version of a tablet. */
+  holders(tabletId: string, version: number): number {
+    return [...(this.#everKept.get(tabletId) ?? [])].filter((id) => this.highest(tabletId, id) >= version).length;
+  }
+
+  /** The highest version of a backend whatever it has lacked below; undefined if it has not told. */
   newest(tabletId: string, backendId: string): number | undefined {
     return this.#newest.get(pairKey(tabletId, backendId));
   }
@@ -46,6 +52,7 @@ export class Witnessed {
     if (sighting.newest !== undefined) this.#newest.set(key, Math.max(sighting.newest, this.#newest.get(key) ?? 0));
     for (const holder of [backendId, ''])
       this.#highest.set(pairKey(tabletId, holder), Math.max(sighting.version, this.highest(tabletId, holder)));
+    this.#everKept.set(tabletId, (this.#everKept.get(tabletId) ?? new Set()).add(backendId));
     this.#kept.set(tabletId, (this.#kept.get(tabletId) ?? new Map()).set(backendId, sighting.version));
   }
 }

@@ -2,7 +2,17 @@ import type { Observation, Sighting, TabletView } from '../../adapters/adapter.t
 import { pairKey } from '../../model/pairKey.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, Tablets, Tasks, type Watcher, type Witnessed, witnessing } from '../judging/index.ts';
+import {
+  Cluster,
+  Faults,
+  type Step,
+  Tablets,
+  Tasks,
+  type Watcher,
+  type Witnessed,
+  witnessing,
+} from '../judging/index.ts';
+import { quorumOf } from './quorum.ts';
 
 /** The promises that can be judged by what the backends have seen. None of these depends on the moment of a look. */
 
@@ -37,19 +47,32 @@ function excessOf(
   return `the last successful version ${LastSuccessVersion}, but has published no more than ${newest} there`;
 }
 
-/** Some backend has held each version that is visible. */
+/** Some backend has held each version that is visible, and a write quorum of them had when it became so. */
 export function visibleVersions(): Watcher {
   return witnessing({
-    look: (soFar, { after, ledger }, say) => {
-      for (const tablet of touchedIn(after).filter(({ visibleVersion }) => visibleVersion > 1)) {
-        if (after.backends.some(({ name }) => Faults.mayBeLost(ledger, tablet, name))) continue;
-        if (tablet.replicas.some((row) => hasLeft(after, row))) continue;
-        if (soFar.highest(tablet.tabletId) >= tablet.visibleVersion) continue;
+    look: (soFar, step, say) => {
+      for (const tablet of touchedIn(step.after).filter(({ visibleVersion }) => visibleVersion > 1)) {
+        const was = at(step.before.tablets, tablet.index) ?? tablet;
+        if ([was, tablet].some((seen) => mayPublishInVain(step, seen))) continue;
+        const holders = soFar.holders(tablet.tabletId, tablet.visibleVersion);
         const shown = `version ${tablet.visibleVersion} of ${Tablets.describe(tablet)} is visible`;
-        say.violated('visible though never held', `${shown}, but no backend has ever held it`);
+        const needed = Math.min(quorumIn(step.before, was), quorumIn(step.after, tablet));
+        if (holders === 0) say.violated('visible though never held', `${shown}, but no backend has ever held it`);
+        else if (holders < needed && was.visibleVersion < tablet.visibleVersion)
+          say.violated('visible below quorum', `${shown}, but only ${holders} of ${needed} backends have ever held it`);
       }
     },
   });
+}
+
+/** Whether a replica may count as published without anybody's fault: its data is gone, or its backend. */
+function mayPublishInVain({ after, ledger }: Step, tablet: TabletView): boolean {
+  const isLost = after.backends.some(({ name }) => Faults.mayBeLost(ledger, tablet, name));
+  return isLost || tablet.replicas.some((row) => hasLeft(after, row));
+}
+
+function quorumIn(seen: Observation, { table, replicationNum }: TabletView): number {
+  return quorumOf(replicationNum, Cluster.table(seen, table)?.writeQuorum ?? 'ONE');
 }
 
 /** A clone is ordered from a backend that has held its version. */
