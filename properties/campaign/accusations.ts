@@ -75,8 +75,8 @@ function accuserOf({ adapter, properties }: Checking, finding: Finding): Propert
 }
 
 /**
- * Variants are sound by the documentation. One that departs from conventions is no witness about any, and a slow scheduler is none
- * where the checker is tuned to be faster.
+ * Variants are sound by the documentation. One that departs from conventions is no witness about any, and a slow one is none
+ * where the checker or the timeout of clones is tuned to be faster.
  */
 function variantsFor(profile: Profile, property: Property, kind: string): readonly SyncAdapter[] {
   if (isRelease(profile)) return [];
@@ -85,6 +85,7 @@ function variantsFor(profile: Profile, property: Property, kind: string): readon
   return soundVariants
     .filter(({ clauses, differs }) => clauses[0]?.startsWith(page) && !(isConvention && differs !== undefined))
     .filter((variant) => (variant.profile?.schedulerIntervalMs ?? 0) <= Limits.slowestRoundMs(profile))
+    .filter((variant) => (variant.profile?.cloneDurationMs ?? 0) < profile.cloneTimeoutMinMs)
     .map((variant) => variedAdapter(profile, [variant]));
 }
 

@@ -6,13 +6,14 @@ import { profiles } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../catalog.ts';
 import { newJudge } from '../../judging/index.ts';
+import { failsOnSoundSystem } from '../accusations.ts';
 import { runSync } from '../execute.ts';
 import { seeded } from '../generator/seeded.ts';
 import { metBy } from '../steering/circumstances.ts';
 import { Steering } from '../steering/steering.ts';
 import { drawCrowd } from './crowd.ts';
 import { drawMember } from './members.ts';
-import { deal, drawWeather, WEATHERS_A_DECK } from './weather.ts';
+import { deal, drawWeather, WEATHERS_A_DECK, type Weather } from './weather.ts';
 
 const profile = { ...profiles['documented-3.4'], checkerIntervalMs: 1_000, heartbeatIntervalMs: 1_000 };
 const reference = memoryAdapter(profile);
@@ -102,4 +103,32 @@ test.each([1, 2, 3])('the weathers of one deck have every fault of a cluster bet
   expect(weathers.flat(2).map((command) => command.do)).toEqual(
     expect.arrayContaining(['stallClones', 'failDisk', 'fillDisk', 'decommissionBackend', 'dropBackend', 'addBackend']),
   );
+  const isHeavy = (weather: Weather) => weather.flat().some((each) => each.do === 'fillDisk' && each.isData === true);
+  const isBalanced = (weather: Weather) =>
+    !weather.flat().some((each) => 'name' in each && each.name.endsWith('balance'));
+  expect(weathers.filter(isHeavy)).toHaveLength(2);
+  expect(weathers.map(isBalanced)).toEqual(weathers.map(isHeavy));
+});
+
+test('a tablet that stays unhealthy is not excused by a sound system whose clones would all time out', () => {
+  const tuned = { ...profile, cloneTimeoutMinMs: 20_000 };
+  const bad = { do: 'setReplicaStatus', table: 'own', partition: 'p1', bucket: 0, status: 'bad' } as const;
+  const commands: Scenario['commands'] = [
+    { do: 'createTable', table: 'own', replicationNum: 3, partitions: ['p1'], buckets: 1 },
+    ...['b1', 'b2'].map((backend) => ({ ...bad, backend })),
+    { do: 'advance', seconds: 60 },
+  ];
+  const scenario = {
+    profile: tuned.name,
+    suite: 'replication',
+    topology: options.topology,
+    commands,
+    choices: commands.map(() => []),
+  };
+  const checking = {
+    adapter: { ...reference, isSound: false },
+    profile: tuned,
+    properties: propertiesOf(['replication']),
+  };
+  expect(failsOnSoundSystem(checking, { property: 'SC-24', kind: 'still unhealthy' }, scenario)).toBe(false);
 });
