@@ -36,11 +36,14 @@ test('a round that only retries the waiting tasks does not spoil a look', async 
   session.apply({ do: 'alterReplicationNum', table: 't1', replicationNum: 3 }, []);
   session.apply({ do: 'advance', seconds: 20 }, []);
   const { pending } = session.observe();
+  const scheduled = pending.map(({ TabletId }) => TabletId);
   expect(pending.length).toBeGreaterThan(1);
   const retried = pending.map((task) => ({ ...task, FailedSched: task.FailedSched + 1 })).reverse();
-  const { looks, read } = showing({ ...idle, pending }, { ...idle, pending: retried });
+  const { looks, read } = showing({ ...idle, pending, scheduled }, { ...idle, pending: retried, scheduled });
   await looks.take();
   expect(read).toEqual(['glance', 'costly', 'glance']);
+  // A round has ended these between the list of tasks and that of their ids.
+  expect(await showing({ ...idle, pending }, { ...idle, pending }, idle).looks.take()).toEqual(idle);
 });
 
 test.each([
