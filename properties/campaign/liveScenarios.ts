@@ -191,7 +191,6 @@ export class LiveSearch {
       capabilities: new Set([...adapter.capabilities].filter((each) => each !== 'changeLeader' || !isLeaderKept)),
       topology,
       hand: deal(count, ofDeck),
-      sharesFaults: adapter.mode === 'async' && adapter.sharesFaults === true,
     };
     return drawCrowd(drawing, CROWD_SIZE, this.#steering, chanceFor(count));
   }

@@ -40,7 +40,8 @@ export interface Underway {
 export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOptions): WalkOptions {
   const { capabilities, refusalOf, topology } = adapter;
   const target = { capabilities, ...(refusalOf && { refusalOf }), ...(topology && { topology }) };
-  return { profile, suite: suites.join(','), length, ...target };
+  const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
+  return { profile, suite: suites.join(','), length, ...target, ...played };
 }
 
 /** When shrinking must end: the more has failed, the longer the report takes. */

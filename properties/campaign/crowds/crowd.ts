@@ -28,13 +28,13 @@ export function drawCluster({ topology, takesAnyTopology }: Adapter, random: Ran
 
 /** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same weather. */
 export async function drawCrowd(
-  given: WalkOptions & { readonly topology: Topology; readonly sharesFaults: boolean; readonly hand?: Hand },
+  given: WalkOptions & { readonly topology: Topology; readonly hand?: Hand },
   size: number,
   steering: Steering,
   random: Random,
 ): Promise<readonly Scenario[]> {
   const isAllowed = (capability: Capability): boolean =>
-    given.sharesFaults || ownTableKinds.some((kind) => kind === capability);
+    given.sharesFaults === true || ownTableKinds.some((kind) => kind === capability);
   const options = { ...given, capabilities: new Set([...given.capabilities].filter(isAllowed)) };
   const { weather, scenario: first } = await steering.best(candidates.weathers, () => {
     const drawn = drawWeather(options.topology, options.capabilities, random, given.hand);

@@ -15,6 +15,8 @@ import { drawSuite, isSharedDataSuite } from './suites.ts';
 export interface WalkOptions extends PlanOptions {
   /** The suites that are judged, with commas between; each scenario is mostly about one of them. */
   readonly suite: string;
+  /** The kit plays the backends of the target. */
+  readonly sharesFaults?: boolean;
 }
 
 /**

@@ -121,7 +121,8 @@ export function episodeOf(
   const { profile, suite, capabilities } = options;
   const all = topology.backends.map(({ name }) => name);
   const [one = '', other = ''] = [...all, ...all].slice(random.below(Math.max(1, all.length)));
-  const stages = stagesOf(author({ one, other, all, profile, capabilities, misses }, topology)).map((stage) =>
+  const cast = { one, other, all, profile, capabilities, misses, isPlayed: options.sharesFaults === true };
+  const stages = stagesOf(author(cast, topology)).map((stage) =>
     withoutReads(stage, options),
   );
   const commands = stages.flatMap((stage) => stage.commands);

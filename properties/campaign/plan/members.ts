@@ -98,12 +98,12 @@ export function lostData(cast: Cast): Script {
 }
 
 /** The only replica of a tablet is unusable for a while. Where nothing brings it back, it is just lost. */
-export function passingFault({ all, profile }: Cast): Script {
+export function passingFault({ all, profile, isPlayed }: Cast): Script {
   const first = { table: 't1', partition: 'p1', bucket: 0 };
   return [
     table('t1', 1, 1),
     load('l1', 't1'),
-    ...all.map((backend): Command => ({ do: 'loseReplica', ...first, backend, leavesRuin: true })),
+    ...all.map((backend): Command => ({ do: 'loseReplica', ...first, backend, ...(isPlayed && { leavesRuin: true }) })),
     expecting(members('the only replica is unusable', 'DU-2'), ...rounds(3, profile)),
     { do: 'heal' },
     ...rounds(7, profile),

@@ -14,6 +14,8 @@ export interface Cast {
   readonly capabilities: ReadonlySet<Capability>;
   /** How often the episode was played before, and has missed one of its situations. */
   readonly misses: number;
+  /** The kit plays the backends. Only those know all fields of a fault. */
+  readonly isPlayed?: boolean;
 }
 
 /** A release picks moves and ages waiting tasks this often. SC-5 allows three such rounds. */
