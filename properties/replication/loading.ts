@@ -133,12 +133,26 @@ function sureReplicas(step: Step, tablets: readonly TabletView[]): number[] {
   const able = step.before.backends.filter((backend) => isSure(step, backend));
   return tablets.map((tablet) =>
     countOf(tablet.replicas, (row) => {
-      if (row.Status !== 'OK' || !Tablets.isComplete(row, tablet.visibleVersion)) return false;
       const backend = able.find(({ id }) => id === row.BackendId);
-      return (
-        backend !== undefined && wasThere(step, row.ReplicaId) && !Faults.mayBeLost(step.ledger, tablet, backend.name)
-      );
+      if (backend === undefined || !Tablets.isComplete(row, tablet.visibleVersion)) return false;
+      if (row.Status !== 'OK' && !isOnLeavingBackend(step, row, backend)) return false;
+      return wasThere(step, row.ReplicaId) && !Faults.mayBeLost(step.ledger, tablet, backend.name);
     }),
+  );
+}
+
+/** Whether a sound replica is shown as DEAD only because its backend is decommissioned. */
+export function isOnLeavingBackend(
+  { isRunning }: Step,
+  row: ReplicaStatusRow,
+  backend: BackendView | undefined,
+): boolean {
+  return (
+    isRunning === true &&
+    backend?.alive === true &&
+    backend.decommissioned &&
+    row.State === 'NORMAL' &&
+    !Tablets.isBad(row)
   );
 }
 

@@ -139,11 +139,12 @@ function judgeGaps(step: Step, say: Say): void {
 
 /** A load that counted a gap may never become visible. So this goes by the commit, and by the tablets that nothing has repaired meanwhile. */
 function judgeCommit(step: Step, say: Say): void {
-  const loading = step.command.do === 'load' && step.outcome.kind === 'loaded' ? loadingOf(step) : undefined;
+  const loading = step.outcome.kind === 'loaded' ? loadingOf(step) : undefined;
+  // A load in two steps was written under other faults than those of its commit.
+  const mayHaveWritten = ({ BackendId }: ReplicaStatusRow): boolean =>
+    step.command.do === 'commitLoad' || couldStore(step, Cluster.backendName(step.before, BackendId));
   for (const tablet of loading?.before.filter((each) => isUnrepaired(step, each)) ?? []) {
-    const whole = tablet.replicas.filter(
-      (row) => row.LastFailedVersion < 0 && couldStore(step, Cluster.backendName(step.before, row.BackendId)),
-    );
+    const whole = tablet.replicas.filter((row) => row.LastFailedVersion < 0 && mayHaveWritten(row));
     const needed = loading?.quorumOf(tablet) ?? 0;
     say.exercised();
     if (whole.length < needed)

@@ -1,0 +1,108 @@
+import type { TabletView } from '../../adapters/adapter.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import { Cluster, excuses, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
+import { couldStore, isOnLeavingBackend, visibleLoadOf } from './loading.ts';
+
+/** Loads into replicas that are about to go (SC-19). */
+
+/** A replica that is there for certain: alive, not bad, not destroyed by the kit. */
+export function isPresent(step: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+  const name = Cluster.backendName(step.before, row.BackendId);
+  const wasAlive = Cluster.backendWithId(step.before, row.BackendId)?.alive === true;
+  const isAlive = Cluster.backendWithId(step.after, row.BackendId)?.alive === true;
+  const isIntact = !step.ledger.crashed.has(name) && !Faults.mayBeLost(step.ledger, tablet, name);
+  return (
+    (row.State === 'NORMAL' || row.State === 'DECOMMISSION') && !Tablets.isBad(row) && wasAlive && isAlive && isIntact
+  );
+}
+
+/** Judges that a replica which is marked for removal has stored a load. */
+export function judgeLeaving(step: Step, say: Say): void {
+  const loading = visibleLoadOf(step);
+  if (loading === undefined) return;
+  const load = step.command.do === 'commitLoad' ? step.ledger.inFlight.get(step.command.load) : undefined;
+  // A replica whose backend came back only after the load was written has none of its data.
+  const wroteTo = (id: string): boolean => load?.leaving.has(id) === true && load.replicas.has(id);
+  loading.before.forEach((tablet, nth) => {
+    const after = loading.after[nth];
+    for (const row of tablet.replicas) {
+      const wasWritten = step.command.do === 'load' || wroteTo(row.ReplicaId);
+      const isJudged = row.State === 'DECOMMISSION' && wasWritten && after !== undefined;
+      if (isJudged && !mayPublishLater(say, step, loading.after, row)) judgeStored(step, say, tablet, after, row);
+    }
+  });
+}
+
+/**
+ * A frontend does not wait for more replicas than a tablet is to have. On a backend that is late, the next report puts the other
+ * replicas right, but not those that are about to go. So only these tell who was late, and not all backends of a tablet can have been.
+ */
+const mayPublishLater = excuses<[step: Step, loaded: readonly TabletView[], row: ReplicaStatusRow]>({
+  'its backend may not have published the load in time': ({ isRunning, before }, loaded, { BackendId }) => {
+    if (isRunning !== true) return false;
+    const late = backendsOfLeaving(before, loaded, false);
+    const isPossible = loaded.every(({ replicas }) => replicas.some((row) => !late.has(row.BackendId)));
+    return isPossible && !backendsOfLeaving(before, loaded, true).has(BackendId);
+  },
+});
+
+/** The backends on which a replica that is about to go, and was complete, has got the load or has not. */
+function backendsOfLeaving(
+  before: Step['before'],
+  loaded: readonly TabletView[],
+  hasGot: boolean,
+): ReadonlySet<string> {
+  const rows = loaded.flatMap(({ tabletId, replicas, visibleVersion }) => {
+    const was = Cluster.tabletWithId(before, tabletId);
+    const complete = new Set(was === undefined ? [] : Tablets.completeRows(was).map(({ ReplicaId }) => ReplicaId));
+    const leaving = replicas.filter(({ State, ReplicaId }) => State === 'DECOMMISSION' && complete.has(ReplicaId));
+    return leaving.filter((row) => Tablets.isComplete(row, visibleVersion) === hasGot);
+  });
+  return new Set(rows.map(({ BackendId }) => BackendId));
+}
+
+const mayMissLoad = excuses<[step: Step, tablet: TabletView, row: ReplicaStatusRow, backend: string]>({
+  'the replica could not store the load': (step, _tablet, _row, name) =>
+    !couldStore(step, name) || step.ledger.publishStalls.has(name) || step.ledger.writesFail.has(name),
+  'the replica was behind already': (_, { visibleVersion }, row) => !Tablets.isComplete(row, visibleVersion),
+  'the replica may be lost': (step, tablet, row) => !isPresent(step, tablet, row),
+});
+
+function judgeStored(step: Step, say: Say, before: TabletView, after: TabletView, row: ReplicaStatusRow): void {
+  const name = Cluster.backendName(step.before, row.BackendId);
+  const now = Tablets.rowWithId(after, row.ReplicaId);
+  if (now === undefined || mayMissLoad(say, step, before, row, name)) return;
+  say.exercised();
+  if (!Tablets.isComplete(now, after.visibleVersion))
+    say.violated(
+      'leaving replica left out',
+      `the replica of ${Tablets.describe(after)} on ${name} is about to go, and was not loaded any more`,
+    );
+}
+
+/** A decommissioned backend is sent each load as long as it has the replica. One that has ever crashed may be on the blocklist. */
+export function leavingBackends(): Watcher {
+  const crashed = new Set<string>();
+  return witnessing({
+    look: (soFar, step, say) => {
+      for (const name of step.ledger.crashed) crashed.add(name);
+      const loading = step.command.do === 'load' ? visibleLoadOf(step) : undefined;
+      for (const tablet of loading?.before ?? []) {
+        for (const row of tablet.replicas) {
+          const name = Cluster.backendName(step.before, row.BackendId);
+          if (crashed.has(name) || !staysOnLeavingBackend(step, row) || mayMissLoad(say, step, tablet, row, name))
+            continue;
+          say.exercised();
+          if (soFar.highest(tablet.tabletId, row.BackendId) > tablet.visibleVersion) continue;
+          const replica = `its replica of ${Tablets.describe(tablet)}`;
+          say.violated('leaving backend left out', `${name} is decommissioned, and ${replica} was not loaded any more`);
+        }
+      }
+    },
+  });
+}
+
+function staysOnLeavingBackend(step: Step, row: ReplicaStatusRow): boolean {
+  const now = Tablets.rowWithId(Cluster.tabletWithId(step.after, row.TabletId), row.ReplicaId);
+  return now?.State === 'NORMAL' && isOnLeavingBackend(step, row, Cluster.backendWithId(step.before, row.BackendId));
+}
