@@ -131,8 +131,14 @@ function isChanged(
   if (is !== undefined && (is.Version < was.Version || isMarkedAgain(step, tablet, was, is))) return true;
   const isNoLongerBad = is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is);
   if ((!isNoLongerBad && isKept(was, is)) || mayChangeAnyway(say, step, tablet, was)) return false;
-  const isOpen = step.isRunning === true && !isNoLongerBad;
+  const isOpen = step.isRunning === true && !isNoLongerBad && !wasAtRest(step, tablet);
   return !declines(say, isOpen ? 'a task may have ended unseen' : undefined);
+}
+
+/** Whether the former leader had no reason to remove a replica. The kit ends one that has played backends right after its look. */
+function wasAtRest({ command, before }: Step, tablet: TabletView): boolean {
+  const isIdle = Tablets.isHealthy(tablet, before) && !before.scheduled.includes(tablet.tabletId);
+  return command.do === 'changeLeader' && before.witnessed !== undefined && isIdle;
 }
 
 /** Whether a leader has read a bad mark from its journal that was taken back. Only played backends are known not to have reported it. */
