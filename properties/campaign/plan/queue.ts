@@ -30,6 +30,11 @@ function isFullAt(end: 'SrcBe' | 'DestBe') {
     paths.some(({ BeId, AvailSlots }) => AvailSlots <= 0 && running.some((task) => task[end] === BeId));
 }
 
+/** One more round may go by the old number, so it passes before there is anything to repair. */
+function withFewSlots({ profile }: Cast): Command[] {
+  return [fewSlots, noBalance, ...rounds(1, profile)];
+}
+
 function hasWaiting({ pending }: Observation): boolean {
   return pending.length > 0;
 }
@@ -44,8 +49,7 @@ export function busyDestination(cast: Cast): Script {
   const competing = [order('urgent tasks compete with others', 'SC-2'), order('equal tasks compete', 'SC-3')];
   const lagging = missed('l1', 't1', one, cast).map((each) => (each.do === 'load' ? { ...each, partitions } : each));
   return [
-    fewSlots,
-    noBalance,
+    ...withFewSlots(cast),
     { do: 'createTable', table: 't1', replicationNum: 3, partitions, buckets: 2 * all.length, writeQuorum: 'ONE' },
     ...fault('stallClones', [one], true),
     ...lagging,
@@ -98,8 +102,7 @@ export function onlySource(cast: Cast): Script {
 export function busySources(cast: Cast): Script {
   const { one, all, profile } = cast;
   return [
-    fewSlots,
-    noBalance,
+    ...withFewSlots(cast),
     table('t1', 1, 4 * all.length),
     table('t2', 3, all.length),
     ...fault('stallClones', all, true),
