@@ -3,7 +3,17 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import { concatMap } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, type Ledger, Limits, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import {
+  Cluster,
+  excuses,
+  Faults,
+  type Ledger,
+  Limits,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+} from '../judging/index.ts';
 
 /** How properties look at moves between backends (R23, R27; balancing.md#which-moves-are-chosen). */
 
@@ -194,6 +204,7 @@ export function hasOnlyNewMoves(step: Step): boolean {
   if (after.running.some(isRepair) || after.ended.some(isRepair)) return false;
   // A removal that waits has marked its replica, which a balancer no longer counts.
   if (after.pending.some(Tasks.removesReplica)) return false;
+  if (Cluster.allTablets(before).some(({ tabletId }) => Faults.wasReportedAway(step, tabletId))) return false;
   return new Set(movesIn(step).map(({ Create }) => Create)).size <= 1;
 }
 
