@@ -45,6 +45,8 @@ export const gapProperties: readonly Property[] = [
       'scheduler_interval_ms',
     ),
     level: 'should',
+    witness: watchCancelledMoves,
+    conclusive: ['moves never start'],
     form: 'eventually',
     start: watchGaps,
   },
@@ -86,6 +88,34 @@ function watchGaps(): Watcher {
     }
     wasUneven = medium !== undefined;
   };
+}
+
+/** Moves of one round are picked within so many milliseconds. */
+const ROUND_MS = 10_000;
+
+/** A balancer that cancels all it has picked, round after round, need not be given the minutes that one gets which picks nothing. */
+function watchCancelledMoves(): Watcher {
+  let firstPickedMs: number | undefined;
+  return (step, say) => {
+    const moves = movesIn(step);
+    const isDropped = ({ State, Timeout }: TaskRow): boolean => State === 'CANCELLED' && Timeout <= 0;
+    const hasRun = moves.some((move) => move.State !== 'PENDING' && !isDropped(move));
+    const isBusy = busyWithRepairs(step) || !Faults.isQuiet(step.command) || !Faults.areNone(step.ledger);
+    if (hasRun || isBusy) firstPickedMs = undefined;
+    if (hasRun || isBusy || moves.length === 0 || !moves.every(isDropped) || unevenIn(step, step.after) === undefined)
+      return;
+    const pickedMs = Math.max(...moves.map(({ Create }) => Create ?? 0));
+    firstPickedMs ??= pickedMs;
+    if (pickedMs - firstPickedMs > ROUND_MS)
+      say.violated(
+        'moves never start',
+        `the load is uneven, and all moves of two rounds were cancelled before they began: ${moves[0]?.ErrMsg}`,
+      );
+  };
+}
+
+function busyWithRepairs({ after }: Step): boolean {
+  return Tasks.allIn(after).some(({ Type }) => Type === 'REPAIR');
 }
 
 function tell(step: Step, say: Say, medium: Medium): void {
