@@ -1,6 +1,7 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/lists.ts';
 import type { Command } from '../../model/scenario.ts';
+import { at } from '../../model/vector.ts';
 import {
   Cluster,
   convention,
@@ -61,6 +62,7 @@ export const statusProperties: readonly TabletProperty[] = [
     needs: ['showReplicaStatus'],
     form: 'outcome',
     on: ['showReplicaStatus'],
+    witness: () => judgeLook,
     judge: judgeStatuses,
   },
   {
@@ -156,6 +158,18 @@ function judgeStatuses(step: Step, say: Say): void {
         'not shown as OK',
         `replica ${shownKey(row)} is shown as ${row.cell('Status')}, but nothing ails it`,
       );
+  }
+}
+
+/** Each look at a frontend is made of that statement, and meets moments that no command does. */
+function judgeLook({ after }: Step, say: Say): void {
+  for (const tablet of after.touched.flatMap((index) => at(after.tablets, index) ?? [])) {
+    const row = Tablets.completeRows(tablet).find(
+      ({ State, Status }) => State === 'NORMAL' && Status === 'VERSION_ERROR',
+    );
+    if (row === undefined) continue;
+    const replica = `replica ${row.ReplicaId} of ${Tablets.describe(tablet)}`;
+    say.violated('not shown as OK', `${replica} is shown as VERSION_ERROR, but has missed no version`);
   }
 }
 
