@@ -1,4 +1,4 @@
-import type { BackendView, Observation } from '../../adapters/adapter.ts';
+import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/lists.ts';
 import {
   Cluster,
@@ -62,6 +62,8 @@ export const decommissionProperties: readonly Property[] = [
     clauses: ['R01', 'R14'],
     basis: convention('the page ALTER SYSTEM', 'a decommissioned backend is dropped after its replicas have moved'),
     needs: ['decommissionBackend', 'advance'],
+    // One look shows it. And a release looks for backends that may go too seldom for it to come again.
+    conclusive: ['left too early'],
     form: 'step',
     of: 'all',
     judge: judgeLeaving,
@@ -190,7 +192,7 @@ function judgeLeaving(step: Step, say: Say): void {
     if (!backend.decommissioned && !isAsked) {
       say.violated('left unasked', `${backend.name} has left the cluster although nobody has decommissioned it`);
     }
-    const tablet = Cluster.allTablets(after).find((each) => Tablets.rowOn(each, backend.id) !== undefined);
+    const tablet = Cluster.allTablets(after).find((each) => isLeftBehind(step, each, backend.id));
     if (tablet !== undefined) {
       say.violated(
         'left too early',
@@ -198,6 +200,14 @@ function judgeLeaving(step: Step, say: Say): void {
       );
     }
   }
+}
+
+/** On a running cluster a clone or a report may give a backend a replica in the moment in which it goes. */
+function isLeftBehind({ before, ledger, isRunning }: Step, tablet: TabletView, backendId: string): boolean {
+  const row = Tablets.rowOn(tablet, backendId);
+  if (row === undefined || isRunning !== true) return row !== undefined;
+  if (ledger.dropped.has(Cluster.backendName(before, backendId))) return false;
+  return row.State !== 'CLONE' && Tablets.has(Cluster.tabletWithId(before, tablet.tabletId), row.ReplicaId);
 }
 
 /** Only what the client has configured is known: the documents do not name a default. */

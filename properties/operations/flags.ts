@@ -1,4 +1,4 @@
-import type { TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -71,6 +71,9 @@ function markingIn(step: Step): Marking | undefined {
 
 function judgeWithoutReplica(step: Step, say: Say, { backend, before, after }: Marking): void {
   if (step.before.nowMs !== step.after.nowMs) return void say.skipped?.('time has passed meanwhile');
+  const isLost = ({ name }: BackendView): boolean => Faults.mayBeLost(step.ledger, before, name);
+  if (step.isRunning === true && step.before.backends.some(isLost))
+    return void say.skipped?.('a report may have shown that its data is gone');
   say.exercised();
   if (flagsOf(before) !== flagsOf(after))
     say.violated('no replica, but an effect', `${Tablets.describe(after)} has none on ${backend.name}`);
