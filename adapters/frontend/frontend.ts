@@ -39,7 +39,7 @@ export interface FrontendOptions {
   readonly hasSharedData?: boolean;
   /** Where it keeps that data, in folders that are removed again; in the kit's memory when absent. */
   readonly store?: S3StoreOptions;
-  /** How many frontends a campaign runs side by side, up to three. When absent one, or with shared data two if the machine has room. */
+  /** How many frontends a campaign runs side by side, up to three. When absent two if the machine has room. */
   readonly frontends?: number;
   /** Where `frontend.log` and `backends.log` are kept; nowhere when absent. */
   readonly logFolder?: string;
@@ -105,7 +105,7 @@ export async function startFrontend(
   const isWatched = 'url' in from || options.debugPort !== undefined || options.isKept === true;
   // Nobody waits for the others, and a recording has room for the statements of one.
   const { onProgress: _, onAnswer: __, tell: ___, ...quiet } = options;
-  const wanted = options.frontends ?? (options.hasSharedData === true && hasRoomForTwo() ? 2 : 1);
+  const wanted = options.frontends ?? (hasRoomForTwo() ? 2 : 1);
   const count = isWatched ? 1 : Math.min(MOST_FRONTENDS, wanted);
   return withSpares(first, count - 1, (nth, signal) => startOne(from, { ...quiet, numbers, signal }, nth + 1));
 }
