@@ -16,21 +16,23 @@ export function isPresent(step: Step, tablet: TabletView, row: ReplicaStatusRow)
   );
 }
 
-/** Judges that a replica which is marked for removal has stored a load. */
+/** Judges by the views that a replica which is marked for removal has stored a load, unless the backends tell. */
 export function judgeLeaving(step: Step, say: Say): void {
-  const loading = visibleLoadOf(step);
-  if (loading === undefined) return;
-  const load = step.command.do === 'commitLoad' ? step.ledger.inFlight.get(step.command.load) : undefined;
-  // A replica whose backend came back only after the load was written has none of its data.
-  const wroteTo = (id: string): boolean => load?.leaving.has(id) === true && load.replicas.has(id);
-  loading.before.forEach((tablet, nth) => {
+  const loading = step.after.witnessed === undefined ? visibleLoadOf(step) : undefined;
+  loading?.before.forEach((tablet, nth) => {
     const after = loading.after[nth];
     for (const row of tablet.replicas) {
-      const wasWritten = step.command.do === 'load' || wroteTo(row.ReplicaId);
-      const isJudged = row.State === 'DECOMMISSION' && wasWritten && after !== undefined;
+      const isJudged = wasWrittenMarked(step, row) && after !== undefined;
       if (isJudged && !mayPublishLater(say, step, loading.after, row)) judgeStored(step, say, tablet, after, row);
     }
   });
+}
+
+/** A replica whose backend came back only after the load was written has none of its data. */
+function wasWrittenMarked({ command, ledger }: Step, { State, ReplicaId }: ReplicaStatusRow): boolean {
+  if (State !== 'DECOMMISSION' || command.do !== 'commitLoad') return State === 'DECOMMISSION';
+  const load = ledger.inFlight.get(command.load);
+  return load?.leaving.has(ReplicaId) === true && load.replicas.has(ReplicaId);
 }
 
 /**
@@ -73,36 +75,40 @@ function judgeStored(step: Step, say: Say, before: TabletView, after: TabletView
   const now = Tablets.rowWithId(after, row.ReplicaId);
   if (now === undefined || mayMissLoad(say, step, before, row, name)) return;
   say.exercised();
-  if (!Tablets.isComplete(now, after.visibleVersion))
-    say.violated(
-      'leaving replica left out',
-      `the replica of ${Tablets.describe(after)} on ${name} is about to go, and was not loaded any more`,
-    );
+  if (!Tablets.isComplete(now, after.visibleVersion)) say.violated('leaving replica left out', leftOut(after, name));
 }
 
-/** A decommissioned backend is sent each load as long as it has the replica. One that has ever crashed may be on the blocklist. */
+/**
+ * By the account of the backends, a load reaches a replica that is marked or lies on a decommissioned backend. One that has ever
+ * crashed may be on the blocklist.
+ */
 export function leavingBackends(): Watcher {
   const crashed = new Set<string>();
   return witnessing({
     look: (soFar, step, say) => {
       for (const name of step.ledger.crashed) crashed.add(name);
-      const loading = step.command.do === 'load' ? visibleLoadOf(step) : undefined;
-      for (const tablet of loading?.before ?? []) {
+      for (const tablet of visibleLoadOf(step)?.before ?? []) {
         for (const row of tablet.replicas) {
-          const name = Cluster.backendName(step.before, row.BackendId);
-          if (crashed.has(name) || !staysOnLeavingBackend(step, row) || mayMissLoad(say, step, tablet, row, name))
-            continue;
+          const [kind, name] = [kindIfLeftOut(step, row), Cluster.backendName(step.before, row.BackendId)];
+          if (kind === undefined || crashed.has(name) || mayMissLoad(say, step, tablet, row, name)) continue;
           say.exercised();
-          if (soFar.highest(tablet.tabletId, row.BackendId) > tablet.visibleVersion) continue;
-          const replica = `its replica of ${Tablets.describe(tablet)}`;
-          say.violated('leaving backend left out', `${name} is decommissioned, and ${replica} was not loaded any more`);
+          if (soFar.highest(tablet.tabletId, row.BackendId) <= tablet.visibleVersion)
+            say.violated(kind, leftOut(tablet, name));
         }
       }
     },
   });
 }
 
-function staysOnLeavingBackend(step: Step, row: ReplicaStatusRow): boolean {
+/** Undefined unless the replica is about to go, and is as it was after the load. */
+function kindIfLeftOut(step: Step, row: ReplicaStatusRow): string | undefined {
   const now = Tablets.rowWithId(Cluster.tabletWithId(step.after, row.TabletId), row.ReplicaId);
-  return now?.State === 'NORMAL' && isOnLeavingBackend(step, row, Cluster.backendWithId(step.before, row.BackendId));
+  if (now?.State !== row.State || Tablets.isBad(now)) return undefined;
+  if (wasWrittenMarked(step, row)) return 'leaving replica left out';
+  const isLeaving = isOnLeavingBackend(step, row, Cluster.backendWithId(step.before, row.BackendId));
+  return isLeaving && step.command.do === 'load' ? 'leaving backend left out' : undefined;
+}
+
+function leftOut(tablet: TabletView, backend: string): string {
+  return `the replica of ${Tablets.describe(tablet)} on ${backend} is about to go, and was not loaded any more`;
 }
