@@ -15,8 +15,8 @@ import {
   Tasks,
   whileRepairing,
 } from '../judging/index.ts';
-import { type Contents, lostFrom } from './loading.ts';
-import { quorumOf } from './quorum.ts';
+import { type Contents, lostFrom } from './loads/loading.ts';
+import { quorumOf } from './loads/quorum.ts';
 import { finishedClones } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;

@@ -14,7 +14,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
-import { isVisible, lostFrom, targetOf } from './loading.ts';
+import { isVisible, lostFrom, targetOf } from './loads/loading.ts';
 import { recordedVersions } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['readReplica'] } as const;

@@ -10,7 +10,7 @@ import {
   type TabletProperty,
   Tablets,
 } from '../judging/index.ts';
-import { type Contents, lostFrom } from './loading.ts';
+import { type Contents, lostFrom } from './loads/loading.ts';
 import { readOrders } from './witnesses.ts';
 
 /** What holds beyond single mechanisms: acknowledged data stays readable (R02, R12). */

@@ -10,13 +10,14 @@ import { effectProperties } from './effects.ts';
 import { healthProperties } from './health.ts';
 import { healthLaws } from './healthLaws.ts';
 import { laggingProperties } from './lagging.ts';
+import { publishingProperties } from './loads/publishing.ts';
+import { quorumValueProperties } from './loads/quorumValues.ts';
+import { refusalProperties } from './loads/refusals.ts';
+import { writeQuorumProperties } from './loads/writeQuorum.ts';
 import { lossProperties } from './loss.ts';
 import { outageProperties } from './outages.ts';
 import { progressProperties } from './progress.ts';
-import { publishingProperties } from './publishing.ts';
 import { purgeProperties } from './purges.ts';
-import { quorumValueProperties } from './quorumValues.ts';
-import { refusalProperties } from './refusals.ts';
 import { removalProperties } from './removal.ts';
 import { reportProperties } from './reports.ts';
 import { schedulerProperties } from './scheduler.ts';
@@ -26,7 +27,6 @@ import { startProperties } from './starts.ts';
 import { surplusProperties } from './surplus.ts';
 import { taskOrderLaws } from './taskOrder.ts';
 import { toleranceProperties } from './tolerance.ts';
-import { writeQuorumProperties } from './writeQuorum.ts';
 
 /** The suite `replication`: write quorum, health and repair of tablets. */
 export const replicationProperties: readonly Property[] = [

@@ -14,7 +14,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
-import { targetOf } from './loading.ts';
+import { targetOf } from './loads/loading.ts';
 
 /** So many repairs of one replica for one version are no accident any more. */
 const VAIN_REPAIRS = 5;

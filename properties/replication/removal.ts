@@ -19,7 +19,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { judgeRoom } from './forcedRemoval.ts';
-import { isPresent, judgeLeaving, leavingBackends } from './leaving.ts';
+import { isPresent, judgeLeaving, leavingBackends } from './loads/leaving.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 

@@ -12,7 +12,7 @@ import {
   type Witnessed,
   witnessing,
 } from '../judging/index.ts';
-import { quorumOf } from './quorum.ts';
+import { quorumOf } from './loads/quorum.ts';
 
 /** The promises that can be judged by what the backends have seen. None of these depends on the moment of a look. */
 

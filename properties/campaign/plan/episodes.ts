@@ -122,9 +122,7 @@ export function episodeOf(
   const all = topology.backends.map(({ name }) => name);
   const [one = '', other = ''] = [...all, ...all].slice(random.below(Math.max(1, all.length)));
   const cast = { one, other, all, profile, capabilities, misses, isPlayed: options.sharesFaults === true };
-  const stages = stagesOf(author(cast, topology)).map((stage) =>
-    withoutReads(stage, options),
-  );
+  const stages = stagesOf(author(cast, topology)).map((stage) => withoutReads(stage, options));
   const commands = stages.flatMap((stage) => stage.commands);
   return {
     scenario: { profile: profile.name, suite, topology, commands, choices: commands.map(() => []) },

@@ -1,5 +1,5 @@
-import type { TabletView, TableView } from '../../adapters/adapter.ts';
-import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import type { TabletView, TableView } from '../../../adapters/adapter.ts';
+import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import {
   Cluster,
   canBeWhole,
@@ -19,7 +19,7 @@ import {
   Tablets,
   type Watcher,
   whileRepairing,
-} from '../judging/index.ts';
+} from '../../judging/index.ts';
 import { type Contents, clonesLeaveOpenLoads, couldStore, loadingOf, visibleLoadOf } from './loading.ts';
 import { watchPublished } from './published.ts';
 import { quorumOf } from './quorum.ts';

@@ -1,6 +1,15 @@
-import type { TabletView } from '../../adapters/adapter.ts';
-import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
+import type { TabletView } from '../../../adapters/adapter.ts';
+import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
+import {
+  Cluster,
+  excuses,
+  Faults,
+  type Say,
+  type Step,
+  Tablets,
+  type Watcher,
+  witnessing,
+} from '../../judging/index.ts';
 import { couldStore, isOnLeavingBackend, visibleLoadOf } from './loading.ts';
 
 /** Loads into replicas that are about to go (SC-19). */

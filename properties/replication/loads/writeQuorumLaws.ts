@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
-import type { LawArguments, LawCall } from '../../adapters/adapter.ts';
-import { updateVersions } from '../../model/replication/decisions/versions.ts';
-import { convention, implied, stated, type TabletProperty } from '../judging/index.ts';
+import type { LawArguments, LawCall } from '../../../adapters/adapter.ts';
+import { updateVersions } from '../../../model/replication/decisions/versions.ts';
+import { convention, implied, stated, type TabletProperty } from '../../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['laws'] } as const;

@@ -1,4 +1,4 @@
-import type { PartitionView, TableView } from '../../adapters/adapter.ts';
+import type { PartitionView, TableView } from '../../../adapters/adapter.ts';
 import {
   Cluster,
   convention,
@@ -9,7 +9,7 @@ import {
   type Step,
   type TabletProperty,
   Tablets,
-} from '../judging/index.ts';
+} from '../../judging/index.ts';
 import {
   type Contents,
   clonesLeaveOpenLoads,

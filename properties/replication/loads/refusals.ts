@@ -1,7 +1,7 @@
-import { type Observation, showKinds, type TableView } from '../../adapters/adapter.ts';
-import type { CommandKind } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
-import { excuses, implied, Loads, type Property, type Say, type Step, Tasks } from '../judging/index.ts';
+import { type Observation, showKinds, type TableView } from '../../../adapters/adapter.ts';
+import type { CommandKind } from '../../../model/scenario.ts';
+import { at } from '../../../model/vector.ts';
+import { excuses, implied, Loads, type Property, type Say, type Step, Tasks } from '../../judging/index.ts';
 
 /** A commit that fails ends its load, so it is judged by WQ-6 alone. */
 const kinds: readonly CommandKind[] = [

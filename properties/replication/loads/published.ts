@@ -1,5 +1,5 @@
-import type { TabletView, TableView } from '../../adapters/adapter.ts';
-import { Cluster, Limits, Loads, type Step, Tablets, type Watcher } from '../judging/index.ts';
+import type { TabletView, TableView } from '../../../adapters/adapter.ts';
+import { Cluster, Limits, Loads, type Step, Tablets, type Watcher } from '../../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
 /** A release waits five seconds for a silent backend, unless it is told otherwise. The rest is for a busy machine. */

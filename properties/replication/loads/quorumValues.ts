@@ -1,5 +1,5 @@
-import type { PartitionView, TabletView } from '../../adapters/adapter.ts';
-import type { Command, CreateTable } from '../../model/scenario.ts';
+import type { PartitionView, TabletView } from '../../../adapters/adapter.ts';
+import type { Command, CreateTable } from '../../../model/scenario.ts';
 import {
   Cluster,
   convention,
@@ -11,7 +11,7 @@ import {
   type TabletProperty,
   Tablets,
   type Watcher,
-} from '../judging/index.ts';
+} from '../../judging/index.ts';
 import { factsOfRefusal, isVisible, type Loading, loadingOf, markedSinceWritten, mayFail } from './loading.ts';
 import { knownQuorums, quorumOf } from './quorum.ts';
 

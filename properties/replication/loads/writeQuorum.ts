@@ -1,6 +1,6 @@
-import type { TabletView } from '../../adapters/adapter.ts';
-import type { Command } from '../../model/scenario.ts';
-import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import type { TabletView } from '../../../adapters/adapter.ts';
+import type { Command } from '../../../model/scenario.ts';
+import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import {
   Cluster,
   convention,
@@ -11,7 +11,8 @@ import {
   type TabletProperty,
   Tablets,
   Tasks,
-} from '../judging/index.ts';
+} from '../../judging/index.ts';
+import { visibleVersions } from '../witnesses.ts';
 import {
   couldStore,
   factsOfRefusal,
@@ -26,7 +27,6 @@ import {
 } from './loading.ts';
 import { loadVersionProperties } from './loadVersions.ts';
 import { knownQuorums } from './quorum.ts';
-import { visibleVersions } from './witnesses.ts';
 import { writeQuorumLaws } from './writeQuorumLaws.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;

@@ -1,7 +1,7 @@
-import type { BackendView, TabletView } from '../../adapters/adapter.ts';
-import { countOf } from '../../model/lists.ts';
-import type { Outcome } from '../../model/scenario.ts';
-import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import type { BackendView, TabletView } from '../../../adapters/adapter.ts';
+import { countOf } from '../../../model/lists.ts';
+import type { Outcome } from '../../../model/scenario.ts';
+import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import {
   Cluster,
   convention,
@@ -11,7 +11,7 @@ import {
   hasRoomOnEveryDisk,
   type Step,
   Tablets,
-} from '../judging/index.ts';
+} from '../../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
 /** The documentation lets a clone copy the files of a replica, and does not except those of a load that is still open. */
