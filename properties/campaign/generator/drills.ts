@@ -68,6 +68,9 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['balancing', movesBesideRepairs],
   ['balancing', manyMovesToOneDisk],
   ['replication', badBesideFullSpare],
+  ['operations', hintAmongTwo],
+  ['balancing', leaderAfterMovesToFirst],
+  ['balancing', movesInOneWait],
 ];
 
 /** After so many turns the drills of a suite come again. */
@@ -243,16 +246,38 @@ function quorumUnderNewLeader(_profile: Profile, random: Random): Script {
   return { commands: [table(), alter, changeLeader, ...tries, heal] };
 }
 
-/** Repairs of two tables wait for one backend. The table that would come last gets a hint, and then the leader forgets it. */
+/** Many repairs wait when the hint comes, and then the leader forgets it. */
 function hintInLongQueue(profile: Profile): Script {
-  const slots: Command = { do: 'setConfig', name: 'tablet_sched_slot_num_per_path', value: '2' };
-  const second: Command = { do: 'load', load: '', table: 't2', partitions: ['p1'] };
-  const hold = fault(lagFault(profile), 'b1');
-  const damage = [hold, load(), second, heal];
-  const queue = [fault('stallClones', 'b1'), untilRepair(profile), { do: 'repairTable', table: 't2' } as const, heal];
-  const tables = [table({ buckets: 8 }), table({ table: 't2', buckets: 8 })];
-  const afterwards = [changeLeader, ...damage, untilRepair(profile)];
-  return { commands: [slots, noBalancing, ...tables, ...damage, ...queue, ...rounds(10, profile), ...afterwards] };
+  const afterwards = [changeLeader, ...lagOfTwoTables(profile), untilRepair(profile)];
+  return { commands: [...hintInQueue(8, 8, profile), heal, ...rounds(10, profile), ...afterwards] };
+}
+
+/** Two repairs hang and two wait, and then there is one slot more: the shortest queue whose order shows. */
+function hintAmongTwo(profile: Profile): Script {
+  return { commands: [...hintInQueue(3, 1, profile), slotsPerPath(3), ...rounds(3, profile), heal] };
+}
+
+/** Repairs of two tables wait for the slots of one backend. The table that would come last gets a hint. */
+function hintInQueue(firstBuckets: number, secondBuckets: number, profile: Profile): readonly Command[] {
+  const tables = [table({ buckets: firstBuckets }), table({ table: 't2', buckets: secondBuckets })];
+  const queue = [fault('stallClones', 'b1'), untilRepair(profile), { do: 'repairTable', table: 't2' } as const];
+  return [slotsPerPath(2), noBalancing, ...tables, ...lagOfTwoTables(profile), ...queue];
+}
+
+function lagOfTwoTables(profile: Profile): readonly Command[] {
+  return [fault(lagFault(profile), 'b1'), load(), { do: 'load', load: '', table: 't2', partitions: ['p1'] }, heal];
+}
+
+/** Elsewhere moves go to the newest backend, whose copy a new leader would also spare if it went by the order of backends. */
+function leaderAfterMovesToFirst(profile: Profile): Script {
+  const filling = beside(['b1'], [table({ buckets: 8 }), load()], profile);
+  const moves = [fault('stallClones', 'b1'), untilCounted(profile), heal, untilCloned(profile)];
+  return { topology: plainCluster(4), commands: [...filling, ...moves, changeLeader, ...whileBalancing] };
+}
+
+/** Runners of fixtures remember no tasks, so they can tell which copy a move has dropped only if one wait holds all of it. */
+function movesInOneWait({ statisticsIntervalMs, checkerIntervalMs }: Profile): Script {
+  return { commands: [table({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs + 2 * checkerIntervalMs)] };
 }
 
 /** Backends have two media, and the table lies on the second. */
@@ -272,8 +297,7 @@ function manyMovesToOneDisk(profile: Profile): Script {
 
 /** Repairs hang in all their slots of a backend that has replicas to give. Each wait is long enough for any scheduler to try a move. */
 function movesBesideRepairs(profile: Profile): Script {
-  const slots: Command = { do: 'setConfig', name: 'tablet_sched_slot_num_per_path', value: '1' };
-  const filling = [slots, table({ buckets: 4 }), table({ table: 't2', buckets: 24 }), load()];
+  const filling = [slotsPerPath(1), table({ buckets: 4 }), table({ table: 't2', buckets: 24 }), load()];
   const hanging = [fault('stallClones', 'b1'), ...lag('b1', profile), untilRepair(profile)];
   const looks = times(8, [wait(Limits.slowestRoundMs(profile))]);
   return { commands: [...filling, ...hanging, addSpare, ...looks, heal] };
@@ -311,16 +335,27 @@ function bothCouldGive(profile: Profile): Script {
 
 /** A disk and a backend come after the number of slots was changed. */
 function newDisk(profile: Profile): Script {
-  const slots: Command = { do: 'setConfig', name: 'tablet_sched_slot_num_per_path', value: '3' };
   const disk = { backend: 'b1', disk: 0 };
   const pause = wait(profile.checkerIntervalMs);
   return {
-    commands: [slots, table(), { do: 'failDisk', ...disk }, pause, { do: 'replaceDisk', ...disk }, addSpare, pause],
+    commands: [
+      slotsPerPath(3),
+      table(),
+      { do: 'failDisk', ...disk },
+      pause,
+      { do: 'replaceDisk', ...disk },
+      addSpare,
+      pause,
+    ],
   };
 }
 
 /** Five minutes, in steps so short that it is known by which statistics each move was picked. */
 const whileBalancing = times(20, [wait(15_000)]);
+
+function slotsPerPath(count: number): Command {
+  return { do: 'setConfig', name: 'tablet_sched_slot_num_per_path', value: String(count) };
+}
 
 function steadyLoads(count: number): readonly Command[] {
   return times(count, [load(), wait(2_000)]);
