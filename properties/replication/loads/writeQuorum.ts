@@ -4,6 +4,7 @@ import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import {
   Cluster,
   convention,
+  declines,
   implied,
   type Say,
   type Step,
@@ -44,6 +45,10 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     conclusive: ['visible though never held'],
     basis: stated('Write quorum', 'a write succeeds only when a quorum of replicas has acknowledged it', 'R03'),
     basisOfKinds: {
+      'success without partition': implied(
+        'Loading data into a multi-replica table',
+        'a load succeeds after tablets have stored its data, and a partition that is not there has none',
+      ),
       'visible below quorum': convention(
         'DatabaseTransactionMgr',
         'a load becomes visible only when a quorum of replicas is complete with it',
@@ -164,7 +169,18 @@ function isUnrepaired({ after }: Step, was: TabletView): boolean {
   return !isRepaired && Tablets.haveSameReplicas(was, is) && was.replicas.every(staysBehind);
 }
 
+/** A system may make the partition for the load, so it must be absent afterwards as well. */
+function judgePartitions({ command, outcome, before, after, isRunning }: Step, say: Say): void {
+  if (command.do !== 'load' || outcome.kind !== 'loaded') return;
+  const isAbsent = (name: string): boolean =>
+    [before, after].every((seen) => Cluster.partition(Cluster.table(seen, command.table), name) === undefined);
+  const absent = command.partitions.find(isAbsent);
+  if (absent === undefined || declines(say, isRunning && 'a new partition may not be shown yet')) return;
+  say.violated('success without partition', `the load succeeded, but ${command.table} has no partition ${absent}`);
+}
+
 function judgeQuorum(step: Step, say: Say): void {
+  judgePartitions(step, say);
   const loading = visibleLoadOf(step);
   if (loading === undefined) return;
   say.exercised();
