@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ownConfiguration, sharedDataConfiguration } from './configuration.ts';
+import { ownConfiguration, sharedDataConfiguration, sharedNothingConfiguration } from './configuration.ts';
 
 test.each([
-  ['frontend.md', ownConfiguration],
+  ['frontend.md', [...ownConfiguration, ...sharedNothingConfiguration]],
   ['snapshotGate.md', sharedDataConfiguration],
 ])('%s has the lines of configuration as the kit writes them', (name, lines) => {
   const page = readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');

@@ -38,6 +38,9 @@ export const ownConfiguration: readonly string[] = Object.entries(settings).map(
   ([name, value]) => `${name} = ${value}`,
 );
 
+/** What it adds for shared nothing: an image every minute, so that a new leader starts as in a cluster that has run for long. */
+export const sharedNothingConfiguration: readonly string[] = ['edit_log_roll_num = 500'];
+
 /** What it adds for shared data. snapshotGate.md gives the reasons. */
 export const sharedDataConfiguration: readonly string[] = [
   'lake_autovacuum_grace_period_minutes = 0',

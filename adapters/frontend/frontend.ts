@@ -14,7 +14,7 @@ import { awaitHealth } from '../starrocks/live/health.ts';
 import { counting } from '../starrocks/live/homes.ts';
 import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
 import { expectVacant } from './attached.ts';
-import { addedConfiguration, ownConfiguration, PATIENT_PLANNER } from './configuration.ts';
+import { addedConfiguration, ownConfiguration, PATIENT_PLANNER, sharedNothingConfiguration } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { memoryBytes } from './keeper/frontendProcess.ts';
 import type { Boot } from './keeper/orders.ts';
@@ -165,7 +165,8 @@ async function start(
   { debugPort, tell }: FrontendOptions,
 ): Promise<Reached> {
   const isDebugged = debugPort !== undefined;
-  const started = await startBy(keeper, bootOf(from, added, isDebugged), isDebugged ? debuggedPatience : usualPatience);
+  const boot = bootOf(from, [...sharedNothingConfiguration, ...added], isDebugged);
+  const started = await startBy(keeper, boot, isDebugged ? debuggedPatience : usualPatience);
   if (!keeper.isConfined) tell?.(UNCONFINED);
   return started;
 }

@@ -46,11 +46,26 @@ function judgeKept(step: Step, say: Say): void {
   const changes = {
     table: changedTable(step),
     backend: changedBackend(step, say),
-    replica: changedReplica(step, say),
+    replica: revivedReplica(step) ?? changedReplica(step, say, (was, is) => !isOldMarkLost(step, was, is)),
     slots: changedSlots(step),
   };
   for (const [kind, change] of Object.entries(changes))
     if (change !== undefined) say.violated(`${kind} changed`, `when ${event}, ${change}`);
+  const lost = changedReplica(step, say, (was, is) => isOldMarkLost(step, was, is));
+  if (lost !== undefined) say.violated('old bad mark lost', `when ${event}, ${lost}`);
+}
+
+/** A release writes an image once a minute at most. What was done in so short a time its next leader mostly reads from the journal. */
+const JOURNAL_MS = 10_000;
+
+/** Whether a bad mark is gone that the next leader may have had to read from an image. */
+function isOldMarkLost({ command, before, isRunning }: Step, was: ReplicaStatusRow, is?: ReplicaStatusRow): boolean {
+  const mayReadImage = command.do === 'changeLeader' && isRunning === true && before.nowMs > JOURNAL_MS;
+  return mayReadImage && isUnmarked(was, is);
+}
+
+function isUnmarked(was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolean {
+  return is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is);
 }
 
 function changedTable({ before, after }: Step): string | undefined {
@@ -79,23 +94,34 @@ function changedBackend({ before, after, isRunning }: Step, say: Say): string | 
   return undefined;
 }
 
-function changedReplica(step: Step, say: Say): string | undefined {
-  for (const index of step.after.touched) {
-    const tablet = at(step.before.tablets, index);
-    if (tablet === undefined) continue;
-    const now = Cluster.tabletWithId(step.after, tablet.tabletId);
-    if (now === undefined || now === tablet) continue;
+/** Each tablet that has changed, as it was and as it is. */
+function changedTablets({ before, after }: Step): readonly (readonly [TabletView, TabletView])[] {
+  return after.touched.flatMap((index) => {
+    const was = at(before.tablets, index);
+    const is = was && Cluster.tabletWithId(after, was.tabletId);
+    return was === undefined || is === undefined || is === was ? [] : [[was, is] as const];
+  });
+}
+
+function revivedReplica(step: Step): string | undefined {
+  for (const [tablet, now] of changedTablets(step)) {
     const back = now.replicas.find((row) => isRevived(step, tablet, row));
     if (back !== undefined) return became(nameOf(step, tablet, back), ABSENT, condition(back));
-    const changed = tablet.replicas.find((row) =>
-      isChanged(step, say, tablet, row, Tablets.rowWithId(now, row.ReplicaId)),
-    );
-    if (changed === undefined) continue;
-    return became(
-      nameOf(step, tablet, changed),
-      condition(changed),
-      condition(Tablets.rowWithId(now, changed.ReplicaId)),
-    );
+  }
+  return undefined;
+}
+
+function changedReplica(
+  step: Step,
+  say: Say,
+  concerns: (was: ReplicaStatusRow, is: ReplicaStatusRow | undefined) => boolean,
+): string | undefined {
+  for (const [tablet, now] of changedTablets(step)) {
+    for (const was of tablet.replicas) {
+      const is = Tablets.rowWithId(now, was.ReplicaId);
+      if (concerns(was, is) && isChanged(step, say, tablet, was, is))
+        return became(nameOf(step, tablet, was), condition(was), condition(is));
+    }
   }
   return undefined;
 }
@@ -129,7 +155,7 @@ function isChanged(
   is: ReplicaStatusRow | undefined,
 ): boolean {
   if (is !== undefined && (is.Version < was.Version || isMarkedAgain(step, tablet, was, is))) return true;
-  const isNoLongerBad = is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is);
+  const isNoLongerBad = isUnmarked(was, is);
   if ((!isNoLongerBad && isKept(was, is)) || mayChangeAnyway(say, step, tablet, was)) return false;
   const isOpen = step.isRunning === true && !isNoLongerBad && !wasAtRest(step, tablet);
   return !declines(say, isOpen ? 'a task may have ended unseen' : undefined);
