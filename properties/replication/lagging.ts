@@ -178,7 +178,8 @@ function placesOf({ before }: Step, rows: readonly ReplicaStatusRow[], { visible
 /** A release makes another copy rather than wait for a slot. */
 function mayHaveBeenBusy(step: Step, { BackendId, TabletId }: ReplicaStatusRow): boolean {
   const { before, after } = step;
-  if (Tasks.hasHiddenClone(step)) return true;
+  // In a crowd nobody reads the slots, and the clones of others take them.
+  if (Tasks.hasHiddenClone(step) || (step.isRunning === true && before.slots.length === 0)) return true;
   const clones = [...before.running, ...after.running, ...after.ended].filter(
     (task) => task.TabletId !== TabletId && (task.SrcBe === BackendId || task.DestBe === BackendId),
   );

@@ -101,7 +101,9 @@ export function leavingBackends(): Watcher {
           const [kind, name] = [kindIfLeftOut(step, row), Cluster.backendName(step.before, row.BackendId)];
           if (kind === undefined || crashed.has(name) || mayMissLoad(say, step, tablet, row, name)) continue;
           say.exercised();
-          if (soFar.highest(tablet.tabletId, row.BackendId) <= tablet.visibleVersion)
+          // A copy with a gap stores a load as well.
+          const [id, on] = [tablet.tabletId, row.BackendId];
+          if ((soFar.newest(id, on) ?? soFar.highest(id, on)) <= tablet.visibleVersion)
             say.violated(kind, leftOut(tablet, name));
         }
       }
