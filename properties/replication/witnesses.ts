@@ -59,7 +59,10 @@ export function visibleVersions(): Watcher {
         const needed = Math.min(quorumIn(step.before, was), quorumIn(step.after, tablet));
         if (holders === 0) say.violated('visible though never held', `${shown}, but no backend has ever held it`);
         else if (holders < needed && was.visibleVersion < tablet.visibleVersion)
-          say.violated('visible below quorum', `${shown}, but only ${holders} of ${needed} backends have ever held it`);
+          say.violated(
+            'never held by a quorum',
+            `${shown}, but only ${holders} of ${needed} backends have ever held it`,
+          );
       }
     },
   });

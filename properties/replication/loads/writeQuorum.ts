@@ -32,6 +32,10 @@ import { writeQuorumLaws } from './writeQuorumLaws.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
 const loadKinds = ['load', 'commitLoad'] as const;
+const publishedByQuorum = convention(
+  'DatabaseTransactionMgr',
+  'a load becomes visible only when a quorum of replicas is complete with it',
+);
 
 /** Properties of write quorum and versions (R02 to R05, R13). */
 export const writeQuorumProperties: readonly TabletProperty[] = [
@@ -42,17 +46,15 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     title: 'a load that succeeded has its data on a write quorum of every tablet that it wrote',
     clauses: ['R02', 'R03'],
     witness: visibleVersions,
-    conclusive: ['visible though never held'],
+    conclusive: ['visible though never held', 'never held by a quorum'],
     basis: stated('Write quorum', 'a write succeeds only when a quorum of replicas has acknowledged it', 'R03'),
     basisOfKinds: {
       'success without partition': implied(
         'Loading data into a multi-replica table',
         'a load succeeds after tablets have stored its data, and a partition that is not there has none',
       ),
-      'visible below quorum': convention(
-        'DatabaseTransactionMgr',
-        'a load becomes visible only when a quorum of replicas is complete with it',
-      ),
+      'visible below quorum': publishedByQuorum,
+      'never held by a quorum': publishedByQuorum,
       'visible on no replica': implied(
         'Loading data into a multi-replica table',
         'queries read replicas that have the version, so a load is not visible while none has it',
