@@ -24,3 +24,22 @@ test('a table is on the medium that a release has chosen for it, which its defin
   expect(JSON.stringify(shown)).not.toContain('storage_medium');
   expect(await new TableReader('dup', 'shop').look(recordedWire, false)).toMatchObject({ name: 'dup', medium: 'SSD' });
 });
+
+test('a version that becomes visible while a table is read shows at the next glimpse', async () => {
+  let version = 7;
+  const wire: Wire = {
+    ...recordedWire,
+    ask: async (sql) => {
+      const answer = await recordedWire.ask(sql);
+      if (answer.kind !== 'rows') return answer;
+      const at = answer.columns.findIndex((name) => name === 'VisibleVersion' || name === 'CommittedVersion');
+      const rows = answer.rows.map((row) => row.map((cell, nth) => (nth === at ? String(version) : cell)));
+      if (sql.startsWith('SHOW PARTITIONS')) version = 8;
+      return { ...answer, rows };
+    },
+  };
+  const reader = new TableReader('dup', 'shop');
+
+  expect((await reader.glimpse(wire, false)).partitions[0]?.visibleVersion).toBe(7);
+  expect((await reader.glimpse(wire, false)).partitions[0]?.visibleVersion).toBe(8);
+});

@@ -43,6 +43,8 @@ export class TableReader {
   #properties: TableProperties | undefined;
   #tablets: ReadonlyMap<string, TabletLook> = new Map();
   #last: TableLook | undefined;
+  /** The partitions were read before the replicas, so a version may have become visible in between. */
+  #mayBeTorn = false;
 
   /** @param home the database that it is in */
   constructor(name: string, home: string) {
@@ -64,8 +66,9 @@ export class TableReader {
     if (last === undefined || last.altering !== altering || this.#properties === undefined)
       return this.look(wire, altering);
     const tablets = await this.#lookAtTablets(wire);
-    if ([...tablets].every(([id, tablet]) => this.#tablets.get(id) === tablet)) return last;
+    if (!this.#mayBeTorn && [...tablets].every(([id, tablet]) => this.#tablets.get(id) === tablet)) return last;
     this.#tablets = tablets;
+    this.#mayBeTorn = false;
     return this.#assembled(await this.#lookAtPartitions(wire), this.#properties, altering);
   }
 
@@ -82,6 +85,7 @@ export class TableReader {
     }
     this.#properties ??= await this.#lookAtProperties(wire);
     this.#tablets = await this.#lookAtTablets(wire);
+    this.#mayBeTorn = true;
     return this.#assembled(partitions, this.#properties, altering);
   }
 
