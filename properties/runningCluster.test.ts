@@ -180,3 +180,27 @@ test.each<[string, readonly Command[], readonly string[]]>([
   });
   expect(failures).toEqual(expected);
 });
+
+test.each([
+  ['is silent', 'DEAD', []],
+  ['lags', 'VERSION_ERROR', ['born without urgency']],
+] as const)('CK-5: a hint is gone, and a repair is not urgent, where a backend %s', (_, Status, expected) => {
+  const hint: Command = { do: 'repairTable', table: 't1' };
+  const small = { ...table, buckets: 1 };
+  const hurt = (seen: Observation): Observation => {
+    const tablet = at(seen.tablets, 0) ?? expect.fail('no tablet');
+    const replicas = tablet.replicas.map((row, nth) => (nth === 0 ? { ...row, Status } : row));
+    return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }) };
+  };
+  const [before, given] = [hurt(seenAfter(small)), hurt(seenAfter(small, hint))];
+  const more: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 3 };
+  const later = seenAfter({ ...small, replicationNum: 2 }, more, { do: 'advance', seconds: 200 });
+  const [task] = [...later.pending, ...later.running, ...later.ended];
+  const born = { ...(task ?? expect.fail('no task')), Create: 1_000, OrigPrio: 'NORMAL', DynmPrio: 'NORMAL' } as const;
+  const failures = failuresOf('CK-5', (judge) => {
+    judge.pass(before, before);
+    judge.feed(hint, { kind: 'done' }, before, given);
+    judge.pass(given, { ...given, nowMs: 2_600, hints: [], running: [born] });
+  });
+  expect(failures).toEqual(expected);
+});

@@ -102,19 +102,12 @@ function namedIn({ table, partitions }: OnPartitions<string>, { tables }: Observ
 function mayDropHint(which: 'named' | 'other', command: OnPartitions<string>, seen: Observation): boolean {
   const named = namedIn(command, seen);
   const withTask = new Set(seen.scheduled);
-  const mayBeContent = (tablet: TabletView): boolean => withTask.has(tablet.tabletId) || isOnlySilent(tablet);
+  const mayBeContent = (tablet: TabletView): boolean => withTask.has(tablet.tabletId) || Tablets.isOnlySilent(tablet);
   return seen.tables.some(({ name: table, partitions }) =>
     partitions
       .filter(({ name }) => (table === command.table && named.includes(name)) === (which === 'named'))
       .some(({ name }) => Tablets.unhealthyIn(seen, table, name).every(mayBeContent)),
   );
-}
-
-/** A release calls a tablet healthy while it tolerates the silence of a backend, though the views call that replica dead. */
-function isOnlySilent(tablet: TabletView): boolean {
-  const { replicas, replicationNum } = tablet;
-  const isWhole = replicas.length === replicationNum && Tablets.completeRows(tablet).length === replicationNum;
-  return isWhole && replicas.some(({ Status }) => Status === 'DEAD');
 }
 
 function aliveIn({ backends }: Observation): readonly string[] {

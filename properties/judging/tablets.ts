@@ -72,6 +72,13 @@ export function isHealthy(tablet: TabletView, observation: Observation): boolean
   );
 }
 
+/** A release calls a tablet healthy while it tolerates the silence of a backend, though the views call that replica dead. */
+export function isOnlySilent(tablet: TabletView): boolean {
+  const { replicas, replicationNum } = tablet;
+  const isWhole = replicas.length === replicationNum && completeRows(tablet).length === replicationNum;
+  return isWhole && replicas.some(({ Status }) => Status === 'DEAD');
+}
+
 /** The tablets of the partition that are not healthy. */
 export function unhealthyIn(observation: Observation, table: string, partition: string): TabletView[] {
   const tablets = tabletsIn(observation, table, [partition]) ?? [];

@@ -86,7 +86,16 @@ const isHintInDoubt = excuses<[Step, TabletView, number]>({
     profile.hintsEndIdle &&
     (before.scheduled.includes(tablet.tabletId) || Tasks.endedFor(after, tablet.tabletId).length > 0) &&
     !ListedHints.has(ledger, after, partitionOf(tablet)),
+  'the hint may have been dropped before the tablet needed repair': (step, tablet) =>
+    step.isRunning === true &&
+    seemedHealthy(step.before, tablet) &&
+    !ListedHints.has(step.ledger, step.after, partitionOf(tablet)),
 });
+
+function seemedHealthy(seen: Observation, { tabletId }: TabletView): boolean {
+  const was = Cluster.tabletWithId(seen, tabletId);
+  return was !== undefined && (Tablets.isHealthy(was, seen) || Tablets.isOnlySilent(was));
+}
 
 /** Without a list, an urgent task shows that its hint holds. Another one is wrong only where no system can have dropped the hint. */
 const isUnlistedHintInDoubt = excuses<[Step, TabletView, number, TaskRow]>({
