@@ -5,6 +5,7 @@ import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { at, set } from '../model/vector.ts';
+import type { ReplicaStatusRow } from '../model/views/replication.ts';
 import { properties } from './catalog.ts';
 import { type Judge, newJudge } from './judging/index.ts';
 
@@ -203,4 +204,39 @@ test.each([
     judge.pass(given, { ...given, nowMs: 2_600, hints: [], running: [born] });
   });
   expect(failures).toEqual(expected);
+});
+
+describe('WQ-10: a load in two steps', () => {
+  const begin: Command = { do: 'beginLoad', load: 'l1', table: 't1', partitions: ['p1'] };
+  const commit: Command = { do: 'commitLoad', load: 'l1' };
+  const all: Command = { ...table, writeQuorum: 'ALL' };
+  const withFirstReplica = (seen: Observation, change: Partial<ReplicaStatusRow>): Observation => {
+    const tablet = at(seen.tablets, 0) ?? expect.unreachable();
+    const replicas = tablet.replicas.map((row, nth) => (nth === 0 ? { ...row, ...change } : row));
+    return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }) };
+  };
+  const [written, visible] = [seenAfter(all, begin), seenAfter(all, begin, commit)];
+  const failuresAt = (begun: Observation, before: Observation, after: Observation) =>
+    failuresOf('WQ-10', (judge) => {
+      judge.pass(begun, begun);
+      judge.feed(begin, { kind: 'done' }, begun, begun);
+      judge.feed(commit, { kind: 'loaded', status: 'VISIBLE' }, before, after);
+    });
+
+  test.each([
+    ['a report closes a gap between the look and the commit', {}, []],
+    ['the gap stays', { Version: 0, LastFailedVersion: 1 }, ['gap counted']],
+  ])('%s', (_, later, expected) => {
+    const before = withFirstReplica(written, { Version: 0, LastFailedVersion: 1 });
+    const after = withFirstReplica(visible, later);
+    expect(failuresAt(written, before, after)).toEqual(expected);
+  });
+
+  test.each([
+    ['a replica is marked bad after a decommission was cancelled', { Status: 'DEAD' }, []],
+    ['the bad replica was not finished when the load was written', { State: 'CLONE' }, ['gap counted']],
+  ] as const)('%s', (_, earlier, expected) => {
+    const bad = (seen: Observation): Observation => withFirstReplica(seen, { IsBad: 'true' });
+    expect(failuresAt(withFirstReplica(written, earlier), bad(written), bad(visible))).toEqual(expected);
+  });
 });

@@ -122,12 +122,6 @@ function wasThere(step: Step, replicaId: string): boolean {
   );
 }
 
-/** A release shows the replicas of a decommissioned backend as DEAD, and writes to them all the same. */
-function wasThereLeaving({ command, ledger, before }: Step, { ReplicaId, BackendId }: ReplicaStatusRow): boolean {
-  const wasPresent = command.do === 'commitLoad' && ledger.inFlight.get(command.load)?.present.has(ReplicaId) === true;
-  return wasPresent && Cluster.backendWithId(before, BackendId)?.decommissioned === true;
-}
-
 /** Of each tablet the replicas that must succeed: complete, believed alive, and untouched by any fault of the kit. */
 function sureReplicas(step: Step, tablets: readonly TabletView[]): number[] {
   const able = step.before.backends.filter((backend) => isSure(step, backend));
@@ -211,10 +205,20 @@ export function lostFrom(
 
 /** Replicas that held every earlier version and may have stored the load. */
 export function withoutGap(step: Step, tablet: TabletView): number {
-  return [...Tablets.completeRows(tablet), ...markedSinceWritten(step, tablet)].filter((row) =>
+  const whole = tablet.replicas.filter(
+    (row) => Tablets.isComplete(row, tablet.visibleVersion) || hasCaughtUp(step, tablet, row),
+  );
+  return countOf([...whole, ...markedSinceWritten(step, tablet)], (row) =>
     couldStore(step, Cluster.backendName(step.before, row.BackendId)),
-  ).length;
+  );
 }
+
+/** In real time a late publish or a report may close a gap between the look and the commit, without any task. */
+function hasCaughtUp({ isRunning, after }: Step, was: TabletView, { ReplicaId }: ReplicaStatusRow): boolean {
+  const is = isRunning === true ? Tablets.rowWithId(Cluster.tabletWithId(after, was.tabletId), ReplicaId) : undefined;
+  return is !== undefined && Tablets.holds(is, was.visibleVersion);
+}
+
 /** Replicas that the kit has left writable, whatever the target thinks of them. */
 export function writableReplicas(step: Step, tablet: TabletView): number {
   return tablet.replicas.filter(
@@ -225,13 +229,18 @@ export function writableReplicas(step: Step, tablet: TabletView): number {
   ).length;
 }
 
-/** Bad replicas that may have reported success before they were marked. Whether these still count the documents leave open. */
+/**
+ * Bad replicas that may have reported success before they were marked. Whether these still count the documents leave open. The status
+ * that they had then tells nothing: a release shows those of a decommissioned backend as DEAD, and writes to them all the same.
+ */
 export function markedSinceWritten(step: Step, tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
-  if (step.command.do !== 'commitLoad' || tablet === undefined) return [];
+  const load = step.command.do === 'commitLoad' ? step.ledger.inFlight.get(step.command.load) : undefined;
+  if (load === undefined || tablet === undefined) return [];
   return tablet.replicas.filter(
     (row) =>
       Tablets.isBad(row) &&
-      (wasThere(step, row.ReplicaId) || wasThereLeaving(step, row)) &&
+      load.present.has(row.ReplicaId) &&
+      mayHaveWritten(step, Cluster.backendName(step.before, row.BackendId)) &&
       row.LastFailedVersion < 0 &&
       row.Version >= tablet.visibleVersion,
   );
