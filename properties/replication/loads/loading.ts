@@ -230,16 +230,14 @@ export function writableReplicas(step: Step, tablet: TabletView): number {
 }
 
 /**
- * Bad replicas that may have reported success before they were marked. Whether these still count the documents leave open. The status
- * that they had then tells nothing: a release shows those of a decommissioned backend as DEAD, and writes to them all the same.
+ * Bad replicas that may have reported success before they were marked. Whether these still count the documents leave open. They are
+ * taken as they would be without the mark: whether one came too late for the load is for WQ-11 to say.
  */
 export function markedSinceWritten(step: Step, tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
-  const load = step.command.do === 'commitLoad' ? step.ledger.inFlight.get(step.command.load) : undefined;
-  if (load === undefined || tablet === undefined) return [];
+  if (step.command.do !== 'commitLoad' || tablet === undefined) return [];
   return tablet.replicas.filter(
     (row) =>
       Tablets.isBad(row) &&
-      load.present.has(row.ReplicaId) &&
       mayHaveWritten(step, Cluster.backendName(step.before, row.BackendId)) &&
       row.LastFailedVersion < 0 &&
       row.Version >= tablet.visibleVersion,
