@@ -20,6 +20,12 @@ function seenAfter(...commands: readonly Command[]): Observation {
   return session.observe();
 }
 
+function withFirstReplica(seen: Observation, change: Partial<ReplicaStatusRow>): Observation {
+  const tablet = at(seen.tablets, 0) ?? expect.unreachable();
+  const replicas = tablet.replicas.map((row, nth) => (nth === 0 ? { ...row, ...change } : row));
+  return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }) };
+}
+
 function failuresOf(id: string, play: (judge: Judge) => void): string[] {
   const judge = newJudge(
     properties.filter((each) => each.id === id),
@@ -210,11 +216,6 @@ describe('WQ-10: a load in two steps', () => {
   const begin: Command = { do: 'beginLoad', load: 'l1', table: 't1', partitions: ['p1'] };
   const commit: Command = { do: 'commitLoad', load: 'l1' };
   const all: Command = { ...table, writeQuorum: 'ALL' };
-  const withFirstReplica = (seen: Observation, change: Partial<ReplicaStatusRow>): Observation => {
-    const tablet = at(seen.tablets, 0) ?? expect.unreachable();
-    const replicas = tablet.replicas.map((row, nth) => (nth === 0 ? { ...row, ...change } : row));
-    return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }) };
-  };
   const [written, visible] = [seenAfter(all, begin), seenAfter(all, begin, commit)];
   const failuresAt = (begun: Observation, before: Observation, after: Observation) =>
     failuresOf('WQ-10', (judge) => {
@@ -240,4 +241,15 @@ describe('WQ-10: a load in two steps', () => {
     const bad = (seen: Observation): Observation => withFirstReplica(seen, { IsBad: 'true', ...later });
     expect(failuresAt(withFirstReplica(written, earlier), bad(written), bad(visible))).toEqual(expected);
   });
+});
+
+test.each([
+  ['is left behind by a load that becomes visible', {}, []],
+  ['is gone while a load becomes visible', { ReplicaId: '1' }, ['last copy removed']],
+])('SC-15: the only complete replica %s', (_, change, expected) => {
+  const single: Command = { ...table, replicationNum: 1 };
+  const before = seenAfter(single);
+  const loaded = seenAfter(single, { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] });
+  const after = { ...withFirstReplica(loaded, { Version: 1, LastFailedVersion: 2, ...change }), touched: [0] };
+  expect(failuresOf('SC-15', (judge) => judge.pass(before, after))).toEqual(expected);
 });

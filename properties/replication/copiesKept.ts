@@ -13,6 +13,11 @@ const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletVie
     !step.profile.keepsLastCopy &&
     before.visibleVersion !== after.visibleVersion &&
     countReadable(step, before) < Tablets.completeRows(before).length,
+  // A release lets replicas that were marked bad since they were written make a load visible.
+  'a load has left them behind, and none is gone': ({ isRunning }, before, after) =>
+    isRunning === true &&
+    before.visibleVersion !== after.visibleVersion &&
+    before.replicas.every(({ ReplicaId }) => Tablets.has(after, ReplicaId)),
 });
 
 /** Judges that a tablet which had a sound replica still has a complete one (SC-15). */
