@@ -253,3 +253,18 @@ test.each([
   const after = { ...withFirstReplica(loaded, { Version: 1, LastFailedVersion: 2, ...change }), touched: [0] };
   expect(failuresOf('SC-15', (judge) => judge.pass(before, after))).toEqual(expected);
 });
+
+test.each([
+  ['while a crash is unnoticed', true, []],
+  ['without any fault', false, ['taken in one place only']],
+])('WQ-15: a table with a quorum in small letters is refused %s', (_, isCrashed, expected) => {
+  const seen = seenAfter(table);
+  const create: Command = { ...table, table: 't2', replicationNum: 2, writeQuorum: 'all' };
+  const found = failuresOf('WQ-15', (judge) => {
+    judge.pass(seen, seen);
+    if (isCrashed) judge.feed({ do: 'crashBackend', backend: 'b1' }, { kind: 'done' }, seen, seen);
+    judge.feed(create, { kind: 'refused', message: 'Connection refused' }, seen, seen);
+    judge.feed({ do: 'alterWriteQuorum', table: 't1', writeQuorum: 'majority' }, { kind: 'done' }, seen, seen);
+  });
+  expect(found).toEqual(expected);
+});

@@ -19,7 +19,7 @@ import { taskTimeProperties } from './taskTimes.ts';
 import { unknownProperties } from './unknown.ts';
 import { urgencyProperties } from './urgency.ts';
 
-export { basisOfRefusals, judgePermitted } from './permitted.ts';
+export { basisOfRefusals, judgePermitted, mustBeCarriedOut } from './permitted.ts';
 export { type Shown, shownRows } from './results.ts';
 export * from './sessions/index.ts';
 

@@ -139,8 +139,17 @@ const needNoBackend: readonly CommandKind[] = [
 
 const isExcused = excuses<[Step]>({
   'the outcome is unknown': ({ outcome }) => outcome.kind === 'indefinite',
-  'a fault is in force': ({ command, ledger }) => !Faults.areNone(ledger) && !needNoBackend.includes(command.do),
+  'a fault is in force': meetsFault,
 });
+
+function meetsFault({ command, ledger }: Step): boolean {
+  return !Faults.areNone(ledger) && !needNoBackend.includes(command.do);
+}
+
+/** Whether nothing forbids the statement, and no fault can stand in its way. */
+export function mustBeCarriedOut(step: Step): boolean {
+  return permitted[step.command.do]?.(step) === true && !meetsFault(step);
+}
 
 /** Judges that a statement which nothing forbids is accepted. */
 export function judgePermitted(step: Step, say: Say): void {

@@ -1,17 +1,16 @@
 import type { PartitionView, TabletView } from '../../../adapters/adapter.ts';
-import type { Command, CreateTable } from '../../../model/scenario.ts';
+import type { Command } from '../../../model/scenario.ts';
 import {
   Cluster,
   convention,
   excuses,
-  Faults,
-  roomsIn,
   type Say,
   type Step,
   type TabletProperty,
   Tablets,
   type Watcher,
 } from '../../judging/index.ts';
+import { mustBeCarriedOut } from '../../operations/index.ts';
 import { factsOfRefusal, isVisible, type Loading, loadingOf, markedSinceWritten, mayFail } from './loading.ts';
 import { knownQuorums, quorumOf } from './quorum.ts';
 
@@ -83,23 +82,15 @@ function judgeMeaning(step: Step, say: Say, table: string, text: string): void {
 }
 
 const hasOtherReason = excuses<[Step]>({
-  'the statement may be refused for another reason': (step) => !isOtherwiseFine(step),
+  'the statement may be refused for another reason': (step) =>
+    !mustBeCarriedOut({ ...step, command: inUpperCase(step.command) }),
 });
 
-/** Whether nothing but the value can have been the reason of a refusal. */
-function isOtherwiseFine(step: Step): boolean {
-  const { command, before, ledger } = step;
-  const available = roomsIn(step).filter(({ name, alive }) => alive && Faults.takesWrites(ledger, name));
-  if (command.do === 'alterWriteQuorum') return Cluster.table(before, command.table) !== undefined;
-  return (
-    command.do === 'createTable' &&
-    isCreatable(command, available.length) &&
-    Cluster.table(before, command.table) === undefined
-  );
-}
-
-function isCreatable({ replicationNum, buckets, partitions }: CreateTable, available: number): boolean {
-  return replicationNum >= 1 && replicationNum <= available && buckets >= 1 && partitions.length > 0;
+function inUpperCase(command: Command): Command {
+  const hasQuorum = command.do === 'createTable' || command.do === 'alterWriteQuorum';
+  return hasQuorum && command.writeQuorum !== undefined
+    ? { ...command, writeQuorum: command.writeQuorum.toUpperCase() }
+    : command;
 }
 
 function judgeAlteration({ command, outcome, before, after }: Step, say: Say): void {
