@@ -235,7 +235,7 @@ describe('WQ-10: a load in two steps', () => {
 
   test.each([
     ['it was shown as DEAD during a decommission', { Status: 'DEAD' }, {}, []],
-    ['it has replaced the one that was written to, which is for WQ-11 to judge', { ReplicaId: '1' }, {}, []],
+    ['it has replaced the one that was written to', { ReplicaId: '1' }, {}, []],
     ['it has a gap', {}, { Version: 0, LastFailedVersion: 1 }, ['gap counted']],
   ] as const)('a replica is marked bad before the commit: %s', (_, earlier, later, expected) => {
     const bad = (seen: Observation): Observation => withFirstReplica(seen, { IsBad: 'true', ...later });

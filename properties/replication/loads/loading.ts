@@ -231,7 +231,7 @@ export function writableReplicas(step: Step, tablet: TabletView): number {
 
 /**
  * Bad replicas that may have reported success before they were marked. Whether these still count the documents leave open. They are
- * taken as they would be without the mark: whether one came too late for the load is for WQ-11 to say.
+ * taken as they would be without the mark, even if they came too late for the load. WQ-11 objects to that in unmarked replicas only.
  */
 export function markedSinceWritten(step: Step, tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
   if (step.command.do !== 'commitLoad' || tablet === undefined) return [];
