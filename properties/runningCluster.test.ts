@@ -5,9 +5,9 @@ import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { at, set } from '../model/vector.ts';
-import type { ReplicaStatusRow } from '../model/views/replication.ts';
+import type { ReplicaStatusRow, TaskRow } from '../model/views/replication.ts';
 import { properties } from './catalog.ts';
-import { type Judge, newJudge } from './judging/index.ts';
+import { Cluster, type Judge, newJudge, Tablets, Tasks } from './judging/index.ts';
 
 /** False alarms that a real frontend has raised, each beside the nearest case that must still fail. */
 
@@ -20,10 +20,14 @@ function seenAfter(...commands: readonly Command[]): Observation {
   return session.observe();
 }
 
-function withFirstReplica(seen: Observation, change: Partial<ReplicaStatusRow>): Observation {
-  const tablet = at(seen.tablets, 0) ?? expect.unreachable();
+function withFirstReplica(seen: Observation, change: Partial<ReplicaStatusRow>, index = 0): Observation {
+  const tablet = at(seen.tablets, index) ?? expect.unreachable();
   const replicas = tablet.replicas.map((row, nth) => (nth === 0 ? { ...row, ...change } : row));
-  return { ...seen, tablets: set(seen.tablets, 0, { ...tablet, replicas }) };
+  return { ...seen, tablets: set(seen.tablets, index, { ...tablet, replicas }) };
+}
+
+function firstTaskOf(seen: Observation): TaskRow {
+  return Tasks.allIn(seen)[0] ?? expect.fail('no task');
 }
 
 function failuresOf(id: string, play: (judge: Judge) => void): string[] {
@@ -84,8 +88,7 @@ test.each([
   const start = [{ ...table, replicationNum: 2, buckets: 1 }, more];
   const [before, given] = [seenAfter(...start), { ...seenAfter(...start, hint), nowMs: 600 }];
   const later = seenAfter(...start, hint, { do: 'advance', seconds: 25 });
-  const [task] = [...later.pending, ...later.running, ...later.ended];
-  const born = { ...(task ?? expect.fail('no task')), Create: 0, OrigPrio: priority, DynmPrio: priority };
+  const born = { ...firstTaskOf(later), Create: 0, OrigPrio: priority, DynmPrio: priority };
   const failures = failuresOf('CK-5', (judge) => {
     judge.pass(before, before);
     judge.feed(hint, { kind: 'done' }, before, given);
@@ -202,8 +205,7 @@ test.each([
   const [before, given] = [hurt(seenAfter(small)), hurt(seenAfter(small, hint))];
   const more: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 3 };
   const later = seenAfter({ ...small, replicationNum: 2 }, more, { do: 'advance', seconds: 200 });
-  const [task] = [...later.pending, ...later.running, ...later.ended];
-  const born = { ...(task ?? expect.fail('no task')), Create: 1_000, OrigPrio: 'NORMAL', DynmPrio: 'NORMAL' } as const;
+  const born = { ...firstTaskOf(later), Create: 1_000, OrigPrio: 'NORMAL', DynmPrio: 'NORMAL' } as const;
   const failures = failuresOf('CK-5', (judge) => {
     judge.pass(before, before);
     judge.feed(hint, { kind: 'done' }, before, given);
@@ -267,4 +269,57 @@ test.each([
     judge.feed({ do: 'alterWriteQuorum', table: 't1', writeQuorum: 'majority' }, { kind: 'done' }, seen, seen);
   });
   expect(found).toEqual(expected);
+});
+
+test.each([
+  ['has waited, and its tablet has a replica too many', 2, 1, []],
+  ['has not waited', 2, 0, ['born without urgency']],
+  ['has waited, and its tablet has none too many', 3, 1, ['born without urgency']],
+])('CK-5: a hinted repair is NORMAL and %s', (_, replicationNum, FailedSched, expected) => {
+  const hint: Command = { do: 'repairTable', table: 't1' };
+  const small = { ...table, buckets: 1 };
+  const start: Command[] = [small, { do: 'alterReplicationNum', table: 't1', replicationNum }];
+  const [before, given] = [seenAfter(...start), seenAfter(...start, hint)];
+  const more: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 3 };
+  const task = firstTaskOf(seenAfter({ ...small, replicationNum: 2 }, more, { do: 'advance', seconds: 200 }));
+  const born = { ...task, Create: 1_000, OrigPrio: 'NORMAL', DynmPrio: 'NORMAL', FailedSched } as const;
+  const failures = failuresOf('CK-5', (judge) => {
+    judge.pass(before, before);
+    judge.feed(hint, { kind: 'done' }, before, given);
+    judge.pass(given, { ...given, nowMs: 2_600, running: [born] });
+  });
+  expect(failures).toEqual(expected);
+});
+
+describe('a move by numbers of replicas', () => {
+  const single: Command = { ...table, replicationNum: 1, buckets: 4 };
+  const before = seenAfter(single);
+  const tablets = Cluster.allTablets(before);
+  const placeOf = (nth: number): string => tablets[nth]?.replicas[0]?.BackendId ?? expect.fail('no replica');
+  const alone = tablets.findIndex((_, nth) => Tablets.countOn(tablets, placeOf(nth)) === 1);
+  const paired = tablets.findIndex((_, nth) => Tablets.countOn(tablets, placeOf(nth)) === 2);
+  const more: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 2 };
+  const move: TaskRow = {
+    ...firstTaskOf(seenAfter(single, more, { do: 'advance', seconds: 200 })),
+    TabletId: tablets[paired]?.tabletId ?? '',
+    Type: 'BALANCE',
+    Status: 'INTER_NODE_TABLET_DISTRIBUTION',
+    State: 'PENDING',
+    SrcBe: placeOf(paired),
+    DestBe: placeOf(alone),
+    Create: 1_000,
+  };
+
+  test.each([
+    ['is bad, as on a disk that has failed', { IsBad: 'true' }, []],
+    ['is sound', {}, ['too few replicas to move one']],
+  ] as const)('LB-11: goes from two replicas to one that %s', (_, change, expected) => {
+    const seen = withFirstReplica(before, change, alone);
+    const judge = newJudge(
+      properties.filter(({ id }) => id === 'LB-11'),
+      profiles['starrocks-main'],
+    );
+    judge.pass(seen, { ...seen, nowMs: 2_000, pending: [move] });
+    expect(judge.failures.map(({ kind }) => kind)).toEqual(expected);
+  });
 });

@@ -21,6 +21,7 @@ import {
   partitionsIn,
   precedesStatistics,
   shareOf,
+  surelyCountedOn,
 } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 import { moveOutcomes } from './outcomes.ts';
@@ -140,8 +141,8 @@ function isEvenlyUsed({ before, after, profile }: Step, { load }: Observation, m
   // One that came and one that went within the step may both have been there when the move was picked.
   const offering = [...before.backends, ...after.backends].filter((backend) => offers(backend, medium));
   for (const tablets of partitionsIn(before).values()) {
-    const counts = offering.map(({ id }) => countedOn(tablets, id));
-    if (Math.max(...counts) - Math.min(...counts) > 1) return false;
+    const most = Math.max(...offering.map(({ id }) => countedOn(tablets, id)));
+    if (offering.some(({ id }) => most - surelyCountedOn(tablets, id) > 1)) return false;
   }
   return true;
 }
@@ -174,7 +175,7 @@ function surplusOf(
 ): number | undefined {
   const tablet = Cluster.tabletWithId(before, TabletId);
   const tablets = partitions.get(`${tablet?.table}/${tablet?.partition}`);
-  return tablets === undefined ? undefined : countedOn(tablets, SrcBe) - countedOn(tablets, DestBe);
+  return tablets === undefined ? undefined : countedOn(tablets, SrcBe) - surelyCountedOn(tablets, DestBe);
 }
 
 function climbs({ source, destination }: Ends): string | undefined {

@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { Cluster, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
-import { countedOn, describeMove, endsOf, hasUnknownLoad, newMoves, shareOf } from './moves.ts';
+import { describeMove, endsOf, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 
 /** The direction of moves, whatever a balancer takes for load (R23). */
@@ -36,13 +36,13 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   if (isWrong(move))
     say.violated(
       kindByOrigin(step, move, 'moves from low to high', isWrong),
-      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${Tablets.countOn(neighbours, move.SrcBe)} replicas of the partition against ${countedOn(neighbours, move.DestBe)}`,
+      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${Tablets.countOn(neighbours, move.SrcBe)} replicas of the partition against ${surelyCountedOn(neighbours, move.DestBe)}`,
     );
 }
 
 function isUphill(step: Step, move: TaskRow, neighbours: readonly TabletView[]): boolean {
   return (
-    Tablets.countOn(neighbours, move.SrcBe) < countedOn(neighbours, move.DestBe) &&
+    Tablets.countOn(neighbours, move.SrcBe) < surelyCountedOn(neighbours, move.DestBe) &&
     endsOf(step, move).every(
       ({ source, destination }) =>
         source.Score < destination.Score &&

@@ -228,6 +228,16 @@ export function countedOn(tablets: readonly TabletView[], backendId: string): nu
   return tablets.filter((tablet) => Tablets.rowOn(tablet, backendId)?.State === 'NORMAL').length;
 }
 
+/** As `countedOn`, without bad replicas: these may lie on a disk that has failed, where a balancer does not look. */
+export function surelyCountedOn(tablets: readonly TabletView[], backendId: string): number {
+  const isBadThere = ({ replicas }: TabletView): boolean =>
+    replicas.some((row) => row.BackendId === backendId && Tablets.isBad(row));
+  return countedOn(
+    tablets.filter((tablet) => !isBadThere(tablet)),
+    backendId,
+  );
+}
+
 /** Whether the backend can be given replicas of a medium. */
 export function offers(backend: BackendView, medium: Medium): boolean {
   return (

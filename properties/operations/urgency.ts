@@ -103,6 +103,18 @@ const isUnlistedHintInDoubt = excuses<[Step, TabletView, number, TaskRow]>({
     DynmPrio !== 'VERY_HIGH' && !holdsUnseen(step, tablet, atMs),
 });
 
+/** A removal that has to wait is put off as NORMAL, and stays so if its tablet then needs a repair (scheduler.md#priorities). */
+const mayHaveBeenPutOff = excuses<[Step, TaskRow]>({
+  'the task may have been born as a removal': ({ before, after }, { TabletId, DynmPrio, FailedSched }) =>
+    DynmPrio === 'NORMAL' &&
+    FailedSched > 0 &&
+    [before, after].some((seen) => hasOneTooMany(Cluster.tabletWithId(seen, TabletId))),
+});
+
+function hasOneTooMany(tablet: TabletView | undefined): boolean {
+  return tablet !== undefined && tablet.replicas.filter((row) => row.State !== 'CLONE').length > tablet.replicationNum;
+}
+
 function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.after, task.TabletId);
   const atMs = birthMs(step, task);
@@ -111,7 +123,7 @@ function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const isInDoubt = isUnlisted(step, tablet)
     ? isUnlistedHintInDoubt(say, step, tablet, atMs, task)
     : isHintInDoubt(say, step, tablet, atMs);
-  if (isInDoubt) return;
+  if (isInDoubt || mayHaveBeenPutOff(say, step, task)) return;
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
     say.violated(
