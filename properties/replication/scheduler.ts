@@ -346,6 +346,7 @@ function judgeSource(step: Step, say: Say, task: TaskRow): void {
     say.violated(
       'dead source',
       `the clone of ${Tablets.describe(after)} copies from backend ${task.SrcBe}, which is dead`,
+      { isMove: task.Type === 'BALANCE' },
     );
 }
 
