@@ -323,3 +323,16 @@ describe('a move by numbers of replicas', () => {
     expect(judge.failures.map(({ kind }) => kind)).toEqual(expected);
   });
 });
+
+test.each([
+  ['has been tried again, which resets its count of attempts', 'set watermark txn 2', []],
+  ['has not been touched', 'set watermark txn 1', ['not raised']],
+])('CK-4: a removal waits as NORMAL after a hint, and %s', (_, ErrMsg, expected) => {
+  const fewer: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 2 };
+  const task = firstTaskOf(seenAfter(table, fewer, { do: 'advance', seconds: 200 }));
+  const waiting = { ...task, State: 'PENDING', OrigPrio: 'NORMAL', DynmPrio: 'NORMAL', FailedSched: 1 } as const;
+  const before = { ...seenAfter(table, fewer), pending: [{ ...waiting, ErrMsg: 'set watermark txn 1' }] };
+  const after = { ...before, pending: [{ ...waiting, ErrMsg }] };
+  const hint: Command = { do: 'repairTable', table: 't1' };
+  expect(failuresOf('CK-4', (judge) => judge.feed(hint, { kind: 'done' }, before, after))).toEqual(expected);
+});

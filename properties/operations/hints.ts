@@ -108,8 +108,11 @@ function judgeRaised({ command, outcome, before, after }: Step, say: Say): void 
     const isMeant = named.includes(partitionOf(tablet));
     say.exercised();
     // A hint misses a task that the scheduler has in hand, and each attempt puts a removal that waits for loads back to NORMAL.
+    // A new priority resets the count of attempts, so a new message tells of one as well.
     const wasTried =
-      task.FailedSched > was.FailedSched || [before, after].some((seen) => Tasks.isInHand(seen, task.TabletId));
+      task.FailedSched > was.FailedSched ||
+      task.ErrMsg !== was.ErrMsg ||
+      [before, after].some((seen) => Tasks.isInHand(seen, task.TabletId));
     if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH' && !wasTried)
       say.violated(
         'not raised',
