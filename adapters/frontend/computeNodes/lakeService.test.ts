@@ -57,7 +57,7 @@ async function node() {
     await tablet.write(id, [`row ${id}`]);
     return publish(id, version);
   };
-  return { tablet, access, notOffered, call, ask, publish, load, stored };
+  return { service, tablet, access, notOffered, call, ask, publish, load, stored };
 }
 
 test('a load is read from the store at its version, and not at the one before', async () => {
@@ -132,6 +132,14 @@ test.each([
   await ask(method, body);
 
   expect(await stored()).toHaveLength(left);
+});
+
+test('a request to drop the cache is answered, and removes nothing', async () => {
+  const { service, stored } = await node();
+  const before = await stored();
+
+  expect(await service.answer('drop_tablet_cache', Buffer.of())).toEqual(Buffer.of());
+  expect(await stored()).toEqual(before);
 });
 
 test('a worker takes shards, and tells of a method that it does not know', async () => {

@@ -39,6 +39,9 @@ export class LakeService {
       }
       case 'drop_table':
         return this.#dropTable(body);
+      case 'drop_tablet_cache':
+        // Nothing is cached, so there is no failure to report.
+        return Buffer.of();
       case 'get_tablet_stats':
         return this.#stats(body);
       case 'vacuum':
