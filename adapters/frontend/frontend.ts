@@ -15,11 +15,12 @@ import { counting } from '../starrocks/live/homes.ts';
 import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
 import { expectVacant } from './attached.ts';
 import { addedConfiguration, ownConfiguration, PATIENT_PLANNER, sharedNothingConfiguration } from './configuration.ts';
+import { type ConfinementOptions, confinement } from './confinement.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { memoryBytes } from './keeper/frontendProcess.ts';
 import type { Boot } from './keeper/orders.ts';
 import { Keeper } from './keeper.ts';
-import { type Launch, launchConfined, launchOpenly } from './launch.ts';
+import { type Launch, launchHere } from './launch.ts';
 import { type Logs, MOST_FRONTENDS } from './logs.ts';
 import { faultsOf, ownerOf } from './owner.ts';
 import { dismiss, membersOf, Shaper } from './shaper.ts';
@@ -30,7 +31,7 @@ import { startBy } from './started.ts';
 export type FrontendSource = { readonly folder: string } | { readonly image: string } | { readonly url: string };
 
 /** How a frontend is run and judged. */
-export interface FrontendOptions {
+export interface FrontendOptions extends ConfinementOptions {
   /** What it promises; what its release does when absent. */
   readonly profile?: Profile;
   /** Lines that are added to its `fe.conf`. */
@@ -53,8 +54,6 @@ export interface FrontendOptions {
   readonly endMs?: number;
   /** Commands that will never be given. */
   readonly without?: readonly CommandKind[];
-  /** Told what the user must know. */
-  readonly tell?: (line: string) => void;
   /** Told what is waited for. */
   readonly onProgress?: (text: string) => void;
   /** Told of every statement and its answer. */
@@ -81,7 +80,6 @@ const usualPatience = { timeoutMs: 30_000, loadSeconds: 3 };
 const debuggedPatience = { timeoutMs: 3_600_000 };
 /** Two frontends with their keepers, and what else runs on the machine. */
 const BYTES_FOR_TWO = 6 * 2 ** 30;
-const UNCONFINED = 'the frontend cannot be confined here and listens on all interfaces; root has got a password';
 
 /**
  * Starts a StarRocks frontend, or attaches to one that runs, and plays its backends. Closing the adapter removes all that was started,
@@ -123,7 +121,7 @@ interface OneOptions extends FrontendOptions, Pick<LiveOptions, 'numbers'> {
 async function startOne(from: FrontendSource, options: OneOptions, nth: number): Promise<FrontendAdapter> {
   const added = addedConfiguration(options.configuration ?? [], 'the configuration');
   options.onProgress?.('starting the frontend');
-  const keeper = await Keeper.start(await launchFor(from), options.logFolder, nth);
+  const keeper = await Keeper.start(await launchFor(from, options), options.logFolder, nth);
   const stop = (): void => void keeper.close();
   options.signal?.addEventListener('abort', stop);
   try {
@@ -153,22 +151,22 @@ function nameOf(from: FrontendSource): string {
   return 'folder' in from ? from.folder : from.image;
 }
 
-async function launchFor(from: FrontendSource): Promise<Launch> {
+async function launchFor(from: FrontendSource, options: ConfinementOptions): Promise<Launch> {
   if ('image' in from) return (await import('./image.ts')).launchIn(from.image);
-  return 'url' in from ? launchOpenly : launchConfined;
+  if ('folder' in from) return launchHere(confinement(options));
+  if (options.mustBeConfined !== true) return launchHere([]);
+  throw new TargetError('unable', 'a frontend that runs already cannot be confined: name a folder or an image');
 }
 
 async function start(
   keeper: Keeper,
   from: FrontendSource,
   added: readonly string[],
-  { debugPort, tell }: FrontendOptions,
+  { debugPort }: FrontendOptions,
 ): Promise<Reached> {
   const isDebugged = debugPort !== undefined;
   const boot = bootOf(from, [...sharedNothingConfiguration, ...added], isDebugged);
-  const started = await startBy(keeper, boot, isDebugged ? debuggedPatience : usualPatience);
-  if (!keeper.isConfined) tell?.(UNCONFINED);
-  return started;
+  return startBy(keeper, boot, isDebugged ? debuggedPatience : usualPatience);
 }
 
 function bootOf(from: FrontendSource, added: readonly string[], isDebugged: boolean): Boot {
@@ -184,12 +182,11 @@ async function withSharedData(
 ): Promise<FrontendAdapter> {
   const { startWithSharedData } = await import('./sharedData/adapter.ts');
   const adapter = await startWithSharedData(keeper, bootOf(from, added, false), usualPatience.timeoutMs, options);
-  if (!keeper.isConfined) options.tell?.(UNCONFINED);
   return {
     ...adapter,
     target: `frontend:${nameOf(from)}`,
     logs: keeper.logs,
-    remarks: () => [...keeper.notOffered].map(refusalText),
+    remarks: () => [...[...keeper.notOffered].map(refusalText), ...adapter.remarks()],
     close: () => adapter.close().finally(() => keeper.close()),
   };
 }

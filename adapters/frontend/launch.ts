@@ -1,7 +1,8 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { keeperEnvironment } from './environment.ts';
 
 /** What a keeper is started with. */
 export interface Belongings {
@@ -25,24 +26,12 @@ export type Launch = (belongings: Belongings) => Promise<Launched>;
 /** The program of the keeper, beside this file. */
 export const keeperProgram = fileURLToPath(new URL(`./keeper/main${extname(import.meta.url)}`, import.meta.url));
 
-/** A new network has a loopback, which is down. */
-const inNetwork = ['sh', '-c', 'PATH="$PATH:/usr/sbin:/sbin" ip link set lo up && exec "$@"', 'sh'];
-
-/** Ways to run a program in a network of its own: for root, for others where the system lets them, and by Bubblewrap. */
-const confinements: readonly (readonly string[])[] = [
-  ['unshare', '--net', ...inNetwork],
-  ['unshare', '--user', '--map-root-user', '--net', ...inNetwork],
-  ['bwrap', '--dev-bind', '/', '/', '--unshare-net'],
-];
-
-/** Starts a keeper on this machine, in a network of its own if that can be had. */
-export const launchConfined: Launch = (belongings) => launchBy(confinements.find(works) ?? [], belongings);
-
-/** Starts a keeper in the network of this machine. */
-export const launchOpenly: Launch = (belongings) => launchBy([], belongings);
-
-function works([program = '', ...words]: readonly string[]): boolean {
-  return spawnSync(program, [...words, 'true'], { stdio: 'ignore' }).status === 0;
+/**
+ * Starts a keeper on this machine.
+ * @param confinement the words before its command that give it a network of its own; none for the network of this machine
+ */
+export function launchHere(confinement: readonly string[]): Launch {
+  return (belongings) => launchBy(confinement, belongings);
 }
 
 async function launchBy(confinement: readonly string[], { folder, logFiles }: Belongings): Promise<Launched> {
@@ -51,7 +40,11 @@ async function launchBy(confinement: readonly string[], { folder, logFiles }: Be
   const [program = '', ...words] = [...confinement, process.execPath, ...loader, keeperProgram, folder, ...logFiles];
   const log = openSync(logFiles[1], 'a');
   // Detached, since an interrupt from the keyboard goes to all processes of the terminal's group, and the kit still needs it then.
-  const child = spawn(program, words, { detached: true, stdio: ['ignore', log, log] });
+  const child = spawn(program, words, {
+    detached: true,
+    env: keeperEnvironment(process.env),
+    stdio: ['ignore', log, log],
+  });
   closeSync(log);
   const ended = new Promise<string>((resolve) =>
     child.on('exit', () => resolve('')).on('error', ({ message }) => resolve(message)),

@@ -60,6 +60,35 @@ test.each([
   await expect(startFrontend(join(root, name))).rejects.toThrow(why);
 });
 
+test.runIf(process.platform === 'linux')(
+  'neither the frontend nor the keeper has a key in its environment',
+  async () => {
+    for (const name of ['TABLETPROOF_S3_SECRET_KEY', 'AWS_SECRET_ACCESS_KEY', 'GITHUB_TOKEN', 'UNHEARD_OF'])
+      vi.stubEnv(name, 'dummy-key');
+    const folder = folderThat(`env >${root}/frontend; cat /proc/$PPID/environ >${root}/keeper; exit 3`);
+
+    await expect(startFrontend(folder)).rejects.toThrow('exit code 3');
+
+    for (const whose of ['frontend', 'keeper']) {
+      const environment = readFileSync(join(root, whose), 'utf8');
+      expect([environment.includes(`JAVA_HOME=${root}`), environment.includes('dummy-key')]).toEqual([true, false]);
+    }
+  },
+);
+
+test('where it cannot be confined, the user is told before it starts, and can have the start refused', async () => {
+  for (const name of ['unshare', 'bwrap']) writeFileSync(join(root, name), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+  vi.stubEnv('PATH', `${root}:${process.env.PATH}`);
+  const folder = folderThat(`touch ${root}/started; exit 3`);
+  const told: unknown[] = [];
+  const tell = (line: string) => told.push({ line, hasStarted: existsSync(join(root, 'started')) });
+
+  await expect(startFrontend(folder, { mustBeConfined: true })).rejects.toThrow(/cannot be confined.*not started/);
+  await expect(startFrontend(folder, { tell })).rejects.toThrow('exit code 3');
+
+  expect(told).toEqual([{ line: expect.stringContaining('cannot be confined'), hasStarted: false }]);
+});
+
 /** A process that nobody has waited for is still listed. */
 function runs(id: string | undefined): boolean {
   return existsSync(`/proc/${id}`) && !/^State:\s+Z/m.test(readFileSync(`/proc/${id}/status`, 'utf8'));

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { tabletproof } from '../testing/judging.ts';
 import { parseTarget } from './registry.ts';
 
@@ -34,4 +34,19 @@ test('a frontend that the kit starts needs no permission, and the name of one th
   expect(parseTarget('frontend:mysql://root:secret@127.0.0.1:9030/', {}).name).toBe(
     'frontend:mysql://root@127.0.0.1:9030/',
   );
+});
+
+test('with the parameter confined, a machine that cannot confine starts nothing', async () => {
+  vi.stubEnv('PATH', root);
+  onTestFinished(() => void vi.unstubAllEnvs());
+
+  const { code, err } = await tabletproof([
+    'certify',
+    '--target',
+    'frontend:./fe?confined',
+    '--out',
+    join(root, 'out'),
+  ]);
+
+  expect({ code, err }).toEqual({ code: 69, err: expect.stringMatching(/cannot be confined.*util-linux/s) });
 });

@@ -18,7 +18,7 @@ import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
-const parameterNames = ['conf', 'debug', 'frontends', 'keep'];
+const parameterNames = ['conf', 'confined', 'debug', 'frontends', 'keep'];
 
 /** A real StarRocks frontend, whose backends the kit plays. */
 export const frontendTargets: TargetKind = {
@@ -67,6 +67,7 @@ function parametersIn(parameters: URLSearchParams) {
   const [debug, frontends] = [parameters.get('debug'), parameters.get('frontends')];
   return {
     conf: parameters.get('conf'),
+    mustBeConfined: parameters.has('confined'),
     isKept: parameters.has('keep'),
     ...(frontends === null ? {} : { frontends: integerValue('frontends', 1, MOST_FRONTENDS)(frontends) }),
     ...(debug === null ? {} : { debugPort: integerValue('debug', 1, 65_535)(debug) }),

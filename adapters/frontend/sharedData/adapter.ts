@@ -20,6 +20,8 @@ import { openStore, withStore } from './store.ts';
 export interface SharedFrontend extends Omit<AsyncAdapter, 'target'> {
   readonly version: string;
   readonly access: Target;
+  /** What it was not allowed to do in the store. */
+  remarks(): readonly string[];
 }
 
 interface Options extends Pick<LiveOptions, 'profile' | 'tell' | 'onAnswer'> {
@@ -55,14 +57,22 @@ export async function startWithSharedData(
     await clusters.prepare();
     const [found, { next }] = [await described(leader, options), clusters];
     const release = profileOfRelease(found.version);
-    return { ...found, open: async (topology) => new SharedSession(await next(topology), release), close };
+    return {
+      ...found,
+      open: async (topology) => new SharedSession(await next(topology), release),
+      remarks: () => gate.remarks(),
+      close,
+    };
   } catch (error) {
     await close();
     throw error;
   }
 }
 
-async function described(leader: Leader, options: Options): Promise<Omit<SharedFrontend, 'open' | 'close'>> {
+async function described(
+  leader: Leader,
+  options: Options,
+): Promise<Omit<SharedFrontend, 'open' | 'remarks' | 'close'>> {
   const { version, profile, behaviour } = await discover(await leader.wire(), options.profile);
   return {
     mode: 'async',

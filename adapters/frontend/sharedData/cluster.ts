@@ -66,6 +66,7 @@ export class Cluster {
     const [builtin, ...others] = this.spec.volumes;
     gate.faults.heal();
     await keeper.order('shape', []);
+    gate.restrictTo(this.locations.prefix);
     this.set('run_mode', 'shared_data');
     this.set('enable_load_volume_from_conf', 'true');
     this.set('aws_s3_path', this.locations.real(builtin?.location ?? '').replace('s3://', ''));

@@ -8,18 +8,16 @@ import { faultable } from '../../objects/endpoint/endpoint.ts';
 import { errorDocument, S3Error } from '../../objects/endpoint/errors.ts';
 import type { FaultableRequest } from '../../objects/endpoint/faults.ts';
 import { readHead, type S3Request } from '../../objects/endpoint/request.ts';
-import { type BucketAccess, type PlainReply, sendSigned } from '../../objects/signedRequest.ts';
+import { type BucketAccess, type PlainReply, type PlainRequest, sendSigned } from '../../objects/signedRequest.ts';
+import { OutOfScope, scopedRequest } from './scope.ts';
 import { StoreFaults } from './storeFaults.ts';
 
-/** What a request says beside its signature and the form of its body. */
-const passedOn =
-  /^(?:content-(?:type|md5)|range|if-(?:none-)?match|x-amz-(?:meta-|copy-source|checksum-|metadata-).*)$/;
 /** Keys of tablets; all others are about snapshots. */
 const data = /\/db\d+\//;
 
 /**
  * Stands between a cluster and its store. It makes the faults, can hold all changes back, and signs each request anew, so that the
- * frontend never sees the keys of the store.
+ * frontend needs no keys of the store. It lets nothing through that is outside the scenario's folder.
  */
 export class Gate {
   /** The keys that open it. */
@@ -30,6 +28,8 @@ export class Gate {
   readonly #store: BucketAccess;
   readonly #server: Server;
   readonly #changing = new Set<Promise<unknown>>();
+  #folder: string | undefined;
+  #refused: { readonly count: number; readonly first: string } | undefined;
   #held: Promise<void> | undefined;
   #letGo = (): void => undefined;
 
@@ -41,6 +41,18 @@ export class Gate {
   /** Takes requests at a socket. */
   async listen(path: string): Promise<void> {
     await once(this.#server.listen({ path, readableAll: true, writableAll: true }), 'listening');
+  }
+
+  /** From now on requests may use this folder, and no other. Its name ends with a slash. */
+  restrictTo(folder: string): void {
+    this.#folder = folder;
+  }
+
+  /** Tells of requests that went beyond the folder. */
+  remarks(): readonly string[] {
+    if (this.#refused === undefined) return [];
+    const { count, first } = this.#refused;
+    return [`the kit has refused ${count} of the cluster's requests to the store. The first was a ${first}`];
   }
 
   /** Nothing changes in the store from when this settles until {@link letGo}. */
@@ -86,15 +98,27 @@ export class Gate {
   }
 
   async #replyTo(request: S3Request, isOrphan: () => boolean): Promise<PlainReply> {
-    if (request.bucket !== this.#store.bucket) throw new S3Error('NoSuchBucket', 'There is no such bucket.');
+    const scoped = this.#scoped(request);
     const about = faultable(request);
     const isSnapshot = !about.keys.some((key) => data.test(key));
     try {
       if (isSnapshot) await this.#suffer(about, isOrphan);
-      const send = () => sendSigned(this.#store, plainOf(request));
+      const send = () => sendSigned(this.#store, scoped);
       return await (['GET', 'HEAD'].includes(request.method) ? send() : this.#change(send, isOrphan));
     } finally {
       if (isSnapshot) this.usedMs = performance.now();
+    }
+  }
+
+  #scoped(request: S3Request): PlainRequest {
+    if (this.#folder === undefined) throw new S3Error('AccessDenied', 'No scenario has begun.');
+    try {
+      return scopedRequest(request, { bucket: this.#store.bucket, folder: this.#folder });
+    } catch (error) {
+      if (!(error instanceof OutOfScope)) throw error;
+      const { count, first } = this.#refused ?? { count: 0, first: `${request.method}: ${error.message}` };
+      this.#refused = { count: count + 1, first };
+      throw error;
     }
   }
 
@@ -117,9 +141,4 @@ export class Gate {
     this.#changing.add(sent);
     return sent.finally(() => this.#changing.delete(sent));
   }
-}
-
-function plainOf({ method, key = '', query, headerNames, header, body }: S3Request) {
-  const headers = headerNames.filter((name) => passedOn.test(name)).map((name) => [name, header(name) ?? ''] as const);
-  return { method, key, query, headers: Object.fromEntries(headers), body };
 }

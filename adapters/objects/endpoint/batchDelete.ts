@@ -24,7 +24,11 @@ export function batchKeys({ body }: Pick<S3Request, 'body'>): readonly string[] 
   return batchOf(body).keys;
 }
 
-function batchOf(body: Uint8Array): { readonly keys: readonly string[]; readonly isQuiet: boolean } {
+/**
+ * What a batch asks for.
+ * @throws S3Error `MalformedXML`
+ */
+export function batchOf(body: Uint8Array): { readonly keys: readonly string[]; readonly isQuiet: boolean } {
   const root = readXml(body, 'Delete');
   const keys = root.children.filter(({ name }) => name === 'Object').map(keyIn);
   if (keys.length < 1 || keys.length > MAX_BATCH_KEYS) {
