@@ -5,6 +5,7 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { Backends } from '../adapters/frontend/backends/backends.ts';
+import { realClock } from '../adapters/frontend/backends/clock.ts';
 import { ownConfiguration, PATIENT_PLANNER } from '../adapters/frontend/configuration.ts';
 import { FrontendProcess } from '../adapters/frontend/keeper/frontendProcess.ts';
 import { freePorts } from '../adapters/frontend/keeper/ports.ts';
@@ -58,6 +59,7 @@ const home = mkdtempSync(join(tmpdir(), 'tabletproof-recording-'));
 const own = await freePorts();
 const frontend = new FrontendProcess(home, own, openSync(join(home, 'printed'), 'a'), (how) => console.error(how));
 const backends = new Backends({
+  clock: realClock,
   network: overheard,
   cloneMs: 1,
   reportMs: 3_000,

@@ -78,7 +78,7 @@ test('a clone that stalls is reported as running, is not begun twice, keeps its 
   expect(agent.report().tasks).toEqual(new Map([[taskTypes.clone, [7]]]));
   expect(whyOf(await carryOut({ type: taskTypes.drop, signature: 7, drop: { tabletId: 7 } }))).toMatch(/CLONE task/);
 
-  original.pending.set(5, { rows: ['later'], sinceMs: 0 });
+  original.pending.set(5, { rows: ['later'], ageMs: () => 0 });
   original.publish(5, 3);
   own.switches.heal();
   await settled();
@@ -90,7 +90,7 @@ test('a tablet moves to another disk, unless a load is open', async () => {
   const tablet = holding(own, 2);
   const { pathHash } = own.storage.disks.find((disk) => disk !== tablet.disk) ?? expect.unreachable();
   const move = { type: taskTypes.clone, signature: 7, clone: { tabletId: 7, sources: [], isLocal: true, pathHash } };
-  tablet.pending.set(5, { rows: [], sinceMs: 0 });
+  tablet.pending.set(5, { rows: [], ageMs: () => 0 });
   expect(whyOf(await carryOut(move))).toMatch(/unfinished txns/);
   await carryOut({ type: taskTypes.clearTransaction, signature: 5, clearTransaction: { transactionId: 5 } });
   expect((await carryOut(move))?.tablets).toMatchObject([{ pathHash }]);
@@ -99,7 +99,7 @@ test('a tablet moves to another disk, unless a load is open', async () => {
 test('a version after a gap is published, but neither reported nor read', async () => {
   const { own, carryOut } = setting();
   const tablet = holding(own);
-  tablet.pending.set(5, { rows: ['v3'], sinceMs: Date.now() });
+  tablet.pending.set(5, { rows: ['v3'], ageMs: () => 0 });
   expect(await carryOut(publishing(3))).toMatchObject({ versions: [{ version: 1 }], failedTablets: undefined });
   expect(tablet.info()).toMatchObject({ version: 1, hasGap: true });
   expect(() => tablet.rowsAt(3)).toThrow(/version not found/);

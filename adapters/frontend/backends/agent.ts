@@ -1,7 +1,7 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { newCopy } from '../../../model/replication/copies.ts';
 import { type CreateRequest, type Report, type Task, type TaskResult, taskTypes } from '../messages/agent.ts';
 import { ok, type Status, statusCodes } from '../messages/common.ts';
+import { wait } from './clock.ts';
 import { clone, migrate } from './clone.ts';
 import type { Life } from './machine.ts';
 import { publish } from './publish.ts';
@@ -62,7 +62,7 @@ export class Agent {
     await this.#tellPatiently(finished);
     // As when the answer to the first call was lost.
     if (type !== taskTypes.clone || !this.#life.machine.switches.has('repeatReports', signature)) return;
-    await wait(telling.pauseMs);
+    await wait(this.#life.surroundings.clock, telling.pauseMs);
     await this.#tellPatiently(finished);
   }
 
@@ -75,7 +75,7 @@ export class Agent {
       try {
         return void (await this.#tell(finished));
       } catch {
-        await wait(telling.pauseMs);
+        await wait(surroundings.clock, telling.pauseMs);
       }
     }
   }

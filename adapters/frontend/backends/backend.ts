@@ -9,6 +9,7 @@ import { grpcServer } from '../wire/grpc.ts';
 import type { Address } from '../wire/network.ts';
 import { handler, serveThrift, type ThriftHandler } from '../wire/thriftCalls.ts';
 import { Agent } from './agent.ts';
+import { every } from './clock.ts';
 import type { ById, Exchange } from './exchange.ts';
 import { Fragments } from './fragments.ts';
 import { callOn, type Life, type Machine, type Surroundings } from './machine.ts';
@@ -31,6 +32,8 @@ export class Backend implements Machine {
   readonly worker: Worker | undefined;
   storage: Storage;
   id: number | undefined;
+  /** Where the frontend that has sent the last heartbeat takes calls, also before a crash. */
+  leader: Address | undefined;
   /** They are free ones at first, and stay the same from then on. */
   readonly ports: Record<Service, number> = { agent: 0, brpc: 0, http: 0, heartbeat: 0 };
   readonly #surroundings: Surroundings;
@@ -53,25 +56,20 @@ export class Backend implements Machine {
     return this.#process !== undefined;
   }
 
-  /** Where the frontend that has sent the last heartbeat takes calls. */
-  get leader(): Address | undefined {
-    return this.#leader?.address;
-  }
-
   /** Starts the process, unless it runs. Rejects when a port cannot be had. */
   async start(): Promise<void> {
     if (this.isUp) return;
     const end = new AbortController();
     setMaxListeners(0, end.signal);
     const life = this.#lifeUntil(end.signal);
+    const { clock, reportMs } = this.#surroundings;
     // The frontend knows a restart by this number.
-    this.#bootSeconds = Math.max(this.#bootSeconds + 1, Math.floor(Date.now() / 1000));
+    this.#bootSeconds = Math.max(this.#bootSeconds + 1, Math.floor(clock.now() / 1000));
     const agent = new Agent(life, this.#bootSeconds, (task) =>
-      life.call(Messages.finishTask, { ...task, backend: this.#identity }),
+      life.call(Messages.finishTask, { backend: this.#identity, ...task }),
     );
     this.#process = { life, agent, end };
-    const timer = setInterval(() => this.report(this.#leader?.pullsTablets !== true), this.#surroundings.reportMs);
-    end.signal.addEventListener('abort', () => clearInterval(timer));
+    every(clock, reportMs, end.signal, () => this.report(this.#leader?.pullsTablets !== true));
     const servers = this.#servers(agent, new Fragments(life, this.#exchanges));
     for (const service of services)
       this.ports[service] = await this.#listen(service, this.ports[service], servers[service], end.signal);
@@ -95,7 +93,7 @@ export class Backend implements Machine {
     const disks = new Map(this.storage.diskInfos().map((disk) => [disk.path, disk]));
     for (const report of [{ disks }, agent.report(), ...(withTablets ? [this.#tablets(agent)] : [])]) {
       // The next report makes up for one that is lost.
-      life.call(Messages.report, { ...report, backend: this.#identity }).catch(() => undefined);
+      life.call(Messages.report, { backend: this.#identity, ...report }).catch(() => undefined);
     }
   }
 
@@ -104,14 +102,14 @@ export class Backend implements Machine {
   }
 
   #lifeUntil(signal: AbortSignal): Life {
-    const { network } = this.#surroundings;
+    const { network, clock } = this.#surroundings;
     return {
       machine: this,
       surroundings: this.#surroundings,
       signal,
-      call: async (method, argument, frontend = this.leader) => {
+      call: async (method, argument, frontend = this.#leader?.address) => {
         if (signal.aborted || frontend === undefined) throw new Error(`${method.name}: down, or without a leader`);
-        return callOn(network.connect(frontend, this.host), method, argument);
+        return callOn(clock, network.connect(frontend, this.host), method, argument);
       },
     };
   }
@@ -158,11 +156,12 @@ export class Backend implements Machine {
 
   /** agent/heartbeat_server.cpp. A backend makes its first reports as soon as it knows to whom. */
   #heartbeat(leader: Messages.Leader) {
-    if (this.#leader === undefined) setTimeout(() => this.report(true), FIRST_REPORT_MS);
+    if (this.#leader === undefined) this.#surroundings.clock.after(FIRST_REPORT_MS, () => this.report(true));
     this.#leader = leader;
+    this.leader = leader.address;
     this.id = leader.backendId;
-    const ports = { ...this.#identity, brpcPort: this.ports.brpc, starletPort: this.#starletPort };
-    const machine = { ...ports, ...hardware, hasStorage: this.worker === undefined, bootSeconds: this.#bootSeconds };
+    const ports = { brpcPort: this.ports.brpc, starletPort: this.#starletPort, ...this.#identity };
+    const machine = { hasStorage: this.worker === undefined, bootSeconds: this.#bootSeconds, ...ports, ...hardware };
     return { status: ok, machine };
   }
 

@@ -18,17 +18,18 @@ export class Backends {
   readonly loads: StreamLoads;
   readonly witness = new Witness();
   readonly #all = new Map<string, Backend>();
-  readonly #exchanges = new ById<Exchange>();
+  readonly #exchanges: ById<Exchange>;
   readonly #surroundings: Surroundings;
   #started = 0;
 
   constructor(surroundings: Omit<Surroundings, 'peers' | 'witness'>) {
     this.#surroundings = { ...surroundings, peers: this.#all, witness: this.witness };
+    this.#exchanges = new ById(surroundings.clock);
     let leader: Address | undefined;
     this.loads = new StreamLoads(this.#surroundings, async (method, argument) => {
       leader = [...this.#all.values()].find((backend) => backend.leader !== undefined)?.leader ?? leader;
       if (leader === undefined) throw new Error('no frontend has sent a heartbeat');
-      return callOn(surroundings.network.connect(leader, '127.0.0.1'), method, argument);
+      return callOn(surroundings.clock, surroundings.network.connect(leader, '127.0.0.1'), method, argument);
     });
   }
 
@@ -81,6 +82,22 @@ export class Backends {
     if (JSON.stringify(wanted.disks) === JSON.stringify(backend.storage.disks)) return;
     backend.storage = wanted;
     backend.report(true);
+  }
+
+  /** All report, as they do when they hear of a new leader (agent/heartbeat_server.cpp). */
+  report(): void {
+    for (const backend of this.#all.values()) backend.report(true);
+  }
+
+  /** Says what a row of these tablets takes on a disk. */
+  weigh(tabletIds: readonly number[], rowBytes: number): void {
+    for (const { storage } of this.#all.values())
+      for (const tablet of tabletIds.flatMap((id) => storage.tablets.get(id) ?? [])) tablet.rowBytes = rowBytes;
+  }
+
+  /** Whether the process of the backend with this id runs. */
+  isUp(backendId: string): boolean {
+    return [...this.#all.values()].some(({ id, isUp }) => isUp && String(id) === backendId);
   }
 
   /**

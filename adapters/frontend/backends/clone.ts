@@ -1,10 +1,10 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { blankCopy, cloned, hasSingly, missingVersions } from '../../../model/replication/copies.ts';
 import type { Copy } from '../../../model/replication/state.ts';
 import type { CloneRequest, TaskResult } from '../messages/agent.ts';
+import { wait } from './clock.ts';
 import type { Life, Machine } from './machine.ts';
 import { given, Refusal } from './refusal.ts';
-import { type Disk, ROW_BYTES, Tablet } from './tablet.ts';
+import { type Disk, Tablet } from './tablet.ts';
 
 /** Copies a tablet from another backend, or the versions that the local one lacks (storage/task/engine_clone_task.cpp). */
 export function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
@@ -15,7 +15,7 @@ export function clone(life: Life, request: CloneRequest): Promise<TaskResult> {
 async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult> {
   const { storage } = life.machine;
   const { witness, peers } = life.surroundings;
-  const startMs = performance.now();
+  const startMs = life.surroundings.clock.now();
   const version = request.version ?? 0;
   const sourceId = peers.get(request.sources[0]?.host ?? '')?.id;
   if (sourceId !== undefined)
@@ -28,17 +28,17 @@ async function fetchCopy(life: Life, request: CloneRequest): Promise<TaskResult>
   // _set_tablet_info
   if (tablet.copy.version < version) throw new Refusal('new version less than committed version');
   storage.tablets.set(request.tabletId, tablet);
-  return { tablets: [tablet.info()], copiedBytes: tablet.bytes - formerBytes, copyMs: msSince(startMs) };
+  return { tablets: [tablet.info()], copiedBytes: tablet.bytes - formerBytes, copyMs: msSince(life, startMs) };
 }
 
 /** Moves a tablet to another disk of its backend (storage/task/engine_storage_migration_task.cpp). */
 export async function migrate(life: Life, tabletId: number, disk: Disk): Promise<TaskResult> {
-  const startMs = performance.now();
+  const startMs = life.surroundings.clock.now();
   movable(life.machine, tabletId, disk);
   await copyFiles(life, life.machine, tabletId);
   const tablet = movable(life.machine, tabletId, disk);
   tablet.disk = disk;
-  return { tablets: [tablet.info()], copiedBytes: tablet.bytes, copyMs: msSince(startMs) };
+  return { tablets: [tablet.info()], copiedBytes: tablet.bytes, copyMs: msSince(life, startMs) };
 }
 
 function movable({ storage }: Machine, tabletId: number, disk: Disk): Tablet {
@@ -66,9 +66,10 @@ async function download(
   if (source === undefined || original === undefined || snapshot === undefined)
     throw new Refusal(`make snapshot failed. backend_ip: ${host}`);
   await copyFiles(life, source, tabletId);
-  const bytes = ROW_BYTES * snapshot.rowsets.flatMap(({ loads }) => loads).length;
+  const bytes = original.rowBytes * snapshot.rowsets.flatMap(({ loads }) => loads).length;
   if (!storage.hasRoom(disk, bytes)) throw new Refusal('Disk reach capacity limit');
   const tablet = local ?? new Tablet(original.identity, disk, blankCopy(0));
+  tablet.rowBytes = original.rowBytes;
   tablet.copy = cloned(tablet.copy, snapshot, Number.POSITIVE_INFINITY);
   return tablet;
 }
@@ -81,7 +82,8 @@ function snapshotOf({ copy, newest }: Tablet, missing: readonly number[] | undef
 }
 
 async function copyFiles({ machine, surroundings, signal }: Life, source: Machine, tabletId: number): Promise<void> {
-  await wait(surroundings.cloneMs, undefined, { signal });
+  await wait(surroundings.clock, surroundings.cloneMs);
+  signal.throwIfAborted();
   await machine.switches.outwait('stallClones', [tabletId], signal);
   if (!source.isUp || [source, machine].some(({ switches }) => switches.has('failClones', tabletId)))
     throw new Refusal(`download snapshot failed. backend_ip: ${source.host}`);
@@ -94,6 +96,6 @@ function bounded(version: number): number {
   return given(version <= MOST_VERSIONS ? version : undefined, `a version below ${MOST_VERSIONS}`);
 }
 
-function msSince(startMs: number): number {
-  return Math.round(performance.now() - startMs);
+function msSince({ surroundings }: Life, startMs: number): number {
+  return surroundings.clock.now() - startMs;
 }

@@ -1,6 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import type { UniqueId } from '../messages/common.ts';
 import type { Slot } from '../messages/plans.ts';
+import type { Clock } from './clock.ts';
 import type { Tuple } from './evaluate.ts';
 import { NotOffered, type Refusal } from './refusal.ts';
 
@@ -12,6 +13,11 @@ const MOST = 100_000;
 /** Things of queries by their ids, each forgotten after a while. */
 export class ById<T> {
   readonly #kept = new Map<string, T>();
+  readonly #clock: Clock;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** What is kept under an id. */
   get(id: UniqueId): T | undefined {
@@ -22,7 +28,7 @@ export class ById<T> {
   keep(id: UniqueId, value: T): T {
     if (this.#kept.size >= MOST) throw new NotOffered(`more than ${MOST} queries at a time`);
     this.#kept.set(textOf(id), value);
-    setTimeout(() => this.#kept.delete(textOf(id)), FORGOTTEN_MS).unref();
+    this.#clock.after(FORGOTTEN_MS, () => this.#kept.delete(textOf(id)));
     return value;
   }
 }

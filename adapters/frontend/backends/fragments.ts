@@ -18,11 +18,12 @@ interface Ended extends Partial<Written> {
 export class Fragments {
   readonly #life: Life;
   readonly #exchanges: ById<Exchange>;
-  readonly #ended = new ById<Promise<Ended>>();
+  readonly #ended: ById<Promise<Ended>>;
 
   /** @param exchanges of all backends, by the ids of their queries */
   constructor(life: Life, exchanges: ById<Exchange>) {
     this.#life = life;
+    this.#ended = new ById(life.surroundings.clock);
     this.#exchanges = exchanges;
   }
 

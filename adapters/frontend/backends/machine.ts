@@ -1,6 +1,7 @@
 import type { Worker } from '../computeNodes/worker.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
+import type { Clock } from './clock.ts';
 import type { Storage } from './storage.ts';
 import type { Switches } from './switches.ts';
 import type { Witness } from './witness.ts';
@@ -20,6 +21,7 @@ export interface Machine {
 /** What all backends share. They hand each other rows and rowsets in memory. */
 export interface Surroundings {
   readonly network: Network;
+  readonly clock: Clock;
   /** All backends, by their hosts. */
   readonly peers: ReadonlyMap<string, Machine>;
   readonly witness: Witness;
@@ -51,14 +53,15 @@ const CALL_MS = 60_000;
 
 /** Makes a call on a connection of its own, so that a restart of the frontend needs no care. */
 export async function callOn<Argument, Result>(
+  clock: Clock,
   connection: ReturnType<Network['connect']>,
   method: ThriftMethod<{ readonly argument: Argument }, Result>,
   argument: Argument,
 ): Promise<Result> {
-  const timer = setTimeout(() => connection.destroy(new Error(`${method.name}: no answer`)), CALL_MS);
+  const cancel = clock.after(CALL_MS, () => connection.destroy(new Error(`${method.name}: no answer`)));
   try {
     return await callThrift(connection, method, { argument });
   } finally {
-    clearTimeout(timer);
+    cancel();
   }
 }

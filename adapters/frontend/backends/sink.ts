@@ -5,7 +5,7 @@ import { type Replicas, statusCodes } from '../messages/common.ts';
 import { quorums, type TableSink, type Term } from '../messages/plans.ts';
 import type { Machine, Surroundings } from './machine.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
-import { ROW_BYTES, type Tablet } from './tablet.ts';
+import type { Tablet } from './tablet.ts';
 
 /** A cell. */
 export type Value = string | number | null;
@@ -34,7 +34,7 @@ interface Writer {
  * Sorts rows into tablets and writes them to the replicas that the frontend has named (exec/tablet_sink.cpp). Every tablet of a partition
  * that gets a row takes part, also one that gets none (runtime/local_tablets_channel.cpp, _commit_tablets).
  */
-export function write({ peers }: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
+export function write({ peers, clock }: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
   const rows = rowsByTablet(sink, values);
   const writers = writersOf(sink, [...peers.values()], rows);
   const broken = writers.filter((writer) => breaksChannel(sink, writer));
@@ -47,9 +47,10 @@ export function write({ peers }: Surroundings, sink: TableSink, values: readonly
     : failureToReplicate(sink, touched);
   if (failure !== undefined) return failure;
   const stored = touched.filter((writer) => !hasFailed(writer) && !channels.has(writer.backendId));
+  const writtenMs = clock.now();
+  const ageMs = (): number => clock.now() - writtenMs;
   for (const { tabletId, opened } of stored) {
-    if (!(opened instanceof Refusal))
-      opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], sinceMs: Date.now() });
+    if (!(opened instanceof Refusal)) opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], ageMs });
   }
   return { stored, failed };
 }
@@ -130,7 +131,7 @@ function open({ storage, switches, host }: Machine, tabletId: number, rows: numb
     return new Refusal(why, statusCodes.serviceUnavailable);
   }
   // No limit is asked here: it is the frontend that keeps loads off a disk that is nearly full.
-  const fits = rows * ROW_BYTES <= storage.freeBytes(tablet.disk);
+  const fits = rows * tablet.rowBytes <= storage.freeBytes(tablet.disk);
   return fits ? tablet : new Refusal(`No space left on device for tablet ${tabletId}: be:${host}`);
 }
 

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import type { Outcome } from '../../../model/scenario.ts';
 import { turns } from '../../starrocks/connection/inTurn.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
@@ -37,6 +36,7 @@ export class StreamLoads {
   readonly #inTurn = turns();
   /** By database and label. */
   readonly #open = new Map<string, Transaction>();
+  #begun = 0n;
 
   constructor(surroundings: Surroundings, call: Life['call']) {
     this.#surroundings = surroundings;
@@ -45,7 +45,8 @@ export class StreamLoads {
 
   /** Plans a load and writes its rows. */
   async begin({ database, table, label, partitions, rows }: TwoStepLoad, login: Login): Promise<Outcome> {
-    const loadId = { hi: randomBytes(8).readBigInt64BE(), lo: randomBytes(8).readBigInt64BE() };
+    this.#begun += 1n;
+    const loadId = { hi: BigInt(this.#surroundings.clock.now()), lo: this.#begun << 32n };
     const loader = { ...login, database, table, loadId };
     const begun = await this.#inTurn(() => this.#call(loadTxnBegin, { ...loader, label }));
     if (begun.status.code !== statusCodes.ok) return refused(begun.status);

@@ -23,7 +23,7 @@ export interface Identity {
   readonly schemaHash: number;
 }
 
-/** What a row takes on a disk. */
+/** What a row takes on a disk, unless a scenario says otherwise. */
 export const ROW_BYTES = 1024;
 
 /** `pending_data_expire_time_sec`: only a transaction that is this old is reported (storage/txn_manager.cpp, build_expire_txn_map). */
@@ -34,8 +34,9 @@ export class Tablet {
   readonly identity: Identity;
   disk: Disk;
   copy: Copy;
+  rowBytes = ROW_BYTES;
   /** Rows that are written but not published, by their transaction. They outlast a crash. */
-  readonly pending = new Map<number, { readonly rows: readonly string[]; readonly sinceMs: number }>();
+  readonly pending = new Map<number, { readonly rows: readonly string[]; ageMs(): number }>();
   /** Queries can still read what a compaction has replaced (`tablet_rowset_stale_sweep_time_sec`). */
   readonly #stale: Copy[] = [];
 
@@ -52,7 +53,7 @@ export class Tablet {
 
   /** What it takes on its disk. */
   get bytes(): number {
-    return ROW_BYTES * this.#rows;
+    return this.rowBytes * this.#rows;
   }
 
   get #rows(): number {
@@ -94,9 +95,12 @@ export class Tablet {
   /** How it is reported (storage/tablet.cpp, build_tablet_report_info). */
   info(): TabletInfo {
     const { version, rowsets } = this.copy;
-    const expired = [...this.pending].flatMap(([id, { sinceMs }]) => (Date.now() - sinceMs > EXPIRED_MS ? [id] : []));
+    const { tabletId, partitionId, schemaHash } = this.identity;
+    const expired = [...this.pending].flatMap(([id, { ageMs }]) => (ageMs() > EXPIRED_MS ? [id] : []));
     return {
-      ...this.identity,
+      tabletId,
+      partitionId,
+      schemaHash,
       version,
       versionHash: 0,
       maxReadableVersion: version,

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Backends } from '../backends/backends.ts';
+import { realClock } from '../backends/clock.ts';
 import { tcp } from '../wire/network.ts';
 import { FrontendProcess } from './frontendProcess.ts';
 import { carryOut, handlersFor } from './handlers.ts';
@@ -35,6 +36,7 @@ const log = (line: string): void =>
   void writeSync(logFile, `${new Date().toISOString()} ${JSON.stringify(line).slice(1, -1)}\n`);
 const backends = new Backends({
   network: tcp,
+  clock: realClock,
   ...pace,
   log,
   onNotOffered: (what) => say({ news: 'notOffered', what }),

@@ -1,6 +1,7 @@
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { newCopy, withRowset } from '../../../model/replication/copies.ts';
 import type { DiskSpec } from '../../../model/scenario.ts';
+import { realClock } from '../backends/clock.ts';
 import type { Life, Machine, Surroundings } from '../backends/machine.ts';
 import { Storage } from '../backends/storage.ts';
 import { Switches } from '../backends/switches.ts';
@@ -26,6 +27,7 @@ export function threeMachines(disks: readonly DiskSpec[] = [plainDisk]) {
     network: new MemoryNetwork([], () => Buffer.of(0)),
     peers: new Map(machines.map((each) => [each.host, each])),
     witness: new Witness(),
+    clock: realClock,
     cloneMs: 0,
     reportMs: 0,
     log: () => undefined,

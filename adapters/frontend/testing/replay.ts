@@ -1,6 +1,7 @@
 import { plainDisk } from '../../../model/plainCluster.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import { Backends } from '../backends/backends.ts';
+import { realClock } from '../backends/clock.ts';
 import { Cursor } from '../wire/cursor.ts';
 import { i32, type ThriftType, text } from '../wire/thrift.ts';
 import { type Conversation, type Happening, perform } from './conversation.ts';
@@ -55,6 +56,7 @@ export class Replay {
     const pace = { cloneMs: 0, reportMs: 3_600_000 };
     this.backends = new Backends({
       network: this.network,
+      clock: realClock,
       ...pace,
       log: () => undefined,
       onNotOffered: (what) => this.notOffered.push(what),

@@ -65,8 +65,11 @@ export function expectWhole<Fields extends Table>(fields: Fields, values: object
 
 /** The fields that a message has, each with its value. */
 export function present<Type>(fields: Table<Type>, message: object): readonly (readonly [Field<Type>, unknown])[] {
-  const values = new Map<string, unknown>(Object.entries(message));
-  return Object.entries(fields).flatMap(([name, field]) =>
-    values.get(name) === undefined ? [] : [[field, values.get(name)] as const],
-  );
+  const found: (readonly [Field<Type>, unknown])[] = [];
+  for (const name in fields) {
+    const field = fields[name];
+    const value: unknown = Reflect.get(message, name);
+    if (field !== undefined && value !== undefined) found.push([field, value]);
+  }
+  return found;
 }

@@ -1,11 +1,12 @@
 import { Cursor } from './cursor.ts';
 import { byNumber, expectWhole, Malformed, type Message, present, type Table } from './fields.ts';
+import { Output } from './output.ts';
 
 /** A type in Thrift's binary protocol. */
 export interface ThriftType<T> {
   readonly code: number;
   read(cursor: Cursor): T;
-  write(out: Buffer[], value: T): void;
+  write(out: Output, value: T): void;
 }
 
 const codes = { stop: 0, bool: 2, i32: 8, i64: 10, binary: 11, struct: 12, map: 13, set: 14, list: 15 } as const;
@@ -24,18 +25,14 @@ const widths: ReadonlyMap<number, number> = new Map([
 export const bool: ThriftType<boolean> = {
   code: codes.bool,
   read: (cursor) => cursor.byte() !== 0,
-  write: (out, value) => void out.push(Buffer.of(Number(value))),
+  write: (out, value) => out.integer(Number(value), 1),
 };
 
 /** A number of 32 bits, or a member of an enum. */
 export const i32: ThriftType<number> = {
   code: codes.i32,
   read: (cursor) => cursor.integer(4),
-  write: (out, value) => {
-    const bytes = Buffer.alloc(4);
-    bytes.writeInt32BE(value);
-    out.push(bytes);
-  },
+  write: (out, value) => out.integer(value, 4),
 };
 
 /** A number that needs all of its 64 bits, such as half of the id of a query. */
@@ -53,7 +50,10 @@ export const big: ThriftType<bigint> = {
 export const i64: ThriftType<number> = {
   code: codes.i64,
   read: (cursor) => Number(big.read(cursor)),
-  write: (out, value) => big.write(out, BigInt(value)),
+  write: (out, value) => {
+    out.integer(Math.floor(value / 2 ** 32), 4);
+    out.integer(value, 4);
+  },
 };
 
 /** Any bytes. */
@@ -81,7 +81,7 @@ export const opaque: ThriftType<Buffer> = {
     skip(cursor, codes.struct);
     return rest.subarray(0, rest.length - cursor.rest.length);
   },
-  write: (out, value) => void out.push(value),
+  write: (out, value) => out.push(value),
 };
 
 /** Values in an order. */
@@ -90,7 +90,7 @@ export function list<T>(item: ThriftType<T>): ThriftType<readonly T[]> {
     code: codes.list,
     read: (cursor) => Array.from({ length: countOf(cursor, [item]) }, () => item.read(cursor)),
     write: (out, values) => {
-      out.push(Buffer.of(item.code));
+      out.integer(item.code, 1);
       i32.write(out, values.length);
       for (const value of values) item.write(out, value);
     },
@@ -137,19 +137,20 @@ export function struct<Fields extends Table<ThriftType<unknown>>>(fields: Fields
     },
     write: (out, message) => {
       for (const [{ number, type }, value] of present<ThriftType<unknown>>(fields, message)) {
-        out.push(Buffer.of(type.code, number >> 8, number & 0xff));
+        out.integer(type.code, 1);
+        out.integer(number, 2);
         type.write(out, value);
       }
-      out.push(Buffer.of(codes.stop));
+      out.integer(codes.stop, 1);
     },
   };
 }
 
 /** The bytes of a value. */
 export function encode<T>(type: ThriftType<T>, value: T): Buffer {
-  const out: Buffer[] = [];
+  const out = new Output();
   type.write(out, value);
-  return Buffer.concat(out);
+  return out.bytes;
 }
 
 /**
