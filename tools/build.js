@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   chmodSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -20,6 +21,8 @@ import { fileURLToPath } from 'node:url';
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, 'dist');
 const project = join(root, 'tsconfig.build.json');
+/** Java, which the user's JDK compiles. */
+const agent = join('adapters', 'frontend', 'agent');
 /** Where a build is put together; the name ends with the process that does it. */
 const assembled = '.dist-';
 /** Not in `dist`, which is packed. */
@@ -40,6 +43,7 @@ export async function build() {
     const status = compile(fresh);
     if (status !== 0) return status;
     await (await import('./link.js')).link(root, fresh);
+    cpSync(join(root, agent), join(fresh, agent), { recursive: true });
     // npm makes programs executable for installed packages only.
     chmodSync(join(fresh, 'cli', 'main.js'), 0o755);
     rmSync(stamp, { force: true });
@@ -118,7 +122,7 @@ function fingerprint() {
 function filesIn(place) {
   if (/\.ts$/.test(place)) return [place];
   return readdirSync(join(root, place), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(?:ts|json)$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name))
+    .filter((name) => /\.(?:ts|json|java)$/.test(name) && !/\.test\.ts$|\btesting\b/.test(name))
     .map((name) => join(place, name))
     .sort();
 }

@@ -1,0 +1,47 @@
+package tabletproof;
+
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.security.ProtectionDomain;
+import jdk.internal.org.objectweb.asm.ClassReader;
+import jdk.internal.org.objectweb.asm.ClassWriter;
+
+/** Runs an unmodified frontend one thread at a time, on a virtual clock. See docs/internals/stepping.md. */
+public final class Agent implements ClassFileTransformer {
+    private Agent() {}
+
+    /** Connects to the kit, whose socket is the agent's option, and installs the hooks. */
+    public static void premain(String socket, Instrumentation instrumentation) throws Exception {
+        // What a hook needs must be loaded before the first hook runs, or loading it would call that hook.
+        Class<?>[] parts = {Scheduler.class, Pools.class, Dice.class, Hooks.class, CallRewriter.class, MethodRewriter.class};
+        for (Class<?> part : parts) {
+            Class.forName(part.getName());
+        }
+        Frontend.caller();
+        Driver.connect(socket);
+        Watchdog.start();
+        instrumentation.addTransformer(new Agent(), true);
+        for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+            if (instrumentation.isModifiableClass(type) && Hooks.concern(type.getName().replace('.', '/'))) {
+                instrumentation.retransformClasses(type);
+            }
+        }
+        Scheduler.begin();
+    }
+
+    @Override
+    public byte[] transform(ClassLoader loader, String name, Class<?> again, ProtectionDomain domain, byte[] bytes) {
+        if (name == null || !Hooks.concern(name)) {
+            return null;
+        }
+        try {
+            ClassReader reader = new ClassReader(bytes);
+            ClassWriter writer = new ClassWriter(reader, 0);
+            reader.accept(new ClassRewriter(writer, name), 0);
+            return writer.toByteArray();
+        } catch (RuntimeException | LinkageError e) {
+            Driver.fail("the class " + name + " cannot be instrumented: " + e);
+            return null;
+        }
+    }
+}

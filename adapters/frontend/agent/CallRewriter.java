@@ -1,0 +1,143 @@
+package tabletproof;
+
+import java.util.HashMap;
+import java.util.Map;
+import jdk.internal.org.objectweb.asm.Handle;
+import jdk.internal.org.objectweb.asm.MethodVisitor;
+import jdk.internal.org.objectweb.asm.Opcodes;
+
+/** Replaces the calls by which time, chance, waiting and the network come into the frontend. */
+final class CallRewriter extends MethodVisitor implements Opcodes {
+    private static final String CONCURRENT = Hooks.CONCURRENT;
+    private static final String MILLIS = "java/lang/System.currentTimeMillis()J";
+    private static final String NANOS = "java/lang/System.nanoTime()J";
+    private static final String THRIFT_SOCKET = "org/apache/thrift/transport/TSocket";
+
+    /** By the start of the calling class's name, and by the call. */
+    private static final Map<String, Map<String, Substitute>> SUBSTITUTES = new HashMap<>();
+
+    /** A static method of the agent. It takes the receiver first, and perhaps the name of the calling class last. */
+    private record Substitute(String owner, String name, boolean takesSite) {}
+
+    static {
+        String[] tickers = {Hooks.OWN, "com/google/common/base/Ticker", "com/google/common/base/Platform",
+            "com/github/benmanes/caffeine/cache/SystemTicker"};
+        replace(MILLIS, "Clock", "millis", tickers);
+        replace(NANOS, "Clock", "nanos", tickers);
+        replace(MILLIS, "Clock", "libraryMillis", "java/util/Date", "java/util/GregorianCalendar", "java/time/Clock",
+                "sun/util/locale/provider/CalendarProviderImpl", "com/fasterxml/uuid/");
+        replace(NANOS, "Clock", "deadlineNanos", CONCURRENT + "locks/", CONCURRENT + "FutureTask",
+                CONCURRENT + "CompletableFuture", CONCURRENT + "SynchronousQueue", CONCURRENT + "LinkedTransferQueue");
+        replace("java/time/Instant.now()Ljava/time/Instant;", "Clock", "instant", Hooks.OWN);
+        replace("jdk/internal/misc/Unsafe.park(ZJ)V", "Waits", "park", CONCURRENT + "locks/");
+        replace("jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V", "Waits", "unpark", CONCURRENT + "locks/");
+        replace("java/lang/Object.hashCode()I", "Dice", "ofEnum", "java/lang/Enum");
+        replace("java/lang/System.identityHashCode(Ljava/lang/Object;)I", "Dice", "ofEnum", "java/lang/Enum");
+        replace("java/lang/Thread.getId()J", "Dice", "threadId", CONCURRENT + "ThreadLocalRandom");
+        replace("java/lang/Thread.threadId()J", "Dice", "threadId", CONCURRENT + "ThreadLocalRandom");
+        replace("java/lang/Thread.holdsLock(Ljava/lang/Object;)Z", "Monitors", "isHeld", Hooks.OWN);
+        replace("java/lang/Object.notify()V", "Monitors", "signal", Hooks.OWN);
+        replace("java/lang/Object.notifyAll()V", "Monitors", "signalAll", Hooks.OWN);
+        withSite("java/lang/Object.wait()V", "Monitors", "await");
+        withSite("java/lang/Object.wait(J)V", "Monitors", "await");
+        withSite("java/lang/Thread.sleep(J)V", "Waits", "sleep");
+        withSite(CONCURRENT + "TimeUnit.sleep(J)V", "Waits", "sleep");
+        withSite("java/util/Collections.shuffle(Ljava/util/List;)V", "Dice", "shuffle");
+        withSite("java/lang/Math.random()D", "Dice", "random");
+        withSite("java/util/UUID.randomUUID()Ljava/util/UUID;", "Dice", "uuid");
+        withSite(CONCURRENT + "ThreadLocalRandom.current()L" + CONCURRENT + "ThreadLocalRandom;", "Dice", "current");
+        SUBSTITUTES.put(THRIFT_SOCKET, Map.of());
+    }
+
+    private final String type;
+    private final Map<String, Substitute> substitutes;
+    /** Objects that were allocated as a class of the agent, and whose constructor is still to come. */
+    private int unconstructed;
+
+    CallRewriter(MethodVisitor next, String type) {
+        super(ClassRewriter.API, next);
+        this.type = type;
+        substitutes = SUBSTITUTES.getOrDefault(prefixOf(type), Map.of());
+    }
+
+    private static void replace(String call, String owner, String name, String... callers) {
+        for (String caller : callers) {
+            SUBSTITUTES.putIfAbsent(caller, new HashMap<>());
+            SUBSTITUTES.get(caller).put(call, new Substitute("tabletproof/" + owner, name, false));
+        }
+    }
+
+    private static void withSite(String call, String owner, String name) {
+        SUBSTITUTES.get(Hooks.OWN).put(call, new Substitute("tabletproof/" + owner, name, true));
+    }
+
+    static boolean concerns(String type) {
+        return prefixOf(type) != null;
+    }
+
+    private static String prefixOf(String type) {
+        for (String prefix : SUBSTITUTES.keySet()) {
+            if (type.startsWith(prefix)) {
+                return prefix;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        Substitute substitute = owner.startsWith("j") ? substitutes.get(owner + "." + name + descriptor) : null;
+        if (substitute != null) {
+            String all = opcode == INVOKESTATIC ? descriptor : "(Ljava/lang/Object;" + descriptor.substring(1);
+            String taken = substitute.takesSite ? pushSite(all) : all;
+            mv.visitMethodInsn(INVOKESTATIC, substitute.owner, substitute.name, taken, false);
+        } else if (unconstructed > 0 && name.equals("<init>") && subclassFor(owner) != null) {
+            unconstructed--;
+            mv.visitMethodInsn(opcode, subclassFor(owner), name, pushSite(descriptor), false);
+        } else {
+            boolean isParallel = name.equals("parallelStream") && type.startsWith(Hooks.OWN);
+            mv.visitMethodInsn(opcode, owner, isParallel ? "stream" : name, descriptor, isInterface);
+        }
+    }
+
+    private String pushSite(String descriptor) {
+        mv.visitLdcInsn(type.replace('/', '.'));
+        return descriptor.replace(")", "Ljava/lang/String;)");
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String allocated) {
+        String subclass = opcode == NEW ? subclassFor(allocated) : null;
+        unconstructed += subclass == null ? 0 : 1;
+        mv.visitTypeInsn(opcode, subclass == null ? allocated : subclass);
+    }
+
+    private String subclassFor(String allocated) {
+        if (!type.startsWith(Hooks.OWN) && !type.equals(THRIFT_SOCKET)) {
+            return null;
+        }
+        if (allocated.equals("java/net/Socket")) {
+            return "tabletproof/VirtualSocket";
+        }
+        return allocated.equals("java/util/Random") ? "tabletproof/Dice" : null;
+    }
+
+    /** A clock may also be read through a method reference. */
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (arguments[i] instanceof Handle) {
+                arguments[i] = substituted((Handle) arguments[i]);
+            }
+        }
+        mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+    }
+
+    private Handle substituted(Handle method) {
+        Substitute substitute = substitutes.get(method.getOwner() + "." + method.getName() + method.getDesc());
+        if (substitute == null || substitute.takesSite || method.getTag() != H_INVOKESTATIC) {
+            return method;
+        }
+        return new Handle(H_INVOKESTATIC, substitute.owner, substitute.name, method.getDesc(), false);
+    }
+}

@@ -1,0 +1,117 @@
+package tabletproof;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** Every method that the agent knows by name. {@link CallRewriter} has the calls that it replaces. */
+final class Hooks {
+    /** A handler's result for a method that shall return nothing, null or zero. */
+    static final Object SKIP = new Object();
+
+    static final String OWN = Frontend.PACKAGE.replace('.', '/');
+    static final String CONCURRENT = "java/util/concurrent/";
+    private static final String BRPC = "com/baidu/jprotobuf/pbrpc/transport/RpcChannel";
+    private static final String JOURNAL = OWN + "journal/bdbje/BDBJEJournal";
+    private static final Map<String, List<Hook>> BY_CLASS = new HashMap<>();
+
+    /**
+     * The handler runs first, with as many of `this` and the arguments as it takes. If it returns anything but null,
+     * that is the result of the method.
+     */
+    static final class Hook {
+        String signature;
+        Method handler;
+        /** Runs however the method ends. */
+        Method atExit;
+        volatile boolean isInstalled;
+    }
+
+    static {
+        on("java/lang/Thread", "start()", Threads.class, "starting");
+        on("java/lang/Thread", "run()", Threads.class, "running");
+        on("java/lang/Thread", "exit()", Threads.class, "ending");
+        on("java/lang/Thread", "interrupt()", Waits.class, "interrupting");
+        on("java/time/Clock", "currentInstant()", Clock.class, "instantIfSimulated");
+        on(CONCURRENT + "ThreadPoolExecutor", "<init>(", Pools.class, "created");
+        on(CONCURRENT + "ThreadPoolExecutor", "execute(", Pools.class, "execute");
+        on(CONCURRENT + "ThreadPoolExecutor", "prestartAllCoreThreads(", Pools.class, "prestart");
+        on(CONCURRENT + "ForkJoinPool", "execute(Ljava/lang/Runnable;", Pools.class, "executeInCommon");
+        on(CONCURRENT + "ScheduledThreadPoolExecutor", "schedule(", Pools.class, "schedule");
+        on(CONCURRENT + "ScheduledThreadPoolExecutor", "scheduleAtFixedRate(", Pools.class, "repeat");
+        on(CONCURRENT + "ScheduledThreadPoolExecutor", "scheduleWithFixedDelay(", Pools.class, "repeat");
+        on("org/apache/thrift/TBaseProcessor", "<init>(", Thrift.class, "serving");
+        on("org/apache/thrift/server/TServer", "setServerEventHandler(", Thrift.class, "listening");
+        on(BRPC, "<init>(", Brpc.class, "created");
+        on(BRPC, "testChannlConnect(", Brpc.class, "skip");
+        on(BRPC, "getConnection(", Brpc.class, "skip");
+        on(BRPC, "releaseConnection(", Brpc.class, "skip");
+        on(BRPC, "doTransport(", Brpc.class, "transport");
+        on(OWN + "qe/ConnectProcessor", "processOnce(", Statements.class, "arrive").atExit =
+                handler(Statements.class, "leave");
+        on(JOURNAL, "batchWriteBegin(", Journal.class, "transact");
+        on(JOURNAL, "batchWriteCommit(", Journal.class, "transact");
+        on(JOURNAL, "batchWriteAppend(", Journal.class, "append");
+        on(JOURNAL, "getMaxJournalId(", Journal.class, "lastId");
+    }
+
+    private Hooks() {}
+
+    private static Hook on(String type, String signature, Class<?> owner, String name) {
+        Hook hook = new Hook();
+        hook.signature = signature;
+        hook.handler = handler(owner, name);
+        BY_CLASS.computeIfAbsent(type, each -> new ArrayList<>()).add(hook);
+        return hook;
+    }
+
+    static Method handler(Class<?> owner, String name) {
+        for (Method method : owner.getDeclaredMethods()) {
+            if (method.getName().equals(name)) {
+                return method;
+            }
+        }
+        throw new IllegalArgumentException(name);
+    }
+
+    static boolean concern(String type) {
+        return type.startsWith(OWN) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
+    }
+
+    /** The hook of a method that is being rewritten, or null. */
+    static Hook take(String type, String name, String descriptor) {
+        for (Hook hook : BY_CLASS.getOrDefault(type, List.of())) {
+            if ((name + descriptor).startsWith(hook.signature)) {
+                hook.isInstalled = true;
+                return hook;
+            }
+        }
+        return null;
+    }
+
+    /** The methods that this frontend or this JDK does not have. */
+    static String missing() {
+        TreeSet<String> missing = new TreeSet<>();
+        BY_CLASS.forEach((type, hooks) -> {
+            String name = type.replace('/', '.');
+            boolean exists = loads(name);
+            for (Hook hook : hooks) {
+                if (!exists || !hook.isInstalled) {
+                    missing.add(name + "." + hook.signature.substring(0, hook.signature.indexOf('(')));
+                }
+            }
+        });
+        return String.join(", ", missing);
+    }
+
+    private static boolean loads(String name) {
+        try {
+            return Frontend.type(name) != null;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+}

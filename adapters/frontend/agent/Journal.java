@@ -1,0 +1,86 @@
+package tabletproof;
+
+import java.io.File;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Keeps a scenario's journal in memory, and makes a new leader from it without a new JVM. */
+public final class Journal {
+    private static final List<Object> ENTRIES = new ArrayList<>();
+
+    private static Object journal;
+    /** Of the last entry before the baseline. */
+    private static long baseId;
+    private static boolean isInMemory;
+
+    private Journal() {}
+
+    static void beginAnew() {
+        isInMemory = true;
+        ENTRIES.clear();
+    }
+
+    /** For the begin and the commit of a batch. */
+    public static Object transact() {
+        return isInMemory ? Hooks.SKIP : null;
+    }
+
+    /** What a frontend writes while it is cut off is written after its death, and lost. */
+    public static Object append(Object self, long id, Object entry) {
+        journal = self;
+        if (!isInMemory) {
+            baseId = id;
+        } else if (!Network.isCut()) {
+            ENTRIES.add(entry);
+        }
+        return transact();
+    }
+
+    /** For getMaxJournalId. */
+    public static Long lastId() {
+        return isInMemory ? Long.valueOf(baseId + ENTRIES.size()) : null;
+    }
+
+    /** Writes the entries to the real journal, over those of earlier scenarios. */
+    static void persist() throws Exception {
+        long firstId = baseId + 1;
+        isInMemory = false;
+        Frontend.call(journal, "batchWriteBegin");
+        for (int i = 0; i < ENTRIES.size(); i++) {
+            Frontend.call(journal, "batchWriteAppend", firstId + i, ENTRIES.get(i));
+        }
+        Frontend.call(journal, "batchWriteCommit");
+        baseId = firstId - 1;
+        isInMemory = true;
+    }
+
+    /** The frontend forgets all, and replays its journal. With an image it then makes one, and starts from that. */
+    static void changeLeader(boolean withImage) throws Exception {
+        long nowMs = Clock.millis();
+        Object state = Frontend.call(Frontend.type(Frontend.PACKAGE + "server.GlobalStateMgr"), "getCurrentState");
+        Baseline.restore(nowMs);
+        persist();
+        replayedId(state).set(baseId);
+        Frontend.call(state, "replayJournal", lastId());
+        if (withImage) {
+            Frontend.call(state, "saveImage");
+            Baseline.restore(nowMs);
+            Frontend.call(state, "loadImage");
+            removeImages();
+        }
+    }
+
+    private static AtomicLong replayedId(Object state) throws ReflectiveOperationException {
+        Field field = state.getClass().getDeclaredField("replayedJournalId");
+        field.setAccessible(true);
+        return (AtomicLong) field.get(state);
+    }
+
+    private static void removeImages() {
+        for (File file : new File(System.getenv("STARROCKS_HOME"), "meta/image/v2").listFiles()) {
+            file.delete();
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package tabletproof;
+
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import jdk.internal.org.objectweb.asm.Label;
+import jdk.internal.org.objectweb.asm.MethodVisitor;
+import jdk.internal.org.objectweb.asm.Opcodes;
+import jdk.internal.org.objectweb.asm.Type;
+
+/** Adds calls of the agent where a method begins and ends, and where it takes a monitor. */
+final class MethodRewriter extends MethodVisitor implements Opcodes {
+    private static final Method ENTER = Hooks.handler(Monitors.class, "enter");
+    private static final Method EXIT = Hooks.handler(Monitors.class, "exit");
+    private static final Method RUNNING = Hooks.handler(Threads.class, "running");
+    private static final Method INITIALISING = Hooks.handler(Heap.class, "initialising");
+    private static final Method INITIALISED = Hooks.handler(Heap.class, "initialised");
+    /** Room on the stack for the arguments of any handler. */
+    private static final int MORE_STACK = 8;
+
+    private final String type;
+    private final int access;
+    private final String name;
+    private final String descriptor;
+    private final Hooks.Hook hook;
+    private final Label body = new Label();
+    private final ArrayDeque<Method> atExit = new ArrayDeque<>(2);
+
+    MethodRewriter(MethodVisitor next, String type, int access, String name, String descriptor) {
+        super(ClassRewriter.API, next);
+        this.type = type;
+        this.access = access;
+        this.name = name;
+        this.descriptor = descriptor;
+        hook = Hooks.take(type, name, descriptor);
+    }
+
+    @Override
+    public void visitCode() {
+        mv.visitCode();
+        if (hook != null && !name.equals("<init>")) {
+            callHook();
+        }
+        if (type.startsWith(Hooks.OWN)) {
+            beginOwn();
+        }
+        mv.visitLabel(body);
+    }
+
+    private void beginOwn() {
+        if (name.equals("run") && descriptor.equals("()V") && !isStatic()) {
+            callWithOwner(RUNNING);
+        }
+        if (name.equals("<clinit>")) {
+            callWithOwner(INITIALISING);
+            atExit.push(INITIALISED);
+        }
+        if ((access & ACC_SYNCHRONIZED) != 0) {
+            callWithOwner(ENTER);
+            atExit.push(EXIT);
+        }
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (opcode == MONITORENTER && type.startsWith(Hooks.OWN)) {
+            call(ENTER);
+        } else if (opcode == MONITOREXIT && type.startsWith(Hooks.OWN)) {
+            mv.visitInsn(POP);
+            call(EXIT);
+        } else {
+            if (opcode >= IRETURN && opcode <= RETURN) {
+                end();
+            }
+            mv.visitInsn(opcode);
+        }
+    }
+
+    private void end() {
+        // A constructor may hand `this` on only when it is done.
+        if (hook != null && name.equals("<init>")) {
+            callHook();
+        }
+        for (Method handler : atExit) {
+            call(handler);
+        }
+    }
+
+    @Override
+    public void visitMaxs(int stack, int locals) {
+        if (!atExit.isEmpty()) {
+            Label thrown = new Label();
+            mv.visitLabel(thrown);
+            mv.visitTryCatchBlock(body, thrown, thrown, null);
+            mv.visitFrame(F_FULL, 0, null, 1, new Object[] {"java/lang/Throwable"});
+            end();
+            mv.visitInsn(ATHROW);
+        }
+        mv.visitMaxs(stack + MORE_STACK, locals);
+    }
+
+    private void callHook() {
+        int slot = 0;
+        for (Type parameter : Type.getArgumentTypes(hook.handler)) {
+            mv.visitVarInsn(parameter.getOpcode(ILOAD), slot);
+            slot += parameter.getSize();
+        }
+        call(hook.handler);
+        if (hook.handler.getReturnType() != void.class) {
+            returnUnlessNull();
+        }
+        if (hook.atExit != null) {
+            atExit.push(hook.atExit);
+        }
+    }
+
+    private void returnUnlessNull() {
+        Label original = new Label();
+        Type result = Type.getReturnType(descriptor);
+        Class<?> given = hook.handler.getReturnType();
+        mv.visitInsn(DUP);
+        mv.visitJumpInsn(IFNULL, original);
+        if (given == Long.class) {
+            mv.visitMethodInsn(INVOKEVIRTUAL, "java/lang/Long", "longValue", "()J", false);
+        } else if (given == Object.class) {
+            mv.visitInsn(result.getSort() == Type.OBJECT ? ACONST_NULL : ICONST_0);
+        }
+        mv.visitInsn(result.getOpcode(IRETURN));
+        mv.visitLabel(original);
+        mv.visitFrame(F_SAME1, 0, null, 1, new Object[] {"java/lang/Object"});
+        mv.visitInsn(POP);
+    }
+
+    private void callWithOwner(Method handler) {
+        if (isStatic()) {
+            mv.visitLdcInsn(Type.getObjectType(type));
+        } else {
+            mv.visitVarInsn(ALOAD, 0);
+        }
+        call(handler);
+    }
+
+    private void call(Method handler) {
+        String owner = Type.getInternalName(handler.getDeclaringClass());
+        mv.visitMethodInsn(INVOKESTATIC, owner, handler.getName(), Type.getMethodDescriptor(handler), false);
+    }
+
+    private boolean isStatic() {
+        return (access & ACC_STATIC) != 0;
+    }
+}

@@ -1,0 +1,81 @@
+package tabletproof;
+
+import java.net.ConnectException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Carries the frontend's calls to the kit. They are the bytes of the real protocols, but no socket orders them. */
+final class Network {
+    private static final String OWN_HOST = "127.0.0.1";
+    private static final Map<Integer, Call> OPEN = new LinkedHashMap<>();
+
+    private static int calls;
+    private static boolean isCut;
+
+    private static final class Call {
+        final Actor caller = Scheduler.me();
+        byte[] reply;
+    }
+
+    private Network() {}
+
+    /** While it is cut, no backend hears the frontend, and time passes without the kit. */
+    static void setCut(boolean cut) {
+        isCut = cut;
+        new ArrayList<>(OPEN.keySet()).forEach(id -> answered(id, null));
+    }
+
+    static boolean isCut() {
+        return isCut;
+    }
+
+    /** Sends a request and waits for the reply. An empty one only asks whether the port is open. */
+    static byte[] call(String host, int port, byte[] request) throws ConnectException {
+        Call call = new Call();
+        if (Scheduler.isMyTurn()) {
+            int id = ++calls;
+            OPEN.put(id, call);
+            send(id, host, port, request);
+            while (OPEN.containsKey(id)) {
+                Scheduler.block(call.caller, Scheduler.FOREVER, Network.class.getName());
+            }
+        }
+        if (call.reply == null) {
+            throw new ConnectException("Connection refused");
+        }
+        return call.reply;
+    }
+
+    private static void send(int id, String host, int port, byte[] request) {
+        if (host.equals(OWN_HOST)) {
+            Scheduler.spawn("thrift", () -> answered(id, ownReply(request)));
+        } else if (isCut) {
+            OPEN.remove(id);
+        } else {
+            byte[] address = Driver.bytes(host + ":" + port + "\n");
+            ByteBuffer payload = ByteBuffer.allocate(address.length + request.length).put(address).put(request);
+            Driver.send(Driver.Kind.CALL, id, payload.array());
+        }
+    }
+
+    /** The frontend calls itself where a follower would call the leader. */
+    private static byte[] ownReply(byte[] request) {
+        try {
+            return request.length == 0 ? null : Thrift.serve(request);
+        } catch (Exception e) {
+            e.printStackTrace();
+            return null;
+        }
+    }
+
+    /** The reply is null where nothing listens. */
+    static void answered(int id, byte[] reply) {
+        Call call = OPEN.remove(id);
+        if (call != null) {
+            call.reply = reply;
+            Scheduler.wake(call.caller);
+        }
+    }
+}

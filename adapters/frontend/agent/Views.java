@@ -1,0 +1,102 @@
+package tabletproof;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs SHOW statements without the protocol, the audit and the check of privileges, in the kit's own session. */
+final class Views {
+    /** As in stepping/views.ts. */
+    private static final char ANSWER_END = '\u001d';
+    private static final char ROW_START = '\u001e';
+    private static final char CELL_START = '\u001f';
+    private static final String NULL = "\\N";
+    private static final String UNCHANGED = "=";
+    private static final String FAILED = "!";
+    private static final String PROC = "SHOW PROC '";
+
+    private static final Map<String, String> SHOWN = new HashMap<>();
+    private static final Map<String, Object> PARSED = new HashMap<>();
+    private static Object session;
+
+    private Views() {}
+
+    static void noteSession() {
+        try {
+            session = session != null ? session : Frontend.call(own("qe.ConnectContext"), "get");
+        } catch (Exception e) {
+            // Then `show` fails, and the kit reads by SQL.
+            session = null;
+        }
+    }
+
+    static void forget() {
+        SHOWN.clear();
+        PARSED.clear();
+    }
+
+    static String show(String[] statements) throws Exception {
+        Frontend.call(session, "setThreadLocalInfo");
+        StringBuilder answers = new StringBuilder();
+        for (String sql : statements) {
+            String answer = answerTo(sql);
+            answers.append(answer.equals(SHOWN.put(sql, answer)) ? UNCHANGED : answer).append(ANSWER_END);
+        }
+        return answers.toString();
+    }
+
+    private static String answerTo(String sql) throws ReflectiveOperationException {
+        try {
+            return sql.startsWith(PROC) ? proc(sql.substring(PROC.length(), sql.length() - 1)) : textOf(execute(sql));
+        } catch (ReflectiveOperationException e) {
+            throw e;
+        } catch (Exception e) {
+            return FAILED + e.getMessage();
+        }
+    }
+
+    /** The statement would compute the result twice, once for the names of its columns. */
+    private static String proc(String path) throws Exception {
+        Object node = Frontend.call(Frontend.call(own("common.proc.ProcService"), "getInstance"), "open", path);
+        Object result = Frontend.call(node, "fetchResult");
+        return textOf((List<?>) Frontend.call(result, "getColumnNames"), (List<?>) Frontend.call(result, "getRows"));
+    }
+
+    private static Object execute(String sql) throws Exception {
+        if (!PARSED.containsKey(sql)) {
+            Object variables = Frontend.call(session, "getSessionVariable");
+            PARSED.put(sql, ((List<?>) Frontend.call(own("sql.parser.SqlParser"), "parse", sql, variables)).get(0));
+        }
+        Frontend.call(own("sql.analyzer.Analyzer"), "analyze", PARSED.get(sql), session);
+        return Frontend.call(own("qe.ShowExecutor"), "execute", PARSED.get(sql), session);
+    }
+
+    private static String textOf(Object result) throws Exception {
+        List<Object> names = new ArrayList<>();
+        for (Object column : (List<?>) Frontend.call(Frontend.call(result, "getMetaData"), "getColumns")) {
+            names.add(Frontend.call(column, "getName"));
+        }
+        return textOf(names, (List<?>) Frontend.call(result, "getResultRows"));
+    }
+
+    private static String textOf(List<?> names, List<?> rows) {
+        StringBuilder text = new StringBuilder();
+        appendRow(text, names);
+        for (Object row : rows) {
+            appendRow(text, (List<?>) row);
+        }
+        return text.toString();
+    }
+
+    private static void appendRow(StringBuilder text, List<?> cells) {
+        text.append(ROW_START);
+        for (Object cell : cells) {
+            text.append(CELL_START).append(cell == null ? NULL : cell);
+        }
+    }
+
+    private static Class<?> own(String name) throws ClassNotFoundException {
+        return Frontend.type(Frontend.PACKAGE + name);
+    }
+}

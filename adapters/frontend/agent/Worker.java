@@ -1,0 +1,56 @@
+package tabletproof;
+
+import java.util.ArrayDeque;
+
+/** A thread for tasks. The one that was freed last is taken first, so that tasks in a row need no switch. */
+final class Worker extends Thread {
+    private static final ArrayDeque<Worker> FREE = new ArrayDeque<>();
+    private static final long LOCALS = Scheduler.UNSAFE.objectFieldOffset(Thread.class, "threadLocals");
+
+    private volatile Actor actor;
+
+    private Worker() {
+        super("worker");
+        setDaemon(true);
+        setContextClassLoader(ClassLoader.getSystemClassLoader());
+    }
+
+    static void assign(Actor actor) {
+        Worker worker = FREE.poll();
+        if (worker == null) {
+            worker = new Worker();
+            worker.start();
+        }
+        actor.thread = worker;
+        Scheduler.ACTORS.put(worker, actor);
+        worker.actor = actor;
+    }
+
+    @Override
+    public void run() {
+        for (;;) {
+            while (actor == null) {
+                Scheduler.UNSAFE.park(false, 0);
+            }
+            Scheduler.awaitTurn(actor);
+            if (actor.task != null) {
+                carryOut(actor.task);
+            }
+            actor = null;
+            Scheduler.ACTORS.remove(this);
+            FREE.push(this);
+            Scheduler.handTo(Scheduler.next());
+        }
+    }
+
+    private void carryOut(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable e) {
+            getUncaughtExceptionHandler().uncaughtException(this, e);
+        }
+        // Which worker a task gets depends on earlier scenarios, so none may leave a trace.
+        Scheduler.UNSAFE.putReference(this, LOCALS, null);
+        Thread.interrupted();
+    }
+}
