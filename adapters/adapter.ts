@@ -44,6 +44,26 @@ export interface AsyncSession {
  */
 export type Crowd = object;
 
+/**
+ * What a real system offers that runs on a virtual clock. Unlike a model it takes some of that time for a command, learns of faults by
+ * heartbeats and reports, and has work to do in every second that passes.
+ */
+export interface Stepping {
+  /** How many scenarios it runs at a time. */
+  readonly jobs: number;
+  /** How long a fresh process takes to start. */
+  readonly startMs: number;
+  /** How many scenarios it has run a second time so far, with the same result. */
+  repeated(): number;
+  /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile. */
+  afresh<T>(use: (open: AsyncAdapter['open']) => Promise<T>): Promise<{ result: T; exceptions: readonly string[] }>;
+}
+
+/** Whether the new leader of a stepped system starts from an image, and not from its journal: it does in every odd second. */
+export function startsFromImage(nowMs: number): boolean {
+  return Math.floor(nowMs / 1000) % 2 === 1;
+}
+
 interface Described {
   /** As it is named in reports; carries no secret. */
   readonly target: string;
@@ -63,6 +83,8 @@ interface Described {
   readonly isSound?: boolean;
   /** Its clock is virtual and its steps cost far more than the reference's, so it pays to choose each scenario among several. */
   readonly isSteered?: boolean;
+  /** Present where it is a real system on a virtual clock. */
+  readonly stepping?: Stepping;
 }
 
 export interface SyncAdapter extends Described {

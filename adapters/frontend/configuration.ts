@@ -41,6 +41,19 @@ export const ownConfiguration: readonly string[] = Object.entries(settings).map(
 /** What it adds for shared nothing: an image every minute, so that a new leader starts as in a cluster that has run for long. */
 export const sharedNothingConfiguration: readonly string[] = ['edit_log_roll_num = 500'];
 
+/** What it adds for a stepped frontend, where each heartbeat and report costs time of the processor, and a long wait does not. */
+export const steppedConfiguration: readonly string[] = [
+  'heartbeat_timeout_second = 3',
+  'tablet_sched_checker_interval_seconds = 2',
+  'heartbeat_retry_times = 1',
+  'tablet_collect_interval_seconds = 5',
+  'tablet_stat_update_interval_second = 20',
+  'tablet_sched_consecutive_full_clone_delay_sec = 14',
+  // The agent keeps the journal, and makes the images.
+  'edit_log_roll_num = 2000000000',
+  'master_sync_policy = WRITE_NO_SYNC',
+];
+
 /** What it adds for shared data. snapshotGate.md gives the reasons. */
 export const sharedDataConfiguration: readonly string[] = [
   'lake_autovacuum_grace_period_minutes = 0',

@@ -14,7 +14,13 @@ import { awaitHealth } from '../starrocks/live/health.ts';
 import { counting } from '../starrocks/live/homes.ts';
 import { expectKnownRelease } from '../starrocks/live/profileInForce.ts';
 import { expectVacant } from './attached.ts';
-import { addedConfiguration, ownConfiguration, PATIENT_PLANNER, sharedNothingConfiguration } from './configuration.ts';
+import {
+  addedConfiguration,
+  ownConfiguration,
+  PATIENT_PLANNER,
+  sharedNothingConfiguration,
+  steppedConfiguration,
+} from './configuration.ts';
 import { type ConfinementOptions, confinement } from './confinement.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { memoryBytes } from './keeper/frontendProcess.ts';
@@ -26,6 +32,8 @@ import { faultsOf, ownerOf } from './owner.ts';
 import { dismiss, membersOf, Shaper } from './shaper.ts';
 import { withSpares } from './spares.ts';
 import { startBy } from './started.ts';
+import { startStepped } from './stepping/adapter.ts';
+import { SteppingError } from './stepping/line.ts';
 
 /** Where a frontend comes from: a folder with `bin`, `conf` and `lib`, an image, or the URL of one that runs on this machine. */
 export type FrontendSource = { readonly folder: string } | { readonly image: string } | { readonly url: string };
@@ -34,6 +42,13 @@ export type FrontendSource = { readonly folder: string } | { readonly image: str
 export interface FrontendOptions extends ConfinementOptions {
   /** What it promises; what its release does when absent. */
   readonly profile?: Profile;
+  /**
+   * `virtual` steps the frontend, so that every scenario repeats, and `real` lets it run freely, so that races can show. When absent it is
+   * stepped if it can be: not with shared data, and not if it runs already.
+   */
+  readonly clock?: 'virtual' | 'real';
+  /** A stepped frontend logs all that it does. Otherwise it does so only while a finding is confirmed. */
+  readonly isLogged?: boolean;
   /** Lines that are added to its `fe.conf`. */
   readonly configuration?: readonly string[];
   /** The frontend runs with shared data, and the kit plays its compute nodes. It cannot be debugged or kept then. */
@@ -79,7 +94,7 @@ const FOLDER_IN_IMAGE = '/opt/starrocks/fe';
 const usualPatience = { timeoutMs: 30_000, loadSeconds: 3 };
 const debuggedPatience = { timeoutMs: 3_600_000 };
 /** Two frontends with their keepers, and what else runs on the machine. */
-const BYTES_FOR_TWO = 6 * 2 ** 30;
+const bytesForTwo = { real: 6 * 2 ** 30, stepped: 3.5 * 2 ** 30 };
 
 /**
  * Starts a StarRocks frontend, or attaches to one that runs, and plays its backends. Closing the adapter removes all that was started,
@@ -98,18 +113,76 @@ export async function startFrontend(
       'unable',
       'with shared data the kit starts the frontend again and again: name a folder or an image, without debug or keep',
     );
+  const canBeStepped = !('url' in from) && options.hasSharedData !== true;
+  if (options.clock === 'virtual' && !canBeStepped)
+    throw new TargetError('unable', 'a frontend with shared data, or one that runs already, has no virtual clock');
+  if (options.clock !== 'virtual' || !canBeStepped) return inRealTime(from, options);
+  return stepped(from, options).catch((error: unknown) => {
+    if (!(error instanceof SteppingError)) throw error;
+    const why = `the frontend cannot be stepped: ${error.message}`;
+    if (options.clock === 'virtual') throw new TargetError('unable', why);
+    return fallBack(from, options, `${why}. It runs in real time`);
+  });
+}
+
+async function fallBack(from: FrontendSource, options: FrontendOptions, remark: string): Promise<FrontendAdapter> {
+  options.tell?.(remark);
+  const adapter = await inRealTime(from, options);
+  return { ...adapter, remarks: () => [remark, ...adapter.remarks()] };
+}
+
+async function stepped(from: FrontendSource, options: FrontendOptions): Promise<FrontendAdapter> {
+  const { debugPort, profile, tell = () => {}, isLogged = false } = options;
+  const added = addedConfiguration(options.configuration ?? [], 'the configuration');
+  const boot = bootOf(from, [...steppedConfiguration, ...added], debugPort !== undefined);
+  const launch = await launchFor(from, options);
+  const keepers: Keeper[] = [];
+  const keeperOf = async (nth: number): Promise<Keeper> => {
+    const keeper = await Keeper.start(launch, options.logFolder, nth);
+    keepers.push(keeper);
+    return keeper;
+  };
+  const stop = async (): Promise<void> => void (await Promise.all(keepers.map((keeper) => keeper.close())));
+  options.onProgress?.('starting the frontend');
+  try {
+    const [target, frontends] = [`frontend:${nameOf(from)}`, countOf(from, options, bytesForTwo.stepped)];
+    const { adapter, latest } = await startStepped({ target, boot, profile, frontends, isLogged, keeperOf });
+    if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
+    if (!latest().readsInside) tell('the views of this frontend cannot be read inside its JVM, so the run is slower');
+    const keep = async (): Promise<void> => {
+      tell(keptText(latest().keeper, latest().jvm.access));
+      latest().runFreely().catch(stop);
+    };
+    return {
+      ...adapter,
+      access: latest().jvm.access,
+      // Its log has virtual times. A finding gets its exceptions when it is confirmed.
+      logs: { exceptionsBetween: () => [] },
+      remarks: () => keepers.flatMap(({ notOffered }) => [...notOffered].map(refusalText)),
+      close: options.isKept === true ? keep : stop,
+    };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
+async function inRealTime(from: FrontendSource, options: FrontendOptions): Promise<FrontendAdapter> {
   const numbers = counting();
   const first = await startOne(from, { ...options, numbers }, 1);
-  const isWatched = 'url' in from || options.debugPort !== undefined || options.isKept === true;
   // Nobody waits for the others, and a recording has room for the statements of one.
   const { onProgress: _, onAnswer: __, tell: ___, ...quiet } = options;
-  const wanted = options.frontends ?? (hasRoomForTwo() ? 2 : 1);
-  const count = isWatched ? 1 : Math.min(MOST_FRONTENDS, wanted);
+  const count = countOf(from, options, bytesForTwo.real);
   return withSpares(first, count - 1, (nth, signal) => startOne(from, { ...quiet, numbers, signal }, nth + 1));
 }
 
-function hasRoomForTwo(): boolean {
-  return availableParallelism() >= 2 && memoryBytes() >= BYTES_FOR_TWO;
+function countOf(
+  from: FrontendSource,
+  { debugPort, isKept, frontends }: FrontendOptions,
+  neededForTwo: number,
+): number {
+  if ('url' in from || debugPort !== undefined || isKept === true) return 1;
+  return Math.min(MOST_FRONTENDS, frontends ?? (availableParallelism() >= 2 && memoryBytes() >= neededForTwo ? 2 : 1));
 }
 
 /** Those of one frontend among several. */

@@ -49,6 +49,12 @@ export class Logs {
     return exceptionsIn(tailOf(this.#open[0]), fromMs, toMs);
   }
 
+  /** Gives a function that tells the exceptions which the frontend logs from now on. */
+  followExceptions(): () => readonly string[] {
+    const { size } = fstatSync(this.#open[0]);
+    return () => exceptionsIn(tailOf(this.#open[0], size), 0, Number.POSITIVE_INFINITY);
+  }
+
   /** Why the frontend has ended, as far as its log tells. */
   whyEnded(how: string): string {
     const where = this.#isKept ? `\nAll of it is in ${this.files[0]}` : '';
@@ -123,8 +129,8 @@ function cut(line: string): string {
   return line.replaceAll('\t', '  ').slice(0, told.characters);
 }
 
-function tailOf(file: number): string {
+function tailOf(file: number, from = 0): string {
   const { size } = fstatSync(file);
-  const bytes = Buffer.alloc(Math.min(size, TAIL_BYTES));
+  const bytes = Buffer.alloc(Math.min(size - from, TAIL_BYTES));
   return bytes.toString('utf8', 0, readSync(file, bytes, 0, bytes.length, size - bytes.length));
 }

@@ -65,13 +65,14 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   expectWholeSearch(given);
   const listed = givenDeviations(given);
   const promised = promisedBy(listed, given, isGiven('profile'));
-  const recorder = spec.isRecorded ? startRecorder(given.out) : undefined;
+  const listener = spec.isRecorded ? startRecorder(given.out) : undefined;
   const note = (line: string): void => void context.stderr.write(`${line}\n`);
-  const listening = recorder === undefined ? {} : { onAnswer: recorder.onAnswer };
+  const listening = listener === undefined ? {} : { onAnswer: listener.onAnswer };
   const isProfileGiven = isGiven('profile') || listed !== undefined || spec.picksDeviations === true;
   const known = {
     isProfileGiven,
     hasSharedData: given.suite.every(isSharedDataSuite),
+    search: { jobs: given.jobs },
     tell: note,
     terminal: context.stderr,
     endMs: startMs + (timeBudget(given.time, 0, true).timeLimitMs ?? Number.POSITIVE_INFINITY),
@@ -82,6 +83,8 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   try {
     const target = await openTarget(spec, promised.profile, given.allowDestructive === true, wishes);
     try {
+      // What a stepped target has shown can be had again.
+      const recorder = target.adapter.stepping === undefined ? listener : undefined;
       const isChosen = isGiven('suite') || given.only !== undefined;
       const suite = isChosen ? given.suite : possibleSuites(given.suite, target);
       const left = leftOutOf(given.suite, suite, target);
@@ -114,7 +117,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       await target.close();
     }
   } finally {
-    recorder?.close();
+    listener?.close();
   }
 }
 
@@ -163,7 +166,8 @@ function namedTarget(
   };
 }
 
-/** On a running cluster the time is what a user can plan by, so a run uses all that it is given. */
+/** On a real system the time is what a user can plan by, so a run uses all that it is given. */
 function fillsItsTime({ time }: CertifyOptions, { adapter, recording }: OpenTarget): boolean {
-  return time !== undefined && recording === undefined && !adapter.capabilities.has('virtualTime');
+  const isReal = adapter.stepping !== undefined || !adapter.capabilities.has('virtualTime');
+  return time !== undefined && recording === undefined && isReal;
 }

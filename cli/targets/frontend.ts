@@ -18,7 +18,8 @@ import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
-const parameterNames = ['conf', 'confined', 'debug', 'frontends', 'keep'];
+const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep'];
+const clocks = ['virtual', 'real'] as const;
 
 /** A real StarRocks frontend, whose backends the kit plays. */
 export const frontendTargets: TargetKind = {
@@ -37,7 +38,9 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   if (place === '') throw new UsageError('frontend: must be followed by a folder, for example frontend:./output/fe');
   const { conf, ...options } = parametersIn(new URLSearchParams(query));
   const source = isImage(place) ? { image: place } : { folder: place };
-  return specOf(`frontend:${text}`, source, ({ hasSharedData }) => ({
+  return specOf(`frontend:${text}`, source, ({ hasSharedData, search }) => ({
+    isLogged: search === undefined,
+    ...(search?.jobs === undefined ? {} : { frontends: search.jobs }),
     ...options,
     ...(hasSharedData === true ? storeIn(env) : {}),
     ...(conf === null ? {} : { configuration: configurationIn(conf) }),
@@ -66,12 +69,20 @@ function parametersIn(parameters: URLSearchParams) {
   if (unknown !== undefined) throw unknownName('parameter of the target', unknown, parameterNames);
   const [debug, frontends] = [parameters.get('debug'), parameters.get('frontends')];
   return {
+    ...clockIn(parameters.get('clock')),
     conf: parameters.get('conf'),
     mustBeConfined: parameters.has('confined'),
     isKept: parameters.has('keep'),
     ...(frontends === null ? {} : { frontends: integerValue('frontends', 1, MOST_FRONTENDS)(frontends) }),
     ...(debug === null ? {} : { debugPort: integerValue('debug', 1, 65_535)(debug) }),
   };
+}
+
+function clockIn(named: string | null): Pick<FrontendOptions, 'clock'> {
+  if (named === null) return {};
+  const clock = clocks.find((each) => each === named);
+  if (clock === undefined) throw unknownName('clock', named, clocks);
+  return { clock };
 }
 
 function configurationIn(path: string): readonly string[] {
@@ -145,7 +156,7 @@ async function opened(name: string, adapter: FrontendAdapter, { store }: Fronten
     leftOut:
       'they need a frontend with shared data, which is judged in a run of its own: add --suite snapshot,restore --time 10m',
     release: profileOfRelease(version).name,
-    checks: liveChecks(access),
+    checks: adapter.stepping === undefined ? liveChecks(access) : [],
     log: { file: FRONTEND_LOG, exceptionsBetween: (fromMs, toMs) => logs.exceptionsBetween(fromMs, toMs) },
     remarks,
     close,

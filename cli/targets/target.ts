@@ -54,6 +54,8 @@ export interface TargetWishes {
   readonly terminal?: Terminal;
   /** When scenarios must be over, as `performance.now()` counts, so that such a target need not prepare another. */
   readonly endMs?: number;
+  /** Many scenarios will come, so many at a time if the user has said that. */
+  readonly search?: { readonly jobs?: number | undefined };
   /** Where such a target keeps its logs. */
   readonly logFolder?: string;
   /** Told of every statement that a target behind the MySQL protocol answers; may hold secrets. */

@@ -148,7 +148,7 @@ const mayVanish = excuses<[Step]>({
 
 /** A task that neither waits nor runs any more is in the history, unless that has overflowed. */
 function judgeVanished(step: Step, say: Say): void {
-  const { before, after, isRunning } = step;
+  const { before, after, isReal } = step;
   const tasks = Tasks.openIn(before);
   if (tasks.length === 0 || mayVanish(say, step)) return;
   say.exercised();
@@ -156,7 +156,7 @@ function judgeVanished(step: Step, say: Say): void {
   const isListed = (task: TaskRow): boolean =>
     Tasks.isOpenIn(after, task) || Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) !== undefined;
   for (const { TabletId, Status } of tasks.filter((task) => !isListed(task))) {
-    const isDropped = isRunning === true && Cluster.tabletWithId(after, TabletId) === undefined;
+    const isDropped = isReal === true && Cluster.tabletWithId(after, TabletId) === undefined;
     say.violated(
       isDropped ? 'task of a dropped tablet lost' : kindOfLoss,
       `the task of tablet ${TabletId} (${Status}) neither waits nor runs nor is in the history`,

@@ -9,6 +9,7 @@ import { tellingAccusations } from './notes.ts';
 import { nothingGathered, resultOf } from './result.ts';
 import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './scenarios.ts';
 import { keep, shrinkFindings } from './shrinkFindings.ts';
+import { confirmAfresh, withSteppedJobs } from './stepped.ts';
 import { addTally, putInOrder, tallyOf } from './tally.ts';
 import { type EndMs, endAfter, fairEnd, isOver } from './timeLimit.ts';
 import type { CampaignOptions, CampaignResult, Job, Tally } from './types.ts';
@@ -20,7 +21,7 @@ import { work } from './work.ts';
  */
 export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
   const gathered = nothingGathered();
-  const options = bailing(tellingAccusations(given), gathered);
+  const options = withSteppedJobs(bailing(tellingAccusations(given), gathered), gathered);
   const { reference, resumed } = options;
   const tried = new Set<string>();
   const underway = { options, judged: judgedOf(options), gathered, tried, endMs: endAfter(options.timeLimitMs) };
@@ -36,6 +37,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
     addEarlier(gathered, earlier);
     await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
+  await confirmAfresh(underway);
   return resultOf(options, gathered, search?.account);
 }
 

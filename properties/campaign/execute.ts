@@ -5,7 +5,7 @@ import { type Failure, type Judge, newJudge, type Property } from '../judging/in
 import { changesBetween } from './changes/changes.ts';
 import { crashesOn } from './crashes.ts';
 import { withTasksInHand } from './inHand.ts';
-import { stepInVirtualTime, stepsInRealTime } from './steps.ts';
+import { stepInSimulation, stepInVirtualTime, stepsInRealTime } from './steps.ts';
 import { type EndMs, isOver, never } from './timeLimit.ts';
 import type { TraceStep } from './types.ts';
 
@@ -74,7 +74,8 @@ export async function runAsync(
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const crashes = isStill ? undefined : crashesOn(adapter);
-  const take = crashes === undefined ? stepInVirtualTime : stepsInRealTime(crashes);
+  const stillStep = adapter.stepping === undefined ? stepInVirtualTime : stepInSimulation;
+  const take = crashes === undefined ? stillStep : stepsInRealTime(crashes);
   if (isStill && isForeseen) session.foresee?.(scenario);
   try {
     let before = await session.observe();

@@ -39,14 +39,24 @@ export interface Underway {
 /** What the scenarios of a campaign are drawn from. */
 export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOptions): WalkOptions {
   const { capabilities, refusalOf, topology } = adapter;
-  const target = { capabilities, ...(refusalOf && { refusalOf }), ...(topology && { topology }) };
+  const target = {
+    capabilities,
+    ...(refusalOf && { refusalOf }),
+    ...(topology && { topology }),
+    ...(adapter.stepping && { isDense: true }),
+  };
   const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
   return { profile, suite: suites.join(','), length, ...target, ...played };
 }
 
-/** When shrinking must end: the more has failed, the longer the report takes. */
+/** When shrinking must end: the more has failed, the longer the report takes. A stepped target confirms what is new on a fresh process. */
 export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
-  return endMs - (options.reportMs?.(gathered.found.size) ?? 0);
+  const { stepping } = options.adapter;
+  const confirms =
+    stepping !== undefined &&
+    options.pool !== undefined &&
+    [...gathered.found.values()].some((found) => isNew(options, found));
+  return endMs - (options.reportMs?.(gathered.found.size) ?? 0) - (confirms ? 2.5 * stepping.startMs : 0);
 }
 
 /** When scenarios must end; long ago once a finding has ended the search. */
@@ -247,7 +257,8 @@ function gather(underway: Underway, played: Played, judge: Judge, steps: readonl
   const { options, judged, gathered } = underway;
   const isStill = options.adapter.capabilities.has('virtualTime');
   gathered.runs += 1;
-  gathered.commands += isStill ? played.scenario.commands.length : steps.length;
+  gathered.commands +=
+    isStill && options.adapter.stepping === undefined ? played.scenario.commands.length : steps.length;
   for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
   for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
   const harm = judge.failures.length > 0 && isStill ? harmOf(played.scenario, steps) : undefined;

@@ -19,6 +19,8 @@ import { withWorst } from './worst.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;
+/** Enough to go on until no step can go. */
+const steppedShrinkExecutions = 1_000;
 
 /** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
 export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
@@ -157,7 +159,8 @@ function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interru
   if (interrupted !== undefined && !mayGoOnAfter(interrupted.fault, adapter)) return 0;
   // Whoever asks for another number than the usual one gets it.
   const isUsual = shrinkExecutions === campaignDefaults.shrinkExecutions;
-  return adapter.mode === 'async' && isUsual ? wireShrinkExecutions : shrinkExecutions;
+  if (adapter.mode === 'sync' || !isUsual) return shrinkExecutions;
+  return adapter.stepping === undefined ? wireShrinkExecutions : steppedShrinkExecutions;
 }
 
 /**

@@ -49,6 +49,17 @@ export const stepInVirtualTime: TakeStep = async (session, command, choices, bef
   return { outcome, before, after };
 };
 
+/** On a stepped system a load may wait for seconds. If a round of a daemon has changed something meanwhile, how it ended is not judged. */
+export const stepInSimulation: TakeStep = async (session, command, choices, before, judge) => {
+  const outcome = await session.apply(command, choices);
+  if (command.do !== 'beginLoad' && isUnknowable(command, outcome)) return undefined;
+  const after = await session.observe();
+  if (command.do === 'advance' || after.nowMs === before.nowMs) judge.feed(command, outcome, before, after);
+  else if (hasIntervened(command, before, after)) judge.feedBlurred(command, outcome, before, after);
+  else judge.feed(command, outcome, before, atOnce(before, after));
+  return { outcome, before, after };
+};
+
 /**
  * Time passes by itself: what it has brought is judged before the command, so that it is not taken for the command's doing.
  * Where something happens even then, between the command and the looks around it, how the command ended is not judged.

@@ -70,7 +70,8 @@ async function judgeRuns(underway: Underway, first: number, last: number): Promi
   const { options, judged, gathered } = underway;
   const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
   const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
-  const behaviour = likely === options.profile.name ? undefined : profileNamed(likely);
+  const named = likely === options.profile.name ? undefined : profileNamed(likely);
+  const behaviour = options.adapter.stepping === undefined ? named : options.adapter.behaviour;
   const chooser = coverageFirst(
     { ...walkOptionsOf(options), ownCommands: options.ownCommands },
     options.coverageFirst === false ? [] : judged,

@@ -72,8 +72,8 @@ export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): 
 }
 
 /** Whether a replica that the kit has destroyed has left the tablet in this step. A release removes it by a report, without any task. */
-export function wasReportedAway({ isRunning, ledger, before, after }: Step, tabletId: string): boolean {
-  const was = isRunning === true ? tabletWithId(before, tabletId) : undefined;
+export function wasReportedAway({ isReal, ledger, before, after }: Step, tabletId: string): boolean {
+  const was = isReal === true ? tabletWithId(before, tabletId) : undefined;
   const is = was && tabletWithId(after, tabletId);
   if (was === undefined || is === undefined) return false;
   return was.replicas.some(

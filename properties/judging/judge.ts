@@ -73,10 +73,11 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
     after: Observation,
   ): void => {
     if (before.sharedData === undefined || after.sharedData === undefined) {
-      const known = isRunning ? openIfLost(ledger, command, outcome, before) : outcome;
+      const isReal = isRunning || after.witnessed !== undefined;
+      const known = isReal ? openIfLost(ledger, command, outcome, before) : outcome;
       const step = { index, command, outcome: known, before, after, ledger, profile };
       tablets ??= tabletPlan(properties, sayOf, profile);
-      tablets[how](isRunning ? { ...step, isRunning } : step);
+      tablets[how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
       enter(ledger, command, known, after, profile);
       return;
     }

@@ -26,6 +26,8 @@ export interface Step {
   readonly profile: Profile;
   /** The target runs in real time, so that a round of its checker or scheduler may lie between any two looks. */
   readonly isRunning?: true;
+  /** The target is a real system, running or stepped: it knows only what its backends have reported, and what its journal has kept. */
+  readonly isReal?: true;
 }
 
 /** How a property speaks while it judges. */

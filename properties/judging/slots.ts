@@ -67,7 +67,7 @@ export function areTakenByMoves({ after, profile }: Step, path: SlotsRow, used: 
  */
 export function kindOn(step: Step, path: SlotsRow, otherwise: string): string {
   const used = step.after.running.filter((task) => areUsedBy(task, path)).length;
-  const mayMove = step.isRunning === true && !Limits.isBalancingOff(step.ledger);
+  const mayMove = step.isReal === true && !Limits.isBalancingOff(step.ledger);
   return mayMove && path.AvailSlots > path.TotalSlots - used ? 'surplus while balancing' : otherwise;
 }
 
@@ -75,11 +75,11 @@ export function kindOn(step: Step, path: SlotsRow, otherwise: string): string {
  * What tells the causes of wrong numbers of slots apart. A disk that comes back while the number changes leaves its path with another
  * total than the others (clones.md#disks-that-come-back). It takes a running cluster, and may have happened before the scenario.
  */
-export function factsOf({ after, ledger, profile, isRunning }: Step, path: SlotsRow): Facts {
+export function factsOf({ after, ledger, profile, isReal }: Step, path: SlotsRow): Facts {
   const usual = Limits.slots(ledger) ?? profile.slotsPerPath;
   const isAlone = after.slots.length === 1 || after.slots.some(({ TotalSlots }) => TotalSlots === usual);
 
-  return { totalOfItsOwn: isRunning === true && isAlone && path.TotalSlots !== usual };
+  return { totalOfItsOwn: isReal === true && isAlone && path.TotalSlots !== usual };
 }
 
 /** The slots of a path before and after a step. */

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import { startsFromImage } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
@@ -59,9 +60,14 @@ function judgeKept(step: Step, say: Say): void {
 const JOURNAL_MS = 10_000;
 
 /** Whether a bad mark is gone that the next leader may have had to read from an image. */
-function isOldMarkLost({ command, before, isRunning }: Step, was: ReplicaStatusRow, is?: ReplicaStatusRow): boolean {
-  const mayReadImage = command.do === 'changeLeader' && isRunning === true && before.nowMs > JOURNAL_MS;
-  return mayReadImage && isUnmarked(was, is);
+function isOldMarkLost(
+  { command, before, isRunning, isReal }: Step,
+  was: ReplicaStatusRow,
+  is?: ReplicaStatusRow,
+): boolean {
+  const mayReadImage =
+    isRunning === true ? before.nowMs > JOURNAL_MS : isReal === true && startsFromImage(before.nowMs);
+  return command.do === 'changeLeader' && mayReadImage && isUnmarked(was, is);
 }
 
 function isUnmarked(was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolean {
@@ -139,8 +145,8 @@ function isRevived({ command, before, isRunning }: Step, tablet: TabletView, row
 const mayChangeAnyway = excuses<[Step, TabletView, ReplicaStatusRow]>({
   'a task of the tablet has ended meanwhile': ({ after }, { tabletId }) => Tasks.endedFor(after, tabletId).length > 0,
   // A release learns anew from the backend that a replica is broken, and that one no longer reports.
-  'the backend of the replica has left': ({ isRunning, before }, _, { BackendId }) =>
-    isRunning === true && Cluster.backendWithId(before, BackendId) === undefined,
+  'the backend of the replica has left': ({ isReal, before }, _, { BackendId }) =>
+    isReal === true && Cluster.backendWithId(before, BackendId) === undefined,
   // A backend that was made to drop a tablet finds its files again when it starts.
   'the backend may have found a lost replica again': ({ isRunning, ledger, before }, tablet, { BackendId }) =>
     isRunning === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),

@@ -14,8 +14,8 @@ const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletVie
     before.visibleVersion !== after.visibleVersion &&
     countReadable(step, before) < Tablets.completeRows(before).length,
   // A release lets replicas that were marked bad since they were written make a load visible.
-  'a load has left them behind, and none is gone': ({ isRunning }, before, after) =>
-    isRunning === true &&
+  'a load has left them behind, and none is gone': ({ isReal }, before, after) =>
+    isReal === true &&
     before.visibleVersion !== after.visibleVersion &&
     before.replicas.every(({ ReplicaId }) => Tablets.has(after, ReplicaId)),
 });
@@ -100,8 +100,8 @@ function clonesThatReplace(step: Step, before: TabletView): number {
 
 /** A release takes a replica out of its catalog, without a task, when reports no longer have it (clones.md#tablet-reports). */
 const mayBeStruckOff = excuses<[Step, TabletView, ReplicaStatusRow]>({
-  'a report may have shown that its data is gone': ({ isRunning, ledger, before }, tablet, { BackendId }) =>
-    isRunning === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),
+  'a report may have shown that its data is gone': ({ isReal, ledger, before }, tablet, { BackendId }) =>
+    isReal === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),
 });
 
 /** Judges that each replica that is gone was redundant, and that a task has removed it (SC-16). */

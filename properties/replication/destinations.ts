@@ -92,9 +92,9 @@ const mayBeChosenUnavailable = excuses<[step: Step, row: ReplicaStatusRow, avail
 });
 
 /** A release takes a copy into its catalog that a backend reports and the tablet lacks. Nobody has chosen that place (clones.md#tablet-reports). */
-function mayBeAdopted({ isRunning, after }: Step, { TabletId, BackendId, State }: ReplicaStatusRow): boolean {
+function mayBeAdopted({ isReal, after }: Step, { TabletId, BackendId, State }: ReplicaStatusRow): boolean {
   const isCloned = Tasks.allIn(after).some((task) => task.TabletId === TabletId && task.DestBe === BackendId);
-  return isRunning === true && State !== 'CLONE' && !isCloned;
+  return isReal === true && State !== 'CLONE' && !isCloned;
 }
 
 /** A destination may be chosen by load statistics, which take a while to learn that a backend has died or is leaving. */

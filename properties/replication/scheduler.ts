@@ -223,7 +223,7 @@ function judgeTaskLists(step: Step, say: Say): void {
   if (pending.length + running.length + scheduled.length === 0) return;
   const listed = new Set(Tasks.openIn(step.after).map((task) => task.TabletId));
   for (const extra of scheduled.filter((id) => !listed.has(id) && id !== '-1' && !Tasks.isInHand(step.after, id))) {
-    const isDropped = step.isRunning === true && Cluster.tabletWithId(step.after, extra) === undefined;
+    const isDropped = step.isReal === true && Cluster.tabletWithId(step.after, extra) === undefined;
     const kind = isDropped ? 'id of a dropped tablet' : 'id without a task';
     say.violated(kind, `tablet ${extra} is held as scheduled, but no task of it waits or runs`);
   }

@@ -4,6 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
 import type { Login } from '../backends/streamLoads.ts';
+import { buildAgent } from './agent.ts';
 import { configure, frontendIn, furnish, START_SCRIPT } from './home.ts';
 import { javaHome } from './java.ts';
 import type { Boot } from './orders.ts';
@@ -68,6 +69,14 @@ export class FrontendProcess {
       if (boot.mayEnd !== true) this.#onEnd(this.howEnded);
     });
     await once(child, 'spawn');
+  }
+
+  /**
+   * Puts the agent that steps it into its home, and gives the path.
+   * @throws Error when its Java cannot compile that
+   */
+  buildAgent(cache: string): string {
+    return buildAgent(javaHome(process.env), this.#home, cache);
   }
 
   /** Ends it as `kill -9` does, and waits until it is gone. */

@@ -36,13 +36,19 @@ export function furnish(home: string, folder: string): void {
 }
 
 /** Writes `fe.conf`. Of the release's own it takes the options for Java, which may open modules that the frontend needs. */
-export function configure(home: string, folder: string, { configuration, isDebugged }: Boot, ports: Ports): void {
+export function configure(
+  home: string,
+  folder: string,
+  { configuration, isDebugged, javaOptions = [] }: Boot,
+  ports: Ports,
+): void {
   const own = join(folder, 'conf', 'fe.conf');
   const released = existsSync(own) ? readFileSync(own, 'utf8').split(/\r?\n/) : [];
   const agent = `-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:${ports.debugger}`;
   const lines = [
     ...released.filter((line) => /^\s*(?:DATE|JAVA_OPTS)\s*=/.test(line)),
     `JAVA_OPTS="$JAVA_OPTS ${JAVA_OPTIONS} -Djava.io.tmpdir=$STARROCKS_HOME/tmp ${isDebugged ? agent : ''}"`,
+    `JAVA_OPTS="$JAVA_OPTS ${javaOptions.join(' ')}"`,
     `query_port = ${ports.query}`,
     `http_port = ${ports.http}`,
     `rpc_port = ${ports.rpc}`,

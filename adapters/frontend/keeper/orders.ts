@@ -12,6 +12,8 @@ export interface Boot {
   readonly folder: string;
   /** Lines for `fe.conf`. Later ones overrule earlier ones. */
   readonly configuration: readonly string[];
+  /** More options for Java. */
+  readonly javaOptions?: readonly string[];
   /** Whether a debugger may attach. */
   readonly isDebugged: boolean;
   /** Its journal and images are removed first. */
@@ -26,6 +28,8 @@ export interface Boot {
 export interface Orders {
   /** Starts the frontend, and kills the one before, if there is one. Its journal stays. */
   boot(boot: Boot): null;
+  /** Compiles the agent that steps a frontend, unless this cache has it. @returns its jar */
+  buildAgent(cache: string): string;
   kill(nothing: null): null;
   /** @returns how the frontend has ended by itself; null when it has not */
   howEnded(nothing: null): string | null;
@@ -67,5 +71,5 @@ export type Word =
 /** The sockets by which the kit and the keeper reach each other, in a folder that only the user may enter. */
 export function socketsIn(folder: string) {
   const at = (name: string): string => join(folder, name);
-  return { orders: at('orders'), mysql: at('mysql'), debugger: at('debugger'), store: at('store') };
+  return { orders: at('orders'), mysql: at('mysql'), debugger: at('debugger'), store: at('store'), agent: at('agent') };
 }

@@ -3,17 +3,19 @@ import type { Sighting } from '../../adapter.ts';
 import type { Names } from '../names.ts';
 import type { Owner } from './owner.ts';
 
+type Backends = Omit<Owner, 'shape' | 'enlist'>;
+
 /** The part of one scenario that falls to the owner of the backends. */
 export class OwnedCommands {
   /** Throws an `UnreliableError` if the backends have failed during the scenario where real ones would not. */
   readonly expectNoLapse: () => void;
-  readonly #owner: Owner;
+  readonly #owner: Backends;
   readonly #names: Names;
   /** Labels of the loads that were begun and have not ended. */
   readonly #open = new Set<string>();
   #witnessed: readonly Sighting[] = [];
 
-  constructor(owner: Owner, names: Names) {
+  constructor(owner: Backends, names: Names) {
     this.expectNoLapse = owner.vouch();
     this.#owner = owner;
     this.#names = names;

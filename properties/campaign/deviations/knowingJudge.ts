@@ -8,7 +8,7 @@ import { watchSituation } from './situation.ts';
 
 /** By what a run is judged. */
 export interface Judging {
-  readonly adapter: Pick<Adapter, 'capabilities'>;
+  readonly adapter: Pick<Adapter, 'capabilities' | 'stepping'>;
   readonly profile: Profile;
   /** The known deviations that hold for the target today. */
   readonly known?: readonly KnownDeviation[] | undefined;
@@ -36,7 +36,7 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
   const first = newJudge(properties, profile, (failure, facts) => hearing.byPromise.push({ failure, facts }));
   const judges = [first];
   if (release !== undefined && excused.length > 0) {
-    const behaviour = asRelease(release, profile, adapter.capabilities);
+    const behaviour = asRelease(release, profile, adapter);
     judges.push(newJudge(excused, behaviour, (failure, facts) => hearing.byRelease.push({ failure, facts })));
   }
   const situationIn = watchSituation();

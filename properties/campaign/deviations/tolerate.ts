@@ -90,14 +90,15 @@ function judgedDeviations(
 
 /**
  * Scenarios in real time are many and short, so they count toward `withinRuns` by their commands. Whether they meet a habit of a release
- * depends on the cluster and its faults, so none is expected there. A search that was cut short refutes nothing.
+ * depends on the cluster and its faults, so none is expected there, nor of a stepped frontend, whose intervals are shortened.
+ * A search that was cut short refutes nothing.
  */
 function fullRuns(
   { habit }: KnownDeviation,
-  { runs, commands, bailed }: CampaignResult,
+  { runs, commands, bailed, target }: CampaignResult,
   capabilities: ReadonlySet<Capability>,
 ): number {
-  if (bailed) return 0;
+  if (bailed || (habit !== undefined && target.startsWith('frontend:'))) return 0;
   if (capabilities.has('virtualTime')) return runs;
   return habit === undefined ? Math.min(runs, Math.ceil(commands / campaignDefaults.length)) : 0;
 }

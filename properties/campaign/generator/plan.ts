@@ -4,6 +4,7 @@ import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import type { Emphasis, Letter, Start } from './alphabet.ts';
+import { dense } from './dense.ts';
 import { lagByStalling } from './draws/rush.ts';
 import { showBalanceLetter } from './draws/statements.ts';
 import { emphases, type TabletSuite, withShows } from './emphasis.ts';
@@ -41,6 +42,8 @@ export interface PlanOptions extends Abilities {
   readonly length: number;
   /** The cluster that is there, when the scenario gets none of its own. */
   readonly topology?: Topology;
+  /** The target is stepped, so that waiting is what costs most. */
+  readonly isDense?: boolean;
 }
 
 /**
@@ -71,9 +74,13 @@ function withBalanceViews(emphasis: Emphasis): Emphasis {
 }
 
 /** Where time costs nothing, scenarios also play rare events, and show their states to the properties of statements. */
-function inVirtualTime(suite: TabletSuite, { profile, capabilities, topology, suite: judged }: PlanOptions): Emphasis {
+function inVirtualTime(
+  suite: TabletSuite,
+  { profile, capabilities, topology, suite: judged, isDense }: PlanOptions,
+): Emphasis {
   const isShown = suite !== 'operations' && judged?.split(',').includes('operations') === true;
-  const emphasis = isShown ? withShows(emphases[suite]) : emphases[suite];
+  const own = isDense === true ? dense(emphases[suite]) : emphases[suite];
+  const emphasis = isShown ? withShows(own) : own;
   if (topology !== undefined) return emphasis;
   const start = (random: Random): Start =>
     (oneIn(random, EPISODE_ONE_IN) ? drawEpisode(suite, profile, capabilities, random) : undefined) ??

@@ -1,0 +1,124 @@
+import type { Profile } from '../../../model/profile.ts';
+import type { Topology } from '../../../model/scenario.ts';
+import {
+  type AsyncAdapter,
+  type AsyncSession,
+  type Capability,
+  ownTableKinds,
+  type Stepping,
+  TargetError,
+} from '../../adapter.ts';
+import type { Wire } from '../../starrocks/connection/wire.ts';
+import { configOf } from '../../starrocks/live/discovery.ts';
+import { frontendsOf, versionOf } from '../../starrocks/live/frontends.ts';
+import { ownerKinds } from '../../starrocks/live/owner.ts';
+import {
+  asPatched,
+  expectKnownRelease,
+  profileInForce,
+  profileOfRelease,
+} from '../../starrocks/live/profileInForce.ts';
+import { expectHarmless, refusalOf } from '../../starrocks/live/refusals.ts';
+import { faultKinds } from '../backends/faults.ts';
+import type { Boot } from '../keeper/orders.ts';
+import type { Keeper } from '../keeper.ts';
+import { Instance, type Reading } from './instance.ts';
+import { Pool } from './pool.ts';
+import { Repeats } from './repeats.ts';
+
+const capabilities: ReadonlySet<Capability> = new Set<Capability>([
+  ...ownTableKinds,
+  ...ownerKinds,
+  ...faultKinds,
+  ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'exclusive', 'virtualTime'] as const),
+]);
+
+/** How frontends are stepped. */
+export interface SteppingOptions {
+  /** As it is named in reports. */
+  readonly target: string;
+  readonly boot: Boot;
+  readonly profile: Profile | undefined;
+  /** How many run at a time, at most. */
+  readonly frontends: number;
+  /** They log all that they do. */
+  readonly isLogged: boolean;
+  /** Gives the keeper of the nth, from 1. Whoever gives it also closes it. */
+  readonly keeperOf: (nth: number) => Promise<Keeper>;
+}
+
+/** Stepped frontends as a target. */
+export interface Stepped {
+  readonly adapter: Omit<AsyncAdapter, 'close'> & { readonly version: string };
+  /** The one that was started last. */
+  latest(): Instance;
+}
+
+/**
+ * Starts a frontend under the agent. Others follow when scenarios run side by side.
+ * @throws SteppingError when it cannot be stepped
+ */
+export async function startStepped({
+  target,
+  boot,
+  profile,
+  frontends,
+  isLogged,
+  keeperOf,
+}: SteppingOptions): Promise<Stepped> {
+  const start = async (nth: number): Promise<Instance> => Instance.start(await keeperOf(nth), boot, isLogged);
+  const beganMs = performance.now();
+  let latest = await start(1);
+  const pool = new Pool(latest, frontends, start);
+  const repeats = new Repeats();
+  const stepping: Stepping = {
+    jobs: frontends,
+    startMs: performance.now() - beganMs,
+    repeated: () => repeats.count,
+    afresh: async (use) => {
+      let instance = await pool.take();
+      try {
+        instance = await Instance.start(instance.keeper, boot, true);
+        latest = instance;
+        const exceptions = instance.keeper.logs.followExceptions();
+        return { result: await use((topology) => instance.open(topology, 'sql')), exceptions: exceptions() };
+      } finally {
+        pool.give(instance);
+      }
+    },
+  };
+  const open: AsyncAdapter['open'] = async (topology, commands = []) => {
+    for (const command of commands) expectHarmless(command, capabilities);
+    await repeats.check((sample) => openIn(pool, sample, 'compared'));
+    return repeats.sampled(topology, await openIn(pool, topology, 'inside'));
+  };
+  const described = await describe(latest.jvm.wire, profile);
+  return {
+    adapter: { mode: 'async', target, ...described, capabilities, refusalOf, stepping, open, law },
+    latest: () => latest,
+  };
+}
+
+async function openIn(pool: Pool<Instance>, topology: Topology, reading: Reading): Promise<AsyncSession> {
+  if (topology.sharedData !== undefined)
+    throw new TargetError('unable', 'this frontend was started without shared data');
+  const instance = await pool.take();
+  try {
+    return { ...(await instance.open(topology, reading)), close: async () => pool.give(instance) };
+  } catch (error) {
+    pool.give(instance);
+    throw error;
+  }
+}
+
+async function describe(wire: Wire, given: Profile | undefined) {
+  const [config, version] = [await configOf(wire), versionOf(await frontendsOf(wire))];
+  expectKnownRelease(version);
+  const behaviour = profileInForce(profileOfRelease(version), config);
+  const inForce = given === undefined ? behaviour : profileInForce(asPatched(given, version), config);
+  return { version, profile: inForce.name, inForce, behaviour };
+}
+
+const law: AsyncAdapter['law'] = async (call) => {
+  throw new TargetError('unable', `a frontend does not answer pure decisions such as ${call.law}`);
+};

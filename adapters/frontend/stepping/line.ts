@@ -1,0 +1,65 @@
+import type { Duplex } from 'node:stream';
+import { GoneError } from '../../adapter.ts';
+import { onMessages } from '../wire/stream.ts';
+import { bytesOf, type Frame, readFrame } from './frames.ts';
+
+/** The agent cannot step this frontend any further. That is never a finding. */
+export class SteppingError extends GoneError {}
+
+/** What the agent has said in one turn. */
+export interface Turn {
+  readonly nowMs: number;
+  readonly frames: readonly Frame[];
+}
+
+/** The line to the agent. Only one side acts at a time. */
+export class Line {
+  readonly #socket: Duplex;
+  readonly #silenceMs: number;
+  #heard: Frame[] = [];
+  #waiting: { resolve(turn: Turn): void; reject(error: Error): void } | undefined;
+  #failure: SteppingError | undefined;
+  /** The agent has the first turn. */
+  readonly opened: Promise<Turn>;
+
+  /** @param silenceMs after so long a JVM counts as frozen, since not even its watchdog has spoken */
+  constructor(socket: Duplex, silenceMs: number) {
+    this.#socket = socket
+      .on('error', ({ message }) => this.#fail(`the line to the agent has broken: ${message}`))
+      .on('close', () => this.#fail('the frontend has ended'));
+    this.#silenceMs = silenceMs;
+    this.opened = this.#listen();
+    onMessages(socket, (cursor) => this.#hear(readFrame(cursor)));
+  }
+
+  /** Says these frames, and lets the frontend run until it has something to say, at most until this moment. */
+  turn(frames: readonly Frame[], untilMs: number, isClientWaiting: boolean): Promise<Turn> {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure);
+    const payload = Buffer.allocUnsafe(8);
+    payload.writeBigInt64BE(BigInt(untilMs));
+    const end: Frame = { kind: 'turn', id: Number(isClientWaiting), payload };
+    this.#socket.write(Buffer.concat([...frames, end].map(bytesOf)));
+    return this.#listen();
+  }
+
+  #listen(): Promise<Turn> {
+    const timer = setTimeout(
+      () => this.#fail(`the JVM has been silent for ${this.#silenceMs / 1000} s`),
+      this.#silenceMs,
+    );
+    return new Promise<Turn>((resolve, reject) => {
+      this.#waiting = { resolve, reject };
+    }).finally(() => clearTimeout(timer));
+  }
+
+  #hear(frame: Frame): void {
+    if (frame.kind === 'failure') this.#fail(frame.payload.toString('utf8', 0, 4_000));
+    else if (frame.kind !== 'turn') this.#heard.push(frame);
+    else this.#waiting?.resolve({ nowMs: Number(frame.payload.readBigInt64BE()), frames: this.#heard.splice(0) });
+  }
+
+  #fail(why: string): void {
+    this.#failure ??= new SteppingError(why);
+    this.#waiting?.reject(this.#failure);
+  }
+}

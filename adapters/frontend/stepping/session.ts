@@ -1,0 +1,208 @@
+import { plainDisk } from '../../../model/plainCluster.ts';
+import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
+import type { Command, DiskSpec, Outcome, Topology } from '../../../model/scenario.ts';
+import { mayStayOpen, type Observation, startsFromImage } from '../../adapter.ts';
+import { newMemory, remember } from '../../observing/remember.ts';
+import { mustDo } from '../../starrocks/connection/ask.ts';
+import type { Wire } from '../../starrocks/connection/wire.ts';
+import { openIfBlocked } from '../../starrocks/live/blocklist.ts';
+import { OwnedCommands } from '../../starrocks/live/ownedCommands.ts';
+import { Names } from '../../starrocks/names.ts';
+import { carryOut } from '../../starrocks/outcomes/carryOut.ts';
+import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
+import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
+import { Reader } from '../../starrocks/views/reader.ts';
+import { Backends } from '../backends/backends.ts';
+import { faultKinds } from '../backends/faults.ts';
+import { Refusal } from '../backends/refusal.ts';
+import { vouchBy } from '../owner.ts';
+import { type Jvm, START_MS } from './jvm.ts';
+import { Views } from './views.ts';
+
+/** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
+export const pace = { cloneMs: 3_000, reportMs: 10_000 };
+/** A frontend makes load statistics in its first round, which lack the disks, and again when more than 20 s have passed. */
+const SETUP_MS = 22_000;
+/** Within this time a new leader has sent its first heartbeats. */
+const FIRST_HEARTBEAT_MS = 1_000;
+const done: Outcome = { kind: 'done' };
+
+/** What a scenario is run with. */
+export interface Setting {
+  readonly jvm: Jvm;
+  /** Observations go over the MySQL port too. */
+  readonly readsBySql: boolean;
+  /** Told what the backends print. */
+  readonly log: (line: string) => void;
+  /** Counts what they refuse because they do not know it. */
+  readonly notOffered: Map<string, number>;
+}
+
+/** How the frontend is observed, and what that has shown first. */
+interface Sight {
+  readonly views: Views | undefined;
+  readonly reader: Reader;
+  readonly look: SqlLook;
+}
+
+/** One scenario on a stepped frontend. */
+export class SteppedSession {
+  /** The commands so far. */
+  readonly commands: Command[] = [];
+  readonly #jvm: Jvm;
+  readonly #backends: Backends;
+  readonly #views: Views | undefined;
+  readonly #reader: Reader;
+  readonly #names: Names;
+  readonly #owned: OwnedCommands;
+  #memory = newMemory();
+  #look: SqlLook;
+  /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
+  #nowMs = 0;
+
+  /** Resets the frontend, and gives it these backends. */
+  static async open(setting: Setting, topology: Topology): Promise<SteppedSession> {
+    const { simulation, wire } = setting.jvm;
+    const { notOffered } = setting;
+    const onNotOffered = (what: string): void => void notOffered.set(what, (notOffered.get(what) ?? 0) + 1);
+    const { clock } = simulation;
+    const backends = new Backends({ ...pace, network: simulation.newNetwork(), clock, log: setting.log, onNotOffered });
+    await simulation.order('reset', START_MS - SETUP_MS);
+    const addresses = await Promise.all(topology.backends.map(({ disks }) => started(backends, disks)));
+    await mustDo(wire, `ALTER SYSTEM ADD BACKEND "${addresses.join('", "')}"`);
+    await mustDo(wire, `CREATE DATABASE ${SCENARIO_DATABASE}`);
+    await simulation.advanceTo(START_MS);
+    const views = setting.readsBySql ? undefined : new Views(simulation);
+    const reader = new Reader(SCENARIO_DATABASE, async () => 0, inOrderOfPaths);
+    return new SteppedSession(setting, backends, { views, reader, look: await reader.look(views ?? wire) }, topology);
+  }
+
+  private constructor(
+    { jvm, notOffered }: Setting,
+    backends: Backends,
+    { views, reader, look }: Sight,
+    topology: Topology,
+  ) {
+    this.#jvm = jvm;
+    this.#backends = backends;
+    this.#views = views;
+    this.#look = look;
+    this.#reader = reader;
+    this.#names = new Names(topology, look);
+    const { user, password } = jvm.access;
+    this.#owned = new OwnedCommands(
+      {
+        startBackend: () => started(backends, [plainDisk]),
+        beginLoad: (load) => jvm.simulation.until(backends.loads.begin(load, { user, password })),
+        endLoad: (database, label, how) => jvm.simulation.until(backends.loads.end(database, label, how)),
+        sightings: async (tabletIds) => backends.witness.handOver(tabletIds),
+        vouch: () => vouchBy(notOffered),
+      },
+      this.#names,
+    );
+  }
+
+  /** Carries out a command, and reads the views after it. */
+  async apply(command: Command): Promise<Outcome> {
+    const { simulation } = this.#jvm;
+    const { turns } = simulation;
+    this.commands.push(command);
+    const outcome = await this.#act(command);
+    const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
+    // No two changes happen in the same millisecond.
+    await simulation.advanceTo(simulation.clock.nowMs + Number(isChange));
+    this.#nowMs += 1000 * Math.floor((simulation.clock.nowMs - START_MS - this.#nowMs) / 1000);
+    if (simulation.turns > turns) await this.#read(command);
+    if (command.do === 'createTable' && command.rowBytes !== undefined && outcome.kind === 'done')
+      this.#backends.weigh(this.#tabletsOf(command.table), command.rowBytes);
+    return outcome;
+  }
+
+  /** What the views showed after the last command, and what the backends have seen. */
+  async observe(): Promise<Observation> {
+    const named = namedLook(this.#look, (id) => this.#names.nameOf(id), this.#memory.observation.backends);
+    this.#memory = remember(this.#memory, { ...named, nowMs: this.#nowMs });
+    return {
+      ...this.#memory.observation,
+      witnessed: await this.#owned.witnessed(new Set(this.#memory.indices.keys())),
+    };
+  }
+
+  /** @throws UnreliableError if the backends have refused something that real ones know */
+  expectNoLapse(): void {
+    this.#owned.expectNoLapse();
+  }
+
+  /** @throws UnreliableError if SQL shows anything else than the last observation */
+  async expectSameBySql(): Promise<void> {
+    await this.#views?.expectSameBy(this.#jvm.wire);
+  }
+
+  async #read({ do: kind }: Command): Promise<void> {
+    if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader'].includes(kind)) this.#reader.forgetProperties();
+    if (kind === 'dropTable') this.#reader.forgetDatabase();
+    this.#reader.forgetDisks();
+    await this.#views?.refresh();
+    this.#look = await this.#reader.look(this.#views ?? this.#jvm.wire);
+    this.#names.update(this.#look);
+  }
+
+  async #act(command: Command): Promise<Outcome> {
+    if (faultKinds.some((kind) => kind === command.do)) return this.#inject(command);
+    switch (command.do) {
+      case 'advance':
+        this.#nowMs += Math.round(1000 * command.seconds);
+        return this.#jvm.simulation.advanceTo(START_MS + this.#nowMs).then(() => done);
+      case 'heal':
+        return this.#backends.heal().then(() => done);
+      case 'changeLeader':
+        return this.#changeLeader().then(() => done);
+      default:
+        return this.#ask(command, this.#jvm.wire);
+    }
+  }
+
+  async #ask(command: Command, wire: Wire): Promise<Outcome> {
+    // A frontend answers such a hint with no rows, or not at all.
+    if (command.do === 'readReplica' && !this.#names.hasReplica(command, command.backend))
+      return { kind: 'refused', message: `${command.backend} has no replica of that tablet` };
+    const { rowBytes: _, ...real } = { rowBytes: undefined, ...command };
+    const ended = (await this.#owned.carryOut(command)) ?? (await carryOut(wire, real, this.#names));
+    const outcome = await openIfBlocked(wire, command.do, ended, (id) => this.#backends.isUp(id));
+    return outcome.kind === 'indefinite' && !mayStayOpen.has(command.do) && command.do !== 'beginLoad'
+      ? { ...outcome, kind: 'refused' }
+      : outcome;
+  }
+
+  async #inject(command: Command): Promise<Outcome> {
+    const name = 'backend' in command ? (command.backend ?? '') : '';
+    if (!this.#names.hasBackend(name)) return { kind: 'refused', message: `there is no backend ${name}` };
+    const [host = ''] = this.#names.backendAddress(name).split(':');
+    const isThere = 'bucket' in command && this.#names.hasReplica(command, name);
+    try {
+      await this.#backends.inject(command, host, isThere ? { tabletId: Number(this.#names.tabletId(command)) } : {});
+      return done;
+    } catch (error) {
+      if (error instanceof Refusal) return { kind: 'refused', message: `${name}: ${error.message}` };
+      throw error;
+    }
+  }
+
+  /** What was configured has reached all frontends of a cluster, so it is set again. */
+  async #changeLeader(): Promise<void> {
+    const { simulation, wire } = this.#jvm;
+    await simulation.order('changeLeader', startsFromImage(this.#nowMs) ? 'image' : 'journal');
+    simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
+    for (const each of this.commands) if (each.do === 'setConfig') await carryOut(wire, each, this.#names);
+  }
+
+  #tabletsOf(table: string): readonly number[] {
+    const partitions = this.#names.table(table)?.partitions ?? [];
+    return partitions.flatMap(({ tablets }) => tablets.map(({ tabletId }) => Number(tabletId)));
+  }
+}
+
+async function started(backends: Backends, disks: readonly DiskSpec[]): Promise<string> {
+  const { host, port } = await backends.start(disks);
+  return `${host}:${port}`;
+}

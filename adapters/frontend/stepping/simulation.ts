@@ -1,0 +1,128 @@
+import { setImmediate as otherWork } from 'node:timers/promises';
+import type { Frame } from './frames.ts';
+import { type Line, SteppingError } from './line.ts';
+import { VirtualClock } from './virtualClock.ts';
+import { VirtualNetwork } from './virtualNetwork.ts';
+
+/** No request takes so much virtual time. */
+const PATIENCE_MS = 600_000;
+/** Nor do frontend and backends have so much to say in one moment. */
+const MOST_TURNS_AT_ONCE = 100_000;
+const empty = Buffer.alloc(0);
+
+/** Steps a frontend and its backends in turn. Nothing happens, and no time passes, but during its methods. */
+export class Simulation {
+  readonly clock = new VirtualClock();
+  /** How many turns the frontend has had. */
+  turns = 0;
+  readonly #line: Line;
+  readonly #outbox: Frame[] = [];
+  /** What takes the answer to each request, by its id. */
+  readonly #open = new Map<number, (answer: Frame) => unknown>();
+  #network: VirtualNetwork | undefined;
+  #requests = 0;
+  #turnsAtOnce = 0;
+
+  constructor(line: Line, nowMs: number) {
+    this.#line = line;
+    this.clock.nowMs = nowMs;
+  }
+
+  /** Forgets all backends, and gives the network for the next ones. */
+  newNetwork(): VirtualNetwork {
+    this.clock.clear();
+    this.#open.clear();
+    this.#network = new VirtualNetwork((request) => this.#request('call', request));
+    return this.#network;
+  }
+
+  /**
+   * Has the agent carry out one of `Orders.java`.
+   * @throws SteppingError when it cannot
+   */
+  async order(name: string, argument: string | number = ''): Promise<string> {
+    return (await this.until(this.#request('order', Buffer.from(`${name}\n${argument}`)), false)).toString();
+  }
+
+  /** Runs a statement that has just been sent to the MySQL port, and gives its answer. */
+  statement<T>(answer: Promise<T>): Promise<T> {
+    const arrived = Promise.allSettled([answer]);
+    // The answer takes real time to come, during which no virtual time may pass.
+    const ended = new Promise((resolve) => this.#post('statement', empty, () => arrived.then(resolve)));
+    return this.until(ended).then(() => answer);
+  }
+
+  /** Lets in a statement of another client, if one waits. */
+  admitOthers(): void {
+    this.#outbox.push({ kind: 'statement', id: 0, payload: empty });
+  }
+
+  /** Lets time pass up to a moment, and everything happen that is due then. */
+  advanceTo(ms: number): Promise<void> {
+    return this.#run(() => ms, false);
+  }
+
+  /** Lets just so much time pass as some work of the backends needs. */
+  async until<T>(work: Promise<T>, isClientWaiting = true): Promise<T> {
+    const endMs = this.clock.nowMs + PATIENCE_MS;
+    let isDone = false;
+    const finish = (): void => {
+      isDone = true;
+    };
+    work.then(finish, finish);
+    await this.#run(() => (isDone ? this.clock.nowMs : endMs), isClientWaiting);
+    if (isDone) return work;
+    throw new SteppingError(`the frontend has not answered in ${PATIENCE_MS / 1000} s of virtual time`);
+  }
+
+  async #run(endMs: () => number, isClientWaiting: boolean): Promise<void> {
+    const { clock } = this;
+    for (;;) {
+      clock.fire();
+      // Backends wait for nothing but promises, timers and replies, so after this they are all quiet.
+      await otherWork();
+      if (this.#outbox.length === 0 && clock.nowMs >= endMs()) return;
+      const turn = await this.#line.turn(this.#outbox.splice(0), Math.min(endMs(), clock.nextMs), isClientWaiting);
+      this.#moveTo(turn.nowMs);
+      const waits = turn.frames.map((frame) => this.#take(frame));
+      await Promise.all(waits);
+    }
+  }
+
+  #moveTo(nowMs: number): void {
+    this.turns += 1;
+    this.#turnsAtOnce = nowMs === this.clock.nowMs ? this.#turnsAtOnce + 1 : 0;
+    if (this.#turnsAtOnce > MOST_TURNS_AT_ONCE)
+      throw new SteppingError('the frontend calls its backends without end, and lets no time pass');
+    this.clock.nowMs = nowMs;
+  }
+
+  #take(frame: Frame): unknown {
+    if (frame.kind === 'call') return this.#deliver(frame);
+    const take = this.#open.get(frame.id);
+    this.#open.delete(frame.id);
+    return take?.(frame);
+  }
+
+  #deliver({ id, payload }: Frame): void {
+    const end = payload.indexOf('\n');
+    const answer = (reply?: Buffer): void =>
+      void this.#outbox.push({ kind: reply === undefined ? 'refusal' : 'reply', id, payload: reply ?? empty });
+    if (this.#network === undefined) answer();
+    else this.#network.deliver(payload.toString('latin1', 0, end), payload.subarray(end + 1), answer);
+  }
+
+  #request(kind: 'call' | 'order', request: Buffer): Promise<Buffer> {
+    return new Promise((resolve, reject) =>
+      this.#post(kind, request, ({ kind: how, payload }) =>
+        how === 'reply' ? resolve(payload) : reject(new SteppingError(payload.toString('utf8', 0, 1_000))),
+      ),
+    );
+  }
+
+  #post(kind: Frame['kind'], payload: Buffer, take: (answer: Frame) => unknown): void {
+    this.#requests = (this.#requests % 2 ** 30) + 1;
+    this.#open.set(this.#requests, take);
+    this.#outbox.push({ kind, id: this.#requests, payload });
+  }
+}

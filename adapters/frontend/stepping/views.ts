@@ -1,0 +1,77 @@
+import { isDeepStrictEqual } from 'node:util';
+import { UnreliableError } from '../../adapter.ts';
+import { unreadable } from '../../starrocks/connection/failures.ts';
+import type { Answer, RowWidths, Wire } from '../../starrocks/connection/wire.ts';
+import type { Simulation } from './simulation.ts';
+
+/** As in `Views.java`. */
+const marks = { answerEnd: '\x1d', rowStart: '\x1e', cellStart: '\x1f', null: '\\N', unchanged: '=', failed: '!' };
+/** The number of any refusal. */
+const REFUSED = 1064;
+
+/** Answers SHOW statements from inside the JVM. An observation asks what the one before has asked, so all that is fetched in one turn. */
+export class Views implements Wire {
+  readonly #simulation: Pick<Simulation, 'order'>;
+  readonly #answers = new Map<string, Answer>();
+  readonly #current = new Set<string>();
+  readonly #asked = new Set<string>();
+
+  constructor(simulation: Pick<Simulation, 'order'>) {
+    this.#simulation = simulation;
+  }
+
+  /** Must come before each observation. */
+  async refresh(): Promise<void> {
+    const likely = [...this.#asked];
+    this.#asked.clear();
+    this.#current.clear();
+    if (likely.length > 0) await this.#fetch(likely);
+  }
+
+  async ask(sql: string, widths: RowWidths = 'even'): Promise<Answer> {
+    this.#asked.add(sql);
+    if (!this.#current.has(sql)) await this.#fetch([sql]);
+    const answer = this.#answers.get(sql);
+    if (answer === undefined) throw unreadable(sql, 'the agent has not answered');
+    if (
+      widths === 'even' &&
+      answer.kind === 'rows' &&
+      answer.rows.some(({ length }) => length !== answer.columns.length)
+    )
+      throw unreadable(sql, 'a row does not have one cell for each column');
+    return answer;
+  }
+
+  /**
+   * Reads the last observation again over the MySQL port.
+   * @throws UnreliableError when that gives other answers
+   */
+  async expectSameBy(wire: Wire): Promise<void> {
+    for (const sql of this.#asked) {
+      const [inside, outside] = [this.#answers.get(sql), await wire.ask(sql, 'any')];
+      if (outside.kind === 'error' ? inside?.kind === 'error' : isDeepStrictEqual(inside, outside)) continue;
+      throw new UnreliableError(`${sql} gives another answer inside the JVM than over the MySQL port`);
+    }
+  }
+
+  isOpen(): boolean {
+    return true;
+  }
+
+  close(): void {}
+
+  async #fetch(statements: readonly string[]): Promise<void> {
+    const texts = (await this.#simulation.order('show', statements.join('\n'))).split(marks.answerEnd);
+    for (const [nth, sql] of statements.entries()) {
+      const text = texts[nth] ?? marks.failed;
+      if (text !== marks.unchanged) this.#answers.set(sql, answerIn(text));
+      this.#current.add(sql);
+    }
+  }
+}
+
+function answerIn(text: string): Answer {
+  if (text.startsWith(marks.failed)) return { kind: 'error', errno: REFUSED, message: text.slice(1) };
+  const [, columns = [], ...rows] = text.split(marks.rowStart).map((row) => row.split(marks.cellStart).slice(1));
+  return { kind: 'rows', columns, rows: rows.map((row) => row.map((cell) => (cell === marks.null ? null : cell))) };
+}

@@ -1,0 +1,35 @@
+import type { Clock } from '../backends/clock.ts';
+
+/** The frontend's time, with the timers of the backends. */
+export class VirtualClock implements Clock {
+  nowMs = 0;
+  /** The earliest first, and equal ones in the order in which they were set. */
+  #timers: { readonly dueMs: number; readonly act: () => void }[] = [];
+
+  now(): number {
+    return this.nowMs;
+  }
+
+  after(ms: number, act: () => void): () => void {
+    const timer = { dueMs: this.nowMs + ms, act };
+    this.#timers.splice(this.#timers.findLastIndex(({ dueMs }) => dueMs <= timer.dueMs) + 1, 0, timer);
+    return () => {
+      this.#timers = this.#timers.filter((each) => each !== timer);
+    };
+  }
+
+  /** When the next timer is due. */
+  get nextMs(): number {
+    return this.#timers[0]?.dueMs ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Fires the timers that are due. */
+  fire(): void {
+    while (this.nextMs <= this.nowMs) this.#timers.shift()?.act();
+  }
+
+  /** Cancels all timers. */
+  clear(): void {
+    this.#timers = [];
+  }
+}

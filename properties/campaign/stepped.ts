@@ -1,0 +1,79 @@
+import type { AsyncAdapter, Stepping } from '../../adapters/adapter.ts';
+import { isUnexcused } from './bail.ts';
+import { judgeOf } from './deviations/knowingJudge.ts';
+import { interruption } from './execute.ts';
+import { judgedOf } from './jobs.ts';
+import { inLanes } from './lanes.ts';
+import { type Gathered, nothingGathered } from './result.ts';
+import type { Underway } from './scenarios.ts';
+import { findingKey, tallyOf } from './tally.ts';
+import { isOver } from './timeLimit.ts';
+import { witness } from './timeline/witness.ts';
+import type { CampaignOptions, Counterexample, Pool } from './types.ts';
+import { work } from './work.ts';
+
+/** So many exceptions stay with a finding: the last ones. */
+const MOST_EXCEPTIONS = 3;
+
+/** The same campaign, whose jobs run side by side if the target is stepped. The target does most of the work, so one thread drives them all. */
+export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
+  const size = options.adapter.stepping?.jobs;
+  if (size === undefined || options.pool !== undefined) return options;
+  const { onProgress: _, reportMs: __, ...ofJob } = options;
+  const run: Pool['run'] = async (job, endMs) => {
+    // A finding of any job ends all of them.
+    const gathered = Object.defineProperty(nothingGathered(), 'bailed', { get: () => campaign.bailed });
+    await work({ options: { ...ofJob, timeLimitMs: undefined }, judged: judgedOf(options), gathered, endMs }, job);
+    return tallyOf(gathered);
+  };
+  return { ...options, pool: { size, run } };
+}
+
+/**
+ * Runs each finding against a stepped target on a fresh process, so that a faulty reset cannot accuse it. One is confirmed in any case;
+ * the others, for which no time is left, stay unconfirmed.
+ */
+export async function confirmAfresh(underway: Underway): Promise<void> {
+  const { options, gathered, endMs } = underway;
+  const { adapter } = options;
+  const { stepping } = adapter;
+  if (adapter.mode === 'sync' || stepping === undefined) return;
+  const accusing = [...gathered.counterexamples.entries()].filter(([, each]) => isUnexcused(options, each));
+  let isAnyConfirmed = false;
+  await inLanes(stepping.jobs, accusing, async ([nth, counterexample]) => {
+    gathered.counterexamples[nth] = unconfirmed(counterexample, 0);
+    if (isAnyConfirmed && isOver(endMs - stepping.startMs)) return;
+    const interrupted = await interruption(async () => {
+      const tried = await triedAfresh(underway, adapter, stepping, counterexample);
+      gathered.counterexamples[nth] = tried;
+      isAnyConfirmed ||= tried.unconfirmed !== true;
+    });
+    gathered.interrupted ??= interrupted;
+  });
+}
+
+async function triedAfresh(
+  { options, judged, gathered }: Underway,
+  adapter: AsyncAdapter,
+  stepping: Stepping,
+  counterexample: Counterexample,
+): Promise<Counterexample> {
+  const { evidence } = counterexample;
+  if (evidence.form === 'law') return counterexample;
+  const [judge, key] = [judgeOf(options, judged), findingKey(counterexample)];
+  const { result, exceptions } = await stepping.afresh((open) =>
+    witness({ ...adapter, open }, evidence.scenario, judge),
+  );
+  const { interrupted, ...seen } = result;
+  if (interrupted === undefined && judge.failures.some((failure) => findingKey(failure) === key && !failure.isKnown)) {
+    const logged = exceptions.length === 0 ? {} : { exceptions: exceptions.slice(-MOST_EXCEPTIONS) };
+    return { ...counterexample, evidence: { form: 'scenario', ...seen }, ...logged };
+  }
+  const message = `'${key}' does not show on a fresh process, so the reset between scenarios cannot be trusted`;
+  gathered.interrupted ??= interrupted ?? { fault: 'nonsense', message };
+  return unconfirmed(counterexample, 1);
+}
+
+function unconfirmed(counterexample: Counterexample, runs: number): Counterexample {
+  return { ...counterexample, unconfirmed: true, repetition: { runs, failures: 0 } };
+}
