@@ -31,7 +31,7 @@ const table: readonly (readonly [ids: string, ...Proving[]])[] = [
   ['SC-8', ['task', 'State', 'Error']],
   ['SC-9', ['task', 'State', 'Timeout']],
   ['SC-11 SC-12 LB-15', ends, ['disk', 'Medium', 'Used'], replica],
-  ['SC-13 SC-14 CL-13 CL-14 SC-20 SC-22 SC-26 SC-28 LB-12 LB-25', ends, replica],
+  ['SC-13 SC-14 CL-13 CL-14 CL-15 SC-20 SC-22 SC-26 SC-28 LB-12 LB-25', ends, replica],
   ['SC-31', replica, backend, task],
   ['SC-25', ['task', 'Status'], replica, backend],
   ['SC-2 SC-3 SC-5', ['task', 'Priority', 'Created']],

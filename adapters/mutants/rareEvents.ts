@@ -32,6 +32,14 @@ export const rareEventMutants: readonly Mutant[] = [
     rules: withFault({ lateReportEffect: () => 'finishes' }),
   },
   {
+    name: 'late-report-finishes-clone-elsewhere',
+    clauses: ['R10', 'R11'],
+    expected: ['CL-15'],
+    story:
+      'The report of a clone that has timed out finishes the next clone of its tablet, if that goes to another backend.',
+    rules: withFault({ lateReportEffect: () => 'finishesElsewhere' }),
+  },
+  {
     name: 'late-report-frees-slots-of-next-task',
     clauses: ['R11', 'R29'],
     expected: ['SL-2', 'SL-3'],

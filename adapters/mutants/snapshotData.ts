@@ -42,6 +42,16 @@ const boundaryMutants: readonly Mutant[] = [
     }),
   },
   {
+    name: 'running-job-protects-nothing',
+    clauses: ['S11'],
+    expected: ['SN-19'],
+    story: 'Only finished snapshots protect data, so what the first job has captured may go while it uploads.',
+    ...withSnapshotFault({
+      safeDeletionTime: (manager, profile) =>
+        newestFinished(manager.jobs) === undefined ? never : reference.safeDeletionTime(manager, profile),
+    }),
+  },
+  {
     name: 'full-vacuum-ignores-boundary',
     clauses: ['S11'],
     expected: ['SN-19'],

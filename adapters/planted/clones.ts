@@ -42,18 +42,19 @@ export const cloneEffects: Effects<Draft> = {
       return;
     }
     const next = draft.state.running.find(({ ordinal }) => ordinal === task.ordinal);
-    if (next !== undefined) mistakeForReportOf(draft, next);
+    if (next !== undefined) mistakeForReportOf(draft, next, task);
     if (draft.planted.revivesTask()) revive(draft, task);
   },
 };
 
 /** A late report is taken for that of the next task of its tablet. */
-function mistakeForReportOf(draft: Draft, next: Task): void {
+function mistakeForReportOf(draft: Draft, next: Task, late: Task): void {
   const { state } = draft;
   const effect = draft.planted.lateReportEffect();
   if (effect === 'freesSlots') releaseSlots(draft, next);
   if (effect === 'freesTablet') state.scheduled = new Set([...state.scheduled].filter((each) => each !== next.ordinal));
-  if (effect === 'finishes') finishWithoutData(draft, next);
+  const isElsewhere = next.destination?.backendId !== late.destination?.backendId;
+  if (effect === 'finishes' || (effect === 'finishesElsewhere' && isElsewhere)) finishWithoutData(draft, next);
 }
 
 function revive(draft: Draft, task: Task): void {

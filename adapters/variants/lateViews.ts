@@ -1,3 +1,5 @@
+import { memoized } from '../../model/memo.ts';
+import type { TaskRow } from '../../model/views/replication.ts';
 import type { BackendView, DiskView, Observation } from '../adapter.ts';
 import type { Showing } from './variant.ts';
 
@@ -33,4 +35,11 @@ const noLoad: Observation['load'] = { HDD: [], SSD: [] };
 export function showingStatisticsFrom(firstMs: number): Showing {
   const early = showingLate('freeBytes', firstMs);
   return (seen) => (seen.nowMs < firstMs ? { ...early(seen), load: noLoad } : seen);
+}
+
+/** Shows the source and the destination of a task only once it has left the queue. */
+export function showingEndsLate(): Showing {
+  const row = memoized((task: TaskRow) => ({ ...task, SrcBe: '-1', SrcPath: '-1', DestBe: '-1', DestPath: '-1' }));
+  const rows = memoized((tasks: readonly TaskRow[]) => tasks.map((task) => row(task)));
+  return (seen) => ({ ...seen, pending: rows(seen.pending) });
 }

@@ -3,7 +3,7 @@ import { priorities } from '../../model/replication/decisions/priority.ts';
 import { countReplicas } from '../../model/replication/decisions/replicaCounts.ts';
 import { referenceRules as reference } from '../../model/replication/rules.ts';
 import { isAvailable } from '../../model/replication/state.ts';
-import { showingLate, showingStatisticsFrom } from './lateViews.ts';
+import { showingEndsLate, showingLate, showingStatisticsFrom } from './lateViews.ts';
 import type { SoundVariant } from './variant.ts';
 
 const MIB = 1_048_576;
@@ -41,6 +41,12 @@ export const outsideVariants: readonly SoundVariant[] = [
     clauses: ['R25'],
     story: 'the first load statistics come after 31 seconds',
     shows: () => showingStatisticsFrom(31_000),
+  },
+  {
+    name: 'waiting-moves-show-no-ends',
+    clauses: ['R28', 'R31'],
+    story: 'A move shows its source and its destination only when its clone starts.',
+    shows: showingEndsLate,
   },
   {
     name: 'hint-keeps-origprio',

@@ -23,6 +23,7 @@ import {
   bytesOfOne,
   countedOn,
   goesByScore,
+  isHalfEmpty,
   mediums,
   movesAllowed,
   movesIn,
@@ -241,8 +242,4 @@ function isListed({ after }: Step, backendId: string, medium: Medium): boolean {
 function canTrade({ ledger }: Step, seen: Observation, backendId: string, medium: Medium): boolean {
   const backend: BackendView | undefined = Cluster.backendWithId(seen, backendId);
   return backend !== undefined && offers(backend, medium) && Faults.disksOf(ledger, backend).every(isHalfEmpty);
-}
-
-function isHalfEmpty({ online, freeBytes, totalBytes }: BackendView['disks'][number]): boolean {
-  return online && freeBytes * 2 > totalBytes;
 }

@@ -265,3 +265,8 @@ export function pathIn(
   const backend = Cluster.backendWithId(after, backendId) ?? Cluster.backendWithId(before, backendId);
   return backend?.disks.find((disk) => disk.pathHash === pathHash);
 }
+
+/** Whether the disk works and has so much room that no balancer takes it for full. */
+export function isHalfEmpty({ online, freeBytes, totalBytes }: BackendView['disks'][number]): boolean {
+  return online && freeBytes * 2 > totalBytes;
+}

@@ -1,7 +1,5 @@
-import { at } from '../../model/vector.ts';
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import {
-  Cluster,
   convention,
   declarable,
   excuses,
@@ -14,6 +12,7 @@ import {
   Tablets,
   Tasks,
 } from '../judging/index.ts';
+import { judgeWaitingMove } from './waitingMoves.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 
@@ -108,7 +107,7 @@ function judgeBalanceSlots(step: Step, say: Say): void {
   }
   for (const path of moves.length === 0 ? [] : step.after.slots) judgeRepairSlots(step, say, path, moves);
   judgeMovesOnPaths(say, moves, balanceSlotsPerPath);
-  for (const task of step.after.pending) if (task.Type === 'BALANCE') judgeWaitingMove(step, say, task, moves);
+  for (const task of step.after.pending) if (task.Type === 'BALANCE') judgeWaitingMove(step, say, task);
 }
 
 function judgeRepairSlots(step: Step, say: Say, path: SlotsRow, moves: readonly TaskRow[]): void {
@@ -129,36 +128,4 @@ function judgeMovesOnPaths(say: Say, moves: readonly TaskRow[], slots: number): 
     if (count > slots)
       say.violated('too many moves', `${count} moves use path ${path}, which has ${slots} slots for them`);
   }
-}
-
-/** A move that waits through a round although both its ends have a slot for it. */
-function judgeWaitingMove(step: Step, say: Say, task: TaskRow, running: readonly TaskRow[]): void {
-  const { before, after, command, profile } = step;
-  const lastsOneRound = command.do === 'advance' && command.seconds * 1000 >= profile.schedulerIntervalMs;
-  const was = lastsOneRound ? Tasks.sameIn(before.pending, task) : undefined;
-  const ends = after.slots.filter((path) => Slots.areUsedBy(task, path));
-  const lacksRepairSlot = ends.length === 2 && ends.some((path) => path.AvailSlots <= 0);
-  if (was === undefined || !lacksRepairSlot || mayWait(say, step, task, was)) return;
-  say.exercised();
-  const busy = [...before.running, ...running].filter((other) => other.Type === 'BALANCE');
-  const isFull = ends.some(
-    (path) => busy.filter((other) => Slots.areUsedBy(other, path)).length >= profile.balanceSlotsPerPath,
-  );
-  if (!isFull)
-    say.violated('move blocked by repairs', `a move of tablet ${task.TabletId} waits, although its own slots are free`);
-}
-
-const mayWait = excuses<[step: Step, task: TaskRow, was: TaskRow]>({
-  'the move may have become pointless': (step, task) => !isStillMovable(step, task),
-  'the scheduler may have had no round yet': (step, task, was) => !Slots.wasTried(step, was, task),
-});
-
-function isStillMovable(step: Step, task: TaskRow): boolean {
-  const { before, after } = step;
-  const tablet = Cluster.tabletWithId(after, task.TabletId);
-  if (tablet === undefined || at(before.tablets, tablet.index) !== tablet || before.backends !== after.backends)
-    return false;
-  const destination = Cluster.backendWithId(after, task.DestBe);
-  if (Cluster.isAltering(step, tablet.table)) return false;
-  return Tablets.isHealthy(tablet, after) && destination?.alive === true && !destination.decommissioned;
 }

@@ -6,6 +6,7 @@ import { runSync } from './execute.ts';
 import { ScenarioArbitrary, type ScenarioOptions } from './generator/arbitrary.ts';
 import type { Random } from './generator/random.ts';
 import { chanceOfRun } from './generator/seeded.ts';
+import { walkSharedDataDrill } from './generator/sharedData/walk.ts';
 import { drawableSuites, drawSuite } from './generator/suites.ts';
 import { type WalkOptions, walk, walkDrill } from './generator/walk.ts';
 import { OPENING_RUNS } from './jobs.ts';
@@ -22,6 +23,9 @@ const worth = { must: 10, should: 1 };
 
 /** After the opening runs, one in so many is a drill. */
 const DRILL_EVERY = 5;
+
+/** Shared data has a single drill, which follows every tenth of the others. */
+const SHARED_DATA_DRILL_EVERY = 10 * DRILL_EVERY;
 
 /** Chooses the scenarios of successive runs. */
 export interface Chooser {
@@ -80,7 +84,10 @@ export function coverageFirst(
 
 function drillIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {
   const turn = (run - OPENING_RUNS - 1) / DRILL_EVERY;
-  return Number.isInteger(turn) ? walkDrill(options, random, turn) : undefined;
+  if (Number.isInteger(turn)) return walkDrill(options, random, turn);
+  const sharedTurn = (run - OPENING_RUNS - 2) / SHARED_DATA_DRILL_EVERY;
+  const drawn = Number.isInteger(sharedTurn) ? walkSharedDataDrill(options, random, sharedTurn) : undefined;
+  return drawn && { profile: options.profile.name, suite: options.suite, ...drawn };
 }
 
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */

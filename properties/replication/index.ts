@@ -9,6 +9,7 @@ import { durabilityProperties } from './durability.ts';
 import { effectProperties } from './effects.ts';
 import { healthProperties } from './health.ts';
 import { healthLaws } from './healthLaws.ts';
+import { heldReportProperties } from './heldReports.ts';
 import { laggingProperties } from './lagging.ts';
 import { publishingProperties } from './loads/publishing.ts';
 import { quorumValueProperties } from './loads/quorumValues.ts';
@@ -50,6 +51,7 @@ export const replicationProperties: readonly Property[] = [
   ...laggingProperties,
   ...copyProperties,
   ...arrivalProperties,
+  ...heldReportProperties,
   ...reportProperties,
   ...slotProperties,
   ...purgeProperties,

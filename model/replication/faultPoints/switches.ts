@@ -26,7 +26,7 @@ export interface Switches {
   /** Whether a report brings back a task that has ended. */
   revivesTask(): boolean;
   /** What the report of a task that has ended does to the next task of its tablet, which is running. */
-  lateReportEffect(): 'none' | 'finishes' | 'freesSlots' | 'freesTablet';
+  lateReportEffect(): 'none' | 'finishes' | 'finishesElsewhere' | 'freesSlots' | 'freesTablet';
   /** Whether a clone that is reported a second time changes anything. */
   takesRepeatedReport(): boolean;
   /** Whether destinations are chosen by what the load statistics knew of a backend, rather than by what holds now. */

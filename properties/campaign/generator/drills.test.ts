@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { allCapabilities, type Capability } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { showingEndsLate } from '../../../adapters/variants/lateViews.ts';
+import { type SoundVariant, variedAdapter } from '../../../adapters/variants/variant.ts';
 import { profiles } from '../../../model/profile.ts';
 import { properties } from '../../catalog.ts';
 import { newJudge, suites } from '../../judging/index.ts';
@@ -9,6 +11,7 @@ import { coverageFirst } from '../coverageFirst.ts';
 import { campaignDefaults } from '../defaults.ts';
 import { runSync } from '../execute.ts';
 import { seeded } from './seeded.ts';
+import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { walkDrill } from './walk.ts';
 
 const profile = profiles['documented-3.4'];
@@ -30,7 +33,7 @@ test('a target plays a drill without the reads that it lacks, but not without it
   expect(walkDrill(without('failWrites'), seeded(1), 0)).toBeUndefined();
 });
 
-test('suites about shared data have no drills', () => {
+test('suites about shared data play no drills about tablets', () => {
   expect(walkDrill({ ...options, suite: 'snapshot,restore' }, seeded(1), 0)).toBeUndefined();
 });
 
@@ -75,4 +78,39 @@ test('a default campaign reads a replica that was repaired during a load', () =>
     },
   );
   expect(sightings).toContain(true);
+});
+
+/** What a property finds in one run of a default campaign, on the reference with these differences. */
+function kindsFound(id: string, run: number, differences: Partial<SoundVariant>): readonly string[] {
+  const judge = newJudge(
+    properties.filter((each) => each.id === id),
+    profile,
+  );
+  const adapter = variedAdapter(profile, [{ name: '', clauses: [], story: '', ...differences }]);
+  runSync(adapter, coverageFirst(options, [], 1).scenarioOf(run), judge);
+  return judge.failures.map(({ kind }) => kind);
+}
+
+test('a late report that finishes a clone to another backend is found', () => {
+  const rules = mutantNamed('late-report-finishes-clone-elsewhere')?.rules ?? {};
+  expect(kindsFound('CL-15', 161, { rules })).toEqual(['finished without a report']);
+  expect(kindsFound('CL-15', 161, {})).toEqual([]);
+});
+
+test('moves that yield to repairs are found although they show no ends', () => {
+  const rules = mutantNamed('moves-yield-to-repairs')?.rules ?? {};
+  expect(kindsFound('SL-9', 166, { rules, shows: showingEndsLate })).toEqual(['move blocked by repairs']);
+  expect(kindsFound('SL-9', 166, { shows: showingEndsLate })).toEqual([]);
+});
+
+test.each([200, 1_000, 3_000])('data that a running job loses is found if its steps take %i ms', (snapshotStepMs) => {
+  const snapshotRules = mutantNamed('running-job-protects-nothing')?.snapshotRules ?? {};
+  expect(kindsFound('SN-19', 22, { snapshotRules, profile: { snapshotStepMs } })).toContain('needed data deleted');
+  expect(kindsFound('SN-19', 22, { profile: { snapshotStepMs } })).toEqual([]);
+});
+
+test('the drill about shared data needs a restore and virtual time, but only one way to collect garbage', () => {
+  expect(walkSharedDataDrill(without('vacuum'), seeded(1), 0)?.commands).toContainEqual({ do: 'eraseRecycleBin' });
+  expect(walkSharedDataDrill(without('restore'), seeded(1), 0)).toBeUndefined();
+  expect(walkSharedDataDrill(without('virtualTime'), seeded(1), 0)).toBeUndefined();
 });

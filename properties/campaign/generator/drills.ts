@@ -71,6 +71,8 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['operations', hintAmongTwo],
   ['balancing', leaderAfterMovesToFirst],
   ['balancing', movesInOneWait],
+  ['replication', reportOfFormerDestination],
+  ['balancing', repairsOnEverySource],
 ];
 
 /** After so many turns the drills of a suite come again. */
@@ -165,6 +167,16 @@ function loadDuringCatchUp(profile: Profile): Script {
 function dropDuringClone(profile: Profile): Script {
   const drop: Command = { do: 'dropTable', table: 't1' };
   return { commands: [...hangingClone(profile), drop, fault('stallClones', SPARE, false), wait(120_000), table()] };
+}
+
+/** A clone times out, and its destination is full by then. The report comes while the next clone hangs on another backend. */
+function reportOfFormerDestination(profile: Profile): Script {
+  const other: readonly Command[] = [{ do: 'addBackend', backend: 'b5' }, fault('stallClones', 'b5')];
+  const untilNext = wait(2 * profile.cloneTimeoutMinMs - profile.checkerIntervalMs);
+  const elsewhere = [...other, fillSpare(plainDisk.totalBytes), untilNext];
+  const read: Command = { do: 'readReplica', ...replicaOn('b5') };
+  const report = [fault('stallClones', SPARE, false), ...rounds(1, profile), read, untilRepair(profile), read];
+  return { commands: [...hangingClone(profile), ...elsewhere, ...report, heal] };
 }
 
 /** A load into two partitions has its quorum in one of them only. */
@@ -301,6 +313,15 @@ function movesBesideRepairs(profile: Profile): Script {
   const hanging = [fault('stallClones', 'b1'), ...lag('b1', profile), untilRepair(profile)];
   const looks = times(8, [wait(Limits.slowestRoundMs(profile))]);
   return { commands: [...filling, ...hanging, addSpare, ...looks, heal] };
+}
+
+/** Repairs hang between the only two backends that have replicas, so no move can avoid their paths, whether or not it shows its own. */
+function repairsOnEverySource(profile: Profile): Script {
+  const pair = { replicationNum: 2, writeQuorum: 'ONE', buckets: 8 } as const;
+  const filling = [slotsPerPath(2), table(pair), table({ ...pair, table: 't2' }), load()];
+  const hanging = [fault('stallClones', 'b1'), ...lag('b1', profile), untilRepair(profile)];
+  const looks = times(8, [wait(Limits.slowestRoundMs(profile))]);
+  return { topology: plainCluster(2), commands: [...filling, ...hanging, addSpare, ...looks, heal] };
 }
 
 /** Some tablets have lost their only replica with a disk. Their repairs wait for ever, and the others have to be balanced. */

@@ -1,4 +1,5 @@
-import type { Topology } from '../../../../model/scenario.ts';
+import { carriesOut } from '../../../../adapters/adapter.ts';
+import type { CommandKind, Topology } from '../../../../model/scenario.ts';
 import { sharedDataRuns } from '../../../../model/snapshot/recall.ts';
 import { referenceSnapshotRules } from '../../../../model/snapshot/rules.ts';
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
@@ -7,12 +8,14 @@ import { type Course, type Drawn, follow } from '../course.ts';
 import { type Plan, type PlanOptions, planOf } from '../plan.ts';
 import type { Random } from '../random.ts';
 import { onCluster } from '../realTime.ts';
+import { garbageDuringJob } from './drills.ts';
 import { withEdition } from './edition.ts';
 import { type SharedDataSuite, sharedDataEmphases } from './emphasis.ts';
 import type { Episode } from './episodes.ts';
 import { isLost } from './places.ts';
 import { inRealTime, shortened } from './realTime.ts';
 import { settling } from './settling.ts';
+import { sharedDataTopology } from './topologies.ts';
 
 /** Draws a scenario of a shared-data cluster, mostly about this suite, by walking the model. */
 export function walkSharedData(suite: SharedDataSuite, options: PlanOptions, random: Random): Drawn {
@@ -38,6 +41,20 @@ export function walkEpisode(episode: Episode, topology: Topology, options: PlanO
   const plan = { suite: 'snapshot', topology, opening, letters: [], length: opening.length, settles: false } as const;
   return followed(plan, options, random, () => undefined);
 }
+
+/** A scenario that is nothing but the drill about shared data; undefined when it is not judged, is too long, or the target cannot play it. */
+export function walkSharedDataDrill(options: PlanOptions, random: Random, turn: number): Drawn | undefined {
+  const { capabilities, suite = '', topology, length } = options;
+  if (!suite.split(',').includes('snapshot') || topology !== undefined || !capabilities.has('virtualTime'))
+    return undefined;
+  const commands = garbageDuringJob(turn).filter((each) => capabilities.has(each.do) || !dispensable.includes(each.do));
+  if (commands.length > length || !commands.every((each) => carriesOut(options, each))) return undefined;
+  const letters = commands.map((command) => ({ kind: command.do, isEnabled: () => true, draw: () => command }));
+  return walkEpisode(() => letters, sharedDataTopology(random), options, random);
+}
+
+/** A target that lacks one of these plays the rest. */
+const dispensable: readonly CommandKind[] = ['vacuum', 'eraseRecycleBin', 'dropObject', 'readTable'];
 
 /** A cluster that nothing can bring up again refuses every command. */
 function followed(
