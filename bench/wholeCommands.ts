@@ -16,7 +16,7 @@ export interface CommandEffort {
   readonly against?: string;
   /** The command line of the program that is judged over `stdio:`; the example in Python when absent. */
   readonly program?: string;
-  /** The folder of a StarRocks frontend. It is judged once, for a fixed time, so its figure is the number of commands. */
+  /** The folder of a StarRocks frontend. It is judged once on each clock, for a fixed time, so its figure is the number of commands. */
   readonly frontend?: string;
   readonly onPhase: (phase: string) => void;
 }
@@ -52,11 +52,11 @@ export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
     return { ...first, wallS: middle('wallS'), processorS: middle('processorS') };
   });
   if (effort.frontend === undefined) return medians;
-  const options = ['--target', `frontend:${effort.frontend}`, '--time', '5m'];
-  return [
-    ...medians,
-    timed({ name: 'frontend, five minutes', clone: thisClone, options }, { onPhase: effort.onPhase }),
-  ];
+  const gates = ['virtual', 'real'].map((clock) => {
+    const options = ['--target', `frontend:${effort.frontend}?clock=${clock}`, '--time', '5m'];
+    return timed({ name: `frontend, ${clock} clock`, clone: thisClone, options }, { onPhase: effort.onPhase });
+  });
+  return [...medians, ...gates];
 }
 
 function invocationsOf({ against, program }: CommandEffort): readonly Invocation[] {

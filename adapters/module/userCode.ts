@@ -18,7 +18,16 @@ export function withUserCode(adapter: Adapter): Adapter {
 }
 
 /** What the adapter says of itself; read field by field, because it may be an object of a class. */
-function described({ target, profile, capabilities, topology, takesAnyTopology, inForce, behaviour }: Adapter) {
+function described({
+  target,
+  profile,
+  capabilities,
+  topology,
+  takesAnyTopology,
+  inForce,
+  behaviour,
+  stepping,
+}: Adapter) {
   return {
     target,
     profile,
@@ -27,6 +36,7 @@ function described({ target, profile, capabilities, topology, takesAnyTopology, 
     ...(takesAnyTopology === undefined ? {} : { takesAnyTopology }),
     ...(inForce === undefined ? {} : { inForce }),
     ...(behaviour === undefined ? {} : { behaviour }),
+    ...(stepping === undefined ? {} : { stepping }),
   };
 }
 

@@ -99,6 +99,9 @@ export async function judge(
     const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
     const result = await watchCampaign({ ...campaign, earlier, onScenario: () => recorder?.startScenario() }, watching);
     recorder?.end();
+    const repeated = target.adapter.stepping?.repeated() ?? 0;
+    if (repeated > 0 && !options.quiet)
+      stderr.write(`${counted(repeated, 'scenario')} ran twice, with the same result\n`);
     const shown = showable(result);
     writeFound(shown, options, io, drafting);
     return knowledge.judge(withNewNotes(shown, last), !division.isPart);

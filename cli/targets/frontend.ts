@@ -142,7 +142,7 @@ async function started(
   const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
   tell(
-    `judging the frontend of StarRocks ${versionText(adapter.version)}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
+    `judging the frontend of StarRocks ${versionText(adapter.version)} ${adapter.stepping === undefined ? 'in real time' : 'on a virtual clock'}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
   );
   return adapter;
 }

@@ -86,7 +86,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        Substitute substitute = owner.startsWith("j") ? substitutes.get(owner + "." + name + descriptor) : null;
+        Substitute substitute = substituteFor(owner, name, descriptor);
         if (substitute != null) {
             String all = opcode == INVOKESTATIC ? descriptor : "(Ljava/lang/Object;" + descriptor.substring(1);
             String taken = substitute.takesSite ? pushSite(all) : all;
@@ -98,6 +98,12 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
             boolean isParallel = name.equals("parallelStream") && type.startsWith(Hooks.OWN);
             mv.visitMethodInsn(opcode, owner, isParallel ? "stream" : name, descriptor, isInterface);
         }
+    }
+
+    private Substitute substituteFor(String owner, String name, String descriptor) {
+        // From JDK 18 on, the compiler names an interface as the owner of a method of Object that is called on it.
+        String declaring = name.equals("wait") || name.startsWith("notify") ? "java/lang/Object" : owner;
+        return declaring.startsWith("j") ? substitutes.get(declaring + "." + name + descriptor) : null;
     }
 
     private String pushSite(String descriptor) {

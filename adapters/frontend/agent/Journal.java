@@ -44,7 +44,7 @@ public final class Journal {
     }
 
     /** Writes the entries to the real journal, over those of earlier scenarios. */
-    static void persist() throws Exception {
+    private static void persist() throws Exception {
         long firstId = baseId + 1;
         isInMemory = false;
         Frontend.call(journal, "batchWriteBegin");

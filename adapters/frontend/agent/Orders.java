@@ -24,7 +24,6 @@ final class Orders {
             case "mute" -> Baseline.mute(argument);
             case "reset" -> reset(Long.parseLong(argument));
             case "changeLeader" -> Journal.changeLeader(argument.equals("image"));
-            case "persist" -> Journal.persist();
             default -> throw new IllegalArgumentException(order);
         }
     }

@@ -1,0 +1,100 @@
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import type { Profile } from '../../model/profile.ts';
+import type { CommandKind } from '../../model/scenario.ts';
+import type { AsyncAdapter } from '../adapter.ts';
+import type { S3StoreOptions } from '../objects/s3/options.ts';
+import type { Target } from '../starrocks/connection/target.ts';
+import type { OnAnswer } from '../starrocks/connection/wire.ts';
+import { ownConfiguration } from './configuration.ts';
+import type { ConfinementOptions } from './confinement.ts';
+import { memoryBytes } from './keeper/frontendProcess.ts';
+import type { Boot } from './keeper/orders.ts';
+import { type Logs, MOST_FRONTENDS } from './logs.ts';
+
+/** Where a frontend comes from: a folder with `bin`, `conf` and `lib`, an image, or the URL of one that runs on this machine. */
+export type FrontendSource = { readonly folder: string } | { readonly image: string } | { readonly url: string };
+
+/** How a frontend is run and judged. */
+export interface FrontendOptions extends ConfinementOptions {
+  /** What it promises; what its release does when absent. */
+  readonly profile?: Profile;
+  /**
+   * `virtual` steps the frontend, so that every scenario repeats, and `real` lets it run freely, so that races can show. When absent it is
+   * stepped if it can be: not with shared data, and not if it runs already.
+   */
+  readonly clock?: 'virtual' | 'real';
+  /** A stepped frontend logs all that it does. Otherwise it does so only while a finding is confirmed. */
+  readonly isLogged?: boolean;
+  /** Lines that are added to its `fe.conf`. */
+  readonly configuration?: readonly string[];
+  /** The frontend runs with shared data, and the kit plays its compute nodes. It cannot be debugged or kept then. */
+  readonly hasSharedData?: boolean;
+  /** Where it keeps that data, in folders that are removed again; in the kit's memory when absent. */
+  readonly store?: S3StoreOptions;
+  /** How many frontends a campaign runs side by side, up to three. When absent two if the machine has room. */
+  readonly frontends?: number;
+  /** Where `frontend.log` and `backends.log` are kept; nowhere when absent. */
+  readonly logFolder?: string;
+  /** The run waits for a debugger on this port of the loopback, and no statement times out for an hour. */
+  readonly debugPort?: number;
+  /** Closing the adapter leaves frontend and backends running until this process ends. */
+  readonly isKept?: boolean;
+  /** Of a frontend that runs already, when its URL has none. */
+  readonly password?: string;
+  /** When the run must be over, as `performance.now()` counts. No new backend is waited for beyond that. */
+  readonly endMs?: number;
+  /** Commands that will never be given. */
+  readonly without?: readonly CommandKind[];
+  /** Told what is waited for. */
+  readonly onProgress?: (text: string) => void;
+  /** Told of every statement and its answer. */
+  readonly onAnswer?: OnAnswer;
+}
+
+/** A real frontend with backends that the kit plays. */
+export interface FrontendAdapter extends AsyncAdapter {
+  /** As `SHOW FRONTENDS` tells it. */
+  readonly version: string;
+  /** How it is reached. It holds its password. */
+  readonly access: Target;
+  readonly logs: Pick<Logs, 'exceptionsBetween'>;
+  /** What the backends have refused because they do not know it, and what else has kept the kit from judging. */
+  remarks(): readonly string[];
+}
+
+/** Where the images of StarRocks have it. */
+const FOLDER_IN_IMAGE = '/opt/starrocks/fe';
+
+/** Two frontends with their keepers, and what else runs on the machine. */
+const bytesForTwo = { real: 6 * 2 ** 30, virtual: 3.5 * 2 ** 30 };
+
+/** How many frontends a campaign runs side by side. */
+export function countOf(
+  from: FrontendSource,
+  { debugPort, isKept, frontends }: FrontendOptions,
+  clock: 'virtual' | 'real',
+): number {
+  if ('url' in from || debugPort !== undefined || isKept === true) return 1;
+  return Math.min(
+    MOST_FRONTENDS,
+    frontends ?? (availableParallelism() >= 2 && memoryBytes() >= bytesForTwo[clock] ? 2 : 1),
+  );
+}
+
+/** As it may be shown: without a password. */
+export function nameOf(from: FrontendSource): string {
+  if ('url' in from) return from.url.replace(/(\/\/[^:@/]*):[^@]*@/, '$1@');
+  return 'folder' in from ? from.folder : from.image;
+}
+
+/** How it is started, with these lines after the kit's. */
+export function bootOf(from: FrontendSource, added: readonly string[], isDebugged: boolean): Boot {
+  const folder = 'folder' in from ? resolve(from.folder) : FOLDER_IN_IMAGE;
+  return { folder, configuration: [...ownConfiguration, ...added], isDebugged };
+}
+
+/** The remark about something that the backends have refused so often. */
+export function refusalText([what, count]: readonly [string, number]): string {
+  return `the kit's backends do not know ${what}, and have refused it ${count === 1 ? 'once' : `${count} times`}`;
+}

@@ -1,0 +1,111 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { agentExports, agentSources, buildAgent } from '../keeper/agent.ts';
+import { javaHome } from '../keeper/java.ts';
+import { agentOptions } from './jvm.ts';
+import { Line } from './line.ts';
+import { Simulation } from './simulation.ts';
+
+const START_MS = 1_000_000_000;
+const root = mkdtempSync(join(tmpdir(), 'agent-'));
+const folder = (): string => mkdtempSync(join(root, 'f'));
+const tool = (name: string): string => join(javaHome(process.env), 'bin', name);
+const cache = join(root, 'cache');
+let jar = '';
+
+beforeAll(() => {
+  jar = buildAgent(javaHome(process.env), root, cache);
+  execFileSync(tool('javac'), ['-d', root, fileURLToPath(new URL('../testing/Toy.java', import.meta.url))]);
+});
+afterAll(() => rmSync(root, { recursive: true }));
+
+async function startToy(bootMs = 0, hangSeconds = 100): Promise<Simulation> {
+  const path = join(folder(), 'line');
+  const server = createServer().listen(path);
+  await once(server, 'listening');
+  const options = [...agentOptions(jar, path, bootMs, hangSeconds), '-cp', root];
+  const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy'], { stdio: 'ignore' });
+  onTestFinished(() => void java.kill('SIGKILL'));
+  const line = new Line(await new Promise<Socket>((resolve) => server.once('connection', resolve)), 200_000);
+  server.close();
+  const simulation = new Simulation(line, (await line.opened).nowMs);
+  await simulation.order('save', START_MS / 2);
+  return simulation;
+}
+
+/** Resets the toy, and gives what it answers to these wishes. */
+async function play(simulation: Simulation, wishes: readonly string[], seconds = 10): Promise<readonly string[]> {
+  const [left, answers] = [[...wishes], [] as string[]];
+  await simulation.newNetwork().listen(
+    { host: '127.0.0.2', port: 7 },
+    (connection) =>
+      connection.on('data', (said: Buffer) => {
+        if (String(said) !== '?') answers.push(String(said));
+        connection.write((String(said) === '?' && left.shift()) || ' ');
+      }),
+    new AbortController().signal,
+  );
+  await simulation.order('reset', START_MS);
+  await simulation.advanceTo(START_MS + 1000 * seconds);
+  return answers;
+}
+
+test('waits take exactly their virtual time', async () => {
+  const toy = await startToy();
+  expect(await play(toy, ['time'], 3_610)).toEqual(['[3602003, 3602003]']);
+  // The third task waits for one of two threads.
+  expect(await play(toy, ['pool'])).toEqual(['[30, 10, 15]']);
+  expect(await play(toy, ['monitor'])).toEqual(['[30, 40]']);
+  expect(await play(toy, ['notify'])).toEqual(['[7, 7]']);
+  expect(await play(toy, ['interrupt'])).toEqual(['21']);
+});
+
+test('luck is the same in another JVM with another past, and is not the same each time', async () => {
+  const [one, other] = [await startToy(), await startToy(12_345)];
+  await play(other, ['pool', 'luck', 'count']);
+  const drawn = await play(one, ['luck', 'luck']);
+  expect(new Set(drawn).size).toBe(2);
+  expect(await play(other, ['luck', 'luck'])).toEqual(drawn);
+});
+
+test('a reset brings back fields, lists, and classes that were loaded later', async () => {
+  const toy = await startToy();
+  expect(await play(toy, ['count', 'count'])).toEqual(['[true, [1], 1]', '[true, [1, 2], 2]']);
+  expect(await play(toy, ['count'])).toEqual(['[true, [1], 1]']);
+});
+
+test('a reset lets work end that is under way, and names a thread that never ends it', async () => {
+  const toy = await startToy();
+  expect(await play(toy, ['monitor'], 1)).toEqual([]);
+  expect(await play(toy, ['monitor', 'block'])).toEqual(['[30, 40]']);
+  await expect(play(toy, [])).rejects.toThrow('do not come to rest: main in com.starrocks.toy.Toy$Wishes');
+});
+
+test('a step that hangs is told with its thread and stack', async () => {
+  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'main'.*Wishes.carryOut/s);
+});
+
+test('hooks that a program lacks are named, and this JDK has all of its own', async () => {
+  const missing = (await (await startToy()).order('missingHooks')).split(', ');
+  expect(missing).toContain('com.starrocks.qe.ConnectProcessor.processOnce');
+  expect(missing.filter((name) => name.startsWith('java.'))).toEqual([]);
+});
+
+test('the agent is compiled once, and a Java without a compiler is told the cure', () => {
+  const [cached = ''] = readdirSync(cache);
+  writeFileSync(join(cache, cached), 'from the cache');
+  expect(readFileSync(buildAgent(javaHome(process.env), folder(), cache), 'utf8')).toBe('from the cache');
+  expect(() => buildAgent(root, folder(), cache)).toThrow(/it has no javac.*JDK 17 or 21/);
+});
+
+test('the compiler has no warning about the agent', () => {
+  const out = folder();
+  execFileSync(tool('javac'), ['-Xlint:all', '-Werror', ...agentExports, '-d', out, ...agentSources()]);
+  expect(existsSync(join(out, 'tabletproof', 'Agent.class'))).toBe(true);
+});

@@ -1,0 +1,130 @@
+package com.starrocks.toy;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Date;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/** A program in the frontend's package for the tests of the agent. Each second it asks a backend what to do. */
+public final class Toy {
+    private static final ExecutorService POOL = Executors.newFixedThreadPool(2);
+    private static final List<Integer> STATE = new ArrayList<>();
+    private static int count;
+
+    private enum Colour { RED, GREEN, BLUE, BLACK }
+
+    /** Is loaded after the heap was saved. */
+    private static final class Late {
+        static long count;
+    }
+
+    private Toy() {}
+
+    /** Runs for ever. */
+    public static void main(String[] arguments) throws Exception {
+        for (;;) {
+            Thread.sleep(1000);
+            String wish = tell("?");
+            if (!wish.isEmpty()) {
+                tell(String.valueOf(Wishes.carryOut(wish)));
+            }
+        }
+    }
+
+    private static String tell(String text) {
+        try (Socket socket = new Socket("127.0.0.2", 7)) {
+            socket.getOutputStream().write(text.getBytes());
+            return new String(socket.getInputStream().readAllBytes()).trim();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private static final class Wishes {
+        static Object carryOut(String wish) throws Exception {
+            return switch (wish) {
+                case "time" -> time();
+                case "luck" -> luck();
+                case "count" -> List.of(STATE.add(++count), STATE, ++Late.count);
+                case "pool" -> inPool(() -> after(30), () -> after(10), () -> after(5));
+                case "monitor" -> inPool(() -> locked(30), () -> locked(10));
+                case "notify" -> inPool(Wishes::awaitSignal, Wishes::signal);
+                case "interrupt" -> interrupt();
+                case "block" -> new CountDownLatch(1).await(1000, TimeUnit.DAYS);
+                default -> new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).accept();
+            };
+        }
+
+        static Object time() throws Exception {
+            long startMs = System.currentTimeMillis();
+            TimeUnit.HOURS.sleep(1);
+            new CountDownLatch(1).await(2, TimeUnit.SECONDS);
+            Executors.newScheduledThreadPool(1).schedule(() -> 0, 3, TimeUnit.MILLISECONDS).get();
+            return List.of(new Date().getTime() - startMs, java.time.Clock.systemUTC().instant().toEpochMilli() - startMs);
+        }
+
+        static Object luck() {
+            List<Colour> shuffled = new ArrayList<>(List.of(Colour.values()));
+            Collections.shuffle(shuffled);
+            Set<Object> hashed = new HashSet<>(List.of(new Toy(), new Toy(), Colour.RED.hashCode()));
+            return List.of(shuffled, hashed, new Random().nextLong(), Math.random(), UUID.randomUUID(),
+                    ThreadLocalRandom.current().nextLong(), System.nanoTime());
+        }
+
+        static List<Object> inPool(Callable<?>... tasks) throws Exception {
+            List<Future<?>> futures = new ArrayList<>();
+            for (Callable<?> task : tasks) {
+                futures.add(POOL.submit(task));
+            }
+            List<Object> results = new ArrayList<>();
+            for (Future<?> future : futures) {
+                results.add(future.get());
+            }
+            return results;
+        }
+
+        static long after(long ms) throws InterruptedException {
+            Thread.sleep(ms);
+            return System.currentTimeMillis() % 1000;
+        }
+
+        static synchronized long locked(long ms) throws InterruptedException {
+            return after(ms);
+        }
+
+        static long awaitSignal() throws InterruptedException {
+            synchronized (STATE) {
+                STATE.wait();
+                return after(0);
+            }
+        }
+
+        static long signal() throws InterruptedException {
+            synchronized (STATE) {
+                STATE.notify();
+                return after(7);
+            }
+        }
+
+        static Object interrupt() throws Exception {
+            Future<?> sleeper = POOL.submit(() -> locked(500));
+            after(20);
+            sleeper.cancel(true);
+            return locked(1);
+        }
+    }
+}

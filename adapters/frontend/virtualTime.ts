@@ -1,0 +1,60 @@
+import { GoneError } from '../adapter.ts';
+import { addedConfiguration, steppedConfiguration } from './configuration.ts';
+import { awaitDebugger, keptText } from './debugging.ts';
+import { Keeper } from './keeper.ts';
+import type { Launch } from './launch.ts';
+import {
+  bootOf,
+  countOf,
+  type FrontendAdapter,
+  type FrontendOptions,
+  type FrontendSource,
+  nameOf,
+  refusalText,
+} from './options.ts';
+import { startStepped } from './stepping/adapter.ts';
+import { SteppingError } from './stepping/line.ts';
+
+/**
+ * Starts a frontend on a virtual clock.
+ * @throws SteppingError when it cannot be stepped
+ */
+export async function onVirtualClock(
+  from: FrontendSource,
+  launch: Launch,
+  options: FrontendOptions,
+): Promise<FrontendAdapter> {
+  const { debugPort, profile, tell = () => {}, isLogged = false } = options;
+  const added = addedConfiguration(options.configuration ?? [], 'the configuration');
+  const boot = bootOf(from, [...steppedConfiguration, ...added], debugPort !== undefined);
+  const keepers: Keeper[] = [];
+  const keeperOf = async (nth: number): Promise<Keeper> => {
+    const keeper = await Keeper.start(launch, options.logFolder, nth);
+    keepers.push(keeper);
+    return keeper;
+  };
+  const stop = async (): Promise<void> => void (await Promise.all(keepers.map((keeper) => keeper.close())));
+  options.onProgress?.('starting the frontend');
+  try {
+    const [target, frontends] = [`frontend:${nameOf(from)}`, countOf(from, options, 'virtual')];
+    const { adapter, latest } = await startStepped({ target, boot, profile, frontends, isLogged, keeperOf });
+    if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
+    if (!latest().readsInside) tell('the views of this frontend cannot be read inside its JVM, so the run is slower');
+    const keep = async (): Promise<void> => {
+      tell(keptText(latest().keeper, latest().jvm.access));
+      latest().runFreely().catch(stop);
+    };
+    return {
+      ...adapter,
+      access: latest().jvm.access,
+      // Its log has virtual times. A finding gets its exceptions when it is confirmed.
+      logs: { exceptionsBetween: () => [] },
+      remarks: () => keepers.flatMap(({ notOffered }) => [...notOffered].map(refusalText)),
+      close: options.isKept === true ? keep : stop,
+    };
+  } catch (error) {
+    await stop();
+    // It may be the agent that has ended the JVM.
+    throw error instanceof GoneError ? new SteppingError(error.message) : error;
+  }
+}
