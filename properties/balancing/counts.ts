@@ -55,7 +55,9 @@ export function watchCounts(): Watcher {
     if (boundMs <= counts.judgedAfterMs) return;
     counts.judgedAfterMs = boundMs;
     const voice: Say =
-      boundMs === oldestMs(step) ? say : { ...say, violated: (_, message) => say.violated('statistics late', message) };
+      boundMs === oldestMs(step)
+        ? say
+        : { ...say, violated: (_, ...details) => say.violated('statistics late', ...details) };
     for (const medium of mediums) {
       for (const row of step.after.load[medium]) judgeCount(step, voice, counts, medium, row);
       judgeListed(step.after, voice, medium);
@@ -154,7 +156,13 @@ function judgeCount(step: Step, say: Say, counts: Counts, medium: Medium, row: L
     say.violated(
       'old statistics',
       `the statistics count ${row.ReplicaNum} replicas of ${medium} on backend ${row.BeId}, which has had ${count} for a minute`,
+      mayCountAbandoned(step, row.ReplicaNum - most) ? { afterFailedCreate: true } : {},
     );
+}
+
+/** A release goes on counting the replicas of a table that it has failed to create (statements.md#failed-create-table). */
+function mayCountAbandoned({ ledger }: Step, excess: number): boolean {
+  return excess > 0 && excess <= (ledger.residue?.abandonedTablets ?? 0);
 }
 
 const hasUnknownCount = excuses<[BackendView, Medium]>({

@@ -285,9 +285,9 @@ const mayHaveSpared = excuses<[step: Step, tablet: TabletView, move: TaskRow, wa
 /** A new copy that has missed a load gets at least so long to catch up. After that it may go like any lagging replica. */
 const CATCH_UP_MS = 60_000;
 
-function mayHaveGivenUp({ after, isRunning }: Step, tablet: TabletView, move: TaskRow): boolean {
-  // On a running cluster a load takes time. A copy that is finished during one misses it, and is rightly the one to go.
-  if (isRunning === true) return tablet.visibleVersion > move.VisibleVer;
+function mayHaveGivenUp({ after, isReal }: Step, tablet: TabletView, move: TaskRow): boolean {
+  // On a real system a copy that is finished during a load misses it, and is rightly the one to go.
+  if (isReal === true) return tablet.visibleVersion > move.VisibleVer;
   const removal = after.ended.findLast((task) => task.TabletId === move.TabletId && Tasks.removesReplica(task));
   return tablet.visibleVersion > move.VisibleVer && (removal?.Finished ?? 0) - (move.Finished ?? 0) >= CATCH_UP_MS;
 }

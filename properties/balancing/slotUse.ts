@@ -65,15 +65,21 @@ export const slotUseProperties: readonly Property[] = [
   },
 ];
 
-/** Why a repair on a running target may have waited through the step although its slots are free at both looks. */
+/** Why a repair on a real system may have waited through the step although its slots are free at both looks. */
 const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
-  'a clone that has ended may have had the slot': ({ isRunning, after }) =>
-    isRunning === true && after.ended.length > 0,
+  'a clone that has ended may have had the slot': ({ isReal, isRunning, after }, waiting) =>
+    isReal === true && after.ended.some((clone) => isRunning === true || wasInTheWay(clone, waiting)),
   'the scheduler may have had no round yet': ({ isRunning, before, after, profile }, { task, was }) =>
     isRunning === true &&
     task.FailedSched <= was.FailedSched &&
     after.nowMs - before.nowMs < 3 * profile.schedulerIntervalMs,
 });
+
+/** A clone may end right after the round in which it kept the repair waiting. */
+function wasInTheWay(clone: TaskRow, { task, destination, sources }: Slots.WaitingRepair): boolean {
+  const isLate = (clone.Finished ?? 0) >= (task.LstSched ?? 0);
+  return isLate && [destination, ...sources].some(({ is }) => Slots.areUsedBy(clone, is));
+}
 
 /** The documentation gives the scheduler no period, so in virtual time a short wait need not hold a round either. */
 const mayLackRound = excuses<[Step]>({

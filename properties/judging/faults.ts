@@ -5,7 +5,7 @@ import type { Command, Outcome } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { allTablets, backendName, placeOf, tabletWithId } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
-import type { Step } from './property.ts';
+import type { Facts, Step } from './property.ts';
 import { has, isBad } from './tablets.ts';
 
 /** Whether no fault is in force and the command does nothing, so that only time changes anything. */
@@ -111,4 +111,16 @@ export function disksOf({ spoiledBytes }: Ledger, { name, disks }: BackendView):
     if (leftBytes >= disk.freeBytes) return disk;
     return { ...disk, freeBytes: Math.max(0, leftBytes), online: disk.online && Number.isFinite(leftBytes) };
   });
+}
+
+/** Notes that a statement failed in a call to a crashed backend which the frontend took for alive (loads.md#after-a-crash). */
+export function factsOfCall(step: Step): Facts {
+  const { outcome } = step;
+  const called = outcome.kind === 'refused' ? /rpc failed.*\[id=(\d+)\]/.exec(outcome.message)?.[1] : undefined;
+  return unnoticedCrashes(step).some(({ id }) => id === called) ? { calledCrashedBackend: true } : {};
+}
+
+/** The crashed backends that the target took for alive when the step began. */
+export function unnoticedCrashes({ before, ledger }: Step): readonly BackendView[] {
+  return before.backends.filter(({ name, alive }) => alive && ledger.crashed.has(name));
 }

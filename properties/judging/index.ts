@@ -44,6 +44,7 @@ export {
   verdicts,
   type Watcher,
 } from './property.ts';
+export { mayFailToCreate } from './residue.ts';
 export { isSafety } from './safety.ts';
 export {
   canBeWhole,

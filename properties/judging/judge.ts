@@ -6,6 +6,7 @@ import { openIfLost } from './faults.ts';
 import { newLedger } from './ledger.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 import type { Facts, Property, Say, SharedDataStep, Step } from './property.ts';
+import { enterResidue } from './residue.ts';
 import { enterStory } from './sharedData/bookkeeping.ts';
 import { newStory } from './sharedData/story.ts';
 
@@ -78,6 +79,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
       const step = { index, command, outcome: known, before, after, ledger, profile };
       tablets ??= tabletPlan(properties, sayOf, profile);
       tablets[how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
+      if (isReal) enterResidue({ ...step, isReal });
       enter(ledger, command, known, after, profile);
       return;
     }

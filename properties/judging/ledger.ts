@@ -32,6 +32,24 @@ export interface HintGiven {
   readonly unlistedFor?: readonly string[];
 }
 
+/** What commands may have left behind in a real system, where no view shows it. */
+export interface Residue {
+  /** Whether the scheduler has had tasks ever since balancing was last on. */
+  mayHaveMoved: boolean;
+  /** How many tablets belong to tables that the leader may have begun to create, and has given up. */
+  abandonedTablets: number;
+  /** When a crashed backend was last started again. */
+  restartedMs?: number;
+  /** The replicas that were set bad while a clone to them ran. */
+  readonly markedInClone: Set<string>;
+  /** The replicas whose bad marks a new leader lacked. The journal still has them. */
+  readonly unmarked: Set<string>;
+  /** The replicas that have lagged, and have last gained on the others without a clone. The journal need not say so. */
+  readonly caughtUp: Set<string>;
+  /** The paths that have had clones ever since their slots were not listed. */
+  unlistedPaths: readonly string[];
+}
+
 /**
  * What the kit itself has done to the system so far: faults in force, loads and how they ended. It holds nothing that a
  * target has claimed except the outcomes that it answered.
@@ -89,6 +107,8 @@ export interface Ledger {
   leaderChanges: number;
   /** Whether the number of clone slots was lowered, and more clones may still run than it allows. */
   slotsLowered: boolean;
+  /** Only of a real system. */
+  residue?: Residue;
 }
 
 /** The ledger of a run that has not begun. */

@@ -54,7 +54,12 @@ export function longestTimeoutMs(ledger: Ledger, profile: Profile, observation: 
 }
 
 /** The timeout of a clone. Whatever unit the profile expects, the least timeout in milliseconds is not meant as so many seconds. */
-export function timeoutMsOf({ ledger, profile }: Pick<Step, 'ledger' | 'profile'>, { Timeout }: TaskRow): number {
+export function timeoutMsOf(
+  { ledger, profile, isReal }: Pick<Step, 'ledger' | 'profile' | 'isReal'>,
+  { Timeout }: TaskRow,
+): number {
+  // A release prints whole seconds as milliseconds, also for a large tablet, and after the least timeout was changed.
+  if (isReal === true && Timeout % 1000 === 0) return Timeout;
   const leastMs = [profile.cloneTimeoutMinMs, (numberOf(ledger, minTimeoutNames) ?? 0) * 1000];
   return profile.timeoutUnit === 'millisecond' || leastMs.includes(Timeout) ? Timeout : Timeout * 1000;
 }

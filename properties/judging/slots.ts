@@ -63,12 +63,17 @@ export function areTakenByMoves({ after, profile }: Step, path: SlotsRow, used: 
 
 /**
  * The kind of a failure about this path. Moves of a release give back slots that they never took (clones.md#slots-freed-twice). That has
- * a kind of its own, so that tolerating it hides neither lost slots nor a surplus while balancing is off.
+ * a kind of its own, so that tolerating it hides neither lost slots nor a surplus that no move can have caused.
  */
 export function kindOn(step: Step, path: SlotsRow, otherwise: string): string {
   const used = step.after.running.filter((task) => areUsedBy(task, path)).length;
-  const mayMove = step.isReal === true && !Limits.isBalancingOff(step.ledger);
-  return mayMove && path.AvailSlots > path.TotalSlots - used ? 'surplus while balancing' : otherwise;
+  const mayMove =
+    step.isReal === true && (step.ledger.residue?.mayHaveMoved === true || !Limits.isBalancingOff(step.ledger));
+  if (path.AvailSlots <= path.TotalSlots - used) return otherwise;
+  if (mayMove) return 'surplus while balancing';
+  return step.ledger.residue?.unlistedPaths.includes(path.PathHash) === true
+    ? 'surplus on a disk that came back'
+    : otherwise;
 }
 
 /**
@@ -149,13 +154,18 @@ function waitingRepair(step: Step, task: TaskRow): WaitingRepair | string | unde
   if (lagging === undefined || others.length > 0 || !canCatchUpNow(lagging, tablet))
     return 'nobody can tell which replica is to catch up';
   const destination = pathOf(step, lagging);
-  const sources = complete
-    .filter(({ Status }) => Status === 'OK')
+  const sources = sourcesAmong(step, complete)
     .map((row) => pathOf(step, row))
     .filter((path) => path !== undefined);
   return destination === undefined
     ? 'nobody can tell which path the repair needs'
     : { task, was, tablet, destination, sources };
+}
+
+/** A release copies from a replica that is about to go only if there is no other (scheduler.md#choosing-a-source). */
+function sourcesAmong({ isReal }: Step, complete: readonly ReplicaStatusRow[]): readonly ReplicaStatusRow[] {
+  const hasChoice = isReal === true && complete.some(({ State }) => State === 'NORMAL');
+  return complete.filter(({ Status, State }) => Status === 'OK' && !(hasChoice && State === 'DECOMMISSION'));
 }
 
 /** The path of a replica, where its backend lives and has one only. */

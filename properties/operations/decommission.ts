@@ -225,7 +225,7 @@ function watchEmptied(): Watcher {
       if (!isGone && !isEmpty(after, backend.id)) continue;
       if (!isEmpty(before, backend.id)) emptiedMs.set(backend.id, lastEndMs(step));
       if (isGone || (isOver && !isJustEmptied(say, step, emptiedMs.get(backend.id) ?? 0)))
-        judgeEnd(say, backend.name, isGone, configured === 'true');
+        judgeEnd(step, say, backend.name, isGone, configured === 'true');
       else if (!Faults.areNone(ledger)) say.skipped?.('a fault is in force');
     }
   };
@@ -246,8 +246,13 @@ function isEmpty(seen: Observation, id: string): boolean {
   return foreignReplicas === 0 && Tablets.countOn(Cluster.allTablets(seen), id) === 0;
 }
 
-function judgeEnd(say: Say, name: string, isGone: boolean, mustGo: boolean): void {
+function judgeEnd({ ledger }: Step, say: Say, name: string, isGone: boolean, mustGo: boolean): void {
   say.exercised();
   if (isGone && !mustGo) say.violated('left although it was to stay', `${name} has left, but is configured to stay`);
-  if (!isGone && mustGo) say.violated('never leaves', `${name} is empty and configured to leave, but is still there`);
+  if (!isGone && mustGo)
+    say.violated(
+      'never leaves',
+      `${name} is empty and configured to leave, but is still there`,
+      (ledger.residue?.abandonedTablets ?? 0) > 0 ? { afterFailedCreate: true } : {},
+    );
 }

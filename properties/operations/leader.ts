@@ -47,27 +47,33 @@ function judgeKept(step: Step, say: Say): void {
   const changes = {
     table: changedTable(step),
     backend: changedBackend(step, say),
-    replica: revivedReplica(step) ?? changedReplica(step, say, (was, is) => !isOldMarkLost(step, was, is)),
+    replica: revivedReplica(step) ?? changedReplica(step, say, (was, is) => lostMark(step, was, is) === undefined),
     slots: changedSlots(step),
   };
   for (const [kind, change] of Object.entries(changes))
     if (change !== undefined) say.violated(`${kind} changed`, `when ${event}, ${change}`);
-  const lost = changedReplica(step, say, (was, is) => isOldMarkLost(step, was, is));
-  if (lost !== undefined) say.violated('old bad mark lost', `when ${event}, ${lost}`);
+  for (const mark of marks) {
+    const lost = changedReplica(step, say, (was, is) => lostMark(step, was, is) === mark);
+    if (lost !== undefined) say.violated(`${mark} bad mark lost`, `when ${event}, ${lost}`);
+  }
 }
 
 /** A release writes an image once a minute at most. What was done in so short a time its next leader mostly reads from the journal. */
 const JOURNAL_MS = 10_000;
 
-/** Whether a bad mark is gone that the next leader may have had to read from an image. */
-function isOldMarkLost(
-  { command, before, isRunning, isReal }: Step,
+/** The bad marks that a release loses: those that may be in an image, those before the end of a clone, and those from a report. */
+const marks = ['old', 'overwritten', 'reported'] as const;
+
+function lostMark(
+  { command, before, ledger, isRunning, isReal }: Step,
   was: ReplicaStatusRow,
   is?: ReplicaStatusRow,
-): boolean {
-  const mayReadImage =
-    isRunning === true ? before.nowMs > JOURNAL_MS : isReal === true && startsFromImage(before.nowMs);
-  return command.do === 'changeLeader' && mayReadImage && isUnmarked(was, is);
+): (typeof marks)[number] | undefined {
+  if (command.do !== 'changeLeader' || isReal !== true || !isUnmarked(was, is)) return undefined;
+  const mayReadImage = isRunning === true ? before.nowMs > JOURNAL_MS : startsFromImage(before.nowMs);
+  if (mayReadImage) return 'old';
+  if (ledger.residue?.markedInClone.has(was.ReplicaId) === true) return 'overwritten';
+  return was.IsSetBadForce === 'false' ? 'reported' : undefined;
 }
 
 function isUnmarked(was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolean {
@@ -137,8 +143,8 @@ function nameOf({ before }: Step, tablet: TabletView, { BackendId }: ReplicaStat
 }
 
 /** Whether a leader has a replica that the one before it had removed. StarRocks gives ids in order, so one that was made meanwhile has the highest. */
-function isRevived({ command, before, isRunning }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
-  if (command.do !== 'changeLeader' || isRunning !== true || Tablets.has(tablet, row.ReplicaId)) return false;
+function isRevived({ command, before, isReal }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+  if (command.do !== 'changeLeader' || isReal !== true || Tablets.has(tablet, row.ReplicaId)) return false;
   return Tablets.rowsOf(Cluster.allTablets(before)).some(({ ReplicaId }) => BigInt(ReplicaId) > BigInt(row.ReplicaId));
 }
 
@@ -152,7 +158,14 @@ const mayChangeAnyway = excuses<[Step, TabletView, ReplicaStatusRow]>({
     isRunning === true && Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, BackendId)),
 });
 
-/** Nothing excuses a version that goes back. */
+/** A release does not journal all that backends tell of their versions. The next report brings it back (clones.md#tablet-reports). */
+const mayFallBack = excuses<[Step, TabletView, ReplicaStatusRow]>({
+  'only the former leader may have heard of the version': ({ command, isReal, ledger }, tablet, is) =>
+    isReal === true &&
+    command.do === 'changeLeader' &&
+    (is.Version >= tablet.visibleVersion || ledger.residue?.caughtUp.has(is.ReplicaId) === true),
+});
+
 function isChanged(
   step: Step,
   say: Say,
@@ -160,7 +173,8 @@ function isChanged(
   was: ReplicaStatusRow,
   is: ReplicaStatusRow | undefined,
 ): boolean {
-  if (is !== undefined && (is.Version < was.Version || isMarkedAgain(step, tablet, was, is))) return true;
+  if (is !== undefined && is.Version < was.Version && !mayFallBack(say, step, tablet, is)) return true;
+  if (is !== undefined && isMarkedAgain(step, tablet, was, is)) return true;
   const isNoLongerBad = isUnmarked(was, is);
   if ((!isNoLongerBad && isKept(was, is)) || mayChangeAnyway(say, step, tablet, was)) return false;
   const isOpen = step.isRunning === true && !isNoLongerBad && !wasAtRest(step, tablet);
@@ -177,6 +191,8 @@ function wasAtRest({ command, before }: Step, tablet: TabletView): boolean {
 function isMarkedAgain(step: Step, tablet: TabletView, was: ReplicaStatusRow, is: ReplicaStatusRow): boolean {
   const { command, before, after, ledger } = step;
   if (command.do !== 'changeLeader' || after.witnessed === undefined) return false;
+  // A frontend that has followed the journal has what the last one lost with its image.
+  if (ledger.residue?.unmarked.has(was.ReplicaId) === true) return false;
   const isIntact = !Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, was.BackendId));
   return isIntact && !Tablets.isBad(was) && Tablets.isBad(is);
 }

@@ -6,8 +6,10 @@ import {
   convention,
   excuses,
   Faults,
+  hasRoomOnEveryDisk,
   implied,
   Limits,
+  mayFailToCreate,
   type Property,
   roomsIn,
   type Say,
@@ -140,6 +142,7 @@ const needNoBackend: readonly CommandKind[] = [
 const isExcused = excuses<[Step]>({
   'the outcome is unknown': ({ outcome }) => outcome.kind === 'indefinite',
   'a fault is in force': meetsFault,
+  'a backend may be unable to create replicas': mayFailToCreate,
 });
 
 function meetsFault({ command, ledger }: Step): boolean {
@@ -148,7 +151,7 @@ function meetsFault({ command, ledger }: Step): boolean {
 
 /** Whether nothing forbids the statement, and no fault can stand in its way. */
 export function mustBeCarriedOut(step: Step): boolean {
-  return permitted[step.command.do]?.(step) === true && !meetsFault(step);
+  return permitted[step.command.do]?.(step) === true && !meetsFault(step) && !mayFailToCreate(step);
 }
 
 /** Judges that a statement which nothing forbids is accepted. */
@@ -264,6 +267,7 @@ function canBegin(step: Step): boolean {
   const tablets = Cluster.tabletsIn(before, command.table, command.partitions) ?? [];
   return (
     tablets.length > 0 &&
+    before.backends.every((backend) => hasRoomOnEveryDisk(step, backend)) &&
     roomsIn(step).length === before.backends.length &&
     tablets.every((tablet) => isIntact(step, tablet))
   );

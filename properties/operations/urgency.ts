@@ -87,7 +87,7 @@ const isHintInDoubt = excuses<[Step, TabletView, number]>({
     (before.scheduled.includes(tablet.tabletId) || Tasks.endedFor(after, tablet.tabletId).length > 0) &&
     !ListedHints.has(ledger, after, partitionOf(tablet)),
   'the hint may have been dropped before the tablet needed repair': (step, tablet) =>
-    step.isRunning === true &&
+    step.isReal === true &&
     seemedHealthy(step.before, tablet) &&
     !ListedHints.has(step.ledger, step.after, partitionOf(tablet)),
 });
@@ -204,7 +204,8 @@ function watchFullQueue(): Watcher {
         say.violated(
           'kept out',
           `${Tablets.describe(tablet)} is hinted and has lost a replica, but gets no task while the queue is full`,
-          { checkerMayWait: anotherWaits(step, busy) },
+          // A release skips whole rounds while the queue is full.
+          { checkerMayWait: step.isReal === true || anotherWaits(step, busy) },
         );
       }
     }
@@ -251,6 +252,14 @@ function hasWaitedAsRepair({ before }: Step, task: TaskRow): boolean {
   return task.Type === 'REPAIR' && was?.Type !== 'BALANCE' && task.FailedRunning === (was?.FailedRunning ?? 0);
 }
 
+/** A release puts off a removal as NORMAL, also one that a hint has let in beyond the limit. */
+function mayHaveBeenHinted({ isReal, ledger, after }: Step, { TabletId, DynmPrio }: TaskRow): boolean {
+  if (DynmPrio === 'VERY_HIGH') return true;
+  const tablet = isReal === true ? Cluster.tabletWithId(after, TabletId) : undefined;
+  if (tablet?.replicas.some(({ State }) => State === 'DECOMMISSION') !== true) return false;
+  return ledger.hints.has(partitionOf(tablet)) || ledger.statusSet.has(partitionOf(tablet));
+}
+
 /** Of the repairs that have only waited, all but the newest were waiting when that was queued. */
 function judgeLimit(step: Step, say: Say): void {
   const { after } = step;
@@ -258,7 +267,7 @@ function judgeLimit(step: Step, say: Say): void {
   const mayOverflow = limit < after.tablets.size && !Tasks.areUnchanged(step);
   if (!mayOverflow) return;
   const born = new Set(newTasks(step).map(Tasks.identity));
-  const waiting = after.pending.filter((task) => task.DynmPrio !== 'VERY_HIGH' && hasWaitedAsRepair(step, task));
+  const waiting = after.pending.filter((task) => !mayHaveBeenHinted(step, task) && hasWaitedAsRepair(step, task));
   if (!waiting.some((task) => born.has(Tasks.identity(task)))) return;
   say.exercised();
   if (waiting.length > limit + 1)

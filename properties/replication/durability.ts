@@ -3,6 +3,7 @@ import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   convention,
+  excuses,
   Faults,
   implied,
   type Say,
@@ -60,11 +61,17 @@ function leftOutOf(step: Step, contents: Contents): Contents {
     .map(({ table, partition, bucket }) => ({ table, partition, bucket, loads: [] }));
 }
 
+/** A release makes two attempts at a query (`max_query_retry_time`). */
+const mayRunOutOfAttempts = excuses<[Step]>({
+  'each attempt may have gone to another backend that has just crashed': (step) =>
+    step.isReal === true && Faults.unnoticedCrashes(step).length > 1,
+});
+
 /** A table may be unreadable only while some tablet has no replica that is complete, alive and intact. */
 function judgeRefusal(step: Step, say: Say, message: string): void {
   const tablets = queriedIn(step);
   const [first] = tablets;
-  if (first === undefined) return;
+  if (first === undefined || mayRunOutOfAttempts(say, step)) return;
   say.exercised();
   if (tablets.every((tablet) => isReadable(step, tablet)))
     say.violated('readable table refused', `every tablet of ${first.table} has an intact replica, but: ${message}`);

@@ -82,7 +82,15 @@ function follow(step: Step, say: Say, known: ReadonlyMap<number, Surplus>): Map<
 const mayKeepSurplus = excuses<[Step, TabletView]>({
   'the schema is being changed': (step, { table }) => Cluster.isAltering(step, table),
   'the tablet needs a repair first': (step, tablet) => !hasOnlySoundReplicas(step, tablet),
+  'the load statistics are older than the tablet': isUncounted,
 });
+
+/** Of equally good replicas a release removes none until their backends have load scores (scheduler.md#redundant-replicas). */
+function isUncounted({ isReal, before }: Step, tablet: TabletView): boolean {
+  if (isReal !== true) return false;
+  const rows = [...before.load.HDD, ...before.load.SSD].filter(({ BeId }) => Tablets.rowOn(tablet, BeId) !== undefined);
+  return rows.length > 0 && rows.every(({ ReplicaNum }) => ReplicaNum === 0);
+}
 
 /** Whether nothing is wrong with any replica, and enough of them are on backends that stay. */
 function hasOnlySoundReplicas(step: Step, tablet: TabletView): boolean {

@@ -1,11 +1,18 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { type Facts, Folders } from '../../judging/index.ts';
+import { watchMiscounted } from './miscounted.ts';
 import { watchReplaced } from './replaced.ts';
 import { watchRevived } from './revived.ts';
 
 /** Facts about a run, which hold for all of its failures while they last. The others are noted by the property that fails. */
-export const situations: readonly string[] = ['revivedReplica', 'replacedUnderLoad', 'afterDoubtfulRestore'];
+export const situations: readonly string[] = [
+  'revivedReplica',
+  'replacedUnderLoad',
+  'afterDoubtfulRestore',
+  'miscountedPath',
+  'pathWithoutSlots',
+];
 
 /** Told of each step; gives the facts about the run that hold in it. A step without a command is time that has passed by itself. */
 export type SituationWatcher = (before: Observation, after: Observation, command?: Command) => Facts;
@@ -14,6 +21,7 @@ export type SituationWatcher = (before: Observation, after: Observation, command
 export function watchSituation(): SituationWatcher {
   const hasRevived = watchRevived();
   const isReplaced = watchReplaced();
+  const miscountedIn = watchMiscounted();
   let wasDamaged = false;
   let afterDoubtfulRestore = false;
   return (before, after, command) => {
@@ -23,6 +31,7 @@ export function watchSituation(): SituationWatcher {
       revivedReplica: hasRevived(before, after),
       replacedUnderLoad: isReplaced(before, after, command),
       afterDoubtfulRestore,
+      ...miscountedIn(before, after, command),
     };
   };
 }

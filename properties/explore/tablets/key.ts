@@ -278,6 +278,7 @@ const bookkeeping = allBut<Ledger>({
   mergedUpTo: { omit: 'it repeats which versions the copies of the state have merged' },
   dueVersions: { omit: 'it repeats the versions of the committed loads of the state' },
   listedHints: { omit: 'it repeats the hints of the state' },
+  residue: { omit: 'only real systems have any' },
   orphans: replicaIds,
   labels: labelSet,
   failed: labelSet,

@@ -100,7 +100,7 @@ function judgeGhosts({ ledger: { failed } }: Step, say: Say, contents: Contents)
 
 function judgeFailedLoad(step: Step, say: Say): void {
   const loading = loadingOf(step);
-  if (loading === undefined || (step.isRunning === true && mayRise(say, step, loading.table))) return;
+  if (loading === undefined || (step.isReal === true && mayRise(say, step, loading.table))) return;
   say.exercised();
   const moved = loading.after.find((tablet, nth) => tablet.visibleVersion !== loading.before[nth]?.visibleVersion);
   if (moved !== undefined)

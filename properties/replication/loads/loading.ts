@@ -136,13 +136,9 @@ function sureReplicas(step: Step, tablets: readonly TabletView[]): number[] {
 }
 
 /** Whether a sound replica is shown as DEAD only because its backend is decommissioned. */
-export function isOnLeavingBackend(
-  { isRunning }: Step,
-  row: ReplicaStatusRow,
-  backend: BackendView | undefined,
-): boolean {
+export function isOnLeavingBackend({ isReal }: Step, row: ReplicaStatusRow, backend: BackendView | undefined): boolean {
   return (
-    isRunning === true &&
+    isReal === true &&
     backend?.alive === true &&
     backend.decommissioned &&
     row.State === 'NORMAL' &&
@@ -179,8 +175,11 @@ function meetsFullDisk(step: Step, { before }: Loading): boolean {
 }
 
 /** What tells apart why a load was refused. */
-export function factsOfRefusal({ before }: Loading): Facts {
-  return { aReplicaLeaves: Tablets.rowsOf(before).some(({ State }) => State === 'DECOMMISSION') };
+export function factsOfRefusal(step: Step, { before }: Loading): Facts {
+  return {
+    aReplicaLeaves: Tablets.rowsOf(before).some(({ State }) => State === 'DECOMMISSION'),
+    ...Faults.factsOfCall(step),
+  };
 }
 
 function lacksSure({ before, sure }: Loading, needed: (tablet: TabletView) => number): boolean {
@@ -213,9 +212,9 @@ export function withoutGap(step: Step, tablet: TabletView): number {
   );
 }
 
-/** In real time a late publish or a report may close a gap between the look and the commit, without any task. */
-function hasCaughtUp({ isRunning, after }: Step, was: TabletView, { ReplicaId }: ReplicaStatusRow): boolean {
-  const is = isRunning === true ? Tablets.rowWithId(Cluster.tabletWithId(after, was.tabletId), ReplicaId) : undefined;
+/** On a real system a late publish or a report may close a gap between the look and the commit, without any task. */
+function hasCaughtUp({ isReal, after }: Step, was: TabletView, { ReplicaId }: ReplicaStatusRow): boolean {
+  const is = isReal === true ? Tablets.rowWithId(Cluster.tabletWithId(after, was.tabletId), ReplicaId) : undefined;
   return is !== undefined && Tablets.holds(is, was.visibleVersion);
 }
 

@@ -130,7 +130,7 @@ function judgeLoad(step: Step, say: Say, loading: Loading, needed: (tablet: Tabl
     say.violated(
       'refused by another number',
       `every tablet has a quorum of the replicas of its own partition, but: ${outcome.message}`,
-      factsOfRefusal(loading),
+      factsOfRefusal(step, loading),
     );
   const lacksQuorum = (tablet: TabletView, nth: number): boolean =>
     Tablets.completeRows(tablet).length + markedSinceWritten(step, loading.before[nth]).length < needed(tablet);

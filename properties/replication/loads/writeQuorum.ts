@@ -5,6 +5,7 @@ import {
   Cluster,
   convention,
   declines,
+  Faults,
   implied,
   type Say,
   type Step,
@@ -92,7 +93,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
         say.violated(
           'refused with quorum',
           `every tablet has a quorum of healthy replicas, but the load failed: ${step.outcome.message}`,
-          factsOfRefusal(loading),
+          factsOfRefusal(step, loading),
         );
     },
   },
@@ -223,7 +224,11 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
     const isNamed = ({ tabletId, replicas }: TabletView): boolean =>
       message.includes(tabletId) || replicas.some(({ BackendId }) => message.includes(BackendId));
     if (!loading.before.some(isNamed))
-      say.violated('tablet not named', `the load failed without naming a tablet or a backend: ${message}`);
+      say.violated(
+        'tablet not named',
+        `the load failed without naming a tablet or a backend: ${message}`,
+        Faults.factsOfCall(step),
+      );
   }
 }
 
@@ -252,7 +257,7 @@ function judgeSingleFailure(step: Step, say: Say): void {
     say.violated(
       'one failure fails the load',
       `two of three replicas are healthy everywhere, but: ${step.outcome.message}`,
-      factsOfRefusal(loading),
+      factsOfRefusal(step, loading),
     );
 }
 
