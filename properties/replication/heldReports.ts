@@ -47,8 +47,17 @@ function noteStalls({ ledger, before }: Step, heldSinceMs: Map<string, number>):
 
 const mayEndUnreported = excuses<[step: Step, task: TaskRow, sinceMs: number]>({
   'the report may have been sent before the fault': (_, { LstSched }, sinceMs) => (LstSched ?? 0) <= sinceMs,
+  'a task without a source copies nothing': (_, task) => !Tasks.hasEnds(task),
+  'the destination has reported in spite of the fault': wasReported,
   'the task may have become needless': (step, task) => task.State === 'FINISHED' && !hasLeftReplica(step, task),
 });
+
+/** A simulated backend stalls only downloads, and needs none if it still has a copy. */
+function wasReported({ before, after }: Step, { TabletId, DestBe }: TaskRow): boolean {
+  return [...(before.witnessed ?? []), ...(after.witnessed ?? [])].some(
+    ({ saw, tabletId, backendId }) => saw === 'cloned' && tabletId === TabletId && backendId === DestBe,
+  );
+}
 
 function hasLeftReplica({ after }: Step, { TabletId, DestBe }: TaskRow): boolean {
   const row = Tablets.rowOn(Cluster.tabletWithId(after, TabletId), DestBe);

@@ -3,7 +3,7 @@ import { allCapabilities, type Capability } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
 import { showingEndsLate } from '../../../adapters/variants/lateViews.ts';
-import { type SoundVariant, variedAdapter } from '../../../adapters/variants/variant.ts';
+import { type Showing, type SoundVariant, variedAdapter } from '../../../adapters/variants/variant.ts';
 import { profiles } from '../../../model/profile.ts';
 import { properties } from '../../catalog.ts';
 import { newJudge, suites } from '../../judging/index.ts';
@@ -95,6 +95,20 @@ test('a late report that finishes a clone to another backend is found', () => {
   const rules = mutantNamed('late-report-finishes-clone-elsewhere')?.rules ?? {};
   expect(kindsFound('CL-15', 161, { rules })).toEqual(['finished without a report']);
   expect(kindsFound('CL-15', 161, {})).toEqual([]);
+});
+
+test.each<[string, Showing]>([
+  ['it has no source', (seen) => ({ ...seen, ended: seen.ended.map((task) => ({ ...task, SrcBe: '-1' })) })],
+  [
+    'its report was witnessed',
+    (seen) => ({
+      ...seen,
+      witnessed: seen.ended.map((task) => ({ saw: 'cloned', tabletId: task.TabletId, backendId: task.DestBe })),
+    }),
+  ],
+])('a task may finish on a backend that stalls if %s', (_, showing) => {
+  const rules = mutantNamed('late-report-finishes-clone-elsewhere')?.rules ?? {};
+  expect(kindsFound('CL-15', 161, { rules, shows: () => showing })).toEqual([]);
 });
 
 test('moves that yield to repairs are found although they show no ends', () => {
