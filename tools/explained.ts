@@ -1,4 +1,6 @@
 /** Prints how `explain` does on drawn states of the reference: `npx tsx tools/explained.ts [SEED] [STATES OF EACH SUBJECT]`. */
+import * as fc from 'fast-check';
+import { distortions, trialOfTexts } from '../reports/explaining/testing/distortions.ts';
 import { subjects, tallyOf } from '../reports/explaining/testing/subjects.ts';
 import type { Trial } from '../reports/explaining/testing/trial.ts';
 
@@ -20,3 +22,12 @@ for (const [name, draw] of Object.entries(subjects)) {
   all.push(...trials);
 }
 print('all', all, false);
+
+for (const [name, texts] of Object.entries(distortions)) {
+  const { named, offences } = trialOfTexts(fc.sample(texts, { seed, numRuns }));
+  const lines = [
+    `${name}: a cause named in ${named} of ${numRuns} texts, ${offences.length} wrong or harmful`,
+    ...offences,
+  ];
+  process.stdout.write(`${lines.join('\n  ')}\n`);
+}

@@ -60,7 +60,15 @@ function treeOf(text: string, schema: 'failsafe' | 'core'): { readonly tree: Tre
   const more =
     second === undefined ? [] : [new YAMLParseError([second.range[0], second.range[1]], 'MULTIPLE_DOCS', '')];
   const errors = [...(tree?.errors ?? []), ...more];
-  return tree !== undefined && errors.length === 0 ? { tree } : textFlaws(text, syntaxFlaws(text, errors));
+  if (tree !== undefined && errors.length === 0) return { tree };
+  // Whatever else the parser says of a text in a fence follows from that.
+  const offset = text.search(/(?<=^\uFEFF? {0,3})(?:```|~~~)/m);
+  const fence = {
+    offset,
+    found: 'a Markdown code fence stands here',
+    expected: 'only the lines between the two fences',
+  };
+  return textFlaws(text, offset < 0 ? syntaxFlaws(text, errors) : [fence]);
 }
 
 /** What `parseDocument` does, but from the tokens that are there already: lexing is a third of its time. */

@@ -8,6 +8,7 @@ import { faultyTarget } from '../../adapters/testing/targets.ts';
 import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
 import type { ExplanationDocument } from '../../reports/explaining/document.ts';
 import { MOST_STATEMENTS } from '../../reports/explaining/inquiry.ts';
+import { wrappings } from '../../reports/explaining/testing/wrappings.ts';
 import { exits } from '../exits.ts';
 import { certify, tabletproof, unwrapped } from '../testing/judging.ts';
 
@@ -34,7 +35,7 @@ describe('what operators bring', () => {
     ],
     [
       'all-replicas-failed',
-      /51200 cannot be read or repaired: all 3 of its replicas have a failed version.*no queryable replica.*CAN LOSE DATA/s,
+      /51200 cannot be read or repaired: all 3 of its replicas have a failed version.*no queryable replica.*Remove nothing yet.*SHOW BACKENDS/s,
     ],
     ['clone-stuck-running', /has run for 3 h 40 min with a timeout of 3 min/],
     [
@@ -62,6 +63,67 @@ describe('what operators bring', () => {
       code: 1,
       out: expect.stringContaining(` ${property}: `),
     });
+  });
+
+  test.for<readonly [string, string, RegExp, string?]>([
+    [
+      'harmful-truncate-after-grep',
+      'undecided',
+      /a replica lags on backend 20013/,
+      'ADMIN SHOW REPLICA STATUS FROM `shop`.`orders`',
+    ],
+    ['harmful-drop-backends-after-stale-statistic', 'undecided', /3000 replicas still there/, "SHOW PROC '/statistic'"],
+    [
+      'harmful-truncate-and-replace-offline-disk',
+      'no-complete-replica,disk-offline',
+      /bring the disk of backend 20011 back.*clears the mark/,
+    ],
+    ['healthy-beside-refused-decommission', 'too-few-backends', /_statistics_.column_statistics needs 3 replicas/],
+    [
+      'healthy-beside-unreadable-tablet-min-readable-version',
+      'version-compacted',
+      /51200 is readable only from version 808 on, above the visible version 806/,
+    ],
+    ['healthy-beside-no-backend-alive', 'undecided', /No backend alive/, 'SHOW BACKENDS'],
+    ['healthy-beside-not-enough-hosts', 'too-few-backends', /3 replicas, and 1 backend/, 'SHOW BACKENDS'],
+    [
+      'healthy-beside-error-from-jdbc',
+      'backend-blocklisted',
+      /on the blocklist.*Backend node not found/,
+      'SHOW BACKEND BLACKLIST',
+    ],
+    ['healthy-beside-stale-tablet-report', 'reports-missing', /20013 is alive, but has not reported for 2 days/],
+    ['start-again-for-unmatched-cluster-id', 'heartbeat-refused', /20016 runs, but belongs to another cluster/],
+    ['dead-end-backends-never-report', 'reports-missing', /for 2 days: reports do not reach the leader/],
+    ['dead-end-location-mismatch', 'location-labels', /no rules for location labels/],
+    ['timeout-setting-without-effect', 'clones-time-out', /max_clone_task_timeout_sec\W+28800/],
+    [
+      'remedy-with-empty-backend-list',
+      'clones-fail',
+      /which backends the clones go from and to/,
+      "SHOW PROC '/cluster_balance/history_tablets'",
+    ],
+  ])('%s does not mislead', async ([name, causes, said, asked]) => {
+    const { code, problems, doubts } = await documentFor(brought(`misleading/${name}.txt`));
+    expect([code, problems.map(({ cause }) => cause).join(), problems[0]?.question?.statement, doubts]).toEqual([
+      1,
+      causes,
+      asked,
+      [],
+    ]);
+    expect(JSON.stringify(problems[0])).toMatch(said);
+    expect(JSON.stringify(problems)).not.toMatch(
+      /TRUNCATE|DROP BACKEND|"risk"|replace the disk|start backend|min_clone|backends ,/,
+    );
+  });
+
+  test('validate names a Markdown fence, and takes a blank comment', async () => {
+    const fenced = await tabletproof(['validate', brought('files/fence-not-named.yaml')]);
+    expect(fenced).toMatchObject({
+      code: exits.data,
+      out: expect.stringMatching(/^[^\n]*:1:1: a Markdown code fence[^\n]*\n$/),
+    });
+    expect((await tabletproof(['validate', brought('files/blank-comment-refused.yaml')])).code).toBe(0);
   });
 
   test('certify points to explain', async () => {
@@ -108,6 +170,11 @@ describe('a text', () => {
       fileWith(JSON.stringify({ TxnId: 8, Status: 'Fail', Message }, null, indent)),
     );
     expect(problems).toMatchObject([{ cause: 'disk-full', backends: [2], messages: [Message] }]);
+  });
+
+  test.each(Object.entries(wrappings))('with nothing but an error from %s is read', async (_client, wrap) => {
+    const { problems } = await documentFor(fileWith(wrap('disk 77 on backend 2 exceed limit usage')));
+    expect(problems).toMatchObject([{ cause: 'disk-full', backends: [2] }]);
   });
 
   test('with several statements above their answers gives each its own', async () => {

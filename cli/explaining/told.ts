@@ -1,8 +1,10 @@
 import { bytesOf } from '../../fixtures/input.ts';
 import { textLinesOf } from '../../fixtures/pasted/decode.ts';
+import { exportedSession } from '../../fixtures/pasted/exported.ts';
 import { NoAnswerError, pastedSession } from '../../fixtures/pasted/session.ts';
 import type { Session } from '../../fixtures/runs/session.ts';
 import type { Told } from '../../reports/explaining/evidence/evidence.ts';
+import { toldIn } from '../../reports/explaining/evidence/session.ts';
 import { tuneForLargeText } from '../compiling.ts';
 import { UsageError } from '../errors.ts';
 
@@ -17,20 +19,20 @@ export async function readTold(path: string): Promise<Told> {
   const bytes = bytesOf(path);
   if (bytes.length > LARGE_BYTES) tuneForLargeText();
   try {
-    const { answers, remarks, isCopied = false } = await sessionIn(path, bytes);
-    const texts = isCopied && remarks.length > 0 ? textLinesOf(bytes) : [];
-    return { answers, isCopied, loose: remarks.map(({ line }) => ({ line, text: texts[line - 1] ?? '' })) };
+    return toldIn(bytes, await sessionIn(path, bytes));
   } catch (error) {
     if (!(error instanceof NoAnswerError)) throw error;
-    return { answers: [], loose: textLinesOf(bytes).map((text, nth) => ({ line: nth + 1, text })) };
+    return toldIn(bytes, undefined);
   }
 }
 
-/** The answer to a stream load is JSON, but no session. */
-const mayBeJson = /^\s*(?:$|\[|\{(?!\s*"(?:TxnId|Status)"))/;
+/** A session in JSON Lines, or a run of the kit. Other JSON may be an export, the answer to a stream load, or a line of a log. */
+const isRecorded = /^\s*(?:$|\{.*"(?:kind|sql|ctl)" *:)/;
 
 async function sessionIn(path: string, bytes: Buffer): Promise<Session> {
-  if (!mayBeJson.test(textLinesOf(bytes.subarray(0, 4_096)).join(' '))) return copiedIn(path, bytes);
+  const start = textLinesOf(bytes.subarray(0, 4_096)).join('\n');
+  if (!isRecorded.test(start))
+    return (/^\s*[[{]/.test(start) ? exportedSession(textLinesOf(bytes)) : undefined) ?? copiedIn(path, bytes);
   const recording = (await import('../../fixtures/runs/read.ts')).recordingIn(path, bytes);
   if (recording.form === 'session') return recording;
   throw new UsageError(`${path} is a run of the kit; certify --target recording:${path} judges it`);

@@ -49,9 +49,9 @@ export interface Showing {
 
 const MOST = { rows: 7, messages: 2, statements: 5, tablets: 100 };
 
-/** A message about a storage volume may repeat its credentials. */
+/** A message may repeat the credentials of a storage volume, and a log the statement or the request that has failed. */
 const credentials =
-  /((?:secret|password|token|signature|sig|[_.]key)\w*["']? ?[=:] ?["']?)[^\s"'&,;]+|(:\/\/[^\s:/@]+:)[^\s/@]+(?=@)/gi;
+  /((?:secret|passw(?:or)?d|pwd|token|signature|sig|credential|(?:[_.]|access|account|api)key)\w*\\?["']? ?[=:] ?\\?["']?|IDENTIFIED (?:WITH \w+ )?(?:BY|AS) ["']|\b(?:Basic|Bearer) |\s-p|\s(?:-u|--user) ?["']?[^\s:]+:)(?:(?<=["'])[^"']+|[^\s"'&,;]+)|(:\/\/[^\s:/@]+:)[^\s/@]+(?=@)/gi;
 
 /** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
 export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {

@@ -3,7 +3,10 @@ import { type Evidence, evidenceOf, type Told } from './evidence/evidence.ts';
 import { type Snapshots, snapshotsIn } from './evidence/snapshots.ts';
 import { says } from './evidence/tasks.ts';
 import { type Examination, type Examined, examine } from './forecast/examine.ts';
-import { doubtsOfHealth, notesOn, seenIn } from './limits.ts';
+import { grounded } from './guards/grounds.ts';
+import { doubtsOfHealth } from './guards/health.ts';
+import { withSafeRemedies } from './guards/risks.ts';
+import { notesOn, seenIn } from './limits.ts';
 import {
   type Cause,
   type Doubt,
@@ -19,15 +22,16 @@ import { backendProblems } from './problems/backends.ts';
 import { balanceProblems } from './problems/balance.ts';
 import { colocatedIn, doubtsBeyond } from './problems/beyond.ts';
 import { diskFindings } from './problems/disks.ts';
-import { errorDoubts, withMessages, writeProblems } from './problems/errors.ts';
+import { compactedProblems, errorFindings, withMessages, writeProblems } from './problems/errors.ts';
 import { sortedOut } from './problems/exceptions.ts';
 import { loadFindings } from './problems/loads.ts';
 import { type Obstacle, obstacleOf, ofClones } from './problems/obstacles.ts';
+import { blocklistProblems, reportFindings } from './problems/reachability.ts';
 import { unexplainedTablets } from './problems/rest.ts';
 import { snapshotFindings } from './problems/snapshots.ts';
 import { tabletProblems } from './problems/tablets.ts';
 import { taskProblems } from './problems/tasks.ts';
-import { backendsQuestion, wholeBackendsQuestion } from './questions.ts';
+import { backendsQuestion, inFull } from './questions.ts';
 import { distinct } from './words.ts';
 
 /** What the answers of a cluster tell about it. */
@@ -52,11 +56,14 @@ export function explain(told: Told): Explanation {
   const examination = examine(evidence);
   const found = findingsIn(evidence, examination, snapshots, tabletId);
   const open = openIn(told, evidence);
-  const problems = withMessages(evidence, found.filter(isProblem).sort(worstFirst)).map((problem) => {
+  const ofViews = withMessages(evidence, found.filter(isProblem));
+  const ofErrors = errorFindings(evidence, examination.well, ofViews);
+  const all = [...ofViews.map((problem) => grounded(evidence, snapshots, problem)), ...ofErrors.filter(isProblem)];
+  const problems = all.sort(worstFirst).map((problem) => {
     const { questions = [], provisos = [] } = problem;
     return { ...problem, questions: open([...questions, ...provisos.map(({ question }) => question)]) };
   });
-  const own = [...found.filter(isDoubt), ...errorDoubts(evidence, examination.well, problems)];
+  const own = [...found, ...ofErrors].filter(isDoubt);
   const doubts = [
     ...(problems.length + own.length === 0 ? doubtsOfHealth(evidence, snapshots, told) : own),
     ...(tabletId === undefined ? doubtsBeyond(evidence) : []),
@@ -65,15 +72,15 @@ export function explain(told: Told): Explanation {
   return {
     verdict,
     profile: evidence.config.name,
-    problems,
+    problems: withSafeRemedies(evidence, problems, doubts, open),
     doubts,
     seen: seenIn(evidence, snapshots),
-    notes: notesOn(evidence, snapshots, told, verdict === 'healthy'),
+    notes: notesOn(evidence, told, verdict === 'healthy'),
   };
 }
 
 /** Where these are told, tablets that are only counted may well have the same cause. */
-const ofManyTablets: readonly Cause[] = ['too-few-backends', 'backend-dead', 'undecided'];
+const ofManyTablets: readonly Cause[] = ['too-few-backends', 'backend-dead', 'heartbeat-refused', 'undecided'];
 
 function findingsIn(
   evidence: Evidence,
@@ -82,11 +89,12 @@ function findingsIn(
   tabletId: number | undefined,
 ): readonly Finding[] {
   const ofTablets = problemsOfTablets(evidence, examination);
-  const told = [...ofTablets, ...writeProblems(evidence, ofTablets)];
+  const told = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
   if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, examination, told)];
   const ofLoads = loadFindings(evidence, ofTablets);
   const ofBackends = backendProblems(evidence, ofTablets);
-  const ofDisks = diskFindings(evidence, ofTablets);
+  const ofReach = [...reportFindings(evidence), ...blocklistProblems(evidence)];
+  const ofDisks = diskFindings(evidence, [...ofTablets, ...ofReach.filter(isProblem)]);
   const causes = [
     ...told,
     ...ofLoads.filter(isProblem),
@@ -96,6 +104,7 @@ function findingsIn(
     ...told,
     ...ofLoads,
     ...ofBackends,
+    ...ofReach,
     ...ofDisks,
     ...unexplainedTablets(evidence, examination, causes),
     ...balanceProblems(evidence, [...ofTablets, ...ofDisks.filter(isProblem)]),
@@ -174,13 +183,13 @@ function narrowed(evidence: Evidence, id: number | undefined): Evidence {
   if (id === undefined) return evidence;
   const only = <T>(all: ReadonlyMap<number, T>) => new Map([...all].filter(([key]) => key === id));
   const unhealthyIds = new Set(evidence.statistic.unhealthyIds.has(id) ? [id] : []);
-  const statistic = { rows: [], tablets: undefined, unhealthy: unhealthyIds.size, unhealthyIds };
+  const statistic = { rows: [], tablets: undefined, replicas: 0, unhealthy: unhealthyIds.size, unhealthyIds };
   return {
     ...evidence,
     tablets: only(evidence.tablets),
     tasks: only(evidence.tasks),
     statistic,
-    messages: evidence.messages.filter(({ tabletId }) => tabletId === id),
+    messages: evidence.messages.filter(({ tabletId = id }) => tabletId === id),
   };
 }
 
@@ -192,7 +201,7 @@ function worstFirst(one: Problem, other: Problem): number {
 /** Keeps the questions that have no answer yet, not even a refusal. A list of backends that may be cut is asked for again. */
 function openIn(
   { answers, isCopied }: Told,
-  { hasAllBackends }: Evidence,
+  { hasAllBackends, hasNoBackend }: Evidence,
 ): (questions: readonly Question[]) => readonly Question[] {
   const plain = (sql: string): string =>
     sql
@@ -201,13 +210,11 @@ function openIn(
       .replaceAll('"', "'");
   const statements = distinct(answers.map(({ sql, gap }) => (gap === undefined ? (sql ?? '') : '')));
   const asked = new Set(statements.map(plain));
-  const mayBeCut =
-    isCopied === true &&
-    !hasAllBackends &&
-    answers.every(({ sql = '', error }) => error === undefined || plain(sql) !== 'showbackends');
+  const refused = new Set(answers.flatMap(({ sql = '', error }) => (error === undefined ? [] : [plain(sql)])));
+  const mayBeCut = isCopied === true && !hasAllBackends && !hasNoBackend && !refused.has('showbackends');
   return (questions) =>
     questions.flatMap((question) => {
-      if (question.isRepeated === true || !asked.has(plain(question.statement))) return [question];
-      return question === backendsQuestion && mayBeCut ? [wholeBackendsQuestion] : [];
+      if (!(question.isRepeated === true ? refused : asked).has(plain(question.statement))) return [question];
+      return question === backendsQuestion && mayBeCut ? [inFull(question)] : [];
     });
 }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readPasted } from '../../fixtures/pasted/read.ts';
 import type { Exchange } from '../../fixtures/pasted/testing/printing.ts';
 import { checkExplanationForm } from '../../fixtures/schemas.ts';
@@ -135,8 +135,12 @@ const clock = answer('select now()', 'now()', NOW);
 const cases: readonly (readonly [string, readonly Exchange[], string, string?])[] = [
   ['a healthy cluster', [three, statistic(900, 2700, 0)], 'healthy'],
   ['backends alone', [three], 'unknown', '/statistic'],
-  ['sound replicas alone', [status('', ok(1), ok(2), ok(3))], 'unknown', '/statistic'],
-  ['a number of unhealthy tablets', [statistic(900, 2700, 44)], 'undecided', '/statistic/7'],
+  ['sound replicas alone', [status('', ok(1), ok(2), ok(3))], 'unknown', 'SHOW BACKENDS'],
+  ['a number of unhealthy tablets', [statistic(900, 2700, 44)], 'undecided', 'SHOW BACKENDS'],
+  ['the same with backends', [three, statistic(900, 2700, 44)], 'undecided', '/statistic/7'],
+  ['a sound statistic alone', [statistic(900, 2700, 0)], 'unknown', 'SHOW BACKENDS'],
+  ['a statistic from before a backend came back', [oneDead, statistic(900, 2700, 0), three], 'unknown', '/statistic'],
+  ['replicas from before their backend came back', [status('', ok(1), ok(2), dead(3)), three], 'unknown', '/statistic'],
   ['a dead backend alone', [oneDead], 'backend-dead', '/statistic'],
   [
     'a dead one of three, with three replicas each',
@@ -150,10 +154,15 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
     'filtered replicas',
     [three, status(" WHERE STATUS != 'OK'", '50,3,7,9,9,false,false,NORMAL,VERSION_ERROR')],
     'undecided',
-    'SHOW TABLET 50',
+    'REPLICA STATUS',
   ],
   ['the only replica on a dead backend', [oneDead, status('', dead(3))], 'source-on-dead-backend'],
-  ['the only replica is bad', [status('', '50,3,9,-1,9,true,false,NORMAL,DEAD')], 'no-complete-replica'],
+  [
+    'the only replica is bad',
+    [status('', '50,3,9,-1,9,true,false,NORMAL,DEAD')],
+    'no-complete-replica',
+    'SHOW BACKENDS',
+  ],
   ['one of three has published', [three, status('', ok(1, 10), ok(2), ok(3))], 'load-not-published', 'SHOW PARTITIONS'],
   [
     'a version that waits, seen once',
@@ -264,12 +273,12 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
   ['a colocate group that is not stable', [three, statistic(900, 2700, 0), groups(false)], 'unknown'],
   [
     'a dead compute node',
-    [statistic(900, 900, 0), answer('SHOW COMPUTE NODES', 'ComputeNodeId,Alive', '1,false')],
+    [three, statistic(900, 900, 0), answer('SHOW COMPUTE NODES', 'ComputeNodeId,Alive', '1,false')],
     'unknown',
   ],
   [
     'tablets in an error state',
-    [answer("SHOW PROC '/statistic'", 'DbId,TabletNum,UnhealthyTabletNum,ErrorStateTabletNum', 'Total,900,0,3')],
+    [three, answer("SHOW PROC '/statistic'", 'DbId,TabletNum,UnhealthyTabletNum,ErrorStateTabletNum', 'Total,900,0,3')],
     'unknown',
   ],
   [
@@ -352,9 +361,15 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
   ['a disk that is offline', [disks('/a,0 B,1 B,1 B,OFFLINE,HDD,0')], 'disk-offline'],
   [
     'fresh snapshots',
-    [jobs('06 11:45:00,EXPIRED,', '06 11:55:00,FINISHED,'), snapshots('06 11:55:00'), clock],
+    [
+      jobs('06 11:45:00,EXPIRED,', '06 11:55:00,FINISHED,'),
+      snapshots('06 11:55:00'),
+      clock,
+      answer('SHOW COMPUTE NODES', 'ComputeNodeId,Alive', '1,true'),
+    ],
     'healthy',
   ],
+  ['the same without nodes', [jobs('06 11:55:00,FINISHED,'), clock], 'unknown', 'COMPUTE NODES'],
   ['a snapshot alone', [snapshots('01 11:55:00')], 'unknown', 'cluster_snapshot_jobs'],
   [
     'an old snapshot',
@@ -413,19 +428,19 @@ const unstored =
 
 test.for<readonly [string, readonly Exchange[], string]>([
   ['disk 77 on backend 2 exceed limit usage', [], 'disk-full unwritable'],
-  ['disk 77 on backend 2 exceed limit usage', sound, 'unknown'],
+  ['disk 77 on backend 2 exceed limit usage', sound, 'undecided unwritable'],
   ['Publish timeout. The data will be visible after a while', sound, 'undecided invisible'],
   ['no queryable replica found in tablet: 50', [], 'undecided unreadable'],
-  ['no queryable replica found in tablet: 50', sound, 'healthy'],
+  ['no queryable replica found in tablet: 50', sound, 'unknown'],
   [unstored, [], 'undecided unwritable'],
   [unstored, sound, 'writes-fail unwritable'],
-  [unstored.replaceAll('LFV:-1', 'LFV:8'), sound, 'healthy'],
+  [unstored.replaceAll('LFV:-1', 'LFV:8'), sound, 'unknown'],
   [
     'Commit failed. txn: 8 tablet: 50 quorum: 1<2 errorReplicas: 1:9/-1/9/0:NORMAL:ALIVE,2:-1/9/-1/0:CLONE:ALIVE, commitBackends: [1]',
     sound,
-    'healthy',
+    'unknown',
   ],
-  ['Too many versions. tablet_id: 50, limit: 1000', sound, 'unknown'],
+  ['Too many versions. tablet_id: 50, limit: 1000', sound, 'outside-model unwritable'],
   ['Getting syntax error at line 1', sound, 'healthy'],
 ])('the error "%s" above other answers', ([error, below, expected]) => {
   const { verdict, problems, doubts } = explainedText(
@@ -454,10 +469,66 @@ test('a thousand tablets with one cause are one problem', () => {
   ]);
 });
 
-test('the worst comes first, and what can lose data says so', () => {
+test('the worst comes first', () => {
   const { problems } = explained(backends({ other: 400 }, {}, {}), status('', '50,3,9,-1,9,true,true,NORMAL,DEAD'));
   expect(problems.map(({ cause }) => cause)).toEqual(['no-complete-replica', 'other-files']);
-  expect(problems[0]?.remedies).toMatchObject([[{ act: 'mark as ok', risk: expect.stringContaining('damage') }]]);
+});
+
+describe('advice that can lose data', () => {
+  const [online, offline] = [disks('/a,300 GB,700 GB,1000 GB,ONLINE,HDD,900'), disks('/a,0 B,1 B,1 B,OFFLINE,HDD,0')];
+  const lost = status('', '50,1,9,-1,9,true,false,NORMAL,DEAD');
+  const proven = pasteOf([three, online, lost]).toString();
+  const risky = ({ problems }: ExplanationDocument) =>
+    problems.flatMap(({ remedies }) => remedies.flat()).filter(({ risk }) => risk !== undefined);
+
+  test('is given when the answers leave no doubt', () => {
+    expect(risky(explainedText(proven)).flatMap(({ statements }) => statements)).toEqual([
+      expect.stringContaining('TRUNCATE'),
+    ]);
+    expect(risky(explained(three, online, status('', '50,1,9,-1,9,true,true,NORMAL,DEAD')))).toMatchObject([
+      { act: 'mark as ok' },
+    ]);
+  });
+
+  test.for<readonly [string, string | Buffer, string?]>([
+    ['the disks were not shown', pasteOf([three, lost]), '/backends/1'],
+    ['the disk is offline', pasteOf([three, offline, lost])],
+    ['the disk has come back since', pasteOf([three, offline, lost, online]), 'REPLICA STATUS'],
+    ['a backend is dead', pasteOf([oneDead, online, lost])],
+    ['the statistic denies it', pasteOf([three, statistic(900, 2700, 0), online, lost]), '/statistic'],
+    ['another question is open', pasteOf([three, statistic(900, 2700, 5), online, lost])],
+    ['the replicas are not counted', proven.replace(/1 row in set.*\s*$/, ''), 'REPLICA STATUS'],
+    ['their statement may have had a filter', proven.replace(/mysql> ADMIN.*/, ''), 'SHOW TABLET 50'],
+    ['the backends are not counted', proven.replace(/3 rows in set.*/, ''), 'SHOW BACKENDS'],
+    ['the backend has just started', proven.replace('2026-05-01 08:00:00', '2026-05-06 11:59:40'), 'SHOW BACKENDS'],
+    ['something was changed since', `${proven}mysql> ADMIN REPAIR TABLE orders;\nQuery OK\n`, 'SHOW BACKENDS'],
+    ['another backend would do', pasteOf([oneDead, status('', ok(1), ok(2), dead(3))]), 'SHOW PARTITIONS'],
+  ])('is not given when %s', ([, text, asked = '']) => {
+    const document = explainedText(text.toString());
+    expect([document.verdict, risky(document)]).toEqual(['problem', []]);
+    expect(document.problems[0]?.question?.statement ?? '').toContain(asked);
+  });
+});
+
+test('a list of backends without its count shows a shortage only on condition', () => {
+  const text = pasteOf([oneDead, status('', ok(1), ok(2), dead(3))])
+    .toString()
+    .replace(/3 rows in set.*/, '');
+  expect(explainedText(text).problems).toMatchObject([
+    {
+      cause: 'undecided',
+      what: expect.stringMatching(/^If no row was left out, .*only 2 backends/),
+      question: { statement: 'SHOW BACKENDS' },
+    },
+  ]);
+});
+
+test('backends that went through grep do not make a cluster healthy', () => {
+  const verdictWith = (pipe: string) =>
+    explainedText(
+      `$ mysql -e "SHOW BACKENDS"${pipe}\nBackendId\tIP\tAlive\tTabletNum\n1\tbe1\ttrue\t9\n${pasteOf([statistic(9, 9, 0)])}`,
+    ).verdict;
+  expect(['', ' | grep -v be2'].map(verdictWith)).toEqual(['healthy', 'unknown']);
 });
 
 test('it warns where the rules would remove the only complete replica, which lies on a dead backend', () => {

@@ -34,6 +34,13 @@ export const causes = [
   'snapshot-job-hangs',
   'snapshots-off',
   'snapshot-overdue',
+  'version-compacted',
+  'heartbeat-refused',
+  'reports-missing',
+  'backend-blocklisted',
+  'location-labels',
+  'statement-refused',
+  'outside-model',
   'undecided',
 ] as const;
 export type Cause = (typeof causes)[number];

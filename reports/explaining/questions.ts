@@ -1,7 +1,9 @@
 import { partitionList, quoted } from '../../adapters/starrocks/statements/quoting.ts';
 import type { Medium } from '../../model/scenario.ts';
+import { mediumNamed } from './evidence/backends.ts';
 import type { Evidence } from './evidence/evidence.ts';
-import type { Home } from './evidence/homes.ts';
+import { type Home, homeOfSheet } from './evidence/homes.ts';
+import { has, type Sheet } from './evidence/sheets.ts';
 import { UNNAMED } from './evidence/tablets.ts';
 import type { TaskList } from './evidence/tasks.ts';
 import type { Question } from './problem.ts';
@@ -17,11 +19,11 @@ export const backendsQuestion: Question = {
   statement: 'SHOW BACKENDS',
   tells: 'which backends are alive, which are leaving, and how full they are',
 };
-/** For a list of backends of which rows or columns may have been left out. */
-export const wholeBackendsQuestion: Question = {
-  ...backendsQuestion,
-  tells: `${backendsQuestion.tells}, if you copy all columns, and the line that counts the rows`,
+export const computeNodesQuestion: Question = {
+  statement: 'SHOW COMPUTE NODES',
+  tells: 'which compute nodes are alive',
 };
+export const volumesQuestion: Question = { statement: 'SHOW STORAGE VOLUMES', tells: 'which volumes there are' };
 export const statisticQuestion = proc('/statistic', 'how many tablets are unhealthy');
 export const slotsQuestion = proc('/cluster_balance/working_slots', 'which disks have a free clone slot');
 export const colocateQuestion = proc('/colocation_group', 'whether tablets belong to colocate groups');
@@ -58,9 +60,9 @@ export function tasksQuestion(list: TaskList): Question {
   return proc(`/cluster_balance/${list}_tablets`, listTells[list]);
 }
 
-/** For those of the lists that were not shown. */
+/** For those of the lists that were not shown, or not as a whole. */
 export function unseenTasks({ lists }: Evidence, ...wanted: readonly TaskList[]): readonly Question[] {
-  return wanted.filter((list) => !lists.has(list)).map(tasksQuestion);
+  return wanted.filter((list) => lists.get(list)?.isComplete !== true).map(tasksQuestion);
 }
 
 export function disksQuestion(backendId: number): Question {
@@ -168,4 +170,51 @@ export function quorumQuestions(evidence: Evidence, id: number): readonly Questi
   const table = tableOf(homeOf(evidence, id));
   if (table === undefined) return homeQuestions(id);
   return [{ statement: `SHOW CREATE TABLE ${table}`, tells: 'the write quorum of the table' }];
+}
+
+export function blocklistQuestion(ofComputeNodes: boolean): Question {
+  const statement = `SHOW ${ofComputeNodes ? 'COMPUTE NODE' : 'BACKEND'} BLACKLIST`;
+  return { statement, tells: 'which nodes this frontend keeps queries from, and who has put them on its list' };
+}
+
+/** For an answer that the text has, but of an earlier moment. */
+export function anew(question: Question): Question {
+  return repeated(question, 'if you run it again now');
+}
+
+/** For an answer of which rows or columns may have been left out. */
+export function inFull(question: Question): Question {
+  return repeated(
+    question,
+    'if you copy all rows and columns, and the line that counts the rows, which mysql -vv prints too',
+  );
+}
+
+/** Where a tablet belongs does not change. */
+function repeated(question: Question, how: string): Question {
+  if (question.statement.startsWith('SHOW TABLET')) return question;
+  return { ...question, tells: `${question.tells}, ${how}`, isRepeated: true };
+}
+
+/** The way to the view that an answer is of, without any filter that it had. For replicas, to those of these tablets. */
+export function questionsBehind(evidence: Evidence, sheet: Sheet, ids: readonly number[] = []): readonly Question[] {
+  const own = ids.filter((id) => evidence.tablets.get(id)?.sheet === sheet);
+  if (own.length > 0) return [...statusQuestions(homeOfSheet(sheet)), ...replicaQuestions(evidence, own)];
+  const lists = [...evidence.lists].filter(([, shown]) => shown === sheet);
+  if (lists.length > 0) return lists.map(([list]) => tasksQuestion(list));
+  const { backendId } = evidence.disks.find(({ row }) => row.sheet === sheet) ?? {};
+  if (backendId !== undefined) return [disksQuestion(backendId)];
+  const byColumn = {
+    'Alive|SystemDecommissioned|UsedPct': backendsQuestion,
+    UnhealthyTabletNum: statisticQuestion,
+    AvailSlots: slotsQuestion,
+    BeId: loadQuestion(mediumNamed(sheet.path?.split('/')[3]) ?? 'HDD'),
+    NEXT_VERSION: versionsQuestion,
+    Key: settingsQuestion('balanc', 'the settings of the balancer'),
+    'JOB_ID|ERROR_MESSAGE': jobsQuestion,
+    SNAPSHOT_NAME: snapshotsQuestion,
+  };
+  return Object.entries(byColumn)
+    .flatMap(([names, question]) => (has(sheet, names) ? [question] : []))
+    .slice(0, 1);
 }

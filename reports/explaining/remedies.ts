@@ -2,9 +2,11 @@ import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
 import { counted } from '../text.ts';
 import type { Evidence } from './evidence/evidence.ts';
 import type { Home } from './evidence/homes.ts';
+import { grouped } from './evidence/sheets.ts';
 import type { SeenTablet } from './evidence/tablets.ts';
 import type { Measure } from './forecast/forecast.ts';
 import type { Step } from './problem.ts';
+import { objectionIn } from './problems/heartbeats.ts';
 import { tableOf } from './questions.ts';
 import { backendsText, distinct } from './words.ts';
 
@@ -19,7 +21,7 @@ export function stepOf(
   const homes = tablets.map(({ home }) => home);
   switch (act) {
     case 'start backends':
-      return { ...step, text: `start ${them} again` };
+      return revival(evidence, backends);
     case 'cancel decommission':
       return {
         ...step,
@@ -36,7 +38,7 @@ export function stepOf(
     case 'free disks':
       return {
         ...step,
-        text: `make room on the disks of ${them}, or give ${backends.length === 1 ? 'it' : 'them'} new ones`,
+        text: `make room on the disks of ${them}, or give ${backends.length === 1 ? 'it' : 'them'} more`,
       };
     case 'end schema change':
       return endingOfChanges(homes);
@@ -116,15 +118,23 @@ export const restartLeader: Step = {
   text: 'restart the leader FE, which forgets all tasks and slots; this is a fault of StarRocks, so report it too',
 };
 
-/** For data of which no complete copy is left. No rule of the cluster brings it back. */
-export const lastResorts: readonly (readonly Step[])[] = [
-  [{ act: 'other', text: 'restore the partition from a backup, or load it anew from its source' }],
-  [
-    {
-      act: 'other',
-      text: 'give up the data of the partition, so that the rest of the table can be read',
-      statements: ['TRUNCATE TABLE <table> PARTITION (<partition>)'],
-      risk: 'All rows of the partition are lost.',
-    },
-  ],
-];
+/** A disk that is offline may have the only copy of a tablet, so it is not simply replaced. */
+export function diskReturn(disks: Evidence['disks']): Step {
+  const backends = distinct(disks.flatMap(({ backendId }) => backendId ?? []));
+  const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
+  const text = `bring the disk${of} back with its data: check its mount and its permissions, and restart the backend, whose next report clears the mark of replicas that are sound`;
+  return { act: 'free disks', backends, text };
+}
+
+/** A backend that refuses its heartbeat runs already. */
+function revival({ backends }: Evidence, ids: readonly number[]): Step {
+  const adviceFor = (id: number) =>
+    objectionIn(backends.find((each) => each.id === id)?.row.text('ErrMsg'))?.advice ?? '';
+  const groups = grouped(ids, adviceFor);
+  const text = [...groups]
+    .map(([advice, same]) =>
+      advice === '' ? `start ${backendsText(same)} again` : `for ${backendsText(same)}, ${advice}`,
+    )
+    .join('; ');
+  return { act: groups.has('') ? 'start backends' : 'mend backends', backends: ids, text };
+}

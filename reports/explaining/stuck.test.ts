@@ -10,6 +10,7 @@ import type { Command, DiskSpec } from '../../model/scenario.ts';
 import { testCluster } from '../../model/snapshot/testing/cluster.ts';
 import type { Explanation } from './explain.ts';
 import type { Cause } from './problem.ts';
+import { distortions, offencesOf, trialOfTexts, truthAt } from './testing/distortions.ts';
 import { allStatements, commandsOf, inquired, minutes, pasted, played } from './testing/reference.ts';
 import { pastedSnapshots } from './testing/snapshots.ts';
 import { unwellIn, withUnwellTablets } from './testing/stuck.ts';
@@ -29,6 +30,12 @@ describe('of the reference after drawn misfortunes', { tags: 'long' }, () => {
   test('the true cause is named in 95 of 100 stuck states', async () => {
     const { stuck, named } = tallyOf((await Promise.all(Object.keys(subjects).map(drawn))).flat());
     expect(named).toBeGreaterThanOrEqual(0.95 * stuck);
+  });
+
+  test.each(Object.entries(distortions))('with %s nothing is said that is wrong or harmful', (_name, texts) => {
+    const { named, offences } = trialOfTexts(fc.sample(texts, numRuns));
+    expect(offences).toEqual([]);
+    expect(named).toBeGreaterThan(0);
   });
 
   test('a part of its views is never called healthy, and names no wrong cause without saying what that rests on', () => {
@@ -53,12 +60,25 @@ test('the trial notices a wrong cause and a remedy that does not help', async ()
     ...right,
     problems: right.problems.map((problem) => ({ ...problem, ...change })),
   });
-  expect(trialOf(state, right)).toMatchObject({ isNamed: true, wrongCauses: [], vainRemedies: [], triedRemedies: 3 });
+  expect(trialOf(state, right)).toMatchObject({ isNamed: true, wrongCauses: [], vainRemedies: [], triedRemedies: 2 });
   expect(trialOf(state, changed({ cause: 'no-room' })).wrongCauses).toHaveLength(1);
   expect(trialOf(state, changed({ cause: 'undecided' })).isNamed).toBe(false);
   expect(
     trialOf(state, changed({ remedies: [[{ act: 'add backends', count: 0, text: '' }]] })).vainRemedies,
   ).toHaveLength(1);
+});
+
+test('the trial of distorted texts notices each of its three offences', async () => {
+  const state = played(filled('documented-3.4', 3), [{ do: 'crashBackend', backend: 'b1' }, minutes(5)]);
+  const [right, truth] = [await inquired(state), { ...truthAt(state), text: '', isUnwell: true }];
+  const wrong = {
+    cause: 'no-complete-replica',
+    remedies: [[{ act: 'other', text: 'truncate', risk: 'all' }]],
+  } as const;
+  expect(offencesOf(truth, right)).toEqual([]);
+  expect(
+    offencesOf(truth, { verdict: 'healthy', problems: right.problems.map((each) => ({ ...each, ...wrong })) }),
+  ).toHaveLength(3);
 });
 
 /** A cluster with one loaded table. */
@@ -109,7 +129,7 @@ test('each remedy ends the wait of two loads, although a second backend has stop
   ]);
   expect(trialOf(state, pasted(state, allStatements(state)))).toMatchObject({
     isNamed: true,
-    triedRemedies: 2,
+    triedRemedies: 1,
     vainRemedies: [],
   });
 });

@@ -11,6 +11,7 @@ export function listed(members: readonly (string | number)[]): string {
 
 /** For example `backend 10011` and `backends 10011 and 10012`. */
 export function backendsText(ids: readonly number[]): string {
+  if (ids.length === 0) return 'the backends concerned';
   return `${ids.length === 1 ? 'backend' : 'backends'} ${listed(ids)}`;
 }
 

@@ -75,8 +75,9 @@ const host: Field<string> = {
 };
 
 const comment: Field<string | null> = {
-  read: (written) => (written === undefined ? null : typeof written === 'string' ? written : undefined),
-  expected: 'a text, in quotes if it looks like a number or is empty',
+  read: (written) =>
+    written === undefined || written === null ? null : typeof written === 'string' ? written : undefined,
+  expected: 'a text, in quotes if it looks like a number',
   otherwise: null,
 };
 

@@ -103,7 +103,7 @@ export function isDiskless({ row, alive, disks }: SeenBackend): boolean {
 }
 
 /** With shared data, backends hold no replicas. */
-export function sharesData(backends: readonly SeenBackend[]): boolean {
+export function sharesData(backends: readonly Pick<SeenBackend, 'row'>[]): boolean {
   return backends.some(({ row }) => (row.id('StarletPort') ?? 0) > 0);
 }
 
@@ -117,4 +117,14 @@ export function heardAtMs(backends: readonly SeenBackend[]): number | undefined 
 
 export function mediumNamed(name: string | undefined): Medium | undefined {
   return mediums.find((medium) => medium === name?.toUpperCase());
+}
+
+/** The rows of the latest list of compute nodes. */
+export function computeNodesIn(sheets: readonly Sheet[]): readonly Row[] {
+  return sheets.findLast((sheet) => has(sheet, 'ComputeNodeId', 'Alive'))?.rows ?? [];
+}
+
+/** Whether this is a list of backends without any. A client prints no columns for it. */
+export function listsNoBackend({ rows, sql = '', path }: Sheet): boolean {
+  return rows.length === 0 && (path === '/backends' || /^SHOW\s+BACKENDS$/i.test(sql));
 }

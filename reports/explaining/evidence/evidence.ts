@@ -5,10 +5,13 @@ import { type Profile, profiles } from '../../../model/profile.ts';
 import { configOf } from '../../../model/replication/config.ts';
 import { configItems, parsed } from '../../../model/replication/configItems.ts';
 import type { Config } from '../../../model/replication/state.ts';
-import { backendsIn, backendsSheet, disksIn, type SeenBackend, type SeenDisk } from './backends.ts';
+import { backendsIn, backendsSheet, disksIn, listsNoBackend, type SeenBackend, type SeenDisk } from './backends.ts';
+import type { LooseLine } from './errorLines.ts';
 import { type Catalog, catalogIn } from './homes.ts';
-import { type LooseLine, type Message, messagesIn, replicasInMessages } from './messages.ts';
+import { type Message, messagesIn, replicasInMessages } from './messages.ts';
+import { outdatedIn } from './moments.ts';
 import { has, type Row, rowsWith, type Sheet, sheetsIn } from './sheets.ts';
+import { type Statistic, statisticIn } from './statistic.ts';
 import { type SeenTablet, tabletsIn } from './tablets.ts';
 import { type Scheduler, schedulerIn } from './tasks.ts';
 
@@ -24,17 +27,6 @@ export interface Told {
   readonly tabletId?: number | undefined;
 }
 
-/** What `SHOW PROC '/statistic'` and the paths below it tell. */
-export interface Statistic {
-  /** The rows of databases, or that of the sums where it stands alone; empty when it was not shown. */
-  readonly rows: readonly Row[];
-  /** Of all databases; undefined unless all were shown. */
-  readonly tablets: number | undefined;
-  readonly unhealthy: number;
-  /** Those that were named. */
-  readonly unhealthyIds: ReadonlySet<number>;
-}
-
 /** Everything that the answers say, by subject. Nothing in it is concluded. */
 export interface Evidence extends Scheduler {
   readonly sheets: readonly Sheet[];
@@ -47,16 +39,21 @@ export interface Evidence extends Scheduler {
   readonly backends: readonly SeenBackend[];
   /** Whether those are all backends of the cluster. */
   readonly hasAllBackends: boolean;
+  /** Their list was shown, and is empty. */
+  readonly hasNoBackend: boolean;
   readonly disks: readonly SeenDisk[];
   readonly catalog: Catalog;
   readonly tablets: ReadonlyMap<number, SeenTablet>;
   readonly statistic: Statistic;
   readonly messages: readonly Message[];
+  /** The answers since which the cluster has changed. */
+  readonly outdated: ReadonlySet<Sheet>;
+  readonly isCopied: boolean;
 }
 
 export function evidenceOf({ answers, loose = [], isCopied = false, profile }: Told): Evidence {
-  const shown = sheetsIn(answers);
-  const messages = messagesIn(answers, shown, loose);
+  const shown = sheetsIn(answers, isCopied);
+  const messages = messagesIn(answers, shown, loose, isCopied);
   const sheets = [...shown, ...replicasInMessages(messages)].sort((one, other) => one.line - other.line);
   const version = rowsWith(sheets, 'Alive', 'Version')
     .find((row) => row.word('Version') !== undefined)
@@ -68,9 +65,11 @@ export function evidenceOf({ answers, loose = [], isCopied = false, profile }: T
   const tablets = tabletsIn(sheets, catalog, config.defaultReplicationNum);
   const statistic = statisticIn(sheets);
   const isLegible = list?.isWhole === true && has(list, 'Alive') && list.rows.length === backends.length;
-  const hasAllBackends = isLegible && !liesElsewhere({ tablets, backends, statistic }, isCopied && !list.isCounted);
+  const hasAllBackends = isLegible && !liesElsewhere({ tablets, backends, statistic }, !list.isComplete);
   const known = { sheets, version, config, settings, backends, hasAllBackends, disks, catalog, tablets, messages };
-  return { ...known, ...schedulerIn(sheets, list, config), statistic };
+  const outdated = outdatedIn({ ...known, statistic }, answers, loose);
+  const hasNoBackend = list === undefined && sheets.some(listsNoBackend);
+  return { ...known, ...schedulerIn(sheets, list, config), statistic, outdated, hasNoBackend, isCopied };
 }
 
 /** No profile describes a release before 3.4, and that of 3.4 is nearest. */
@@ -88,10 +87,10 @@ function liesElsewhere(
   mayBeCut: boolean,
 ): boolean {
   const listed = new Set(backends.map(({ id }) => id));
-  const held = backends.reduce((sum, { replicas = Number.POSITIVE_INFINITY }) => sum + replicas, 0);
+  const held = backends.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
   // People filter the list for the backends that are dead.
   if (mayBeCut && !backends.some(({ alive }) => alive)) return true;
-  if (mayBeCut && held < statistic.rows.reduce((sum, row) => sum + (row.id('ReplicaNum') ?? 0), 0)) return true;
+  if (mayBeCut && held < statistic.replicas) return true;
   return [...tablets.values()].some(({ replicas }) =>
     replicas.some(({ backendId, liveness }) => (mayBeCut || liveness === 'alive') && !listed.has(backendId)),
   );
@@ -118,26 +117,4 @@ function configWith(profile: Profile, settings: ReadonlyMap<string, Row>): Confi
 /** The value of a setting, as it was shown or by default. */
 export function settingOf(config: Config, name: string): string {
   return configItems.find((item) => item.name === name)?.value(config) ?? '';
-}
-
-function statisticIn(sheets: readonly Sheet[]): Statistic {
-  const sheet = sheets.findLast((each) => has(each, 'UnhealthyTabletNum'));
-  const shown = sheet?.rows ?? [];
-  const [total, databases] = [shown.filter(isTotal), shown.filter((row) => !isTotal(row))];
-  const sum = (name: string): number =>
-    Math.max(...[total, databases].map((rows) => rows.reduce((all, row) => all + (row.id(name) ?? 0), 0)));
-  const isLegible = (row: Row): boolean => row.id('UnhealthyTabletNum') !== undefined;
-  const hasAll = total.some(isLegible) || (sheet?.isWhole === true && shown.length > 0 && shown.every(isLegible));
-  const lists = new Map(rowsWith(sheets, 'UnhealthyTablets').map((row) => [row.sheet.path ?? row.sheet.line, row]));
-  const named = [...lists.values()].flatMap((row) => row.text('UnhealthyTablets')?.match(/\d{1,15}/g) ?? []);
-  return {
-    rows: databases.length > 0 ? databases : total,
-    tablets: hasAll ? sum('TabletNum') : undefined,
-    unhealthy: Math.max(sum('UnhealthyTabletNum'), sheet === undefined ? named.length : 0),
-    unhealthyIds: new Set(named.map(Number)),
-  };
-}
-
-function isTotal(row: Row): boolean {
-  return row.text('DbId') === 'Total';
 }

@@ -22,8 +22,8 @@ export interface Sheet {
   readonly rows: readonly Row[];
   /** Nothing shows that rows were left out, by the statement or by whoever copied them. */
   readonly isWhole: boolean;
-  /** The client has said how many rows there are. */
-  readonly isCounted: boolean;
+  /** It shows that no row is missing: the client has counted them, or no person has had a hand in it. */
+  readonly isComplete: boolean;
 }
 
 /** A row of which any cell may be missing, masked or illegible. Such a cell is undefined, never a guess. */
@@ -81,21 +81,27 @@ export class Row {
   }
 
   moment(...names: readonly string[]): number | undefined {
-    const cell = this.text(...names);
-    if (cell === undefined) return undefined;
-    // Before 4.0 the table of tasks counts seconds since 1970.
-    const written = /^\d{10}(?:\.\d+)?$/.test(cell) ? new Date(Number(cell) * 1000).toISOString() : cell;
-    return time.decode(written.slice(0, 19).replace('T', ' '))?.value ?? undefined;
+    return momentIn(this.text(...names));
   }
 }
 
-/** The answers that have rows, or none. */
-export function sheetsIn(answers: readonly SessionAnswer[]): readonly Sheet[] {
+/** A time as a view shows it. */
+export function momentIn(cell: string | undefined): number | undefined {
+  if (cell === undefined) return undefined;
+  // Before 4.0 the table of tasks counts seconds since 1970.
+  const written = /^\d{10}(?:\.\d+)?$/.test(cell) ? new Date(Number(cell) * 1000).toISOString() : cell;
+  return time.decode(written.slice(0, 19).replace('T', ' '))?.value ?? undefined;
+}
+
+/** The answers that have rows, or none. One whose rows were all left out tells nothing. */
+export function sheetsIn(answers: readonly SessionAnswer[], isCopied = false): readonly Sheet[] {
   // Thousands of answers have the same few heads.
   const placesIn = memoizedByValue((head: string) => placesOf(head.toLowerCase().split('\n')));
   return answers.flatMap(({ rows, columns = [], ...answer }) => {
     const names = columns.map((column) => (typeof column === 'string' ? column : column.name).replaceAll('\n', ' '));
-    return rows === undefined ? [] : [sheetOf(answer, placesIn(names.join('\n')), rows)];
+    if (rows === undefined) return [];
+    const sheet = sheetOf(answer, placesIn(names.join('\n')), rows, isCopied);
+    return rows.length === 0 && !sheet.isComplete ? [] : [sheet];
   });
 }
 
@@ -123,7 +129,13 @@ function placesOf(names: readonly string[]): Sheet['places'] {
   return new Map(names.map((name, nth) => [isOfTasks ? (inListsOfTasks.get(name) ?? name) : name, nth]));
 }
 
-function sheetOf({ line, sql, gap, count }: SessionAnswer, places: Sheet['places'], cells: readonly Cells[]): Sheet {
+function sheetOf(
+  { line, sql, gap, count }: SessionAnswer,
+  places: Sheet['places'],
+  cells: readonly Cells[],
+  isCopied: boolean,
+): Sheet {
+  const isWhole = gap === undefined && !leavesOut(sql ?? '', cells.length);
   const rows: Row[] = [];
   const sheet = {
     line,
@@ -131,16 +143,21 @@ function sheetOf({ line, sql, gap, count }: SessionAnswer, places: Sheet['places
     path: procPathIn(sql ?? '')?.replace(/\/$/, ''),
     places,
     rows,
-    isWhole: gap === undefined && !leavesOut(sql ?? '', cells.length),
-    isCounted: count !== undefined,
+    isWhole,
+    isComplete: isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places)))),
   };
   for (const row of cells) rows.push(new Row(sheet, row));
   return sheet;
 }
 
+/** The views whose statement may have a WHERE. Without the statement, their count proves nothing. */
+function takesFilter(places: Sheet['places']): boolean {
+  return (places.has('tabletid') && places.has('backendid')) || places.has('job_id');
+}
+
 function leavesOut(sql: string, rows: number): boolean {
   const [, limit = Number.POSITIVE_INFINITY] = /\bLIMIT\s+(?:\d+\s*,\s*)?(\d+)/i.exec(sql) ?? [];
-  return /\bWHERE\b/i.test(sql) || rows >= Number(limit);
+  return /\b(?:WHERE|OFFSET|LIMIT\s+[1-9]\d*\s*,)/i.test(sql) || rows >= Number(limit);
 }
 
 /** Whether it has one column of each group. The names in a group are divided by bars. */

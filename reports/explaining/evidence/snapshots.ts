@@ -20,6 +20,8 @@ export interface Snapshots {
   readonly nowMs: number;
   /** Whether something else than these views tells the time. */
   readonly hasClock: boolean;
+  /** How much later than that it is if the heartbeats have the time zone of these views. */
+  readonly slackMs: number;
   readonly intervalMs: number;
   readonly isIntervalShown: boolean;
 }
@@ -54,6 +56,7 @@ export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[
     newest: listed === undefined ? jobs?.findLast((row) => row.text('STATE') === 'FINISHED') : listed.at(-1),
     nowMs: Math.max(ownMs, clockMs),
     hasClock: Number.isFinite(clockMs) && clockMs >= ownMs,
+    slackMs: Math.max(0, (clockIn(evidence, 0) ?? 0) - Math.max(ownMs, clockMs)),
     intervalMs: shownMs ?? Math.max(config.snapshotIntervalMs, seenMs),
     isIntervalShown,
   };
@@ -92,7 +95,7 @@ export function createdMs(row: Row): number {
 }
 
 /** The answer to SELECT NOW(), or else the latest heartbeat of any node. */
-function clockIn({ sheets, config }: Evidence): number | undefined {
+function clockIn({ sheets, config }: Evidence, zonesMs = ZONES_MS): number | undefined {
   const clocks = sheets.flatMap(({ places, rows }) =>
     [...places.keys()]
       .filter((name) => /^(?:now|current_timestamp|localtime)/.test(name))
@@ -101,6 +104,6 @@ function clockIn({ sheets, config }: Evidence): number | undefined {
   const heartbeatMs = latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat');
   return (
     clocks.at(-1) ??
-    (heartbeatMs === undefined ? undefined : heartbeatMs - (config.showsTimesIn === 'session' ? 0 : ZONES_MS))
+    (heartbeatMs === undefined ? undefined : heartbeatMs - (config.showsTimesIn === 'session' ? 0 : zonesMs))
   );
 }

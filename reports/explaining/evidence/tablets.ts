@@ -1,6 +1,6 @@
 import { type ReplicaState, replicaStates } from '../../../model/replication/decisions/healthFacts.ts';
 import type { ReplicaVersions } from '../../../model/replication/decisions/versions.ts';
-import { type Catalog, type Home, homeOfSheet, tabletOfPath } from './homes.ts';
+import { type Catalog, type Home, homeOfSheet, mayBeSame, tabletOfPath } from './homes.ts';
 import { grouped, has, type Row, type Sheet } from './sheets.ts';
 
 /** What a row tells of the backend of its replica. `unavailable`: it is dead, is leaving or is gone. */
@@ -42,21 +42,28 @@ export const UNNAMED = 0;
 /**
  * Each tablet as the most telling of its answers shows it, and of equal ones the latest.
  *
- * @param usualReplicas with so many rows a tablet is whole, even if rows of its answer were left out.
+ * @param usualReplicas with so many rows a tablet is worth examining, even if its answer may lack rows, unless its partition asks for another number.
  */
 export function tabletsIn(
   sheets: readonly Sheet[],
-  { homes, named }: Catalog,
+  { homes, named, partitions }: Catalog,
   usualReplicas: number,
 ): Map<number, SeenTablet> {
   const tablets = new Map<number, SeenTablet>();
   for (const sheet of sheets.filter(listsReplicas)) {
-    const [above, isComplete] = [named(homeOfSheet(sheet)), showsAllReplicas(sheet)];
+    const [above, { isComplete }] = [named(homeOfSheet(sheet)), sheet];
+    const own = isComplete ? [] : partitions.filter(({ home }) => mayBeSame(home, above));
+    const wanted =
+      own.reduce((most, { row }) => Math.max(most, row.id('ReplicationNum', 'REPLICATION_NUM') ?? 0), 0) ||
+      usualReplicas;
     for (const [id, rows] of rowsByTablet(sheet)) {
       const known = tablets.get(id);
       const home = homes.get(id) ?? (known?.home.table === undefined ? above : known.home);
-      const seen = tabletOf(id, home, rows, isComplete || rows.length >= usualReplicas);
-      tablets.set(id, known === undefined || worthOf(seen) >= worthOf(known) ? seen : { ...known, home });
+      const seen = tabletOf(id, home, rows, isComplete || rows.length >= wanted);
+      tablets.set(
+        id,
+        known === undefined || worthOf(seen) >= worthOf(known) || overtakes(seen, known) ? seen : { ...known, home },
+      );
     }
   }
   return tablets;
@@ -66,10 +73,13 @@ function listsReplicas(sheet: Sheet): boolean {
   return has(sheet, 'BackendId', 'Version|Status', 'ReplicaId|TabletId|LstFailedVersion') && !has(sheet, 'Alive');
 }
 
-/** Without its statement, a list of statuses that has no OK may have been filtered. */
-function showsAllReplicas(sheet: Sheet): boolean {
-  const mayBeFiltered = sheet.sql === undefined && has(sheet, 'Status');
-  return sheet.isWhole && (!mayBeFiltered || sheet.rows.some((row) => row.text('Status') === 'OK'));
+/** A later answer that shows a replica otherwise counts, however little else it shows. */
+function overtakes(later: SeenTablet, earlier: SeenTablet): boolean {
+  return later.replicas.some(({ backendId, lastFailedVersion, bad }) => {
+    const before = earlier.replicas.find((each) => each.backendId === backendId);
+    if (before === undefined || before.lastFailedVersion > 0 !== lastFailedVersion > 0) return true;
+    return has(later.sheet, 'IsBad') && before.bad !== bad;
+  });
 }
 
 function rowsByTablet(sheet: Sheet): ReadonlyMap<number, readonly [Row, ...Row[]]> {

@@ -2,13 +2,22 @@ import { referenceRules } from '../../../model/replication/rules.ts';
 import { counted } from '../../text.ts';
 import { type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
-import type { Row } from '../evidence/sheets.ts';
+import { grouped, type Row } from '../evidence/sheets.ts';
 import { allTasks, isOpen } from '../evidence/tasks.ts';
 import { type Problem, type Proviso, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
-import { colocateQuestion, settingsQuestion, unhealthyQuestions, unseenTasks } from '../questions.ts';
+import {
+  anew,
+  colocateQuestion,
+  settingsQuestion,
+  statisticQuestion,
+  unhealthyQuestions,
+  unseenTasks,
+} from '../questions.ts';
 import { stepOf } from '../remedies.ts';
 import { agreeing, backendsText, durationText, sentence } from '../words.ts';
 import { hasColocation } from './beyond.ts';
+import { objectionIn } from './heartbeats.ts';
+import { meanings } from './meanings.ts';
 import { tabletRules } from './rules.ts';
 import { backendColumns } from './tablets.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
@@ -22,7 +31,9 @@ export function backendProblems(evidence: Evidence, told: readonly Problem[]): r
   const leaving = others.filter(({ decommissioned, replicas }) => decommissioned && replicas !== 0);
   const shortage = evidence.tablets.size === 0 ? shortageProblem(evidence, [...dead, ...leaving]) : undefined;
   const each = [
-    ...(dead.length > 0 ? [deadProblem(evidence, dead)] : []),
+    ...[...grouped(dead, ({ row }) => objectionIn(row.text('ErrMsg'))?.what ?? '')].map(([objection, same]) =>
+      objection === '' ? deadProblem(evidence, same) : objectingProblem(evidence, same, objection),
+    ),
     ...(leaving.length > 0 ? [leavingProblem(evidence, leaving, told)] : []),
   ];
   return [
@@ -120,6 +131,18 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
   };
 }
 
+function objectingProblem(evidence: Evidence, objecting: readonly SeenBackend[], objection: string): Problem {
+  const dead = deadProblem(evidence, objecting);
+  const them = `${objecting.length > 1 ? 'each of the ' : ''}${backendsText(objecting.map(({ id }) => id))}`;
+  return {
+    ...dead,
+    cause: 'heartbeat-refused',
+    what: sentence(`${them} runs, but ${objection}`),
+    why: meanings.heartbeat.why,
+    outlook: stuck,
+  };
+}
+
 const leaves = 'A backend that is decommissioned leaves when all its replicas have been made anew on other backends.';
 
 function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], told: readonly Problem[]): Problem {
@@ -139,6 +162,17 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
   if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy || mayBeOthers)
     return { ...base, cause: 'undecided', outlook: untold, questions };
+  if (!areAllElsewhere(evidence)) {
+    const why = `${leaves} The statistic calls no tablet unhealthy, but nothing shows that it is newer than the decommission.`;
+    const isAbove = (statistic.rows[0]?.sheet.line ?? 0) < (leaving[0]?.row.sheet.line ?? 0);
+    return {
+      ...base,
+      why,
+      cause: 'undecided',
+      outlook: untold,
+      questions: [...(isAbove ? [anew(statisticQuestion)] : []), ...questions, colocateQuestion],
+    };
+  }
   const inMs = Number(settingOf(config, 'catalog_trash_expire_second')) * 1000;
   return {
     ...base,
@@ -149,19 +183,18 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
       inMs,
       text: `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped.`,
     },
-    remedies: [
-      [
-        {
-          ...stepOf(evidence, { act: 'drop backends', backends: shown.backends }, []),
-          risk: 'What lies only there cannot be recovered from the bin any more.',
-        },
-      ],
-    ],
     provisos: [
       ...provided('no surplus replica waits for its removal', unseenTasks(evidence, 'pending')),
       ...provided('none of them belongs to a colocate group', [colocateQuestion]),
     ],
   };
+}
+
+/** Whether the statistic is the later answer, and the backends that stay have as many replicas as it counts. */
+function areAllElsewhere({ backends, statistic, outdated }: Evidence): boolean {
+  const [list, sheet] = [backends[0]?.row.sheet, statistic.rows[0]?.sheet];
+  const held = backends.reduce((sum, { decommissioned, replicas = 0 }) => sum + (decommissioned ? 0 : replicas), 0);
+  return sheet !== undefined && !outdated.has(sheet) && sheet.line > (list?.line ?? 0) && held >= statistic.replicas;
 }
 
 /** A backend leaves only when every one of its tablets is repaired. So it rests on all that those repairs rest on, and on the unseen ones. */

@@ -188,11 +188,14 @@ function wouldMove(evidence: Evidence, uneven: Unevenness): Reason {
 
 /** Moves that wait, run or have just succeeded. Those between disks begin only when there is none between backends to make. */
 function movesIn(evidence: Evidence, between: Unevenness['between']): readonly SeenTask[] {
+  // Without a heartbeat the latest task would always seem to have just ended.
+  const hasClock = heardAtMs(evidence.backends) !== undefined;
   return allTasks(evidence).filter((task) => {
     const isLocal =
       task.status.startsWith('INTRA') || (task.destination !== undefined && task.destination === task.row.id('SrcBe'));
     const isLive =
-      isOpen(task) || (task.state === 'FINISHED' && task.agoMs < 2 * evidence.config.statisticsIntervalMs + 60_000);
+      isOpen(task) ||
+      (hasClock && task.state === 'FINISHED' && task.agoMs < 2 * evidence.config.statisticsIntervalMs + 60_000);
     return task.isMove && isLive && (between === 'disks' || !isLocal);
   });
 }

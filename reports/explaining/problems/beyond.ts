@@ -30,6 +30,11 @@ export function hasColocation(evidence: Evidence): boolean {
   );
 }
 
+/** Whether a backend has a location label. */
+export function hasLabels({ backends }: Evidence): boolean {
+  return backends.some(({ row }) => row.text('Location')?.includes(':'));
+}
+
 /** Tells the tablets that are known to belong to such a group: by their task, or by the id or the definition of their table. */
 export function colocatedIn(evidence: Evidence): (tabletId: number) => boolean {
   const { tasks, tablets, catalog } = evidence;

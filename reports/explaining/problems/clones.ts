@@ -3,7 +3,7 @@ import { counted } from '../../text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { has, type Row } from '../evidence/sheets.ts';
 import { allTasks } from '../evidence/tasks.ts';
-import { type Outlook, type Problem, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
+import { type Outlook, type Problem, provided, quotesOf, type Remedy, type Step, stuck, untold } from '../problem.ts';
 import { slotsQuestion, tasksQuestion, unseenTasks } from '../questions.ts';
 import { restartLeader, settingStep, stepOf } from '../remedies.ts';
 import { agreeing, backendsText, distinct, durationText, sentence, tabletsText } from '../words.ts';
@@ -86,12 +86,6 @@ export function failingProblem(evidence: Evidence, obstacles: Obstacles): Proble
       questions: [{ ...tasksQuestion('history'), tells, isRepeated: true }],
     };
   }
-  const longer = String(Math.ceil((4 * (obstacles[0].task.timeoutMs ?? 0)) / 1000));
-  const slow = settingStep(
-    'if the copying is only slow, give it more time',
-    'tablet_sched_min_clone_task_timeout_sec',
-    longer,
-  );
   const text = `if clones go on failing, do the same at their other end, on ${backendsText(others)}`;
   const mending: Remedy = [
     stepOf(evidence, { act: 'mend backends', backends }, []),
@@ -101,7 +95,26 @@ export function failingProblem(evidence: Evidence, obstacles: Obstacles): Proble
     ...base,
     cause: timesOut ? 'clones-time-out' : 'clones-fail',
     outlook: triedAgain,
-    remedies: [timesOut ? [...mending, slow] : mending],
+    remedies: [timesOut ? [...mending, moreTime(evidence, obstacles[0].task.timeoutMs)] : mending],
+    questions:
+      backends.length === 0 ? [{ ...tasksQuestion('history'), tells: 'which backends the clones go from and to' }] : [],
+  };
+}
+
+/** The timeout is raised to the least one and then cut to the greatest one, so that the greatest has the last word. */
+function moreTime({ config }: Evidence, timeoutMs = config.cloneTimeoutMinMs): Step {
+  const longerMs = 4 * timeoutMs;
+  const stepFor = (bound: 'min' | 'max'): Step =>
+    settingStep(
+      'if the copying is only slow, give it more time',
+      `tablet_sched_${bound}_clone_task_timeout_sec`,
+      String(Math.ceil(longerMs / 1000)),
+    );
+  if (timeoutMs >= config.cloneTimeoutMaxMs) return stepFor('max');
+  if (longerMs <= config.cloneTimeoutMaxMs) return stepFor('min');
+  return {
+    ...stepFor('max'),
+    statements: [stepFor('max'), stepFor('min')].flatMap(({ statements = [] }) => statements),
   };
 }
 

@@ -17,6 +17,7 @@ import {
   untold,
 } from '../problem.ts';
 import { backendsQuestion, disksQuestion } from '../questions.ts';
+import { diskReturn } from '../remedies.ts';
 import { agreeing, backendsText, distinct, listed, percentText, sentence } from '../words.ts';
 
 type Limit = Config['diskLimit'];
@@ -46,7 +47,10 @@ const columns = [
 export function diskFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
   const known = new Set(told.flatMap(({ cause, backends = [] }) => (cause === 'no-room' ? backends : [])));
   const offline = evidence.disks.filter(({ isOnline, backendId = -1 }) => !isOnline && !known.has(backendId));
-  const diskless = evidence.backends.filter((backend) => isDiskless(backend) && !known.has(backend.id));
+  const silent = told.flatMap(({ cause, backends = [] }) => (cause === 'reports-missing' ? backends : []));
+  const diskless = evidence.backends.filter(
+    (backend) => isDiskless(backend) && !known.has(backend.id) && !silent.includes(backend.id),
+  );
   const full = fullFindings(evidence, known);
   return [
     ...full.map((each) => (isProblem(each) && evidence.config.disableBalance ? { ...each, outlook: stuck } : each)),
@@ -226,18 +230,10 @@ function offlineProblem(disks: Evidence['disks']): Problem {
       disks.map(({ row }) => row),
       ...columns,
     ),
-    why: 'A disk that is not online takes no replica. Those that it had are made anew on other disks.',
+    why: 'A disk that is not online takes no replica. Those that it had are made anew on other disks, if another copy is left. It is no longer needed once no tablet is unhealthy.',
     clauses: ['R08'],
     outlook: stuck,
-    remedies: [
-      [
-        {
-          act: 'free disks',
-          backends,
-          text: 'replace the disk, or take it out of storage_root_path, and restart the backend',
-        },
-      ],
-    ],
+    remedies: [[diskReturn(disks)]],
     backends,
   };
 }

@@ -1,9 +1,12 @@
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Message } from '../evidence/messages.ts';
-import { type Doubt, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
+import { rowsWith } from '../evidence/sheets.ts';
+import { type Finding, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
 import { backendsQuestion, statisticQuestion } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
-import { agreeing, backendsText, distinct, sentence } from '../words.ts';
+import { agreeing, backendsText, distinct, sentence, tabletsText } from '../words.ts';
+import { meanings } from './meanings.ts';
+import { refusalProblems } from './refusals.ts';
 import { writable } from './rules.ts';
 import { flawOf } from './tabletWords.ts';
 
@@ -57,6 +60,10 @@ export function withMessages({ messages, backends }: Evidence, problems: readonl
       .flatMap(({ id, host }) => [String(id), host ?? String(id)]);
     const isOwn = ({ tabletId, complaint, text }: Message): boolean => {
       if (complaint === 'full') return problem.cause === 'disk-full' || problem.cause === 'no-room';
+      const { cause, followsFrom = [] } = complaint === undefined ? {} : meanings[complaint];
+      if (followsFrom.includes(problem.cause)) return true;
+      // An error that tells its own cause is a problem of its own.
+      if (cause !== undefined || complaint === 'placement' || complaint === 'node not found') return false;
       if (tabletId !== undefined) return tablets.has(tabletId);
       return complaint === problem.harm || text.split(/[^\w.-]+/).some((word) => names.includes(word));
     };
@@ -73,22 +80,58 @@ export function isOver({ tablets, catalog }: Evidence, well: ReadonlySet<number>
   return isOfReplicas && well.has(tabletId) && (tablets.get(tabletId)?.sheet.line ?? 0) > line;
 }
 
-/** The first error that no problem accounts for. */
-export function errorDoubts(
+/** What the errors say that no problem accounts for. None is passed over, not even one that seems to be of the past. */
+export function errorFindings(
   evidence: Evidence,
   well: ReadonlySet<number>,
   problems: readonly Problem[],
-): readonly Doubt[] {
+): readonly Finding[] {
   const told = new Set(problems.flatMap(({ messages = [] }) => messages));
-  const error = evidence.messages.find((message) => !told.has(message.text) && !isOver(evidence, well, message));
-  if (error === undefined) return [];
+  const left = evidence.messages.filter(({ text }) => !told.has(text));
+  const present = left.filter((message) => !isOver(evidence, well, message));
+  const [past, unknown] = [
+    left.find((message) => isOver(evidence, well, message)),
+    present.find(({ complaint }) => complaint === undefined),
+  ];
   const questions: readonly Question[] = [
     ...(evidence.hasAllBackends ? [] : [backendsQuestion]),
     ...(evidence.statistic.tablets === undefined ? [statisticQuestion] : []),
   ];
+  const doubts = [
+    past &&
+      `The other answers do not show what the error in line ${past.line} complains of. It may have passed, so try again: ${past.text}`,
+    unknown &&
+      `The kit has no rule for the error in line ${unknown.line}. It can only tell whether backends and replicas are well: ${unknown.text}`,
+  ];
+  return [
+    ...refusalProblems(evidence, present),
+    ...doubts.flatMap((text) => (text === undefined ? [] : [{ text, questions }])),
+  ];
+}
+
+/** Only the error of a query shows from which version on a replica can be read. The views call such a replica sound. */
+export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
+  const rows = rowsWith(sheets, 'MinReadableVersion', 'CommittedVersion').filter(
+    (row) => (row.id('MinReadableVersion') ?? 0) > (row.id('CommittedVersion') ?? Number.POSITIVE_INFINITY),
+  );
+  const last = rows.at(-1);
+  if (last === undefined) return [];
+  const tablets = distinct(rows.flatMap((row) => row.id('TabletId') ?? []));
   const text =
-    problems.length === 0
-      ? `Nothing in the text explains the error in line ${error.line}`
-      : `The text does not tell whether the error in line ${error.line} has the same cause`;
-  return [{ text: `${text}: ${error.text}`, questions }];
+    'run the query on the leader FE; if it works there, the frontend that failed lags, which ReplayedJournalId in SHOW FRONTENDS shows';
+  return [
+    {
+      cause: 'version-compacted',
+      harm: 'unreadable',
+      what: sentence(
+        `${tabletsText([last.id('TabletId') ?? 0])} is readable only from version ${last.id('MinReadableVersion')} on, above the visible version ${last.id('CommittedVersion')}`,
+      ),
+      quotes: [],
+      why: 'Compaction has merged away the version that the query asked for. The data is there, and the checker sees nothing to repair. The kit has no rules for why the query had so old a version.',
+      clauses: ['R10'],
+      outlook: { ends: 'unknown', text: 'It ends when queries ask for a newer version.' },
+      remedies: [[{ act: 'other', text }]],
+      tablets,
+    },
+  ];
 }

@@ -17,6 +17,7 @@ export type ObstacleKind =
   | 'slots'
   | 'altering'
   | 'loads'
+  | 'location'
   | 'other'
   | 'none';
 
@@ -57,6 +58,8 @@ export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[]): Obst
     .filter((each) => hasFailed(evidence, each));
   const last = failed.at(-1);
   if (task.state === 'RUNNING' && isPast(task, LATE_MS)) return { kind: 'overdue', task, failed };
+  if (task.status === 'LOCATION_MISMATCH' && task.state !== 'RUNNING' && last === undefined)
+    return { kind: 'location', task, failed };
   const reason = task.state === 'RUNNING' || task === last ? 'none' : reasonOf(task);
   if (last === undefined || (reason !== 'none' && reason !== 'slots')) return { kind: reason, task, failed };
   return { kind: hasTimedOut(last) ? 'timeouts' : 'failures', task: last, failed };

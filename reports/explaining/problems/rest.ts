@@ -6,12 +6,15 @@ import type { Examination } from '../forecast/examine.ts';
 import { type Finding, type Problem, type Question, quotesOf, tabletsTold, untold } from '../problem.ts';
 import {
   backendsQuestion,
+  inFull,
   partitionQuestions,
+  questionsBehind,
   replicaQuestions,
   unhealthyQuestions,
   unseenTasks,
 } from '../questions.ts';
-import { agreeing, distinct, sentence, tabletsText } from '../words.ts';
+import { agreeing, backendsText, distinct, sentence, tabletsText } from '../words.ts';
+import { hasLabels } from './beyond.ts';
 import { isOver } from './errors.ts';
 import { readable, tabletRules, writable } from './rules.ts';
 import { replicaColumns } from './tablets.ts';
@@ -32,7 +35,9 @@ export function unexplainedTablets(
   const errors = messages.filter((message) => {
     const { tabletId: id, complaint } = message;
     const isOfOthers =
-      complaint === 'full' || complaint === 'invisible' || (complaint === undefined && well.has(id ?? -1));
+      complaint === undefined
+        ? well.has(id ?? -1) || !/replica/i.test(message.text)
+        : complaint !== 'unreadable' && complaint !== 'unwritable';
     return (
       id !== undefined &&
       !explained.has(id) &&
@@ -61,7 +66,7 @@ export function unexplainedTablets(
   const problem: Problem = {
     cause: 'undecided',
     harm: 'weakened',
-    what: sentence(unhealthy),
+    what: sentence(`${unhealthy}${lagText(flawed)}`),
     quotes: [
       ...quotesOf(rows, 'DbName', 'TabletNum', 'UnhealthyTabletNum'),
       ...quotesOf(
@@ -75,6 +80,13 @@ export function unexplainedTablets(
     tablets: named,
   };
   return [failing.length === 0 ? problem : { ...problem, ...wordsOf(errors) }];
+}
+
+/** What the rows that are there say by themselves. */
+function lagText(flawed: readonly SeenTablet[]): string {
+  const lagging = flawed.flatMap(({ replicas }) => replicas.filter(({ lastFailedVersion }) => lastFailedVersion > 0));
+  const backends = backendsText(distinct(lagging.map(({ backendId }) => backendId)));
+  return lagging.length === 0 ? '' : `: a replica lags on ${backends}, and the others may have been left out`;
 }
 
 /** What the worst of these errors says by itself. */
@@ -110,9 +122,12 @@ function questionsOf(evidence: Evidence, named: readonly number[], well: Readonl
     (id) => evidence.tablets.get(id)?.sheet.sql === undefined || !evidence.tablets.get(id)?.sheet.places.has('isbad'),
   );
   const isDead = unseen.some((id) => evidence.tablets.get(id)?.rows.some((row) => row.text('Status') === 'DEAD'));
+  const [cut] = unseen.flatMap((id) => evidence.tablets.get(id)?.sheet ?? []);
   const backends = evidence.hasAllBackends ? [] : [backendsQuestion];
   return [
-    ...(seeming.length > 0 || isDead ? backends : []),
+    ...(cut === undefined || isDead ? backends : []),
+    ...(hasLabels(evidence) ? unseenTasks(evidence, 'history', 'pending') : []),
+    ...(cut === undefined || cut.isComplete ? [] : questionsBehind(evidence, cut, unseen).map(inFull)),
     ...replicaQuestions(evidence, [...hidden, ...unseen]),
     ...seeming.slice(0, 20).flatMap((id) => partitionQuestions(evidence, id)),
     ...unhealthyQuestions(evidence),

@@ -43,12 +43,20 @@ export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly 
   // Failures say nothing of today once no job starts any more.
   const haveStopped = running === undefined && isOverdue(evidence, seen, ageOf(seen, jobs.at(-1)));
   if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(seen)];
-  if (failed.length > 0 && !haveStopped) return [failingProblem(seen, failed)];
+  if (failed.length > 0 && !haveStopped) return [unlessStopped(evidence, seen, failingProblem(seen, failed))];
   const messages = failed.map((row) => row.text('ERROR_MESSAGE') ?? '');
   if (running === undefined)
     return lateFindings(evidence, seen).map((each) => (isProblem(each) ? { ...each, messages } : each));
   const text = `The latest snapshot job, of ${running.text('CREATED_TIME')}, has not ended. The text does not tell how long ago that is.`;
   return seen.hasClock ? [] : [{ text, questions: [clockQuestion] }];
+}
+
+/** Failures may be long past, and snapshots switched off since. Where something points to that, the time decides. */
+function unlessStopped(evidence: Evidence, seen: Snapshots, failing: Problem): Problem {
+  const isLate = seen.slackMs > 0 && isOverdue(evidence, seen, (ageOf(seen, seen.jobs?.at(-1)) ?? 0) + seen.slackMs);
+  if (isLate || (!seen.hasClock && wereTakenAway(seen)))
+    return { ...failing, cause: 'undecided', outlook: untold, questions: [clockQuestion, switchQuestion] };
+  return { ...failing, provisos: provided('jobs still start', seen.hasClock ? [] : [clockQuestion]) };
 }
 
 function isUnfinished(job: Row): boolean {
@@ -218,6 +226,13 @@ function lateFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
   if (ageMs === undefined && newest === undefined) return [noneFinding(evidence, seen)];
   if (ageMs !== undefined && isOverdue(evidence, seen, ageMs)) return [lateProblem(seen, ageMs)];
   const text = 'The text does not tell how old the snapshot is, nor whether later jobs have failed.';
+  if (isOverdue(evidence, seen, (ageMs ?? 0) + seen.slackMs))
+    return [
+      {
+        text: 'By the heartbeats the newest snapshot is overdue, unless they have another time zone.',
+        questions: [clockQuestion],
+      },
+    ];
   return jobs === undefined && !seen.hasClock ? [{ text, questions: [jobsQuestion, clockQuestion] }] : [];
 }
 

@@ -28,8 +28,9 @@ import {
   tableQuestions,
   unseenTasks,
 } from '../questions.ts';
-import { lastResorts, stepOf } from '../remedies.ts';
+import { stepOf } from '../remedies.ts';
 import { backendsText, distinct, durationText } from '../words.ts';
+import { remediesForLost } from './lostData.ts';
 import { tabletRuleOf } from './rules.ts';
 import { type Group, whatOf } from './tabletWords.ts';
 
@@ -102,7 +103,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
     ...rule,
     why: `${rule.why}${others}`,
     outlook: outlookOf(evidence, group),
-    remedies: cause === 'no-complete-replica' && remedies.length === 0 ? lastResorts : remedies,
+    remedies: cause === 'no-complete-replica' && remedies.length === 0 ? remediesForLost(evidence, examined) : remedies,
     provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
     questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
     checks: [...about(evidence, group, 'tableState', tableQuestions), ...replicaQuestions(evidence, more)],

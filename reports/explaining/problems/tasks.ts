@@ -9,7 +9,9 @@ import { stepOf } from '../remedies.ts';
 import { backendsText, sentence, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
 import { byPace, failingProblem, type Obstacles, overdueProblem, shownBy, slotsProblem } from './clones.ts';
+import { meanings } from './meanings.ts';
 import { type Obstacle, type ObstacleKind, ofClones, reasonOf } from './obstacles.ts';
+import { problemMeaning } from './refusals.ts';
 import { readable, tabletRules } from './rules.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
 
@@ -22,6 +24,7 @@ const problemsByKind: Readonly<Record<ObstacleKind, (evidence: Evidence, obstacl
   source: sourceProblem,
   altering: alteringProblem,
   loads: loadsProblem,
+  location: locationProblem,
   other: undecidedProblem,
   none: underWayProblem,
 };
@@ -147,6 +150,15 @@ function sourceProblem(evidence: Evidence, obstacles: Obstacles): Problem {
     clauses: ['R10'],
     outlook: stuck,
   };
+}
+
+function locationProblem(_evidence: Evidence, obstacles: Obstacles): Problem {
+  const shown = shownBy(obstacles);
+  const what = sentence(
+    `the replicas of ${tabletsText(shown.tablets)} do not lie where the location labels of the table ask for`,
+  );
+  const isStuck = obstacles.some(({ task }) => reasonOf(task) === 'destination');
+  return { ...problemMeaning(meanings.location), ...shown, what, outlook: isStuck ? stuck : untold };
 }
 
 function alteringProblem(evidence: Evidence, obstacles: Obstacles): Problem {

@@ -1,5 +1,6 @@
 import { parseStatement, type Statement } from '../../../adapters/server/sql/index.ts';
 import { readPasted } from '../../../fixtures/pasted/read.ts';
+import { NoAnswerError } from '../../../fixtures/pasted/session.ts';
 import { type Exchange, type layouts, printed } from '../../../fixtures/pasted/testing/printing.ts';
 import type { Answer } from '../../../model/operations/answer.ts';
 import { tabletsIn } from '../../../model/operations/lookup.ts';
@@ -7,11 +8,13 @@ import { showProc } from '../../../model/operations/proc.ts';
 import { replicaStatus } from '../../../model/operations/replicaStatus.ts';
 import { scenarioSurroundings } from '../../../model/operations/show.ts';
 import { tabletById } from '../../../model/operations/tabletById.ts';
+import type { Profile } from '../../../model/profile.ts';
 import { configItems } from '../../../model/replication/configItems.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { Backend, State, Table } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
+import { toldIn } from '../evidence/session.ts';
 import { type Explanation, explain } from '../explain.ts';
 import { inquire } from '../inquiry.ts';
 import type { Step } from '../problem.ts';
@@ -106,7 +109,24 @@ export function pasted(
   layout: keyof typeof layouts = 'table',
   errors: readonly string[] = [],
 ): Explanation {
-  const exchanges = statements.flatMap((sql) => {
+  const failed = errors.map((error) => `mysql> INSERT INTO t VALUES (1);\nERROR 1064 (HY000): ${error}\n`);
+  return explainedText(`${failed.join('')}${pasteOf(exchangesOf(state, statements), layout)}`, state.profile);
+}
+
+/** Explains a text as the command does. */
+export function explainedText(text: string, profile?: Profile): Explanation {
+  const bytes = Buffer.from(text);
+  try {
+    return explain({ ...toldIn(bytes, readPasted('paste', bytes)), profile });
+  } catch (error) {
+    if (!(error instanceof NoAnswerError)) throw error;
+    return explain({ ...toldIn(bytes, undefined), profile });
+  }
+}
+
+/** The statements that the reference answers, with their answers. */
+export function exchangesOf(state: State, statements: readonly string[]): readonly Exchange[] {
+  return statements.flatMap((sql) => {
     const result = shownFor(state, sql);
     // A client that survives the short rows of missing replicas shows NULL for the cells that they lack.
     return result === undefined
@@ -119,9 +139,6 @@ export function pasted(
           },
         ];
   });
-  const failed = errors.map((error) => `mysql> INSERT INTO t VALUES (1);\nERROR 1064 (HY000): ${error}\n`);
-  const { answers } = readPasted('paste', Buffer.concat([Buffer.from(failed.join('')), pasteOf(exchanges, layout)]));
-  return explain({ answers, isCopied: true, profile: state.profile });
 }
 
 /** What may be wrong with a backend that lives. */

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { readPasted } from '../../../fixtures/pasted/read.ts';
+import type { Exchange } from '../../../fixtures/pasted/testing/printing.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
 import { intervalInForceMs } from '../../../model/snapshot/clock.ts';
 import { clockOf, leaderStartOf } from '../../../model/snapshot/draft.ts';
@@ -10,10 +10,17 @@ import { time } from '../../../model/views/columns.ts';
 import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../../model/views/snapshot.ts';
 import { columnsIn, encodeRow } from '../../../model/views/view.ts';
 import { intervalName } from '../evidence/snapshots.ts';
-import { type Explanation, explain } from '../explain.ts';
+import type { Explanation } from '../explain.ts';
 import type { Cause } from '../problem.ts';
-import { clockQuestion, frontendsQuestion, jobsQuestion, snapshotsQuestion, switchQuestion } from '../questions.ts';
-import { pasteOf } from './reference.ts';
+import {
+  clockQuestion,
+  computeNodesQuestion,
+  frontendsQuestion,
+  jobsQuestion,
+  snapshotsQuestion,
+  switchQuestion,
+} from '../questions.ts';
+import { explainedText, pasteOf } from './reference.ts';
 import { type Trial, trialBy } from './trial.ts';
 
 /** Something that keeps a cluster with shared data from making snapshots, or has done so. */
@@ -77,6 +84,12 @@ export const withTroubledSnapshots: fc.Arbitrary<Troubled> = fc
 
 /** Explains what a client prints when it asks the reference about its snapshots. */
 export function pastedSnapshots(cluster: TestCluster): Explanation {
+  const text = snapshotsText(cluster, (exchange) => pasteOf([exchange]).toString());
+  return explainedText(text, cluster.state().profile);
+}
+
+/** That text, with each answer printed in this way. */
+export function snapshotsText(cluster: TestCluster, print: (exchange: Exchange, nth: number) => string): string {
   const [state, { snapshots, jobs }] = [cluster.state(), cluster.look()];
   const { profile } = state;
   const status = cluster.fork().run({ do: 'showSnapshotStatus' });
@@ -107,13 +120,13 @@ export function pastedSnapshots(cluster: TestCluster): Explanation {
         rows: [['LEADER', 'true', ...[clockOf(state), leaderStartOf(state)].map((ms) => time.encode(ms, profile))]],
       },
     ],
+    [computeNodesQuestion.statement, { columns: ['ComputeNodeId', 'Alive'], rows: [['1', 'true']] }],
     [clockQuestion.statement, { columns: ['now()'], rows: [[time.encode(clockOf(state), profile)]] }],
   ];
   const refusal = `mysql> ${switchQuestion.statement};\nERROR 1064 (HY000): Getting syntax error\n`;
-  const texts = answers.map(([sql, result]) =>
-    result === undefined ? Buffer.from(refusal) : pasteOf([{ sql, ...result }]),
-  );
-  return explain({ answers: readPasted('paste', Buffer.concat(texts)).answers, isCopied: true, profile });
+  return answers
+    .map(([sql, result], nth) => (result === undefined ? refusal : print({ sql, ...result }, nth)))
+    .join('');
 }
 
 function intervalOf(cluster: TestCluster): number {
@@ -121,7 +134,7 @@ function intervalOf(cluster: TestCluster): number {
 }
 
 /** Whether a snapshot of the last three intervals is listed. */
-function isFresh(cluster: TestCluster): boolean {
+export function isFresh(cluster: TestCluster): boolean {
   const nowMs = clockOf(cluster.state());
   return cluster.look().snapshots.some(({ CREATED_TIME }) => nowMs - (CREATED_TIME ?? 0) <= 3 * intervalOf(cluster));
 }
@@ -133,7 +146,10 @@ const cures: Partial<Record<Cause, readonly Command[]>> = {
 };
 
 /** The trial of what is said about snapshots. */
-export function trialOfSnapshots({ cluster, causes, commands, goesOn }: Troubled, { problems }: Explanation): Trial {
+export function trialOfSnapshots(
+  { cluster, causes, commands, goesOn }: Troubled,
+  { problems }: Pick<Explanation, 'problems'>,
+): Trial {
   const wait = advance((2.5 * intervalOf(cluster)) / 1000);
   const isFreshAfter = (later: readonly Command[]): boolean => {
     const other = cluster.fork();

@@ -145,8 +145,17 @@ const clusters = fc.record({
 /** Longer than any delay of a repair. */
 export const settling = minutes(45);
 
-/** The reference with two tables, some time after up to so many things have gone wrong with it. */
+/** The reference with two tables while it is well, and some time after things have gone wrong with it. */
+interface History {
+  readonly before: State;
+  readonly after: State;
+}
+
 function statesAfter(misfortunes: Misfortunes, most: number, waits = [settling]): fc.Arbitrary<State> {
+  return historiesOf(misfortunes, most, waits).map(({ after }) => after);
+}
+
+function historiesOf(misfortunes: Misfortunes, most: number, waits = [settling]): fc.Arbitrary<History> {
   return clusters.chain(({ profile, backends, disks: length, tables: defined }) => {
     const own = Array.from({ length }, () => ({ medium: 'HDD', totalBytes }) as const);
     const topology = { backends: Array.from({ length: backends }, (_, nth) => ({ name: `b${nth + 1}`, disks: own })) };
@@ -156,9 +165,10 @@ function statesAfter(misfortunes: Misfortunes, most: number, waits = [settling])
     ]);
     return fc
       .tuple(fc.array(oneOf(misfortunes, backends), { minLength: 1, maxLength: most }), fc.constantFrom(...waits))
-      .map(([drawn, wait]) =>
-        played(initialState(profiles[profile], topology), [...loading, minutes(5), ...drawn.flat(), wait]),
-      );
+      .map(([drawn, wait]) => {
+        const before = played(initialState(profiles[profile], topology), [...loading, minutes(5)]);
+        return { before, after: played(before, [...drawn.flat(), wait]) };
+      });
   });
 }
 
@@ -166,6 +176,9 @@ export const withUnwellTablets = statesAfter(any, 3);
 export const withFailingLoads = fc.oneof(statesAfter(ofLoads, 2), statesAfter(ofPublishing, 2));
 export const withWaitingRepairs = statesAfter(ofWaiting, 2, [0.5, 1, 2, 10].map(minutes));
 export const withLeavingBackends = statesAfter(ofLeaving, 2);
+export const histories = fc.oneof(
+  ...[any, ofLoads, ofLeaving].map((each) => historiesOf(each, 3, [minutes(2), settling])),
+);
 
 export function tabletsOf(state: State): readonly Tablet[] {
   return state.tables.flatMap((table) => tabletsOfTable(state, table));

@@ -53,7 +53,11 @@ export interface Asked {
 }
 
 /** The trial of what is said about tablets, loads and backends. Balance has its own. */
-export function trialOf(state: State, { problems }: Explanation, { errors = [], passing }: Asked = {}): Trial {
+export function trialOf(
+  state: State,
+  { problems }: Pick<Explanation, 'problems'>,
+  { errors = [], passing }: Asked = {},
+): Trial {
   const later = played(state, [settling]);
   const [unwell, stillUnwell] = [idsOfUnwell(state), idsOfUnwell(later)];
   const stuck = unwell.filter((id) => stillUnwell.includes(id));
@@ -89,7 +93,8 @@ function isPassing({ outlook }: Problem): boolean {
   return outlook.ends === 'by itself';
 }
 
-function hasTrueCause(state: State, problem: Problem): boolean {
+/** By what the reference holds. What is said to pass is judged by its outlook. */
+export function hasTrueCause(state: State, problem: Problem): boolean {
   const { cause, tablets: ids, backends = [] } = problem;
   if (cause === 'writes-fail')
     return state.backends.every(({ id, faults }) => faults.writesFail || !backends.includes(id));

@@ -144,7 +144,7 @@ function placesIn(state: State): string {
 }
 
 /** Whether a cause is true, by what the reference holds and by what it does when that is changed. */
-function isTrue(state: State, problem: Problem): boolean {
+export function isTrueOfLayout(state: State, problem: Problem): boolean {
   const { config, backends } = state;
   const after = (...commands: readonly Command[]): State => played(state, [...commands, settling]);
   const moves = (...commands: readonly Command[]): boolean => placesIn(after(...commands)) !== placesIn(state);
@@ -178,7 +178,7 @@ function ends(state: State, problem: Problem, steps: Remedy): boolean | undefine
 }
 
 /** The trial of what is said about balance and full disks. */
-export function trialOfLayout(state: State, { problems }: Explanation, complaint: Complaint): Trial {
+export function trialOfLayout(state: State, { problems }: Pick<Explanation, 'problems'>, complaint: Complaint): Trial {
   // A full disk is reason enough for a difference, and failing moves are the reason for any.
   const isAbout = (problem: Problem): boolean =>
     complaintOf(problem) === complaint ||
@@ -187,7 +187,7 @@ export function trialOfLayout(state: State, { problems }: Explanation, complaint
     {
       isStuck: [state, played(state, [settling])].every(complaints[complaint]),
       isNamedBy: (decided) => decided.some(isAbout),
-      isTrue: (problem) => isTrue(state, problem),
+      isTrue: (problem) => isTrueOfLayout(state, problem),
       ends: (problem, steps) => ends(state, problem, steps),
     },
     problems,

@@ -1,0 +1,17 @@
+import { textLinesOf } from '../../../fixtures/pasted/decode.ts';
+import { respelled } from '../../../fixtures/pasted/lines.ts';
+import type { Session } from '../../../fixtures/runs/session.ts';
+import { isError } from './errorLines.ts';
+import type { Told } from './evidence.ts';
+
+/** What a text tells: the answers that were read from it, if there are any, and its other lines. */
+export function toldIn(bytes: Buffer, session: Session | undefined): Told {
+  if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
+  const texts = textLinesOf(bytes);
+  const lineAt = (line: number) => ({ line, text: respelled(texts[line - 1] ?? '') });
+  if (session === undefined) return { answers: [], isCopied: true, loose: texts.map((_, nth) => lineAt(nth + 1)) };
+  // An error that quotes a statement is read as one.
+  const quoting = session.typedLines?.filter((line) => isError(lineAt(line))) ?? [];
+  const lines = [...new Set([...session.remarks.map(({ line }) => line), ...quoting])];
+  return { answers: session.answers, isCopied: true, loose: lines.sort((one, other) => one - other).map(lineAt) };
+}

@@ -1,0 +1,110 @@
+import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { has, momentIn } from '../evidence/sheets.ts';
+import { type Finding, type Problem, quotesOf, untold } from '../problem.ts';
+import { agreeing, backendsText, durationText, sentence } from '../words.ts';
+
+/* Backends that answer their heartbeat, while their other connections fail. */
+
+export const blocklisted = {
+  cause: 'backend-blocklisted',
+  harm: 'unreadable',
+  why: 'A frontend puts a node on its blocklist when a query cannot reach it, even while its heartbeat works. The kit has no rules for why it cannot.',
+  clauses: [],
+  outlook: {
+    ends: 'unknown',
+    text: 'The frontend takes it off the list once it can be reached steadily, unless an operator has put it there.',
+  },
+  remedies: [
+    [
+      {
+        act: 'other',
+        text: 'check that every frontend reaches its BrpcPort, BePort and HttpPort, and whether it has restarted or is overloaded',
+      },
+    ],
+  ],
+} as const satisfies Partial<Problem>;
+
+export function blocklistProblems({ sheets }: Evidence): readonly Problem[] {
+  const rows =
+    sheets.findLast((sheet) => has(sheet, 'AddBlackListType') || /\bBLACKLIST$/i.test(sheet.sql ?? ''))?.rows ?? [];
+  const backends = rows.flatMap((row) => row.id('BackendId', 'ComputeNodeId') ?? []);
+  const what = sentence(`${backendsText(backends)} ${agreeing(backends.length, 'is', 'are')} on the blocklist`);
+  const quotes = quotesOf(rows, 'BackendId', 'ComputeNodeId', 'AddBlackListType', 'LostConnectionTime');
+  return backends.length === 0 ? [] : [{ ...blocklisted, what, quotes, backends }];
+}
+
+/** A report is due every minute, and a busy leader may be some minutes behind. */
+const LATE_MS = 900_000;
+
+/** Living backends whose reports do not arrive. */
+export function reportFindings({ backends, isCopied }: Evidence): readonly Finding[] {
+  const living = sharesData(backends) ? [] : backends.filter(({ alive }) => alive);
+  const zoneMs = zoneOffsetMs(living);
+  const silentMs = (backend: SeenBackend): number => {
+    const lagMs = reportLagMs(backend);
+    return lagMs === undefined ? unreportedMs(backend) : lagMs - zoneMs;
+  };
+  const silent = living.filter((backend) => silentMs(backend) > LATE_MS);
+  if (silent.length > 0) return [silentProblem(silent, Math.min(...silent.map(silentMs)))];
+  const text = `The latest tablet report is ${durationText(zoneMs)} older than the heartbeats. Either the session has another time zone than the cluster, or reports do not reach the leader.`;
+  // The kit sets the time zone of its own sessions.
+  return zoneMs > 0 && isCopied ? [{ text, questions: [] }] : [];
+}
+
+function reportLagMs({ row }: SeenBackend): number | undefined {
+  const [, reported] = /lastSuccessReportTabletsTime\W{1,6}(\d[\d :-]{18})/.exec(row.text('Status') ?? '') ?? [];
+  const [heardMs, reportedMs] = [row.moment('LastHeartbeat'), momentIn(reported)];
+  return heardMs === undefined || reportedMs === undefined ? undefined : heardMs - reportedMs;
+}
+
+/** For how long a backend has run without any report. */
+function unreportedMs(backend: SeenBackend): number {
+  const { row } = backend;
+  const [heardMs = 0, startedMs = heardMs] = [row.moment('LastHeartbeat'), row.moment('LastStartTime')];
+  return /lastSuccessReportTabletsTime\W{1,6}N\/A/.test(row.text('Status') ?? '') ? heardMs - startedMs : 0;
+}
+
+/** The time of a report is in the zone of the cluster, that of a heartbeat in the zone of the session. */
+function zoneOffsetMs(living: readonly SeenBackend[]): number {
+  const leastMs = Math.min(...living.flatMap((backend) => reportLagMs(backend) ?? []));
+  const offsetMs = Math.round(leastMs / 1_800_000) * 1_800_000;
+  return Math.abs(offsetMs) <= 20 * 3_600_000 && Math.abs(leastMs - offsetMs) < 180_000 ? offsetMs : 0;
+}
+
+function silentProblem(silent: readonly SeenBackend[], forMs: number): Finding {
+  const backends = silent.map(({ id }) => id);
+  const have = `${backendsText(backends)} ${agreeing(backends.length, 'is alive, but has', 'are alive, but have')} not reported`;
+  // A new leader knows the disks from the journal, and has had no report yet.
+  if (silent.every((backend) => reportLagMs(backend) === undefined && !isDiskless(backend)))
+    return {
+      text: `${sentence(`${have} to this leader`)} After a change of the leader that lasts a minute. Otherwise reports do not reach it.`,
+      questions: [],
+    };
+  return {
+    cause: 'reports-missing',
+    harm: 'weakened',
+    what: sentence(`${have} for ${durationText(forMs)}: reports do not reach the leader, or it does not get to them`),
+    quotes: quotesOf(
+      silent.map(({ row }) => row),
+      'BackendId',
+      'LastStartTime',
+      'LastHeartbeat',
+      'TotalCapacity',
+      'Status',
+    ),
+    why: 'The leader sends heartbeats to a backend, but reports go the other way. Without them it knows no disk to put replicas on, and does not learn of replicas that are lost.',
+    clauses: ['R08'],
+    outlook: untold,
+    remedies: [
+      [
+        {
+          act: 'other',
+          backends,
+          text: 'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log',
+        },
+      ],
+    ],
+    backends,
+  };
+}
