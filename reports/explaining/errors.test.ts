@@ -50,6 +50,8 @@ const samples: Readonly<Record<Complaint, readonly [error: string, answer: strin
   'snapshot mode': ['Automated snapshot only support share data mode', 'statement-refused'],
   volume: ['Unknown storage volume: v9', 'statement-refused'],
   'snapshot job': ['upload image failed, err msg: 403', 'SELECT * FROM information_schema.cluster_snapshot_jobs'],
+  report: ['Fail to report disk state to fe1:9020', BACKENDS],
+  connection: ['TTransportException: Socket is closed by peer', BACKENDS],
   restore: ['No cluster snapshot found in path s3://b/a', 'statement-refused'],
 };
 
@@ -73,7 +75,14 @@ test.each([
   ],
   [`${tooFew} Current available backends: [1,2,3], table=t, replication_num=3`, BACKENDS],
   [`${tooFew} Current available backends: [], backends without enough disk space: [1], replication_num=1`, 'no-room'],
-  [`${tooFew} Current alive backend is [1]. , table=t, default_replication_num=3`, BACKENDS],
+  [
+    'Backend not found. Check if any backend is down or not. backend: [be1 alive: false inBlacklist: false]',
+    'backend-dead',
+  ],
+  [
+    `${tooFew.replace('than or', 'than of')} Current alive backend is [1]. , table=t, default_replication_num=3`,
+    BACKENDS,
+  ],
   ['Backend node\nnot found. backend: [be1 alive: true inBlacklist: true]', 'backend-blocklisted'],
   ['no queryable replica found in tablet=50 replica=1:7/9/7/0:NORMAL:ALIVE,2:9/-1/...', TABLET],
   ['Tablet lost replicas. tablet_id: 50, replicas: 1:3/-1/3/0:NORMAL:DEAD,2:2/-1/2/0:NORMAL:ALIVE,.', TABLET],

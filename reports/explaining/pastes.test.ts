@@ -381,6 +381,7 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
     'an old snapshot and failures',
     [jobs('01 11:45:00,FINISHED,', '06 11:45:00,ERROR,no image', '06 11:55:00,ERROR,no image')],
     'snapshot-jobs-fail',
+    'NOW()',
   ],
   ['a job that hangs', [jobs('01 11:45:00,FINISHED,', '01 11:55:00,UPLOADING,'), clock], 'snapshot-job-hangs'],
   ['the same without a clock', [jobs('01 11:45:00,FINISHED,', '01 11:55:00,UPLOADING,')], 'unknown', 'NOW()'],
@@ -458,6 +459,14 @@ test('a backend that is not in a list without its count is not taken to be dropp
   const replica = answer('SHOW TABLET FROM shop.orders', 'TabletId,BackendId,Version,LstFailedVersion', '50,3,9,-1');
   expect(explainedText(`${uncounted}${pasteOf([replica])}`).verdict).toBe('unknown');
   expect(explained(backends({}), replica).problems).toMatchObject([{ cause: 'no-complete-replica' }]);
+});
+
+test.each([
+  ['Connection refused', /^start backend 1 again/],
+  ['connect timed out', /the leader reaches its HeartbeatPort/],
+])('the remedy for a backend goes by the error of its heartbeat: %s', (error, remedy) => {
+  const { problems } = explained(answer('SHOW BACKENDS', 'BackendId,Alive,ErrMsg', `1,false,${error}`));
+  expect(problems[0]?.remedies[0]?.[0]?.text).toMatch(remedy);
 });
 
 test('a thousand tablets with one cause are one problem', () => {

@@ -6,7 +6,7 @@ import { grouped } from './evidence/sheets.ts';
 import type { SeenTablet } from './evidence/tablets.ts';
 import type { Measure } from './forecast/forecast.ts';
 import type { Step } from './problem.ts';
-import { objectionIn } from './problems/heartbeats.ts';
+import { adviceForDead, objectionIn } from './problems/heartbeats.ts';
 import { tableOf } from './questions.ts';
 import { backendsText, distinct } from './words.ts';
 
@@ -126,15 +126,15 @@ export function diskReturn(disks: Evidence['disks']): Step {
   return { act: 'free disks', backends, text };
 }
 
-/** A backend that refuses its heartbeat runs already. */
+/** A backend that counts as dead may be running already. */
 function revival({ backends }: Evidence, ids: readonly number[]): Step {
-  const adviceFor = (id: number) =>
-    objectionIn(backends.find((each) => each.id === id)?.row.text('ErrMsg'))?.advice ?? '';
-  const groups = grouped(ids, adviceFor);
+  const rowOf = (id: number) => backends.find((each) => each.id === id)?.row;
+  const allRun = ids.every((id) => objectionIn(rowOf(id)?.text('ErrMsg')) !== undefined);
+  const groups = grouped(ids, (id) => adviceForDead(rowOf(id)) ?? '');
   const text = [...groups]
     .map(([advice, same]) =>
       advice === '' ? `start ${backendsText(same)} again` : `for ${backendsText(same)}, ${advice}`,
     )
     .join('; ');
-  return { act: groups.has('') ? 'start backends' : 'mend backends', backends: ids, text };
+  return { act: allRun ? 'mend backends' : 'start backends', backends: ids, text };
 }

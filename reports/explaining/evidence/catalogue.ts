@@ -14,7 +14,7 @@ const catalogue = [
   ['no space', /no space left on device|no available capacity|does not fit tablet with size|disk used exceed limit/],
   ['unreadable', /no queryable replica|have no alive replicas/],
   ['invisible', /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed/],
-  ['unwritable', /lost replicas|Commit failed\. txn|less th[ae]n quorum|write failed on backend/],
+  ['unwritable', /lost replicas|Commit failed\. txn|(?:less th[ae]n|<) quorum|write failed on backend/],
   [
     'missed versions',
     /version already been compacted|fail(?:ed)? to find path in version_graph|missed_versions|version is invalid\. tablet|replica's version is stale|capture_consistent_versions/,
@@ -31,9 +31,9 @@ const catalogue = [
   ],
   [
     'heartbeat',
-    /Unmatched (?:cluster id|token|node type|backend ip)|invalid cluster id|Out-dated epoch|saved address not match|heartbeat with localhost ip|not compiled with SHARED_DATA/,
+    /Unmatched (?:cluster id|token|node type|backend ip)|invalid cluster id|Out-dated epoch|saved address not match|not equal to (?:to )?backend local|heartbeat with localhost ip|not compiled with SHARED_DATA/,
   ],
-  ['node not found', /(?:backend|compute) node not found/],
+  ['node not found', /(?:backend|compute) node not found|backend not found\. Check/],
   [
     'no compute node',
     /no (?:alive|available) (?:compute )?node|no compute node found|number of available CN nodes|failed to get primary backend|in warehouse \S+ is not available/,
@@ -60,7 +60,7 @@ const catalogue = [
   ['no source', /unable to find source replica/],
   [
     'task',
-    /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|clone fail|fail(?:ed)? to clone/,
+    /path busy|unable to choose dest replica|unable to delete any redundant|wait txn before|set watermark txn|full clone needs to delay|working slots not exist|source replica is in dest backend|path hash is (?:not set|changed)|clone task does not match|clone fail|load tablet from snapshot|tablet(?:_meta)? already exist|fail(?:ed)? to (?:make|download) snapshot|fail(?:ed)? to clone/,
   ],
   ['leaving', /lefts \d+ replicas to decommission/],
   [
@@ -86,6 +86,12 @@ const catalogue = [
   [
     'restore',
     /no cluster snapshot found|get snapshot name from snapshot path|get local image version|'value' in properties entry/,
+  ],
+  ['report', /fail(?:ed)? to report (?:task|disk|olap|tablet)|report queue size exceeds/],
+  // Any other kind may have this as its reason.
+  [
+    'connection',
+    /TTransportException|THRIFT_(?:EAGAIN|RPC_ERROR)|RpcException|rpc failed|exec rpc error|couldn't open transport|\[E1008\]|\[E11[0-3]\]|task exec error\. backend/,
   ],
 ] as const;
 

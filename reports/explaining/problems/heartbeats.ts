@@ -1,3 +1,5 @@
+import type { Row } from '../evidence/sheets.ts';
+
 /** Why a backend that counts as dead does not accept the heartbeat, although it runs. */
 export interface Objection {
   /** To follow "It runs, but". */
@@ -22,7 +24,7 @@ const objections: readonly (readonly [RegExp, Objection])[] = [
     },
   ],
   [
-    /address not match|Unmatched backend ip|localhost ip|not equal to (?:to )?backend localhost/i,
+    /address not match|Unmatched backend ip|localhost ip|not equal to (?:to )?backend local/i,
     {
       what: 'does not agree with the frontend on their addresses',
       advice: 'set priority_networks of both so that each has the address under which it was added',
@@ -41,4 +43,16 @@ const objections: readonly (readonly [RegExp, Objection])[] = [
 /** By the error of the latest heartbeat; undefined when nothing shows that the backend has answered. */
 export function objectionIn(error = ''): Objection | undefined {
   return objections.find(([words]) => words.test(error))?.[1];
+}
+
+/** A host whose backend has merely stopped refuses the connection. These errors leave open whether it runs. */
+const cutOff = /timed? ?out|no route|unreachable|UnknownHost|resolve/i;
+
+/** What to do for a backend that is not alive; undefined when nothing speaks against simply starting it. */
+export function adviceForDead(row: Row | undefined): string | undefined {
+  const error = row?.text('ErrMsg') ?? '';
+  const mayRun = cutOff.test(error) || row?.whole('BePort') === -1;
+  const reach =
+    'check that it runs, and that the leader reaches its HeartbeatPort at the address that is listed: a firewall or a name that does not resolve looks the same as a host that is down';
+  return objectionIn(error)?.advice ?? (mayRun ? reach : undefined);
 }

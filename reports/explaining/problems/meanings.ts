@@ -291,6 +291,20 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     asks: [jobsQuestion],
     followsFrom: ['snapshot-jobs-fail', 'snapshot-job-hangs'],
   },
+  report: {
+    harm: 'weakened',
+    what: 'a report of a backend has not got through to the leader',
+    why: 'A backend learns the address of the leader from its heartbeat, and reports to its rpc_port. So it must have been added, be alive, and reach that port.',
+    asks: [backendsQuestion],
+    followsFrom: [...down, 'reports-missing'],
+  },
+  connection: {
+    harm: 'weakened',
+    what: 'a call from one node to another has failed',
+    why: `The other node was down, overloaded or cut off. The kit has no rules for the network. ${mayHavePassed}`,
+    asks: [backendsQuestion],
+    followsFrom: [...down, 'reports-missing', 'backend-blocklisted'],
+  },
   restore: {
     ...refused(
       'a frontend could not restore from a snapshot',

@@ -122,11 +122,8 @@ function placementDetail(evidence: Evidence, { text }: Message, problem: Problem
   const [, counting] = /available backend num is (\d{1,4})/.exec(text) ?? [];
   const alive = usable?.length ?? Number(counting ?? Number.POSITIVE_INFINITY);
   const hosts = Math.min(alive, hasRoomEverywhere(evidence) ? hostsLeft(evidence) : alive);
-  // The check that has this slip of the pen compares nothing but the two numbers.
-  const isCounted =
-    hosts === 0 ||
-    text.includes('less than of equal') ||
-    (hasRoomEverywhere(evidence) && hosts < evidence.config.defaultReplicationNum);
+  // Some releases give the default in place of the number that was asked for, and list backends whose disks are full.
+  const isCounted = hosts === 0 || (hasRoomEverywhere(evidence) && hosts < evidence.config.defaultReplicationNum);
   if (told === undefined ? !isCounted || !Number.isFinite(hosts) : Number(told) <= hosts)
     return Number.isFinite(alive)
       ? { why: `${problem.why} The message counts ${counted(alive, 'living backend')}.` }
@@ -162,6 +159,9 @@ function hasRoomEverywhere({ backends, hasAllBackends, config }: Evidence): bool
 function placementRemedies(evidence: Evidence, hosts: number, wanted: number): readonly Remedy[] {
   const dead = evidence.backends.filter(({ alive }) => !alive).map(({ id }) => id);
   return [
+    ...(evidence.hasAllBackends || evidence.hasNoBackend
+      ? []
+      : [advised('if the cluster has backends that are not alive, bring them back')]),
     ...(dead.length >= wanted - hosts ? [[stepOf(evidence, { act: 'start backends', backends: dead }, [])]] : []),
     [stepOf(evidence, { act: 'add backends', backends: [], count: wanted - hosts }, [])],
     ...(hosts === 0
