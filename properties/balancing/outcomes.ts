@@ -276,6 +276,8 @@ function judgeLeftover(
 
 /** Why another replica may rightly have gone in place of the one on the former backend. */
 const mayHaveSpared = excuses<[step: Step, tablet: TabletView, move: TaskRow, wasCurrent: boolean]>({
+  'the destination is leaving, or has left': ({ after }, _, { DestBe }) =>
+    Cluster.backendWithId(after, DestBe)?.decommissioned !== false,
   'the new copy has missed a load': (step, tablet, move, wasCurrent) =>
     !(wasCurrent && Tablets.rowOn(tablet, move.DestBe) === undefined) && mayHaveGivenUp(step, tablet, move),
   'another replica was not sound': (step, tablet, { DestBe }) =>
