@@ -171,7 +171,8 @@ const mayBeBad = excuses<[Step, TabletView, BackendView]>({
 function judgeReplicas(step: Step, say: Say, harm: Harm, was?: TabletView, is?: TabletView): void {
   if (was === undefined || is === undefined) return;
   for (const row of is.replicas) {
-    const backend = hasTurnedBad(was, row) ? Cluster.backendWithId(step.after, row.BackendId) : undefined;
+    const isOldMark = step.command.do === 'changeLeader' && step.ledger.residue?.unmarked.has(row.ReplicaId) === true;
+    const backend = hasTurnedBad(was, row) && !isOldMark ? Cluster.backendWithId(step.after, row.BackendId) : undefined;
     if (backend !== undefined && !mayBeBad(say, step, is, backend) && !mayShowDamage(say, step, harm, backend.name))
       say.violated(
         'replica bad by itself',

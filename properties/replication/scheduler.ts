@@ -204,12 +204,17 @@ export const schedulerProperties: readonly Property[] = [
 
 const clonesIn = memoizedLatest((step: Step): readonly TaskRow[] => {
   const { running, ended } = step.after;
-  return [...running, ...ended].filter((task) => Tasks.hasEnds(task) && hasRun(task));
+  return [...running, ...ended].filter((task) => Tasks.hasEnds(task) && hasRun(task) && !hasEndedInAttempt(step, task));
 });
 
 /** A move has its ends before it starts, and keeps them when it becomes a repair. Only a clone gives that a timeout. */
 function hasRun({ Type, State, Timeout }: TaskRow): boolean {
   return (Type === 'REPAIR' && Timeout > 0) || State === 'RUNNING' || State === 'FINISHED';
+}
+
+/** A release also gives a timeout to a clone that it then holds back (scheduler.md#repeated-full-clones). */
+function hasEndedInAttempt({ isReal }: Step, { State, FailedRunning, LstSched, Finished }: TaskRow): boolean {
+  return isReal === true && State !== 'FINISHED' && FailedRunning === 0 && Finished === LstSched;
 }
 
 /** Whether the clone was started by this step: of an older one the source may have changed since. */

@@ -4,6 +4,7 @@ import {
   Cluster,
   excuses,
   Faults,
+  hasRoomOnEveryDisk,
   type Say,
   type Step,
   Tablets,
@@ -75,6 +76,9 @@ function backendsOfLeaving(
 const mayMissLoad = excuses<[step: Step, tablet: TabletView, row: ReplicaStatusRow, backend: string]>({
   'the replica could not store the load': (step, _tablet, _row, name) =>
     !couldStore(step, name) || step.ledger.publishStalls.has(name) || step.ledger.writesFail.has(name),
+  'its disk may be full': (step, _, { BackendId }) =>
+    step.isReal === true &&
+    step.before.backends.some((each) => each.id === BackendId && !hasRoomOnEveryDisk(step, each)),
   'the replica was behind already': (_, { visibleVersion }, row) => !Tablets.isComplete(row, visibleVersion),
   'the replica may be lost': (step, tablet, row) => !isPresent(step, tablet, row),
 });
