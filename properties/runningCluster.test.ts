@@ -334,5 +334,12 @@ test.each([
   const before = { ...seenAfter(table, fewer), pending: [{ ...waiting, ErrMsg: 'set watermark txn 1' }] };
   const after = { ...before, pending: [{ ...waiting, ErrMsg }] };
   const hint: Command = { do: 'repairTable', table: 't1' };
-  expect(failuresOf('CK-4', (judge) => judge.feed(hint, { kind: 'done' }, before, after))).toEqual(expected);
+  const judge = newJudge(
+    properties.filter(({ id }) => id === 'CK-4'),
+    profile,
+  );
+  judge.feed(hint, { kind: 'done' }, before, after);
+  expect(judge.failures.map(({ kind }) => kind)).toEqual(expected);
+  // A task that is excused does not count.
+  expect([...judge.exercised]).toEqual([expected.length]);
 });

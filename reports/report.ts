@@ -148,6 +148,7 @@ function reportedProperty(property: PropertyResult): PropertyResult {
   const { id, title, clauses, level, suite, verdict, exercised, skipped, notes, reason, unable, tolerated } = property;
   return {
     ...{ id, title, clauses, level, suite, verdict, exercised },
+    ...(property.unconfirmed === true ? { unconfirmed: true } : {}),
     ...(reason === undefined ? {} : { reason: clip(reason, MESSAGE_LENGTH) }),
     ...(skipped === undefined ? {} : { skipped }),
     ...(notes === undefined

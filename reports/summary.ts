@@ -30,8 +30,12 @@ export function verdictLine(
   return `${verdict}${known}: ${tally(properties)}`;
 }
 
-/** A verdict as it is told: a tolerated failure is `known`, what cannot be judged by its nature is `not judged`, and a pass with notes `differs`. */
-export function toldVerdict({ verdict, tolerated, notes }: PropertyResult): string {
+/**
+ * A verdict as it is told: a tolerated failure is `known`, what cannot be judged by its nature is `not judged`, a pass with a failure that
+ * did not come again is `unconfirmed`, and one with notes `differs`.
+ */
+export function toldVerdict({ verdict, tolerated, notes, unconfirmed }: PropertyResult): string {
+  if (verdict === 'pass' && unconfirmed === true) return 'unconfirmed';
   if (verdict === 'pass' && notes !== undefined) return 'differs';
   if (tolerated !== true) return verdict;
   return verdict === 'fail' ? 'known' : 'not judged';
@@ -65,7 +69,7 @@ export function effortLine({
 
 function tally(properties: readonly PropertyResult[]): string {
   const told = properties.map(toldVerdict);
-  const parts = [...verdicts, 'differs', 'known', 'not judged']
+  const parts = [...verdicts, 'unconfirmed', 'differs', 'known', 'not judged']
     .map((verdict) => ({ verdict, count: told.filter((each) => each === verdict).length }))
     .filter(({ count }) => count > 0);
   return parts.length === 0

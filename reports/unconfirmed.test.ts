@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import { plainCluster } from '../model/plainCluster.ts';
-import type { CampaignResult, Counterexample } from '../properties/campaign/index.ts';
+import type { CampaignResult, Counterexample, PropertyResult } from '../properties/campaign/index.ts';
+import { findingsOf } from './findings.ts';
 import { reportFiles } from './folder.ts';
+import { junitXml } from './formats/junit.ts';
+import { clauseOverview, propertyOverview } from './html/overview.ts';
 import { reportOf } from './report.ts';
 import { verdictLine, warningsOf } from './summary.ts';
+import { endingOf, whyNoVerdict } from './vitest/telling.ts';
 
 const scenario = { profile: 'documented-3.4', suite: 'replication', topology: plainCluster(3) } as const;
 const once: Counterexample = {
@@ -11,9 +15,13 @@ const once: Counterexample = {
   evidence: { form: 'scenario', scenario: { ...scenario, commands: [], choices: [] }, trace: [] },
   ...{ foundCommands: 0, foundRun: 7, shrinkExecutions: 0, repetition: { runs: 5, failures: 0 }, unconfirmed: true },
 };
+const property: PropertyResult = {
+  ...{ id: 'CK-5', title: 'it is urgent', clauses: ['R21'], level: 'must', suite: 'operations', exercised: 6 },
+  ...{ verdict: 'pass', unconfirmed: true, reason: 'it is NORMAL' },
+};
 const result: CampaignResult = {
   ...{ verdict: 'conforms', target: 'x', profile: 'documented-3.4', seed: 1, runs: 9, commands: 90 },
-  ...{ properties: [], counterexamples: [], setAside: [once] },
+  ...{ properties: [property], counterexamples: [], setAside: [once] },
 };
 
 test('an unconfirmed failure stands in the verdict, beside it, and in the report', () => {
@@ -29,4 +37,25 @@ test('an unconfirmed failure stands in the verdict, beside it, and in the report
 test('its scenario can be replayed', () => {
   const fixture = reportFiles(result, true).get('unconfirmed/CK-5-born-without-urgency.json');
   expect(JSON.parse(fixture ?? '')).toMatchObject({ kind: 'tabletproof-fixture', properties: ['CK-5'], scenario });
+});
+
+test('its property is no plain pass in any format, and no error either', () => {
+  const findings = findingsOf(result, { out: '.', named: undefined, complete: true });
+
+  expect(verdictLine(result)).toMatch(/: 1 unconfirmed$/);
+  expect(reportOf(result, true).properties).toEqual([property]);
+  expect(reportFiles(result, true).get('report.md')).toContain('| **unconfirmed** |');
+  for (const part of [clauseOverview(findings), propertyOverview(result)])
+    expect(part.markup).toContain('"tag warn">unconfirmed<');
+  expect(junitXml(findings)).toMatch(/errors="0".*<skipped.*unconfirmed: it is NORMAL/s);
+  expect(endingOf('CK-5', findings)).toEqual({ kind: 'skip', why: 'unconfirmed: it is NORMAL' });
+});
+
+test('vitest fails for one that could not be tried again, as the command does', () => {
+  const setAside = [{ ...once, repetition: { runs: 0, failures: 0 } }];
+
+  expect(whyNoVerdict(result, false)).toBeUndefined();
+  expect(whyNoVerdict({ ...result, verdict: 'unknown', setAside }, false)).toContain(
+    'could not be put to the test again',
+  );
 });

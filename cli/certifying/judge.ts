@@ -1,4 +1,3 @@
-import { memoryAdapter } from '../../adapters/memory.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { judgeRecording } from '../../fixtures/runs/judge.ts';
 import { judgeSession } from '../../fixtures/runs/judgeSession.ts';
@@ -144,11 +143,9 @@ function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
 
 function campaignOptions(options: JudgeOptions, { adapter }: OpenTarget, startMs: number): CampaignOptions {
   const profile = adapter.inForce ?? options.profile;
-  const likely = memoryAdapter(adapter.behaviour ?? profile, {}, 'memory');
   return {
     adapter,
     profile,
-    ...(adapter.capabilities.has('virtualTime') ? {} : { reference: likely }),
     conventions: options.conventions,
     suites: options.suite,
     properties: judgedIn(options.suite, options),

@@ -2,7 +2,17 @@ import type { Observation } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, excuses, Limits, type Property, type Say, type Step, stated } from '../judging/index.ts';
+import {
+  Cluster,
+  cases,
+  convention,
+  excuses,
+  Limits,
+  type Property,
+  type Say,
+  type Step,
+  stated,
+} from '../judging/index.ts';
 import { gapProperties } from './gaps.ts';
 import { loadLaws } from './loadLaws.ts';
 import type { Ends } from './moves.ts';
@@ -100,7 +110,7 @@ function judgeDirection(
 function judgeNeedlessMoves(step: Step, say: Say): void {
   const isOff = Limits.isBalancingOff(step.ledger);
   if (isOff) say.exercised();
-  for (const task of newMoves(step)) {
+  for (const task of cases(say, newMoves(step))) {
     // Balancing need not have a switch. Then each move is judged whose statistics were seen.
     if (!isOff && isFresh(step, task) && !precedesStatistics(step, task)) say.exercised();
     if (isOff) say.violated('moved while disabled', `${describeMove(task)} was picked, but balancing is switched off`);

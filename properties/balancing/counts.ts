@@ -4,6 +4,7 @@ import { at } from '../../model/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   excuses,
   Faults,
   Limits,
@@ -59,7 +60,7 @@ export function watchCounts(): Watcher {
         ? say
         : { ...say, violated: (_, ...details) => say.violated('statistics late', ...details) };
     for (const medium of mediums) {
-      for (const row of step.after.load[medium]) judgeCount(step, voice, counts, medium, row);
+      for (const row of cases(say, step.after.load[medium])) judgeCount(step, voice, counts, medium, row);
       judgeListed(step.after, voice, medium);
     }
     if (boundMs === oldestMs(step) && counts.dropped.size > 0) forgetErased(step, counts);

@@ -3,6 +3,7 @@ import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   Faults,
   Limits,
@@ -45,7 +46,7 @@ export const moveProperties: readonly Property[] = [
     of: 'tasks',
     judge: (step, say) => {
       const { running, ended } = step.after;
-      for (const task of step.command.do === 'advance' ? [...running, ...ended] : [])
+      for (const task of cases(say, step.command.do === 'advance' ? [...running, ...ended] : []))
         if (task.Type === 'BALANCE') judgeMove(step, say, task);
     },
   },

@@ -5,6 +5,7 @@ import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   excuses,
   Faults,
   type Ledger,
@@ -181,7 +182,7 @@ export function judgeMoves(
   concerns: (task: TaskRow, ends: readonly Ends[]) => boolean,
   wrong: (ends: Ends) => string | undefined,
 ): void {
-  for (const task of newMoves(step)) {
+  for (const task of cases(say, newMoves(step))) {
     const ends = endsOf(step, task);
     if (!concerns(task, ends) || hasUnknownLoad(say, step, task)) continue;
     say.exercised();

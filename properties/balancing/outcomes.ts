@@ -3,6 +3,7 @@ import type { CommandKind } from '../../model/scenario.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   excuses,
   Faults,
@@ -138,7 +139,7 @@ function watchLeftovers(): Watcher {
       moved.set(task.TabletId, task);
       current.delete(task.TabletId);
     }
-    for (const [tabletId, task] of moved) {
+    for (const [tabletId, task] of cases(say, moved)) {
       const tablet = Cluster.tabletWithId(step.after, tabletId);
       if (tablet !== undefined) followCopy(step, current, tablet, task);
       if (tablet === undefined || mayKeepAnother(say, step, tablet, task)) moved.delete(tabletId);

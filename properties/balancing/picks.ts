@@ -4,6 +4,7 @@ import type { Medium } from '../../model/scenario.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   declines,
   excuses,
@@ -90,7 +91,7 @@ const mayHaveBeenHealthy = excuses<[before: TabletView, after: TabletView]>({
 function judgePicked(step: Step, say: Say): void {
   const twice = movedTwice(Tasks.openIn(step.after));
   if (twice !== undefined) say.violated('moved twice at once', `tablet ${twice.TabletId} has two moves at once`);
-  for (const task of step.command.do === 'advance' ? newMoves(step) : []) {
+  for (const task of cases(say, step.command.do === 'advance' ? newMoves(step) : [])) {
     const before = Cluster.tabletWithId(step.before, task.TabletId);
     const after = Cluster.tabletWithId(step.after, task.TabletId);
     if (before === undefined || after === undefined || mayHaveBeenHealthy(say, before, after)) continue;

@@ -3,6 +3,7 @@ import type { BackendView, DiskView } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
+  cases,
   convention,
   excuses,
   Faults,
@@ -104,7 +105,7 @@ function judgeRest(step: Step, say: Say, backend: BackendView, rest: Rest): void
   rest.isJudged = isLong;
   // By now what the kit has done to a disk must show, too.
   const disks = isLong ? Faults.disksOf(step.ledger, backend) : backend.disks;
-  for (const medium of mediums) {
+  for (const medium of cases(say, mediums)) {
     const row = step.after.load[medium].find(({ BeId }) => BeId === backend.id);
     if (row !== undefined && !hasUnknownRoom(say, disks)) judgeRow(say, backend, disks, medium, row);
   }
@@ -131,7 +132,8 @@ function judgeRow(say: Say, { name }: BackendView, disks: readonly DiskView[], m
   const own = disks.filter((disk) => disk.medium === medium);
   if ([own, disks].some((some) => Math.abs(shown - freeOn(some)) <= slackOf(disks))) return;
   // A disk to which more was written than it holds takes room from the others in the sum.
-  if (shown < freeOn(own) && disks.some(({ freeBytes }) => freeBytes === 0)) return;
+  if (shown < freeOn(own) && disks.some(({ freeBytes }) => freeBytes === 0))
+    return void say.skipped?.('a disk may be overfilled');
   say.violated(
     shown > freeOn(own) ? 'room that is not there' : 'room not counted',
     `the statistics say that ${name} uses ${row.UsedCapacity} of ${row.Capacity} bytes on ${medium}, but its disks have ${freeOn(own)} bytes free`,

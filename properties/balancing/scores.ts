@@ -1,5 +1,5 @@
 import type { LoadRow } from '../../model/views/replication.ts';
-import { excuses, type Say } from '../judging/index.ts';
+import { cases, excuses, type Say } from '../judging/index.ts';
 import { shareOf } from './moves.ts';
 
 /** How the numbers in the load statistics of one medium follow from each other (R25; balancing.md#load-score). */
@@ -13,7 +13,7 @@ export function judgeScores(say: Say, all: readonly LoadRow[]): void {
   const replicas = rows.reduce((sum, { ReplicaNum }) => sum + ReplicaNum, 0);
   for (const less of rows) {
     judgePercent(say, less);
-    for (const more of rows) {
+    for (const more of cases(say, rows)) {
       if (Math.abs(less.Score - more.Score) < PRINTED / 4) judgeTie(say, less, more, replicas);
       const hasNoMoreLoad = less !== more && shareOf(less) <= shareOf(more) && less.ReplicaNum <= more.ReplicaNum;
       if (!hasNoMoreLoad || (shareOf(less) < shareOf(more) && areWeighedUnalike(say, less, more))) continue;

@@ -1,5 +1,6 @@
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  cases,
   convention,
   declarable,
   excuses,
@@ -30,7 +31,7 @@ export const slotUseProperties: readonly Property[] = [
     only: ['advance'],
     judge: (step, say) => {
       const hasBusyPath = step.after.slots.some((path) => path.AvailSlots <= 0);
-      for (const waiting of hasBusyPath ? Slots.waitedFor(step, say) : [])
+      for (const waiting of cases(say, hasBusyPath ? Slots.waitedFor(step, say) : []))
         if (waiting.sources.some(Slots.areFree)) judgeWaiting(step, say, waiting, 'blocked by another path');
     },
   },
@@ -45,7 +46,7 @@ export const slotUseProperties: readonly Property[] = [
     basis: convention('TabletSchedCtx', 'every healthy replica is tried as the source, in every round'),
     only: ['advance'],
     judge: (step, say) => {
-      for (const waiting of Slots.waitedFor(step, say))
+      for (const waiting of cases(say, Slots.waitedFor(step, say)))
         if (waiting.sources.some(Slots.areBusy)) judgeWaiting(step, say, waiting, 'gave up at a busy source');
     },
   },
@@ -113,7 +114,7 @@ function judgeBalanceSlots(step: Step, say: Say): void {
   }
   for (const path of moves.length === 0 ? [] : step.after.slots) judgeRepairSlots(step, say, path, moves);
   judgeMovesOnPaths(say, moves, balanceSlotsPerPath);
-  for (const task of step.after.pending) if (task.Type === 'BALANCE') judgeWaitingMove(step, say, task);
+  for (const task of cases(say, step.after.pending)) if (task.Type === 'BALANCE') judgeWaitingMove(step, say, task);
 }
 
 function judgeRepairSlots(step: Step, say: Say, path: SlotsRow, moves: readonly TaskRow[]): void {

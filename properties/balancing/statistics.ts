@@ -3,6 +3,7 @@ import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   everySecond,
   excuses,
@@ -123,7 +124,7 @@ function judgeCoefficients(
   medium: Medium,
   marks: readonly number[],
 ): void {
-  for (const row of rows) {
+  for (const row of cases(say, rows)) {
     const { BeId, CapCoeff, ReplCoeff, Capacity } = row;
     const backend = Capacity > 0 ? Cluster.backendWithId(after, BeId) : undefined;
     if (backend === undefined || hasUnknownShare(say, backend, medium)) continue;

@@ -2,6 +2,7 @@ import { bailing, briefIfBailed } from './bail.ts';
 import { isInDoubt } from './doubts.ts';
 import { addEarlier, tryEarlier } from './earlier.ts';
 import { interruption } from './execute.ts';
+import { fittedToTarget } from './fitted.ts';
 import { type Jobs, jobsOf, judgedOf } from './jobs.ts';
 import { inLanes } from './lanes.ts';
 import { LiveSearch } from './liveScenarios.ts';
@@ -21,7 +22,7 @@ import { work } from './work.ts';
  */
 export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
   const gathered = nothingGathered();
-  const options = withSteppedJobs(bailing(tellingAccusations(given), gathered), gathered);
+  const options = withSteppedJobs(bailing(tellingAccusations(fittedToTarget(given)), gathered), gathered);
   const { reference, resumed } = options;
   const tried = new Set<string>();
   const underway = { options, judged: judgedOf(options), gathered, tried, endMs: endAfter(options.timeLimitMs) };

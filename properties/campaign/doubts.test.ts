@@ -83,9 +83,10 @@ const nothingKnown = { profile: profile.name, deviations: [], unable: [] };
 
 test.each([false, true])('what does not come again is told, and the run conforms; bail: %s', async (bail) => {
   const onCounterexample = vi.fn();
-  const result = await runCampaign(campaignOn(oddIn(1), { bail, onCounterexample }));
+  const result = await runCampaign(campaignOn(oddIn(1), { bail, onCounterexample, runs: 3 + 5 }));
   expect(result).toMatchObject({ verdict: 'conforms', counterexamples: [], runs: 3 + 5 });
   expect(unconfirmedIn(result)).toMatchObject([{ kind: 'odd', repetition: { runs: 5, failures: 0 } }]);
+  expect(result.properties.map(({ unconfirmed }) => unconfirmed)).toEqual([true, undefined]);
   expect(tolerate(result, nothingKnown, today).verdict).toBe('conforms');
   expect(onCounterexample).not.toHaveBeenCalled();
 });
@@ -95,7 +96,7 @@ test.each([
   ['in the last repetition', 6, { runs: 5, failures: 1 }],
   ['in another scenario', 7, { runs: 6, failures: 1 }],
 ])('what comes again %s counts, and only then ends a search with bail', async (_when, session, repetition) => {
-  const result = await runCampaign(campaignOn(oddIn(1, session), { bail: true }));
+  const result = await runCampaign(campaignOn(oddIn(1, session), { runs: 8, bail: true }));
   expect(result).toMatchObject({ verdict: 'violates', bailed: true, runs: session, counterexamples: [{ repetition }] });
   expect(unconfirmedIn(result)).toEqual([]);
 });
@@ -162,4 +163,22 @@ test('time is kept to repeat a failure of the last scenario', async () => {
   const result = await timed(oddIn(last));
   expect([result.verdict, unconfirmedIn(result).length]).toEqual(['conforms', 1]);
   expect(nowMs).toBeLessThanOrEqual(limited.timeLimitMs);
+});
+
+test('an empty list of deviations does not change the verdict on a SHOULD alone', async () => {
+  const result = await runCampaign(campaignOn(oddIn(), { properties: [objecting] }));
+  expect([result.verdict, tolerate(result, nothingKnown, today).verdict]).toEqual(['conforms', 'conforms']);
+});
+
+test.each([
+  [['odd'], []],
+  [['another'], ['X-1 odd']],
+])('where %j is known, a running cluster must vouch for %j', async (kinds, findings) => {
+  const [target, confirm] = [lying(() => odd), vi.fn(async () => undefined)];
+  const adapter: AsyncAdapter = {
+    ...target,
+    open: async (topology) => ({ ...(await target.open(topology)), confirm }),
+  };
+  await runCampaign(campaignOn(oddIn(), { adapter, runs: 1, known: [{ property: 'X-1', kinds, reason: 'it is so' }] }));
+  expect(confirm).toHaveBeenNthCalledWith(1, findings);
 });

@@ -86,7 +86,9 @@ export async function runAsync(
       if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') break;
       before = step.after;
     }
-    await session.confirm?.(judge.failures.map(({ property, kind }) => `${property} ${kind}`));
+    // A known deviation accuses nobody, so a running cluster need not vouch for it.
+    const findings = judge.failures.filter(({ isKnown }) => isStill || isKnown !== true);
+    await session.confirm?.(findings.map(({ property, kind }) => `${property} ${kind}`));
   } finally {
     await session.close().catch(() => undefined);
     crashes?.leave();

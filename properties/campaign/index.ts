@@ -67,4 +67,5 @@ export type {
   Witness,
 } from './types.ts';
 export { unshrunk } from './unshrunk.ts';
+export { isUnfinished } from './verdict.ts';
 export { runJob, wireLawSamples } from './work.ts';

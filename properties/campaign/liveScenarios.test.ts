@@ -106,3 +106,18 @@ test('a run that has reached too few situations does not conform, though every p
   expect(await after(1)).toEqual([['pass'], 'unknown', 'unknown']);
   expect(await after(8)).toEqual([['pass'], 'conforms', 'conforms']);
 });
+
+test('without a reference, a running cluster still gets the plan, by its own intervals, and needs its situations', async () => {
+  const inForce = { ...profile, checkerIntervalMs: 1_000, cloneTimeoutMinMs: 20_000 };
+  const still = drifting(memoryAdapter(inForce), never);
+  const campaign = {
+    ...{ adapter: { ...still, inForce, topology: plainCluster(4) }, suites: ['replication'] as const },
+    properties: propertiesOf(['replication']).filter(({ form }) => form !== 'law'),
+    ...{ seed: 1, runs: 1, length: 5, timeLimitMs: undefined, shrinkExecutions: 0 },
+  };
+
+  const result = await runCampaign({ ...campaign, profile });
+
+  expect(result.situations).toContainEqual(expect.objectContaining({ missed: true }));
+  expect(result).toEqual(await runCampaign({ ...campaign, profile: inForce, reference: memoryAdapter(inForce) }));
+});

@@ -4,9 +4,9 @@ import { isSafety, missingFor, type Property, type Verdict } from '../judging/in
 import { joined } from './deviations/occurrences.ts';
 import { isUntried, unconfirmedIn } from './doubts.ts';
 import { accuses, basisOfFinding, isNote, levelIn } from './notes.ts';
-import { situationsLacking } from './plan/progress.ts';
 import { reasonOf } from './repetition.ts';
 import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult, Reach } from './types.ts';
+import { overallVerdict } from './verdict.ts';
 
 /** Why a conversation with a target ended early. */
 export interface Interruption {
@@ -51,9 +51,7 @@ export function resultOf(
   const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
     propertyResult(options, { ...gathered, counterexamples }, setAside, each),
   );
-  const isShallow = situationsLacking(account.situations) > 0;
-  return {
-    verdict: overall(properties, gathered.bailed === true || setAside.some(isUntried) || isShallow),
+  const result: Omit<CampaignResult, 'verdict'> = {
     target: options.adapter.target,
     profile: options.profile.name,
     seed: options.seed,
@@ -67,6 +65,7 @@ export function resultOf(
     ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
     ...account,
   };
+  return { verdict: overallVerdict(result), ...result };
 }
 
 function withBasis(options: Campaign, counterexample: Counterexample): Counterexample {
@@ -107,10 +106,14 @@ function propertyResult(
     .filter((each) => isNote(options, each))
     .flatMap(({ kind, message, basis }) => (basis === undefined ? [] : [{ kind, message, basis }]));
   const open = own.find((each) => isUntried(each) || (each.soundSystem !== undefined && !isNote(options, each)));
+  const [unconfirmed] = unconfirmedIn({ setAside: own });
   const skipped = mostFrequentFirst(gathered, id);
   const judged = verdictOf(options.adapter, gathered, property, exercised + notes.length);
   return {
     ...{ id, title, clauses, level: levelIn(options, property), suite, exercised },
+    ...(unconfirmed === undefined
+      ? {}
+      : { unconfirmed: true, reason: `a failure did not come again: ${unconfirmed.message}` }),
     ...(open === undefined || judged.verdict === 'fail'
       ? judged
       : { verdict: 'unknown', reason: isUntried(open) ? reasonOf(open) : apologyFor(open) }),
@@ -154,11 +157,4 @@ function verdictOf(
       ? 'no scenario brought about what it judges; give it more --runs or --time'
       : `it always declined to judge; its most frequent reason: ${usual[0]}`;
   return { verdict: 'vacuous', reason };
-}
-
-/** A MUST that stayed vacuous or unknown forbids a certificate, and so does a campaign that has left work undone, or in which nothing has passed. */
-function overall(properties: readonly PropertyResult[], isUnfinished: boolean): CampaignResult['verdict'] {
-  if (properties.some((property) => property.verdict === 'fail')) return 'violates';
-  const open = properties.some((property) => property.level === 'must' && property.verdict !== 'pass');
-  return open || isUnfinished || !properties.some((property) => property.verdict === 'pass') ? 'unknown' : 'conforms';
 }

@@ -11,6 +11,7 @@ import type { Timeline } from './timeline/types.ts';
 /** What a campaign is told to do. */
 export interface CampaignOptions {
   readonly adapter: Adapter;
+  /** A built-in profile gets the numbers that the adapter says are in force under it. */
   readonly profile: Profile;
   readonly suites: readonly Suite[];
   readonly properties: readonly Property[];
@@ -33,7 +34,7 @@ export interface CampaignOptions {
   readonly shrinkExecutions: number;
   /**
    * The reference, where an execution on the target takes seconds: it knows beforehand what a scenario shows, and a shorter one is
-   * only tried there when it says that the failure could show.
+   * only tried there when it says that the failure could show. When absent, a target without `virtualTime` gets the built-in one.
    */
   readonly reference?: SyncAdapter;
   /** Whether a property is known to fail in this way; what is known is not shrunk. */
@@ -152,7 +153,9 @@ export interface PropertyResult {
   readonly skipped?: Readonly<Record<string, number>>;
   /** Where the target departs from conventions that do not bind it. The verdict does not depend on them. */
   readonly notes?: readonly Note[];
-  /** Why the verdict is not pass; absent when it is. */
+  /** It has shown a failure that may be an accident of timing, and did not come again. A pass is told as `unconfirmed` then. */
+  readonly unconfirmed?: true;
+  /** Why the verdict is not pass, or what is unconfirmed; absent otherwise. */
   readonly reason?: string;
   /** What it needs and the target cannot do, where nothing else keeps it from being judged. */
   readonly unable?: readonly Capability[];

@@ -13,6 +13,7 @@ export {
   whileRepairing,
 } from './basis.ts';
 export { enter } from './bookkeeping.ts';
+export { CaseCounter, cases } from './cases.ts';
 export * as Cluster from './cluster.ts';
 export { conventionsBind } from './conventions.ts';
 export { declines, type Excuses, excuses } from './excuses.ts';

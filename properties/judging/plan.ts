@@ -3,6 +3,7 @@ import { holdsIn } from '../../model/editions.ts';
 import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import { ByCommand } from './byCommand.ts';
+import { CaseCounter } from './cases.ts';
 import type { Property, Say, SharedDataProperty, SharedDataStep, Step, Watcher } from './property.ts';
 import { areNamesShared } from './sharedData/sharedNames.ts';
 import { isUndisturbedLoad } from './undisturbed.ts';
@@ -25,7 +26,7 @@ interface Entry<S, Tablet = undefined> {
   /** Kept here, because looking a method up in a hundred differently shaped properties costs more than many of them do. */
   readonly judge: (step: S, say: Say, before: Tablet, after: Tablet) => void;
   readonly property: Property;
-  readonly say: Say;
+  readonly say: CaseCounter;
 }
 
 /** What is judged of a step besides its outcome. */
@@ -48,7 +49,7 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
   properties.forEach((property, nth) => {
     if (!holdsIn(profile, property)) return;
     if (property.form === 'law' || property.of === 'sharedData') return;
-    const say = sayOf(property, nth);
+    const say = new CaseCounter(sayOf(property, nth));
     if (property.witness !== undefined) witnesses.push({ judge: property.witness(), property, say });
     if (property.form === 'outcome' && property.allowsForTime === true)
       lenient.add({ judge: property.judge, property, say }, property.on);
@@ -88,7 +89,7 @@ function judgeDuties({ tablet, tasks, all }: Duties, step: Step): void {
 function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step): void {
   if (entries.length === 0) return;
   if (isOverflown(step)) {
-    for (const { say } of entries) say.skipped?.('more tasks have ended than the history keeps');
+    for (const { say } of entries) skipCase(say, 'more tasks have ended than the history keeps');
     return;
   }
   const { before, after } = step;
@@ -96,7 +97,10 @@ function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step): 
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
     if (was === undefined || is === undefined) continue;
-    for (const { judge, property, say } of entries) judge.call(property, step, say, was, is);
+    for (const { judge, property, say } of entries) {
+      judge.call(property, step, say, was, is);
+      say.endCase();
+    }
   }
 }
 
@@ -135,7 +139,7 @@ export function sharedDataPlan(properties: readonly Property[], sayOf: SayOf, pr
   properties.forEach((property, nth) => {
     if (!holdsIn(profile, property)) return;
     if (property.form === 'law' || property.of !== 'sharedData') return;
-    const say = sayOf(property, nth);
+    const say = new CaseCounter(sayOf(property, nth));
     if (property.form === 'outcome') outcomes.add({ judge: property.judge, property, say }, property.on);
     else all.push({ judge: pausing(property), property, say });
   });
@@ -170,9 +174,17 @@ function pausing(property: Exclude<SharedDataProperty, { form: 'outcome' }>): Wa
 function declineBlurred<S>(outcomes: readonly Entry<S>[]): void {
   for (const { property, say } of outcomes)
     if (property.form === 'outcome' && property.allowsForTime !== true)
-      say.skipped?.('more has changed than the command explains, perhaps by itself');
+      skipCase(say, 'more has changed than the command explains, perhaps by itself');
+}
+
+function skipCase(say: CaseCounter, reason: string): void {
+  say.skipped(reason);
+  say.endCase();
 }
 
 function judgeEach<S>(entries: readonly Entry<S>[], step: S): void {
-  for (const { judge, property, say } of entries) judge.call(property, step, say, undefined, undefined);
+  for (const { judge, property, say } of entries) {
+    judge.call(property, step, say, undefined, undefined);
+    say.endCase();
+  }
 }

@@ -30,12 +30,14 @@ export interface Step {
   readonly isReal?: true;
 }
 
-/** How a property speaks while it judges. */
+/** How a property speaks while it judges. One call of the property is one case, unless it says `endCase`. */
 export interface Say {
-  /** It had something to judge. */
+  /** It had something to judge. That does not count if it skips the same case, before or after, and finds no violation in it. */
   exercised(): void;
   /** It had something to judge, and declines. `reason` is a short clause, the same each time: `the last copy was removed`. */
   skipped?(reason: string): void;
+  /** What it says from here on is about another case: another task, tablet or demand. */
+  endCase?(): void;
   /**
    * What it promises does not hold. `kind` names the divergence, the same for every instance of one bug.
    *

@@ -3,6 +3,7 @@ import { memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
+import { cases } from './cases.ts';
 import * as Cluster from './cluster.ts';
 import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
@@ -104,7 +105,7 @@ function isDue({ judged, first, overtimeMs }: Quiet, step: Step): boolean {
 
 function judgePeriod(step: Step, say: Say, kind: string, quiet: Quiet, tablets: readonly TabletView[]): void {
   quiet.judged = true;
-  for (const was of tablets) {
+  for (const was of cases(say, tablets)) {
     const is = at(step.after.tablets, was.index);
     if (is !== undefined && !declines(say, obstacleOf(quiet, was))) judgeTablet(step, say, kind, quiet, is);
   }

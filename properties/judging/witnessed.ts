@@ -1,5 +1,6 @@
 import type { Sighting } from '../../adapters/adapter.ts';
 import { pairKey } from '../../model/pairKey.ts';
+import { cases } from './cases.ts';
 import { tabletsIn } from './cluster.ts';
 import type { Say, Step, Watcher } from './property.ts';
 
@@ -73,7 +74,7 @@ export function witnessing(witness: Witness): Watcher {
     const { witnessed = [] } = step.after;
     if (command.do === 'setReplicaStatus')
       soFar.marked.add(tabletsIn(before, command.table, [command.partition])?.[command.bucket]?.tabletId ?? '');
-    for (const sighting of witnessed === before.witnessed ? [] : witnessed) {
+    for (const sighting of cases(say, witnessed === before.witnessed ? [] : witnessed)) {
       witness.event?.(sighting, soFar, step, say);
       soFar.enter(sighting);
     }

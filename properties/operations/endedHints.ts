@@ -1,7 +1,17 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, excuses, stated, Tablets, Tasks } from '../judging/index.ts';
+import {
+  Cluster,
+  cases,
+  excuses,
+  type Property,
+  type Say,
+  type Step,
+  stated,
+  Tablets,
+  Tasks,
+  type Watcher,
+} from '../judging/index.ts';
 import { partitionOf } from './hinted.ts';
 import { mayBeUrgentAnyway, newTasks } from './newTasks.ts';
 
@@ -56,7 +66,7 @@ function watchEndedHints(): Watcher {
       return !isDamageUnknown(to, step, repair) && !mayBeUrgentAnyway(to, step, repair.task, repair.tablet, listsHints);
     });
     for (const repair of repairs) if (repair.task.OrigPrio !== 'VERY_HIGH') lessUrgent.add(damageOf(repair));
-    for (const repair of repairs.filter(wasHinted)) {
+    for (const repair of cases(say, repairs.filter(wasHinted))) {
       if (lessUrgent.has(damageOf(repair))) judgeRepair(say, repair);
       else say.skipped?.('no such repair was less urgent');
     }

@@ -98,22 +98,28 @@ export const hintProperties: readonly Property[] = [
   },
 ];
 
-function judgeRaised({ command, outcome, before, after }: Step, say: Say): void {
+// A hint misses a task that the scheduler has in hand, and each attempt puts a removal that waits for loads back to NORMAL.
+// A new priority resets the count of attempts, so a new message tells of one as well.
+const mayMissHint = excuses<[step: Step, was: TaskRow, is: TaskRow]>({
+  'the scheduler has tried the task again': (_, was, is) =>
+    is.FailedSched > was.FailedSched || is.ErrMsg !== was.ErrMsg,
+  'the scheduler had the task in hand': ({ before, after }, { TabletId }) =>
+    [before, after].some((seen) => Tasks.isInHand(seen, TabletId)),
+});
+
+function judgeRaised(step: Step, say: Say): void {
+  const { command, outcome, before, after } = step;
   if (outcome.kind !== 'done') return;
   const named = ListedHints.namedBy(command, before);
+  // All tasks are one case: those that the hint is not for must not make up for one that is excused.
   for (const task of after.pending) {
     const was = earlierRowOf(task, before.pending);
     const tablet = Cluster.tabletWithId(after, task.TabletId);
     if (was === undefined || tablet === undefined) continue;
     const isMeant = named.includes(partitionOf(tablet));
+    if (isMeant && task.Type !== 'REPAIR') continue;
     say.exercised();
-    // A hint misses a task that the scheduler has in hand, and each attempt puts a removal that waits for loads back to NORMAL.
-    // A new priority resets the count of attempts, so a new message tells of one as well.
-    const wasTried =
-      task.FailedSched > was.FailedSched ||
-      task.ErrMsg !== was.ErrMsg ||
-      [before, after].some((seen) => Tasks.isInHand(seen, task.TabletId));
-    if (isMeant && task.Type === 'REPAIR' && task.DynmPrio !== 'VERY_HIGH' && !wasTried)
+    if (isMeant && task.DynmPrio !== 'VERY_HIGH' && !mayMissHint(say, step, was, task))
       say.violated(
         'not raised',
         `a task of ${tablet.table}.${tablet.partition} waits with ${task.DynmPrio} after the hint`,

@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, cases, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 import { mayBeUrgentByStatus, partitionOf } from './hinted.ts';
 
 /** Repair tasks that this step has brought, whether they wait still or not. */
@@ -36,7 +36,7 @@ export function watchLateUrgency(): Watcher {
   return (step, say) => {
     listsHints ||= step.after.hints.length > 0;
     // A round may fall between the look and a new hint, which then raises what that round has queued.
-    for (const task of step.command.do === 'repairTable' ? [] : newTasks(step)) {
+    for (const task of cases(say, step.command.do === 'repairTable' ? [] : newTasks(step))) {
       const tablet = Cluster.tabletWithId(step.after, task.TabletId);
       if (tablet === undefined || Tasks.removesReplica(task)) continue;
       if (task.OrigPrio !== 'VERY_HIGH') ordinary.add(task.Status);

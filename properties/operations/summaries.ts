@@ -87,6 +87,7 @@ function judgeBalance(seen: Observation, say: Say, row: Shown): void {
 
 /** On a shared cluster the summary also counts tasks that the scenario does not see. */
 function judgeCount(seen: Observation, say: Say, name: string, shown: string, listed: readonly TaskRow[]): void {
+  say.endCase?.();
   const isShared = seen.backends.some(({ foreignReplicas }) => foreignReplicas !== undefined);
   if (isShared && listed.length === 0) return void say.skipped?.('only tasks of others can be counted');
   say.exercised();

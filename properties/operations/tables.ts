@@ -102,6 +102,8 @@ function judgePage(step: Step, say: Say): void {
   const shown = rows.map(shownKey);
   const stray = surplus(shown, matching.map(replicaKey));
   if (stray.length > 0) say.violated('row that does not match', `${asked(command)} shows ${some(stray)}`);
+  // Which rows are shown is judged also where their order is not.
+  say.endCase?.();
   const { from, to } = boundsOf(page, step.profile);
   if (rows.length !== to - from)
     say.violated(

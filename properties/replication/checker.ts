@@ -6,6 +6,7 @@ import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   declarable,
   declines,
@@ -175,7 +176,7 @@ function watchHealthyTablets(): Watcher {
     const tasks = Tasks.allIn(step.after);
     if (tasks.length === 0 && hasCheckerRound(step)) say.exercised();
     if (tasks.length === 0 || !hasNews(step.after)) return;
-    for (const task of tasks) {
+    for (const task of cases(say, tasks)) {
       const isNewRepair = known.put(task, true) !== true && task.Type === 'REPAIR';
       if (isNewRepair) judgeNewRepair(step, say, task);
     }

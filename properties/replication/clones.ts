@@ -169,7 +169,9 @@ function judgeReplacement(step: Step, say: Say, before: TabletView, after: Table
     const was = Tablets.rowOn(before, DestBe);
     // A replica whose data is gone leaves the catalog without a task.
     const isGone = Faults.mayBeLost(step.ledger, before, Cluster.backendName(step.after, DestBe));
-    if (was !== undefined && was.State !== 'CLONE' && !isGone && !mayBeTrimmed(say, step, after, DestBe)) {
+    if (was === undefined || was.State === 'CLONE') continue;
+    if (isGone) say.skipped?.('the replica may be lost');
+    else if (!mayBeTrimmed(say, step, after, DestBe)) {
       say.violated(
         'backend reused',
         `the new replica of ${Tablets.describe(after)} is on ${Cluster.backendName(step.after, DestBe)}, which had one already`,

@@ -2,8 +2,21 @@ import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, convention, excuses, Faults, implied, Limits, settleBoundMs, Tablets } from '../judging/index.ts';
+import {
+  Cluster,
+  cases,
+  convention,
+  excuses,
+  Faults,
+  implied,
+  Limits,
+  type Property,
+  type Say,
+  type Step,
+  settleBoundMs,
+  Tablets,
+  type Watcher,
+} from '../judging/index.ts';
 import { recoveries } from './recoveries.ts';
 
 /** What is done to a backend without touching its data. */
@@ -59,7 +72,7 @@ function watchDamage(): Watcher {
     noteReplacement(step, harm);
     const hasNews = before.nowMs !== after.nowMs || before.backends !== after.backends || after.touched.length > 0;
     if (!hasNews) return;
-    for (const backend of after.backends) judgeBackend(step, say, harm, backend);
+    for (const backend of cases(say, after.backends)) judgeBackend(step, say, harm, backend);
     for (const index of after.touched)
       judgeReplicas(step, say, harm, at(before.tablets, index), at(after.tablets, index));
   };

@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, cases, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
 
 /**
  * Watches where new replicas are put (SC-11). What a disk holds is only told when load statistics are made, so a backend
@@ -65,7 +65,7 @@ function judgeTablet(
       'two replicas on a backend',
       `${Tablets.describe(after)} has two replicas on backend ${twice.BackendId}`,
     );
-  for (const row of after.replicas) {
+  for (const row of cases(say, after.replicas)) {
     const isNew = !Tablets.has(before, row.ReplicaId);
     if (!isNew) continue;
     say.exercised();

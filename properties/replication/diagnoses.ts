@@ -11,6 +11,7 @@ import { replicaStates } from '../../model/replication/decisions/healthFacts.ts'
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   excuses,
   Faults,
@@ -41,7 +42,8 @@ export const diagnosisProperties: readonly Property[] = [
     form: 'eventually',
     start: (): Watcher => (step, say) => {
       if (Tasks.areUnchanged(step)) return;
-      for (const task of Tasks.openIn(step.after)) if (isNewRepair(step, task)) judgeRepair(step, say, task);
+      for (const task of cases(say, Tasks.openIn(step.after)))
+        if (isNewRepair(step, task)) judgeRepair(step, say, task);
     },
   },
 ];

@@ -72,9 +72,10 @@ function judgeRefusal(step: Step, say: Say, message: string): void {
   const tablets = queriedIn(step);
   const [first] = tablets;
   if (first === undefined || mayRunOutOfAttempts(say, step)) return;
+  if (!tablets.every((tablet) => isReadable(step, tablet)))
+    return void say.skipped?.('a tablet may have no readable replica');
   say.exercised();
-  if (tablets.every((tablet) => isReadable(step, tablet)))
-    say.violated('readable table refused', `every tablet of ${first.table} has an intact replica, but: ${message}`);
+  say.violated('readable table refused', `every tablet of ${first.table} has an intact replica, but: ${message}`);
 }
 
 /** The tablets of the table that is queried; none when it is not there. */

@@ -43,6 +43,7 @@ export const effectProperties: readonly Property[] = [
     ],
     judge: (step: Step, say: Say) => {
       judgePermitted(step, say);
+      say.endCase?.();
       judgeEffect(step, say);
     },
   },

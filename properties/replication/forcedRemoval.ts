@@ -1,24 +1,26 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, roomsIn, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, cases, excuses, Faults, roomsIn, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
 
 /**
  * Removals by force are for tablets that have a replica on every backend (R08). Profiles of releases say that they compare numbers instead
  * (health.md#removal-before-repair).
  */
 export function judgeRoom(step: Step, say: Say): void {
-  for (const task of step.after.ended) {
+  for (const task of cases(say, step.after.ended)) {
     const tablet = reducedByForce(step, task);
     if (tablet === undefined || isUntraceable(say, step, task)) continue;
     say.exercised();
-    const free = isForcedByCounts(step, tablet) ? undefined : freeBackend(step, tablet, task);
-    if (free !== undefined)
+    const free = freeBackend(step, tablet, task);
+    if (free !== undefined && !mayIgnoreRoom(say, step, tablet))
       say.violated(
         'removed though a backend is free',
         `a replica of ${Tablets.describe(tablet)} was removed to make room, but ${free.name} has room and none of the tablet`,
       );
   }
 }
+
+const mayIgnoreRoom = excuses({ 'this release goes by the number of live backends': isForcedByCounts });
 
 /** A release makes room as soon as a tablet has as many replicas as there are live backends. */
 function isForcedByCounts({ before, after, profile }: Step, { replicas }: TabletView): boolean {

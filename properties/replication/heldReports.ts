@@ -1,6 +1,7 @@
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   excuses,
   implied,
   type Property,
@@ -32,7 +33,7 @@ function watchHeldReports(): Watcher {
   return (step, say) => {
     noteStalls(step, heldSinceMs);
     if (heldSinceMs.size === 0 || step.command.do !== 'advance' || step.isRunning === true) return;
-    for (const task of step.after.ended) {
+    for (const task of cases(say, step.after.ended)) {
       const sinceMs = heldSinceMs.get(Cluster.backendName(step.after, task.DestBe));
       if (sinceMs !== undefined && Tasks.addsReplica(task)) judgeEnd(step, say, task, sinceMs);
     }

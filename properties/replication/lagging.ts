@@ -1,16 +1,20 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
 import {
   Cluster,
+  cases,
   excuses,
   Faults,
   hasRoomOnEveryDisk,
   implied,
+  type Property,
   roomsIn,
+  type Say,
+  type Step,
   stated,
   Tablets,
   Tasks,
+  type Watcher,
 } from '../judging/index.ts';
 
 /** Each system decides how far behind is too far for an incremental clone. So few versions are not, unless they were merged. */
@@ -79,7 +83,7 @@ function watchFirstRepairs(judge: JudgeRepair): Watcher {
     const hasNews = !Tasks.areUnchanged(step) || (before.nowMs !== after.nowMs && memory.due.size > 0);
     if (!hasNews) return;
     const seen = new Set<string>();
-    for (const task of [...after.ended, ...after.running, ...after.pending]) {
+    for (const task of cases(say, [...after.ended, ...after.running, ...after.pending])) {
       // Of several tasks in one step only the first has met the tablet as it was before.
       const repair = task.Type === 'REPAIR' ? follow(step, memory, task, !seen.has(task.TabletId)) : undefined;
       if (repair !== undefined) judge(step, say, memory, repair);

@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   declines,
   excuses,
   Faults,
@@ -122,7 +123,7 @@ function watchTurns(): Watcher {
         task.Status === 'VERSION_INCOMPLETE' ? Cluster.tabletWithId(step.before, task.TabletId) : undefined;
       if (tablet === undefined) continue;
       passedOver.delete(keyOf(Tablets.rowOn(tablet, task.DestBe)));
-      for (const row of Tasks.isFinishedRepair(task) ? laggingBeside(step, tablet, task) : []) {
+      for (const row of cases(say, Tasks.isFinishedRepair(task) ? laggingBeside(step, tablet, task) : [])) {
         if (declines(say, whyNotItsTurn(step, row))) continue;
         // Releases take the replica that ranks first, however long another has waited.
         const isUnfair = step.profile.replicaBy !== 'rank' || isOutOfRank(step, tablet, row, task);

@@ -4,6 +4,7 @@ import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   declines,
   excuses,
@@ -136,7 +137,7 @@ function hasGone({ ReplicaId }: ReplicaStatusRow, after: TabletView): boolean {
 function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView, chosen: ReplicaStatusRow): void {
   const rank = uselessness(chosen, before.visibleVersion, Cluster.backendWithId(step.before, chosen.BackendId));
   const name = Cluster.backendName(step.before, chosen.BackendId);
-  for (const other of before.replicas) {
+  for (const other of cases(say, before.replicas)) {
     const now = Tablets.rowWithId(after, other.ReplicaId);
     const hasStayed = other.State === 'NORMAL' && now?.State === 'NORMAL';
     if (!hasStayed) continue;
@@ -155,7 +156,7 @@ function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView
 /** Loads that began after the mark are not waited for, so a replica that was marked when they began does not count. */
 function judgeLoads(step: Step, say: Say, before: TabletView, after: TabletView): void {
   if (step.ledger.inFlight.size === 0 || !isBeingReduced(step, after)) return;
-  for (const row of before.replicas) {
+  for (const row of cases(say, before.replicas)) {
     const load = [...step.ledger.inFlight].find(
       ([, each]) => isWritingTo(step, each, row) && !mayGoUnderLoad(say, step, before, row, each),
     );
@@ -204,7 +205,7 @@ function watchRepetition(): Watcher {
   return (step, say) => {
     const isQuiet = Faults.isQuiet(step.command);
     if (!isQuiet && clones.size > 0) clones.clear();
-    for (const task of isQuiet ? step.after.ended : []) {
+    for (const task of cases(say, isQuiet ? step.after.ended : [])) {
       const tablet = Tasks.isFinishedRepair(task) ? Cluster.tabletWithId(step.after, task.TabletId) : undefined;
       if (tablet === undefined || awaitsLoad(say, step, tablet.table)) continue;
       const known = clones.get(task.TabletId) ?? new Set();

@@ -3,6 +3,7 @@ import { memoizedLatest } from '../../model/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   convention,
   declarable,
   everySecond,
@@ -122,7 +123,7 @@ export const schedulerProperties: readonly Property[] = [
     form: 'always',
     of: 'tasks',
     judge: (step, say) => {
-      for (const task of clonesIn(step)) if (isNew(step, task)) judgeSource(step, say, task);
+      for (const task of cases(say, clonesIn(step))) if (isNew(step, task)) judgeSource(step, say, task);
     },
   },
   {

@@ -1,5 +1,15 @@
 import type { SlotsRow } from '../../model/views/replication.ts';
-import { excuses, implied, Limits, type Property, type Say, Slots, type Step, stated } from '../judging/index.ts';
+import {
+  cases,
+  excuses,
+  implied,
+  Limits,
+  type Property,
+  type Say,
+  Slots,
+  type Step,
+  stated,
+} from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'], form: 'always', of: 'tasks' } as const;
 
@@ -45,7 +55,7 @@ export const slotProperties: readonly Property[] = [
 function onEachPath(judge: (step: Step, say: Say, path: SlotsRow, used: number) => void) {
   return (step: Step, say: Say): void => {
     const { running, slots } = step.after;
-    for (const path of running.length === 0 ? [] : slots) {
+    for (const path of cases(say, running.length === 0 ? [] : slots)) {
       const used = Slots.takersOf(path, running, step).length;
       if (used === 0) continue;
       say.exercised();

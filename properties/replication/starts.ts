@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  cases,
   convention,
   excuses,
   implied,
@@ -128,7 +129,7 @@ function judgeRivals(
     (task) => mayHaveStarted(step, task) && Slots.areListedFor(step.profile, task),
   );
   for (const waiting of started.length === 0 ? [] : Slots.waitedFor(step, say)) {
-    for (const rival of started) {
+    for (const rival of cases(say, started)) {
       const was = Tasks.sameIn(before.pending, rival);
       const tookItsSlot = was !== undefined && Slots.areUsedBy(rival, waiting.destination.is);
       if (!tookItsSlot || mayHaveLackedSource(say, step, waiting, rival)) continue;

@@ -1,8 +1,21 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, declarable, excuses, Faults, implied, Limits, Loads, Tablets } from '../judging/index.ts';
+import {
+  Cluster,
+  cases,
+  declarable,
+  excuses,
+  Faults,
+  implied,
+  Limits,
+  Loads,
+  type Property,
+  type Say,
+  type Step,
+  Tablets,
+  type Watcher,
+} from '../judging/index.ts';
 
 /** Rounds of the checker: two to queue the removal, two for the loads that are open then, two to try again, and two to spare. */
 const ROUNDS = 8;
@@ -63,7 +76,7 @@ const mayPutOffRemovals = excuses<[step: Step, begunMs: ReadonlyMap<string, numb
 function follow(step: Step, say: Say, known: ReadonlyMap<number, Surplus>): Map<number, Surplus> {
   const { before, after, profile } = step;
   const left = new Map<number, Surplus>();
-  for (const was of Cluster.allTablets(before)) {
+  for (const was of cases(say, Cluster.allTablets(before))) {
     const is = at(after.tablets, was.index);
     if (is === undefined || was.replicas.length <= was.replicationNum || mayKeepSurplus(say, step, was)) continue;
     if (is.replicas.length < was.replicas.length) say.exercised();

@@ -134,8 +134,11 @@ export function dropOrders(): Watcher {
       say.exercised();
       const [keeper, ...others] = soFar.keepers(tabletId, tablet.visibleVersion);
       const backend = Cluster.backendName(after, backendId);
-      if (keeper !== backendId || others.length > 0 || Faults.mayBeLost(ledger, tablet, backend)) return;
-      if (soFar.marked.has(tabletId) || (!profile.keepsLastCopy && leaving.has(pairKey(tabletId, backendId)))) return;
+      if (keeper !== backendId || others.length > 0) return;
+      if (Faults.mayBeLost(ledger, tablet, backend)) return void say.skipped?.('the replica may be lost');
+      if (soFar.marked.has(tabletId)) return void say.skipped?.('a replica of the tablet was marked by hand');
+      if (!profile.keepsLastCopy && leaving.has(pairKey(tabletId, backendId)))
+        return void say.skipped?.('this release forces a leaving replica out');
       const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
       say.violated('last copy dropped', `${backend} was told to drop ${copy}`);
     },

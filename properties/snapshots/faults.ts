@@ -150,6 +150,7 @@ function judgeDeletion(step: SharedDataStep, say: Say): void {
   for (const { name } of going.filter((folder) => isLive(step, folder) || isOthers(step, folder)))
     say.violated('another folder touched', `files of ${name} were deleted together with those of another snapshot`);
   judgeObjects(step, say);
+  say.endCase?.();
   if (step.after.isUp) judgeTables(step, say);
 }
 

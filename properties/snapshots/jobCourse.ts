@@ -1,6 +1,8 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  cases,
   convention,
+  declines,
   excuses,
   Folders,
   implied,
@@ -119,9 +121,10 @@ function judgeInterrupted(
     return isLate;
   }
   say.exercised();
+  const excuse = mayHaveFinished ? 'the job may have finished before the leader was lost' : undefined;
   if (row === undefined && !after.jobs.some((other) => Jobs.compareIds(other.JOB_ID, id) > 0))
     say.violated('interrupted job vanished', `job ${id} ${lost}, and is gone`);
-  if (row !== undefined && Jobs.hasFinished(row) && !mayHaveFinished)
+  if (row !== undefined && Jobs.hasFinished(row) && !declines(say, excuse))
     say.violated('interrupted job finished', `${Jobs.describe(row)} ${lost}, but is ${row.STATE}`);
   return true;
 }
@@ -134,7 +137,7 @@ const mayBeDeleted = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
 function judgeFinished(step: SharedDataStep, say: Say): void {
   const { after } = step;
   if (!leaderAnswers(step)) return;
-  for (const row of Jobs.turned(step, 'FINISHED')) {
+  for (const row of cases(say, Jobs.turned(step, 'FINISHED'))) {
     if (mayLackObjects(say, step, row.SNAPSHOT_NAME) || mayBeDeleted(say, step, row)) continue;
     say.exercised();
     const folders = after.bucket.folders.filter((folder) => folder.name === row.SNAPSHOT_NAME);
@@ -179,13 +182,15 @@ function ended(step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
 
 const mayEndJobs = excuses<[SharedDataStep]>({ ...unsettled, ...poisoned });
 
+const mayExpireAlone = excuses({ 'OFF has given the snapshot up': isGivenUp });
+
 function judgeExpired(step: SharedDataStep, say: Say): void {
   const expired = leaderAnswers(step) ? ended(step) : [];
   if (expired.length === 0 || mayEndJobs(say, step)) return;
-  for (const row of expired) {
+  for (const row of cases(say, expired)) {
     say.exercised();
     const isReplaced = step.after.jobs.some((other) => Jobs.isNewer(step, other, row) && supersedes(step, other));
-    if (!isReplaced && !isGivenUp(step, row))
+    if (!isReplaced && !mayExpireAlone(say, step, row))
       say.violated(
         'expired without a successor',
         `${Jobs.describe(row)} is not FINISHED any more, but nothing replaced it`,
@@ -195,17 +200,29 @@ function judgeExpired(step: SharedDataStep, say: Say): void {
 
 const mayChangeOthers = excuses<[SharedDataStep]>({
   'another job has finished as well': (step) => Jobs.turned(step, 'FINISHED').length > 0 || hasSuccessor(step),
-  'this release may have cleaned up before the job failed': ({ profile, beforeMs, afterMs }) =>
-    profile.handOver !== 'recordFirst' && beforeMs !== afterMs,
+  'this release may have cleaned up before the job failed': (step) =>
+    step.profile.handOver !== 'recordFirst' && step.beforeMs !== step.afterMs && mayHaveUploaded(step),
 });
+
+/** A release ends the old snapshot only when all files of the new one are in the store (snapshots.md#hand-over). */
+function mayHaveUploaded(step: SharedDataStep): boolean {
+  const { before, after, story } = step;
+  const unrecorded = [...Jobs.turned(step, 'ERROR'), ...after.jobs.filter(Jobs.isUnfinished)];
+  const whole = [...before.bucket.folders, ...after.bucket.folders].filter(
+    (folder) => Folders.missingParts(folder).length === 0,
+  );
+  return unrecorded.some(
+    ({ SNAPSHOT_NAME: name }) => story.damaged.has(name) || whole.some((folder) => folder.name === name),
+  );
+}
 
 function judgeFailed(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
   if (!staysOn(step) || !leaderAnswers(step)) return;
   const failed = Jobs.turned(step, 'ERROR');
   if ((failed.length === 0 && !isHeldUp(step)) || mayEndJobs(say, step)) return;
-  say.exercised();
   if (mayChangeOthers(say, step)) return;
+  say.exercised();
   const when = failed.length > 0 ? 'when another job failed' : 'while another job waited for the store';
   for (const was of before.jobs) {
     const is = Jobs.withId(after, was.JOB_ID);

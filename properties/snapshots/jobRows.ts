@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   Clock,
+  cases,
   convention,
   excuses,
   implied,
@@ -125,7 +126,7 @@ const mayGoBack = excuses<Change>({
 function judgeStates(step: SharedDataStep, say: Say): void {
   const { before, after } = step;
   if (!leaderAnswers(step) || before.jobs === after.jobs || isUnsettled(say, step)) return;
-  for (const was of before.jobs) {
+  for (const was of cases(say, before.jobs)) {
     const is = Jobs.withId(after, was.JOB_ID);
     if (is === undefined) continue;
     if (is.STATE !== was.STATE) judgeTransition(step, say, was, is);
@@ -190,7 +191,7 @@ function watchFinishTimes(): Watcher<SharedDataStep> {
   return (step, say) => {
     const { before, after, afterMs } = step;
     if (!after.isUp) return;
-    for (const row of after.jobs) judgeFinishTime(step, say, row);
+    for (const row of cases(say, after.jobs)) judgeFinishTime(step, say, row);
     if (!isSeenThroughout(step) || !isDeepStrictEqual(before.jobs, after.jobs)) stillSinceMs = afterMs;
     const haveFollowersCaughtUp = after.frontends.length > 1 && afterMs - stillSinceMs > followerBoundMs;
     if (haveFollowersCaughtUp && !mayDifferOnFollowers(say, step)) judgeFollowerTimes(step, say);

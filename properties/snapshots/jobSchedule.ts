@@ -156,7 +156,8 @@ function judgeNext(step: SharedDataStep, say: Say, changed: Changed, next: Clust
   const { last, intervalMs } = changed;
   if (last === undefined || mayCountFromElsewhere(say, step, last)) return;
   const distanceMs = distanceOf(last, next);
-  if (distanceMs !== undefined && distanceMs <= intervalMs - 1000)
+  if (distanceMs === undefined) say.skipped?.('the time between the jobs is not known');
+  else if (distanceMs <= intervalMs - 1000)
     say.violated(
       'old interval goes on',
       `${Jobs.describe(next)} starts before the new interval of ${seconds(changed)} s`,

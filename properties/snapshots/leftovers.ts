@@ -2,6 +2,7 @@ import { memoizedLatest } from '../../model/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  cases,
   convention,
   excuses,
   Folders,
@@ -72,7 +73,7 @@ export function watchLeftovers({ kind, message, concerns }: LeftoverPromise): Wa
       if (gone !== undefined && concerns(step, gone)) say.exercised();
     }
     if (goneAtOnce(step).some((gone) => concerns(step, gone))) say.exercised();
-    for (const leftover of leftovers.values()) {
+    for (const leftover of cases(say, leftovers.values())) {
       if (!concerns(step, leftover) || mayStay(say, step, leftover)) continue;
       if (step.afterMs - leftover.sinceMs > boundMs(step)) judge(step, say, leftover, kind, message);
     }

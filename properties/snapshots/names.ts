@@ -2,6 +2,7 @@ import { EPOCH_MS } from '../../model/views/columns.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   Clock,
+  cases,
   convention,
   excuses,
   implied,
@@ -84,7 +85,7 @@ function watchJournalIds(): Watcher<SharedDataStep> {
       else if (!Restores.areAbsent(step)) forgetLost(step, known);
       return;
     }
-    for (const row of after.snapshots) {
+    for (const row of cases(say, after.snapshots)) {
       const job = Jobs.named(after, row.SNAPSHOT_NAME);
       if (job === undefined || mayLackObjects(say, step, row.SNAPSHOT_NAME)) continue;
       const ids = { job, fe: row.FE_JOURNAL_ID, starmgr: row.STARMGR_JOURNAL_ID };
@@ -126,7 +127,7 @@ function judgeIds(step: SharedDataStep, say: Say, name: string, ids: Ids, known:
 function judgeTimes(step: SharedDataStep, say: Say): void {
   const { after } = step;
   if (!after.isUp) return;
-  for (const row of after.jobs) {
+  for (const row of cases(say, after.jobs)) {
     say.exercised();
     judgeName(step, say, row);
   }

@@ -1,6 +1,7 @@
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
   type Capture,
+  cases,
   excuses,
   Folders,
   implied,
@@ -71,8 +72,8 @@ function judgeLiveData(step: SharedDataStep, say: Say): void {
   for (const name of story.protectedNames) {
     const capture = story.captures.get(name);
     if (capture?.isOver !== true || !Jobs.isLive(step, Jobs.named(after, name))) continue;
-    say.exercised();
-    for (const table of capture.moments[0]?.catalog.tables ?? []) judgeTable(step, say, name, capture, table);
+    for (const table of cases(say, capture.moments[0]?.catalog.tables ?? []))
+      judgeTable(step, say, name, capture, table);
   }
 }
 
@@ -80,6 +81,7 @@ function judgeTable(step: SharedDataStep, say: Say, name: string, capture: Captu
   if (!isInAll(capture.moments, table)) return void say.skipped?.('the snapshot may not hold the table');
   if (mayNeedNothing(step.story, capture.moments, table))
     return void say.skipped?.('an empty table may need no object');
+  say.exercised();
   const moments = Restores.momentsOf(capture);
   if (isInAll(moments, table) && hasLostAll(step, moments, table))
     say.violated('needed data deleted', `${name} is live and needs ${table.name}, but all objects of that are gone`);

@@ -38,6 +38,7 @@ function judgeStatus(step: SharedDataStep, say: Say, hasStartedJob: boolean): vo
   const [row, ...more] = result === undefined ? [] : shownRows(result);
   if (row === undefined || more.length > 0) return void say.violated('not one row', 'the status must be one row');
   judgeSwitch(step, say, row);
+  say.endCase?.();
   if (story.automation.state !== 'on') return;
   if (JSON.stringify(before.jobs) === JSON.stringify(after.jobs)) judgeTimes(step, say, row, hasStartedJob);
   else say.skipped?.('a job has moved on meanwhile');

@@ -1,5 +1,6 @@
 import { memoized } from '../../model/memo.ts';
 import {
+  cases,
   convention,
   excuses,
   Folders,
@@ -68,7 +69,7 @@ export const volumeProperties: readonly SharedDataProperty[] = [
 /** Several watchers as one. */
 export function together(...watchers: readonly Watcher<SharedDataStep>[]): Watcher<SharedDataStep> {
   return (step, say) => {
-    for (const watch of watchers) watch(step, say);
+    for (const watch of cases(say, watchers)) watch(step, say);
   };
 }
 
@@ -85,7 +86,7 @@ function watchVolumes(): Watcher<SharedDataStep> {
       if (volume === undefined) say.skipped?.('which volume is in force is left open');
       else expected.set(job.SNAPSHOT_NAME, volume);
     }
-    for (const { SNAPSHOT_NAME: name, STORAGE_VOLUME: is } of after.snapshots) {
+    for (const { SNAPSHOT_NAME: name, STORAGE_VOLUME: is } of cases(say, after.snapshots)) {
       const wanted = expected.get(name);
       if (wanted === undefined) continue;
       say.exercised();

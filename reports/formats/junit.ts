@@ -50,13 +50,14 @@ function conclude(testCase: TestCase, property: PropertyResult, { stories }: Fin
   const verdict = toldVerdict(property);
   const reason = plain(property.reason ?? '');
   if (verdict === 'differs') testCase.standardOutput(forCdata(noteLines({ properties: [property] }).join('\n')));
-  if (property.verdict === 'pass') return;
+  if (verdict === 'pass' || verdict === 'differs') return;
   if (verdict === 'fail') {
     const own = stories.filter(
       ({ counterexample }) => counterexample.property === property.id && counterexample.tolerated !== true,
     );
     testCase.failure(plain(own[0]?.seen ?? reason), 'violation').stacktrace(forCdata(own.map(storyText).join('\n\n')));
-  } else if (property.level === 'must' && property.tolerated !== true) testCase.error(reason, verdict);
+  } else if (property.level === 'must' && property.tolerated !== true && verdict !== 'unconfirmed')
+    testCase.error(reason, verdict);
   else testCase.skipped().standardOutput(forCdata(`${verdict}: ${reason}`));
 }
 

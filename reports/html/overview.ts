@@ -12,6 +12,7 @@ const tones: Readonly<Record<string, string>> = {
   fail: 'bad',
   known: 'warn',
   unknown: 'warn',
+  unconfirmed: 'warn',
   vacuous: 'idle',
   'not judged': 'idle',
   differs: 'idle',

@@ -74,11 +74,9 @@ function campaignOf(
     !(adapter.capabilities.has('advance') && adapter.capabilities.has('virtualTime'))
   )
     throw new RangeError('ownCommands need a system with the capabilities advance and virtualTime');
-  const inForce = adapter.inForce ?? profile;
   return {
     adapter,
-    profile: inForce,
-    ...(adapter.capabilities.has('virtualTime') ? {} : { reference: memoryAdapter(inForce) }),
+    profile: adapter.inForce ?? profile,
     suites,
     properties: properties.filter((each) => suites.includes(each.suite) || !wanted.includes(each.suite)),
     runs: options.runs ?? campaignDefaults.runs,

@@ -1,8 +1,9 @@
-import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
+import { type CampaignResult, isUnfinished, type PropertyResult } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
 import { storyText } from '../story/plainText.ts';
+import { warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
 
 /** How a property ended, as a test says it. */
@@ -28,6 +29,7 @@ export function endingOf(id: string, judged: Findings): Ending {
     return { kind: 'skip', why: 'not judged: the system broke off, for which the first test fails' };
   switch (property.verdict) {
     case 'pass':
+      if (property.unconfirmed === true) return { kind: 'skip', why: `unconfirmed: ${plain(property.reason ?? '')}` };
       return property.notes === undefined
         ? { kind: 'pass' }
         : { kind: 'skip', why: noteLines({ properties: [property] }).join('\n') };
@@ -48,8 +50,10 @@ export function endingOf(id: string, judged: Findings): Ending {
  *
  * @param isPart whether other files judge the rest of the properties.
  */
-export function whyNoVerdict({ interrupted, properties: judged }: CampaignResult, isPart: boolean): string | undefined {
+export function whyNoVerdict(result: CampaignResult, isPart: boolean): string | undefined {
+  const { interrupted, properties: judged } = result;
   if (interrupted !== undefined) return plain(`the system broke off: ${interrupted.message}`);
+  if (result.verdict === 'unknown' && isUnfinished(result)) return plain(warningsOf(result).join('; '));
   const isJudged = judged.some(({ verdict }) => verdict === 'pass' || verdict === 'fail');
   return isJudged || isPart ? undefined : 'none of the properties had anything to judge';
 }

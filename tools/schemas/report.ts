@@ -74,6 +74,9 @@ const propertyResult = named(
       suite: word,
       verdict: oneOf(['pass', 'vacuous', 'unknown', 'fail']),
       exercised: described('How often it had something to judge.', count),
+      unconfirmed: optional(
+        described('It has shown a failure that did not come again, so it is no plain pass.', exactly(true)),
+      ),
       reason: optional(message),
       skipped: optional(
         described(

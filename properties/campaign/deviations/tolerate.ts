@@ -1,9 +1,9 @@
 import type { Capability } from '../../../adapters/adapter.ts';
 import { campaignDefaults } from '../defaults.ts';
-import { isUntried, unconfirmedIn } from '../doubts.ts';
-import { situationsLacking } from '../plan/progress.ts';
+import { unconfirmedIn } from '../doubts.ts';
 import { reasonOf } from '../repetition.ts';
 import type { CampaignResult, Counterexample, PropertyResult } from '../types.ts';
+import { overallVerdict } from '../verdict.ts';
 import type { Deviations, Inability, JudgedDeviation, JudgedDeviations, KnownDeviation } from './deviation.ts';
 import { holding, isExpired, isShownBy, isTolerated } from './deviation.ts';
 
@@ -35,7 +35,7 @@ export function tolerate(result: CampaignResult, deviations: Deviations, circums
   const judged = judgedDeviations({ ...result, properties }, deviations, circumstances);
   return {
     ...result,
-    verdict: overall({ ...result, properties }, judged),
+    verdict: overallVerdict({ ...result, properties, deviations: judged }),
     properties,
     counterexamples,
     deviations: judged,
@@ -126,15 +126,4 @@ function whyOutdated(known: JudgedDeviation, result: CampaignResult, today: stri
 
 function kindsOf(property: string, { counterexamples }: CampaignResult): readonly string[] {
   return counterexamples.filter((each) => each.property === property).map(({ kind }) => kind);
-}
-
-/** Something must have been judged and found right: a list that excuses everything is no certificate. */
-function overall(result: CampaignResult, { outdated }: JudgedDeviations): CampaignResult['verdict'] {
-  const { properties, bailed } = result;
-  const counting = properties.filter(({ tolerated }) => tolerated !== true);
-  if (counting.some(({ verdict }) => verdict === 'fail')) return 'violates';
-  const isOpen = counting.some(({ level, verdict }) => level === 'must' && verdict !== 'pass');
-  const isJudged = counting.some(({ level, verdict }) => level === 'must' && verdict === 'pass');
-  const isUnfinished = bailed || unconfirmedIn(result).some(isUntried) || situationsLacking(result.situations) > 0;
-  return isOpen || isUnfinished || !isJudged || outdated.length > 0 ? 'unknown' : 'conforms';
 }

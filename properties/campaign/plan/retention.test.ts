@@ -50,6 +50,23 @@ test('that plan accuses the reference of nothing', () => {
   expect(episodes.flatMap(({ scenario }) => failuresOf(scenario.commands, options.profile))).toEqual([]);
 });
 
+test.each(['starrocks-3.4', 'starrocks-main'] as const)(
+  '%s is not excused when a failed upload ends the old snapshot',
+  (name) => {
+    const commands: readonly Command[] = [
+      setting(INTERVAL, 60),
+      { do: 'enableSnapshots' },
+      wait(700_000),
+      { do: 'breakStore', on: true },
+      wait(130_000),
+    ];
+    const hasty = withSnapshotFault({ handOver: () => ['cleanUp', 'upload', 'record'] });
+
+    expect(failuresOf(commands, profiles[name])).toEqual([]);
+    expect(failuresOf(commands, profiles[name], hasty)).toContain('SJ-11 failure changed another job');
+  },
+);
+
 test('no scenario that is drawn for such a frontend holds a command that it refuses', () => {
   const commands = [1, 2, 3, 4, 5, 6].flatMap((seed) => walk(options, seeded(seed)).commands);
 

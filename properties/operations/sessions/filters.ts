@@ -1,4 +1,4 @@
-import type { Say } from '../../judging/index.ts';
+import { cases, type Say } from '../../judging/index.ts';
 import type { Shown } from '../results.ts';
 import { type Answer, type Condition, eachAnswer, isElided, type SessionCheck } from './answer.ts';
 
@@ -18,7 +18,7 @@ export const filterChecks: readonly SessionCheck[] = [
 ];
 
 function judgeRows({ conditions, result, isCopied }: Answer, rows: readonly Shown[], say: Say, kind: string): void {
-  for (const condition of conditions) {
+  for (const condition of cases(say, conditions)) {
     const wanted = condition.column.toLowerCase();
     const column = result.columns.find((name) => name.toLowerCase() === wanted);
     if (column === undefined) {
@@ -27,6 +27,7 @@ function judgeRows({ conditions, result, isCopied }: Answer, rows: readonly Show
     }
     const legible = rows.filter((row) => !isCopied || isLegible(row.cell(column), condition));
     if (legible.length > 0 || !isCopied) say.exercised();
+    say.endCase?.();
     if (legible.length < rows.length) say.skipped?.('a cell is not legible');
     const stray = legible.find((row) => !isFulfilled(condition, row.cell(column)));
     if (stray !== undefined)

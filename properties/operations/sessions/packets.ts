@@ -9,7 +9,8 @@ export const packetChecks: readonly SessionCheck[] = [
         const say = sayOf(answer);
         say.exercised();
         const isAsInProfile = answer.subject === 'replicaStatus' && missingRowLacks.length > 0;
-        if (!isAsInProfile)
+        if (isAsInProfile) say.skipped?.('this release may show a row with too few cells');
+        else
           say.violated(
             'cells and columns differ',
             'the client says "Malformed packet", as it does of a row with too few cells',

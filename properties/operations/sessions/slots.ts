@@ -1,4 +1,4 @@
-import type { Say } from '../../judging/index.ts';
+import { cases, type Say } from '../../judging/index.ts';
 import { type Shown, shownRows, wholeNumber } from '../results.ts';
 import { type Answer, hasAllRows, type SessionCheck } from './answer.ts';
 
@@ -69,7 +69,7 @@ function pathOf(row: Shown, backend: string, hash: string): string | undefined {
  */
 function judgeSlots(answer: Answer, looks: readonly Clones[], suspects: ReadonlySet<string>, say: Say): Set<string> {
   const unexplained = new Set<string>();
-  for (const row of shownRows(answer.result)) {
+  for (const row of cases(say, shownRows(answer.result))) {
     const [free, total] = [wholeNumber(row.cell('AvailSlots')), wholeNumber(row.cell('TotalSlots'))];
     if (free === undefined || total === undefined) {
       say.skipped?.('a cell is not legible');
@@ -78,6 +78,7 @@ function judgeSlots(answer: Answer, looks: readonly Clones[], suspects: Readonly
     say.exercised();
     const path = pathOf(row, 'BeId', 'PathHash');
     if (free > total) say.violated('slots do not add up', `${path ?? 'a path'}: ${total} slots, but ${free} free`);
+    say.endCase?.();
     if (path === undefined || looks.length === 0) {
       say.skipped?.('the clones on the path are not known');
       continue;

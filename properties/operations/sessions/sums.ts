@@ -1,4 +1,4 @@
-import type { Say } from '../../judging/index.ts';
+import { cases, type Say } from '../../judging/index.ts';
 import { judgeGraph, judgeShare, PERCENT_ERROR, percentIn } from '../distribution.ts';
 import { type Shown, wholeNumber } from '../results.ts';
 import { judgeTotal } from '../statistic.ts';
@@ -56,7 +56,10 @@ function judgeTotals(answer: Answer, rows: readonly Shown[], say: Say): void {
     judgeTotal(say, rows, columns);
   } else if (total !== undefined && totals.length === 1) {
     const databases = rows.filter((row) => row !== total);
-    for (const column of answer.result.columns.filter((name) => name.endsWith('Num') && isNumber(name)(total)))
+    for (const column of cases(
+      say,
+      answer.result.columns.filter((name) => name.endsWith('Num') && isNumber(name)(total)),
+    ))
       judgePart(say, column, total, databases.filter(isNumber(column)));
   }
 }

@@ -2,6 +2,7 @@ import type { TabletView } from '../../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import {
   Cluster,
+  cases,
   excuses,
   Faults,
   hasRoomOnEveryDisk,
@@ -31,7 +32,7 @@ export function judgeLeaving(step: Step, say: Say): void {
   const loading = step.after.witnessed === undefined ? visibleLoadOf(step) : undefined;
   loading?.before.forEach((tablet, nth) => {
     const after = loading.after[nth];
-    for (const row of tablet.replicas) {
+    for (const row of cases(say, tablet.replicas)) {
       const isJudged = wasWrittenMarked(step, row) && after !== undefined;
       if (isJudged && !mayPublishLater(say, step, loading.after, row)) judgeStored(step, say, tablet, after, row);
     }

@@ -1,6 +1,7 @@
 import type { PartitionView, TableView } from '../../../adapters/adapter.ts';
 import {
   Cluster,
+  cases,
   convention,
   excuses,
   implied,
@@ -155,7 +156,7 @@ function judgeTableVersions(
   earlier: TableView | undefined,
   table: TableView,
 ): void {
-  for (const { name, first, visibleVersion } of table.partitions) {
+  for (const { name, first, visibleVersion } of cases(say, table.partitions)) {
     const was = earlier?.partitions.find((other) => other.name === name && other.first === first);
     const wrote = loading?.table === table.name && loading.partitions.includes(name);
     if (was !== undefined) judgePartition(step, say, table.name, was, visibleVersion, wrote);

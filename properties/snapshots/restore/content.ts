@@ -41,6 +41,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     ),
     judge: (step, say) => {
       judgeRefused(step, say);
+      say.endCase?.();
       judgeAbout(step, say, 'objects', () => true);
     },
   },
@@ -96,6 +97,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     judge: (step, say) => {
       const isSecond = ({ restoration }: Ended): boolean => restoration.generation > 0;
       judgeAbout(step, say, 'objects', isSecond);
+      say.endCase?.();
       judgeAbout(step, say, 'rows', isSecond);
     },
   },
@@ -111,6 +113,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     judge: (step, say) => {
       if (!step.story.wasKilled) return;
       judgeAbout(step, say, 'objects', () => true);
+      say.endCase?.();
       judgeAbout(step, say, 'rows', () => true);
       judgeRefused(step, say);
     },

@@ -1,5 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../../model/views/snapshot.ts';
 import {
+  cases,
   convention,
   excuses,
   Folders,
@@ -181,12 +182,13 @@ function judgeOriginal(step: SharedDataStep, say: Say): void {
   const ended = command.do === 'restore' ? restoreToJudge(step, say) : undefined;
   if (ended === undefined) return;
   const captured = ended.moments[0]?.catalog.volumes ?? [];
-  for (const { from, to } of movedBy(ended.volumes, captured).values()) {
+  for (const { from, to } of cases(say, movedBy(ended.volumes, captured).values())) {
     if (from === to || after.catalog.volumes.some(({ location }) => Folders.normalised(location) === from)) continue;
     say.exercised();
     for (const [key, etag] of before.bucket.data)
       if (Folders.normalised(key).startsWith(`${from}/`) && after.bucket.data.get(key) !== etag)
         say.violated('original data changed', `the restore went to ${to}, but changed ${key}`);
+    say.endCase?.();
     // restore.md#restored-job
     if (profile.restoreValidates === 'late')
       say.skipped?.('this release deletes before it knows that the volume has moved');

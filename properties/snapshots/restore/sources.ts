@@ -47,6 +47,7 @@ export const restoreSourceProperties: readonly SharedDataProperty[] = [
       if (step.profile.restoredFromMeta !== 'newestComplete')
         return void say.skipped?.('this release takes the first that is listed');
       judgeMeta(step, say, (command) => command.source.from === 'meta');
+      say.endCase?.();
       judgeChoice(step, say);
     },
   },

@@ -1,0 +1,52 @@
+import type { Say } from './property.ts';
+
+/**
+ * Holds back what a property counts until the case is over, so that a case which it excuses does not count, in whichever order it says
+ * the two. One that has shown a violation was judged all the same.
+ */
+export class CaseCounter implements Say {
+  readonly #say: Say;
+  #times = 0;
+  #isExcused = false;
+  #isViolated = false;
+
+  constructor(say: Say) {
+    this.#say = say;
+  }
+
+  readonly exercised = (): void => {
+    this.#times += 1;
+  };
+
+  readonly skipped = (reason: string): void => {
+    this.#isExcused = true;
+    this.#say.skipped?.(reason);
+  };
+
+  readonly violated: Say['violated'] = (kind, message, facts) => {
+    this.#isViolated = true;
+    this.#say.violated(kind, message, facts);
+  };
+
+  endCase(): void {
+    const times = this.#isExcused && !this.#isViolated ? 0 : this.#times;
+    for (let nth = 0; nth < times; nth += 1) this.#say.exercised();
+    this.#times = 0;
+    this.#isExcused = false;
+    this.#isViolated = false;
+  }
+}
+
+/** Makes each round of a loop a case of its own, so that an excuse for one task or tablet does not cancel what the others count. */
+export function cases<T>(say: Say, subjects: Iterable<T>): Iterable<T> {
+  // Most lists of most steps are empty, and not worth a generator.
+  return Array.isArray(subjects) && subjects.length === 0 ? subjects : oneByOne(say, subjects);
+}
+
+function* oneByOne<T>(say: Say, subjects: Iterable<T>): Iterable<T> {
+  for (const subject of subjects) {
+    say.endCase?.();
+    yield subject;
+    say.endCase?.();
+  }
+}
