@@ -49,6 +49,8 @@ export const steppedConfiguration: readonly string[] = [
   'tablet_collect_interval_seconds = 5',
   'tablet_stat_update_interval_second = 20',
   'tablet_sched_consecutive_full_clone_delay_sec = 14',
+  // A load stays open until its scenario ends it, which may be after more than ten minutes.
+  'stream_load_default_timeout_second = 86400',
   // The agent keeps the journal, and makes the images.
   'edit_log_roll_num = 2000000000',
   'master_sync_policy = WRITE_NO_SYNC',

@@ -3,6 +3,7 @@ import type { Medium } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
+  abandonedTablets,
   Cluster,
   cases,
   excuses,
@@ -162,8 +163,8 @@ function judgeCount(step: Step, say: Say, counts: Counts, medium: Medium, row: L
 }
 
 /** A release goes on counting the replicas of a table that it has failed to create (statements.md#failed-create-table). */
-function mayCountAbandoned({ ledger }: Step, excess: number): boolean {
-  return excess > 0 && excess <= (ledger.residue?.abandonedTablets ?? 0);
+function mayCountAbandoned(step: Step, excess: number): boolean {
+  return excess > 0 && excess <= abandonedTablets(step);
 }
 
 const hasUnknownCount = excuses<[BackendView, Medium]>({

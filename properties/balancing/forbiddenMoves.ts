@@ -91,7 +91,15 @@ function wouldTake(step: Step, task: TaskRow, tablet: TabletView, backend: Backe
   const earlier = was?.disks.find((other) => other.pathHash === disk.pathHash);
   const held = Tablets.rowOn(at(step.before.tablets, tablet.index), backend.id) ?? Tablets.rowOn(tablet, backend.id);
   if (!isAvailable || held !== undefined || earlier?.online !== true || !disk.online) return false;
+  if (step.isReal === true && !isOffered(step, backend, disk)) return false;
   return staysHalfEmpty(step, task, earlier) && staysHalfEmpty(step, task, disk) && alwaysHadSlot(step, backend, disk);
+}
+
+/** A release chooses by its load statistics, which may be older than the backend, the disk, or the room on it. */
+function isOffered({ before, after }: Step, { id }: BackendView, { medium, totalBytes }: DiskView): boolean {
+  return [before, after].every(({ load }) =>
+    load[medium].some((row) => row.BeId === id && row.Available && row.Capacity - row.UsedCapacity > totalBytes / 2),
+  );
 }
 
 /** A disk that would be half empty even with all that there is takes a tablet under every reading of the limits. */

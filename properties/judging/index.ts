@@ -45,7 +45,7 @@ export {
   verdicts,
   type Watcher,
 } from './property.ts';
-export { mayFailToCreate } from './residue.ts';
+export { abandonedTablets, mayFailToCreate } from './residue.ts';
 export { isSafety } from './safety.ts';
 export {
   canBeWhole,

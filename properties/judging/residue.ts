@@ -21,7 +21,7 @@ export function enterResidue(step: Step): void {
   };
   const { residue, crashed } = ledger;
   residue.mayHaveMoved = (residue.mayHaveMoved || !Limits.isBalancingOff(ledger)) && Tasks.openIn(after).length > 0;
-  residue.abandonedTablets += abandonedIn(step);
+  residue.abandonedTablets = abandonedTablets(step);
   residue.unlistedPaths = unlistedIn(after, residue.unlistedPaths);
   enterVersions(residue, step);
   if (crashed.size > 0 && (command.do === 'restartBackend' || command.do === 'heal')) residue.restartedMs = after.nowMs;
@@ -60,6 +60,11 @@ function enterLeader(residue: Residue, { before, after }: Step): void {
     const row = Tablets.rowWithId(Cluster.tabletWithId(after, TabletId), ReplicaId);
     if (row !== undefined && !Tablets.isBad(row)) residue.unmarked.add(ReplicaId);
   }
+}
+
+/** How many tablets a real leader may have kept of tables that it has failed to create, up to and including this step. */
+export function abandonedTablets(step: Step): number {
+  return step.isReal === true ? (step.ledger.residue?.abandonedTablets ?? 0) + abandonedIn(step) : 0;
 }
 
 /** The tablets of a table that had enough backends, one of which may have failed to create its replicas. */

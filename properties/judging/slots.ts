@@ -42,7 +42,9 @@ export function takersOf(path: SlotsRow, tasks: readonly TaskRow[], { profile }:
 /** Whether so few clones can have used the path in the step that it had a free slot at every moment. */
 export function wasNeverFull(step: Step, path: SlotsRow): boolean {
   const { before, after } = step;
-  const takers = takersOf(path, [...before.running, ...after.running, ...after.ended], step);
+  const tasks = [...before.running, ...after.running, ...after.ended];
+  // In a release moves take the same slots, whatever the profile says. SL-9 objects to that.
+  const takers = step.isReal === true ? tasks.filter((task) => areUsedBy(task, path)) : takersOf(path, tasks, step);
   const clones = new Set(takers.map((task) => `${Tasks.identity(task)} ${task.LstSched}`));
   return clones.size < path.TotalSlots && !Tasks.hasHiddenClone(step);
 }

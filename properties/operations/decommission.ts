@@ -1,6 +1,7 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/lists.ts';
 import {
+  abandonedTablets,
   Cluster,
   convention,
   excuses,
@@ -246,13 +247,13 @@ function isEmpty(seen: Observation, id: string): boolean {
   return foreignReplicas === 0 && Tablets.countOn(Cluster.allTablets(seen), id) === 0;
 }
 
-function judgeEnd({ ledger }: Step, say: Say, name: string, isGone: boolean, mustGo: boolean): void {
+function judgeEnd(step: Step, say: Say, name: string, isGone: boolean, mustGo: boolean): void {
   say.exercised();
   if (isGone && !mustGo) say.violated('left although it was to stay', `${name} has left, but is configured to stay`);
   if (!isGone && mustGo)
     say.violated(
       'never leaves',
       `${name} is empty and configured to leave, but is still there`,
-      (ledger.residue?.abandonedTablets ?? 0) > 0 ? { afterFailedCreate: true } : {},
+      abandonedTablets(step) > 0 ? { afterFailedCreate: true } : {},
     );
 }

@@ -20,6 +20,7 @@ interface Hint {
 /** Judges how long each hint is listed (CK-6). */
 export function watchLifetimes(): Watcher {
   let known = new Map<string, Hint>();
+  let fullUntilMs = Number.NEGATIVE_INFINITY;
   const watchBirths = watchLateUrgency();
   return (step, say) => {
     watchBirths(step, say);
@@ -32,7 +33,8 @@ export function watchLifetimes(): Watcher {
       if (hint !== undefined && !isListed(after, row)) judgeForgotten(step, say, hint);
     }
     known = hintsAfter(step, known);
-    judgeOld(step, say, known);
+    if (Limits.mayBeFull(step)) fullUntilMs = after.nowMs;
+    judgeOld(step, say, known, fullUntilMs);
   };
 }
 
@@ -92,7 +94,7 @@ function judgeForgotten(step: Step, say: Say, hint: Hint): void {
 }
 
 /** A table's hints go together, and only at the end of a round of the checker (checker.md#lifetime-of-a-hint). */
-function judgeOld(step: Step, say: Say, known: ReadonlyMap<string, Hint>): void {
+function judgeOld(step: Step, say: Say, known: ReadonlyMap<string, Hint>, fullUntilMs: number): void {
   const { after, profile } = step;
   const slackMs = 2 * profile.checkerIntervalMs + profile.schedulerIntervalMs;
   const untilMsOf = (row: HintRow): number => known.get(Tasks.hintedPartition(row))?.untilMs ?? after.nowMs;
@@ -104,7 +106,7 @@ function judgeOld(step: Step, say: Say, known: ReadonlyMap<string, Hint>): void 
     }
     say.exercised();
     say.violated('outlives its time', `a hint is still listed ${(after.nowMs - latest) / 1000} s after its time`, {
-      checkerMayWait: Limits.mayBeFull(step),
+      checkerMayWait: after.nowMs <= fullUntilMs + slackMs,
     });
   }
 }
