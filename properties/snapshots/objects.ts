@@ -212,6 +212,8 @@ function judgeContent(step: SharedDataStep, say: Say): void {
       const what = missing.length > 0 ? `lacks ${missing.join(', ')}` : 'does not fit its checksum';
       say.violated('finished but not whole', `${Jobs.describe(job)} is FINISHED, but its folder ${what}`);
     }
+    // That the folder is whole is judged also where its files tell no ids.
+    say.endCase?.();
     judgeIds(step, say, name, folders);
   }
 }
