@@ -19,8 +19,8 @@ import { withWorst } from './worst.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;
-/** Enough to go on until no step can go. */
-const steppedShrinkExecutions = 1_000;
+/** A stepped target needs more of them, since leaving a wait out changes its luck. */
+const steppedShrinkExecutions = 400;
 
 /** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
 export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
