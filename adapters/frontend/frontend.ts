@@ -3,7 +3,6 @@ import { type ConfinementOptions, confinement } from './confinement.ts';
 import { type Launch, launchHere } from './launch.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from './options.ts';
 import { inRealTime } from './realTime.ts';
-import { SteppingError } from './stepping/line.ts';
 import { onVirtualClock } from './virtualTime.ts';
 
 export type { FrontendAdapter, FrontendOptions, FrontendSource };
@@ -25,20 +24,10 @@ export async function startFrontend(
       'unable',
       'with shared data the kit starts the frontend again and again: name a folder or an image, without debug or keep',
     );
-  const canBeStepped = !('url' in from) && options.hasSharedData !== true;
-  if (options.clock === 'virtual' && !canBeStepped)
+  if (options.clock === 'virtual' && ('url' in from || options.hasSharedData === true))
     throw new TargetError('unable', 'a frontend with shared data, or one that runs already, has no virtual clock');
-  const launch = await launchFor(from, options);
-  if (options.clock !== 'virtual' || !canBeStepped) return inRealTime(from, launch, options);
-  return onVirtualClock(from, launch, options).catch(async (error: unknown) => {
-    if (!(error instanceof SteppingError)) throw error;
-    const why = `the frontend cannot be stepped: ${error.message}`;
-    if (options.clock === 'virtual') throw new TargetError('unable', why);
-    const remark = `real time is used, since ${why}`;
-    options.tell?.(remark);
-    const adapter = await inRealTime(from, launch, options);
-    return { ...adapter, remarks: () => [remark, ...adapter.remarks()] };
-  });
+  const start = options.clock === 'virtual' ? onVirtualClock : inRealTime;
+  return start(from, await launchFor(from, options), options);
 }
 
 async function launchFor(from: FrontendSource, options: ConfinementOptions): Promise<Launch> {

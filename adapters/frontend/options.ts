@@ -19,10 +19,7 @@ export type FrontendSource = { readonly folder: string } | { readonly image: str
 export interface FrontendOptions extends ConfinementOptions {
   /** What it promises; what its release does when absent. */
   readonly profile?: Profile;
-  /**
-   * `virtual` steps the frontend, so that every scenario repeats, and `real` lets it run freely, so that races can show. When absent it is
-   * stepped if it can be: not with shared data, and not if it runs already.
-   */
+  /** `virtual` steps the frontend, so that every scenario repeats. By default it runs in real time, where races can show. */
   readonly clock?: 'virtual' | 'real';
   /** A stepped frontend logs all that it does. Otherwise it does so only while a finding is confirmed. */
   readonly isLogged?: boolean;

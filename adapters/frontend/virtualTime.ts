@@ -1,4 +1,4 @@
-import { GoneError } from '../adapter.ts';
+import { TargetError } from '../adapter.ts';
 import { addedConfiguration, steppedConfiguration } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { Keeper } from './keeper.ts';
@@ -17,7 +17,7 @@ import { SteppingError } from './stepping/line.ts';
 
 /**
  * Starts a frontend on a virtual clock.
- * @throws SteppingError when it cannot be stepped
+ * @throws TargetError with the cause when it cannot be started or stepped
  */
 export async function onVirtualClock(
   from: FrontendSource,
@@ -54,7 +54,7 @@ export async function onVirtualClock(
     };
   } catch (error) {
     await stop();
-    // It may be the agent that has ended the JVM.
-    throw error instanceof GoneError ? new SteppingError(error.message) : error;
+    if (!(error instanceof SteppingError)) throw error;
+    throw new TargetError('unable', `the frontend cannot be stepped, so use ?clock=real: ${error.message}`);
   }
 }

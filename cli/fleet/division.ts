@@ -61,9 +61,8 @@ function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options
   const { jobs = 1 } = options;
   if (copies === 'freely') return threadCount(options, worthwhileThreads(options));
   if (copies === 'onRequest' && isDivisible(target)) return jobs;
-  const { adapter } = target;
-  // Frontends are processes of their own, and need no threads.
-  const processes = adapter.stepping?.jobs ?? 1 + (adapter.mode === 'async' ? (adapter.spares?.length ?? 0) : 0);
+  // Stepped frontends are processes of their own, and need no threads.
+  const processes = target.adapter.stepping?.jobs ?? 1;
   if (jobs > processes && processes > 1) stderr.write(`--jobs: at most ${processes} frontends run at a time\n`);
   else if (jobs > processes) stderr.write('--jobs has no effect: there is only one of this target\n');
   return 1;

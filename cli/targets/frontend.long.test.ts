@@ -17,6 +17,18 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     expect(readFileSync(join(out, 'frontend.log'), 'utf8')).toContain('TabletScheduler');
   });
 
+  test('on a virtual clock it gives the same report with one JVM and with two', async () => {
+    const reportWith = async (jobs: string) => {
+      const size = ['--runs', '30', '--length', '30', '--jobs', jobs, '--format', 'json'];
+      const out = join(root, `jobs-${jobs}`);
+      await tabletproof(['certify', '--target', `frontend:${folder}?clock=virtual`, ...size, '--out', out]);
+      return readFileSync(join(out, 'report.json'), 'utf8');
+    };
+    const report = await reportWith('1');
+    expect(JSON.parse(report)).toMatchObject({ runs: 30 });
+    expect(await reportWith('2')).toBe(report);
+  });
+
   test('it is red, by the first finding, when the frontend may not keep all that it is given', async () => {
     // A frontend that takes any disk for full refuses loads for which there is room.
     const conf = join(root, 'full.conf');

@@ -16,6 +16,7 @@ function conf(name: string, content: string | Buffer): string {
 test.each([
   ['frontend:', /must be followed by a folder/],
   ['frontend:./fe?kep', /did you mean keep/],
+  ['frontend:./fe?clock=virtal', /did you mean virtual/],
   ['frontend:./fe?debug=many', /debug/],
   [
     conf('ports.conf', '\uFEFF# mine\r\n\r\nquery_port = 9030\r\n'),

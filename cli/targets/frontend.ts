@@ -40,7 +40,7 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   const source = isImage(place) ? { image: place } : { folder: place };
   return specOf(`frontend:${text}`, source, ({ hasSharedData, search }) => ({
     isLogged: search === undefined,
-    ...(search?.jobs === undefined ? {} : { frontends: search.jobs }),
+    ...(search?.jobs === undefined || options.clock !== 'virtual' ? {} : { frontends: search.jobs }),
     ...options,
     ...(hasSharedData === true ? storeIn(env) : {}),
     ...(conf === null ? {} : { configuration: configurationIn(conf) }),
@@ -142,7 +142,7 @@ async function started(
   const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
   tell(
-    `judging the frontend of StarRocks ${versionText(adapter.version)} ${adapter.stepping === undefined ? 'in real time' : 'on a virtual clock'}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
+    `judging the frontend of StarRocks ${versionText(adapter.version)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
   );
   return adapter;
 }

@@ -25,6 +25,9 @@ const FOR_LAST_DOUBTS = { share: 1 / 15, mostMs: 120_000 };
 /** A scenario with a failure in doubt is played again up to so often, and no repetition begins after this share of a limited time. */
 const FOR_A_DOUBT = { runs: 5, share: 1 / 6 };
 
+/** For confirming findings on a stepped target, the time of so many starts of a process is kept. */
+const STARTS_FOR_CONFIRMING = 2.5;
+
 /** A campaign, or one job of it, while it is under way. */
 export interface Underway {
   readonly options: CampaignOptions;
@@ -56,7 +59,9 @@ export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
     stepping !== undefined &&
     options.pool !== undefined &&
     [...gathered.found.values()].some((found) => isNew(options, found));
-  return endMs - (options.reportMs?.(gathered.found.size) ?? 0) - (confirms ? 2.5 * stepping.startMs : 0);
+  return (
+    endMs - (options.reportMs?.(gathered.found.size) ?? 0) - (confirms ? STARTS_FOR_CONFIRMING * stepping.startMs : 0)
+  );
 }
 
 /** When scenarios must end; long ago once a finding has ended the search. */

@@ -52,6 +52,8 @@ final class Views {
         } catch (ReflectiveOperationException e) {
             throw e;
         } catch (Exception e) {
+            // Its table may be gone. In 3.5 a statement that has run keeps the partitions of that table.
+            PARSED.remove(sql);
             return FAILED + e.getMessage();
         }
     }

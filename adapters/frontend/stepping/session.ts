@@ -20,7 +20,7 @@ import { type Jvm, START_MS } from './jvm.ts';
 import { Views } from './views.ts';
 
 /** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
-export const pace = { cloneMs: 3_000, reportMs: 10_000 };
+const pace = { cloneMs: 3_000, reportMs: 10_000 };
 /** A frontend makes load statistics in its first round, which lack the disks, and again when more than 20 s have passed. */
 const SETUP_MS = 22_000;
 /** Within this time a new leader has sent its first heartbeats. */
@@ -47,8 +47,7 @@ interface Sight {
 
 /** One scenario on a stepped frontend. */
 export class SteppedSession {
-  /** The commands so far. */
-  readonly commands: Command[] = [];
+  readonly #commands: Command[] = [];
   readonly #jvm: Jvm;
   readonly #backends: Backends;
   readonly #views: Views | undefined;
@@ -106,7 +105,7 @@ export class SteppedSession {
   async apply(command: Command): Promise<Outcome> {
     const { simulation } = this.#jvm;
     const { turns } = simulation;
-    this.commands.push(command);
+    this.#commands.push(command);
     const outcome = await this.#act(command);
     const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
     // No two changes happen in the same millisecond.
@@ -193,7 +192,7 @@ export class SteppedSession {
     const { simulation, wire } = this.#jvm;
     await simulation.order('changeLeader', startsFromImage(this.#nowMs) ? 'image' : 'journal');
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
-    for (const each of this.commands) if (each.do === 'setConfig') await carryOut(wire, each, this.#names);
+    for (const each of this.#commands) if (each.do === 'setConfig') await carryOut(wire, each, this.#names);
   }
 
   #tabletsOf(table: string): readonly number[] {
