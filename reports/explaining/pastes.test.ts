@@ -469,6 +469,32 @@ test.each([
   expect(problems[0]?.remedies[0]?.[0]?.text).toMatch(remedy);
 });
 
+test('a decommission is said to end only if loads end, and if clones succeed where one has failed', () => {
+  const history = tasks('history', ended('11:00:00', '11:00:02', 1, 'x').replace('50', '51'));
+  const { problems } = explained(
+    backends({}, {}, { leaves: true }, {}),
+    status('', ok(1), ok(2), dead(3)),
+    tasks('pending'),
+    tasks('running'),
+    history,
+  );
+  expect(problems.find(({ cause }) => cause === 'decommission-under-way')?.holdsIf).toEqual(
+    expect.arrayContaining(['the clones succeed', 'the loads that are running come to an end']),
+  );
+});
+
+test('a full disk counts although the list of disks lacks it', () => {
+  const text = pasteOf([
+    backends({ fullest: 96 }, {}, {}),
+    statistic(900, 2700, 0),
+    disks('/a,1 GB,99 GB,100 GB,ONLINE,HDD,900'),
+  ]).toString();
+  expect(explainedText(text.replace(/1 row in set.*/, '')).problems[0]).toMatchObject({
+    cause: 'disk-full',
+    backends: [1],
+  });
+});
+
 test('a thousand tablets with one cause are one problem', () => {
   const rows = Array.from({ length: 1_000 }, (_, nth) =>
     [ok(1), ok(2), dead(3)].map((row) => row.replace('50', `${100 + nth}`)),

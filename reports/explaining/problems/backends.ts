@@ -10,6 +10,7 @@ import {
   colocateQuestion,
   settingsQuestion,
   statisticQuestion,
+  tasksQuestion,
   unhealthyQuestions,
   unseenTasks,
 } from '../questions.ts';
@@ -208,6 +209,8 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
     ...new Map(told.flatMap((each) => each.provisos ?? []).map((proviso) => [proviso.text, proviso])).values(),
     ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : unhealthyQuestions(evidence)),
     ...ifDropped(evidence),
+    // A load that is open shows in no view until a task waits for it.
+    ...provided('the loads that are running come to an end', [tasksQuestion('pending')]),
   ];
   return { outlook: { ends: 'by itself', text }, provisos };
 }

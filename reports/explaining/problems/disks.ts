@@ -108,12 +108,18 @@ function filledIn({ disks, backends }: Evidence): readonly Filled[] {
       space === undefined
         ? Number.MAX_SAFE_INTEGER
         : Math.min(space.totalBytes, (space.totalBytes - space.freeBytes) / (share || 1));
-    return share === undefined || !alive || backend.disks.length > 0
+    // The list of its disks may lack the fullest one, or be older.
+    const isShown = shown.some((disk) => disk.backend === backend && disk.share > (share ?? 0) - 0.01);
+    return share === undefined || !alive || isShown || hasNewerDisks(backend)
       ? []
       : [{ row, backend, path: undefined, share, totalBytes }];
   });
   // Nothing is written to a dead backend, whatever room it has.
   return [...shown.filter(({ backend }) => backend?.alive !== false), ...fullest];
+}
+
+function hasNewerDisks({ row, disks: [disk] }: SeenBackend): boolean {
+  return disk?.row.sheet.isComplete === true && disk.row.sheet.line > row.sheet.line;
 }
 
 function isBeyond({ share, totalBytes }: Filled, limit: Limit): boolean {

@@ -1,7 +1,7 @@
 import { counted } from '../../text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { grouped } from '../evidence/sheets.ts';
-import type { SeenTask } from '../evidence/tasks.ts';
+import { allTasks, type SeenTask } from '../evidence/tasks.ts';
 import { VISIBLE } from '../forecast/cases.ts';
 import type { Examined } from '../forecast/examine.ts';
 import type { Measure } from '../forecast/forecast.ts';
@@ -26,6 +26,7 @@ import {
   quorumQuestions,
   replicaQuestions,
   tableQuestions,
+  tasksQuestion,
   unseenTasks,
 } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
@@ -217,7 +218,7 @@ function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
       'the backends are alive',
       about(evidence, group, 'backends', () => [backendsQuestion]),
     ),
-    ...provided('the clones succeed', heals ? unseenTasks(evidence, 'history', 'pending', 'running') : []),
+    ...provided('the clones succeed', heals ? cloneQuestions(evidence) : []),
     ...provided(
       `the partition asks for ${counted(cases[0].replicationNum, 'replica')}`,
       about(evidence, group, 'replicationNum', partitionQuestions),
@@ -232,6 +233,14 @@ function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
     ),
     ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
   ];
+}
+
+/** A backend that has failed at the clone of one tablet may fail at that of the next. */
+function cloneQuestions(evidence: Evidence): readonly Question[] {
+  const hasFailed = allTasks(evidence).some(
+    ({ row, state }) => state === 'TIMEOUT' || (row.id('FailedRunning') ?? 0) > 0,
+  );
+  return [...unseenTasks(evidence, 'history', 'pending', 'running'), ...(hasFailed ? [tasksQuestion('history')] : [])];
 }
 
 /** The sums of a backend do not tell whether one of its disks has room, once the fullest one is at the limit. */
