@@ -182,9 +182,10 @@ function judgeKept({ before, after }: Step, say: Say): void {
  * The scheduler takes a round to notice what is gone, so only what was gone before the step as well counts. A running target shows its
  * disks a moment before its slots: what had none before may have come back between the two.
  */
-function judgeFormerPaths({ before, after, profile }: Step, say: Say): void {
+function judgeFormerPaths(step: Step, say: Say): void {
+  const { before, after, profile } = step;
   const hasRound = after.nowMs - before.nowMs >= profile.schedulerIntervalMs;
-  if (!hasRound) return;
+  if (!hasRound || Slots.maySkipRounds(step)) return;
   say.exercised();
   const stray = after.slots.find(
     (path) => !hasPath(before, path) && !hasPath(after, path) && before.slots.some((was) => isSamePath(was, path)),

@@ -1,4 +1,4 @@
-import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
@@ -118,9 +118,17 @@ export interface WaitingRepair {
   readonly sources: readonly Change[];
 }
 
+/** A release skips the rounds of its scheduler while a living backend has not reported its paths to a new leader (clones.md#slots). */
+export function maySkipRounds({ isReal, before, after }: Step): boolean {
+  const isUnreported = ({ alive, disks }: BackendView): boolean =>
+    alive && disks.some(({ pathHash }) => pathHash === '0');
+  return isReal === true && (before.backends.some(isUnreported) || after.backends.some(isUnreported));
+}
+
 /** Whether the scheduler has come to a task that waited all through the step: the task says so, or the step was long enough. */
 export function wasTried(step: Step, was: TaskRow, is: TaskRow): boolean {
-  return is.FailedSched > was.FailedSched || step.after.nowMs - step.before.nowMs >= Limits.longestRoundMs(step);
+  if (is.FailedSched > was.FailedSched) return true;
+  return step.after.nowMs - step.before.nowMs >= Limits.longestRoundMs(step) && !maySkipRounds(step);
 }
 
 /** The repairs in place that waited through a whole step with a round of the scheduler. Where their needs are uncertain, that is said. */
@@ -133,7 +141,7 @@ export function waitedFor(step: Step, say: Say): readonly WaitingRepair[] {
 const repairsWaitingIn = memoizedLatest((step: Step): readonly (WaitingRepair | string)[] => {
   const { before, after, command, profile } = step;
   const hasRound = command.do === 'advance' && command.seconds * 1000 >= profile.schedulerIntervalMs;
-  if (!hasRound || before.pending.length === 0) return [];
+  if (!hasRound || before.pending.length === 0 || maySkipRounds(step)) return [];
   return after.pending.map((task) => waitingRepair(step, task)).filter((repair) => repair !== undefined);
 });
 
