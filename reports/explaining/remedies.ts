@@ -49,17 +49,6 @@ export function stepOf(
         statements: tablets.flatMap(unmarking),
         risk: 'If a replica was marked because it is damaged, the damage is read and copied.',
       };
-    case 'fewer replicas':
-      return {
-        act,
-        count,
-        text: `ask for ${counted(count, 'replica')} only`,
-        statements: onTables(
-          homes,
-          (table) => `ALTER TABLE ${table} MODIFY PARTITION (*) SET ("replication_num" = "${count}")`,
-        ),
-        risk: 'It removes replicas, so that fewer failures lose the data.',
-      };
     case 'lower quorum':
       return {
         act,

@@ -145,9 +145,7 @@ function curesOf(state: State): Forecast['cures'] {
   const helps = (taken: readonly Measure[]): boolean => wellAfterMs(after(state, taken, 0)) !== undefined;
   const alone = measures.map((measure) => [measure]).filter(helps);
   if (alone.length > 0) return alone;
-  const usable = measures.filter(({ act }) => act !== 'fewer replicas');
-  if (!helps(usable)) return [];
-  return [fewest(usable, helps)];
+  return helps(measures) ? [fewest(measures, helps)] : [];
 }
 
 /** Those that take away one obstacle come first. More backends help against several. */
@@ -164,8 +162,6 @@ function measuresFor(state: State): readonly Measure[] {
     { length: Math.max(1, wanted - hosts) },
     (_, nth): Command => ({ do: 'addBackend', backend: `new${nth}` }),
   );
-  const fewer: readonly Command[] =
-    hosts < wanted ? [{ do: 'alterReplicationNum', table: TABLE, replicationNum: hosts }] : [];
   const shortage = hosts < wanted ? 'too-few-backends' : causeOfCrowding(state);
   return [
     onEach('mend backends', 'load-not-published', stalling, ({ name }) => [
@@ -185,7 +181,6 @@ function measuresFor(state: State): readonly Measure[] {
     onEach('cancel decommission', shortage, leaving, ({ name }) => [{ do: 'cancelDecommission', backend: name }]),
     { act: 'add backends', cause: shortage, backends: [], count: added.length, commands: added },
     markAsOk(state, shortage),
-    { act: 'fewer replicas', cause: shortage, backends: [], count: hosts, commands: fewer },
     {
       act: 'lower quorum',
       cause: 'load-not-published',

@@ -177,8 +177,6 @@ export function commandsOf(
       return state.loads.map(({ label }) => ({ do: 'abortLoad', load: label }));
     case 'end schema change':
       return tables.map((table) => ({ do: 'endSchemaChange', table }));
-    case 'fewer replicas':
-      return tables.map((table) => ({ do: 'alterReplicationNum', table, replicationNum: count }));
     case 'lower quorum':
       return tables.map((table) => ({ do: 'alterWriteQuorum', table, writeQuorum: 'ONE' }));
     case 'change setting':

@@ -136,9 +136,7 @@ function cured(state: State, problem: Problem, steps: Remedy, all: readonly Prob
   );
   const open: Remedy = problem.cause === 'waits-for-loads' ? [] : [{ act: 'end loads', text: '' }];
   return played(state, [
-    ...[...steps, ...others.filter(({ act }) => act !== 'fewer replicas'), ...open].flatMap((step) =>
-      commandsOf(state, step),
-    ),
+    ...[...steps, ...others, ...open].flatMap((step) => commandsOf(state, step)),
     ...mending,
     settling,
   ]);
