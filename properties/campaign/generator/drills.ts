@@ -73,6 +73,7 @@ const drills: readonly (readonly [TabletSuite, Drill])[] = [
   ['balancing', movesInOneWait],
   ['replication', reportOfFormerDestination],
   ['balancing', repairsOnEverySource],
+  ['balancing', singleReplicasMove],
 ];
 
 /** After so many turns the drills of a suite come again. */
@@ -290,6 +291,11 @@ function leaderAfterMovesToFirst(profile: Profile): Script {
 /** Runners of fixtures remember no tasks, so they can tell which copy a move has dropped only if one wait holds all of it. */
 function movesInOneWait({ statisticsIntervalMs, checkerIntervalMs }: Profile): Script {
   return { commands: [table({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs + 2 * checkerIntervalMs)] };
+}
+
+/** The same where the copy to drop is the old or the new one. Nothing follows, since a case with a fault does not get that invariant. */
+function singleReplicasMove(profile: Profile): Script {
+  return { commands: movesInOneWait(profile).commands.with(0, table({ buckets: 8, replicationNum: 1 })), isAll: true };
 }
 
 /** Backends have two media, and the table lies on the second. */
