@@ -87,11 +87,16 @@ export const historyProperties: readonly Property[] = [
   },
 ];
 
+/** A release renews its load statistics in the first round after 20 s. */
+const STATISTICS_MS = 22_000;
+
 /** Whether a backend has left during the step, or so shortly before that the load statistics still had it. */
-function hasJustLeft({ before, after }: Step, { ErrMsg }: TaskRow): boolean {
+function hasJustLeft({ before, after, ledger }: Step, { ErrMsg, Finished }: TaskRow): boolean {
   // Among many other scenarios the statistics are not read, and only the exception tells. 3.4 and 3.5 do not even show that.
-  if (before.load.HDD.length + before.load.SSD.length === 0 && /getBackend\(long\)" is null|^$/.test(ErrMsg ?? ''))
-    return true;
+  const isUnread = before.load.HDD.length + before.load.SSD.length === 0;
+  // A backend that has reported no disk is in the statistics, but is shown under no medium.
+  const isRecent = (Finished ?? 0) - (ledger.residue?.leftMs ?? Number.NEGATIVE_INFINITY) <= STATISTICS_MS;
+  if ((isUnread || isRecent) && /getBackend\(long\)" is null|^$/.test(ErrMsg ?? '')) return true;
   const known = [
     ...before.backends.map(({ id }) => id),
     ...[...before.load.HDD, ...before.load.SSD].map(({ BeId }) => BeId),

@@ -40,6 +40,8 @@ export interface Residue {
   abandonedTablets: number;
   /** When a crashed backend was last started again. */
   restartedMs?: number;
+  /** When a backend was last seen to have left. */
+  leftMs?: number;
   /** The replicas that were set bad while a clone to them ran. */
   readonly markedInClone: Set<string>;
   /** The replicas whose bad marks a new leader lacked. The journal still has them. */

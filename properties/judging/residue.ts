@@ -25,6 +25,7 @@ export function enterResidue(step: Step): void {
   residue.unlistedPaths = unlistedIn(after, residue.unlistedPaths);
   enterVersions(residue, step);
   if (crashed.size > 0 && (command.do === 'restartBackend' || command.do === 'heal')) residue.restartedMs = after.nowMs;
+  if (after.backends.length < step.before.backends.length) residue.leftMs = after.nowMs;
   if (command.do === 'setReplicaStatus') enterMarks(residue, step);
   if (command.do === 'changeLeader') enterLeader(residue, step);
 }

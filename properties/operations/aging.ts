@@ -70,6 +70,8 @@ interface Waiting {
   readonly original: string;
   readonly rank: number;
   readonly sinceMs: number;
+  /** On a real system: other tasks may have been ahead of it since. */
+  readonly hadRivals?: true;
 }
 
 function watchWaiting(): Watcher {
@@ -93,7 +95,7 @@ function judgeTask(step: Step, say: Say, task: TaskRow, was: Waiting | undefined
   const rank = Tasks.urgency(task.DynmPrio);
   const now = { original: task.OrigPrio, rank, sinceMs: after.nowMs };
   // With another original priority the time that a task has waited counts from now on.
-  if (was === undefined || was.original !== task.OrigPrio) return now;
+  if (was === undefined || was.original !== task.OrigPrio || isPutOffAgain(step, task)) return now;
   // What a hint does to a priority is not the work of waiting.
   if (command.do === 'repairTable' || (mayGiveHint(step) && rank > was.rank)) return now;
   const steps = Math.ceil((after.nowMs - before.nowMs) / profile.priorityAgingMs);
@@ -110,14 +112,27 @@ function judgeTask(step: Step, say: Say, task: TaskRow, was: Waiting | undefined
   }
   const isHighest = rank >= Tasks.urgency(task.OrigPrio === 'LOW' ? 'HIGH' : 'VERY_HIGH');
   const waitedMs = after.nowMs - was.sinceMs;
-  if (isHighest || !isOverdue(step, task, waitedMs)) return was;
+  const hadRivals = was.hadRivals === true || hasRivals(step);
+  if (isHighest || !isOverdue(step, task, waitedMs)) return hadRivals ? { ...was, hadRivals } : was;
   say.exercised();
   say.violated(
     'never rises',
     `the task of tablet ${task.TabletId} has waited ${waitedMs / 1000} s with ${task.DynmPrio}`,
-    { amongOthers: after.pending.length > 1 || Cluster.mostTablets(after) > after.tablets.size },
+    { amongOthers: hadRivals || after.pending.length > 1 || Cluster.mostTablets(after) > after.tablets.size },
   );
   return now;
+}
+
+/** A release looks only at the head of its queue, where any task of the step may have been. */
+function hasRivals({ isReal, after }: Step): boolean {
+  return isReal === true && Tasks.allIn(after).length > 1;
+}
+
+/** A removal that marks another replica begins anew as NORMAL, and waits for other loads (scheduler.md#waiting-for-loads). */
+function isPutOffAgain({ isReal, before }: Step, task: TaskRow): boolean {
+  const watermarkOf = (row: TaskRow | undefined): string | undefined =>
+    /txn (?:before )?(\d+)/.exec(row?.ErrMsg ?? '')?.[1];
+  return isReal === true && watermarkOf(task) !== watermarkOf(Tasks.sameIn(before.pending, task));
 }
 
 /** The first look at a task only starts its clock. A system that has not started it after a look is not going to. */
