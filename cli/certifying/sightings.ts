@@ -41,7 +41,8 @@ export function sightingsOn(
       .slice(-kept.exceptions)
       .map((text) => shortened(redact(text)));
   const withExceptions = (counterexample: Counterexample): Counterexample => {
-    const exceptions = logged.get(findingKey(counterexample)) ?? [];
+    const own = counterexample.exceptions?.map((text) => shortened(redact(text)));
+    const exceptions = own ?? logged.get(findingKey(counterexample)) ?? [];
     return exceptions.length === 0 ? counterexample : { ...counterexample, exceptions };
   };
   return {

@@ -17,7 +17,8 @@ import java.util.concurrent.ExecutorService;
 /** Remembers every field that the frontend's static fields lead to, and writes them back in place. */
 public final class Heap {
     private static final String[] FOLLOWED = {Frontend.PACKAGE, "java.util.", "com.google.common.",
-        "com.github.benmanes.", "com.codahale.metrics.", "it.unimi.", "org.roaringbitmap.", "org.apache.commons.collections"};
+        "com.github.benmanes.", "com.codahale.metrics.", "it.unimi.", "org.roaringbitmap.",
+        "org.apache.commons.collections"};
     /** What belongs to threads, sockets and files, none of which goes back. */
     private static final String[] LEFT = {"java.util.concurrent.locks.", "java.util.concurrent.Synchronous",
         "java.util.concurrent.FutureTask", "java.util.concurrent.CountDownLatch", "java.util.concurrent.Semaphore",
