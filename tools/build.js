@@ -21,8 +21,6 @@ import { fileURLToPath } from 'node:url';
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, 'dist');
 const project = join(root, 'tsconfig.build.json');
-/** Java, which the user's JDK compiles. */
-const agent = join('adapters', 'frontend', 'agent');
 /** Where a build is put together; the name ends with the process that does it. */
 const assembled = '.dist-';
 /** Not in `dist`, which is packed. */
@@ -43,7 +41,8 @@ export async function build() {
     const status = compile(fresh);
     if (status !== 0) return status;
     await (await import('./link.js')).link(root, fresh);
-    cpSync(join(root, agent), join(fresh, agent), { recursive: true });
+    // The user's JDK compiles these.
+    for (const path of sourceFiles()) if (path.endsWith('.java')) cpSync(join(root, path), join(fresh, path));
     // npm makes programs executable for installed packages only.
     chmodSync(join(fresh, 'cli', 'main.js'), 0o755);
     rmSync(stamp, { force: true });
@@ -95,18 +94,16 @@ function isRunning(processId) {
   }
 }
 
-/** Changes with every source, and with how they are compiled. */
-function fingerprint() {
+function sourceFiles() {
   /** @type {{ include: string[] }} */
   const { include } = JSON.parse(readFileSync(project, 'utf8'));
+  return include.flatMap(filesIn);
+}
+
+/** Changes with every source, and with how they are compiled. */
+function fingerprint() {
   const hash = createHash('sha256');
-  for (const path of [
-    'package-lock.json',
-    'tsconfig.json',
-    'tsconfig.build.json',
-    'tools/link.js',
-    ...include.flatMap(filesIn),
-  ]) {
+  for (const path of ['package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'tools/link.js', ...sourceFiles()]) {
     hash
       .update(`${path}\0`)
       .update(readFileSync(join(root, path)))
