@@ -84,7 +84,9 @@ describe.each([
     const mayPass = (verdict: string) =>
       verdict === 'vacuous' ? expect.stringMatching(/^(?:vacuous|pass)$/) : verdict;
     const expected = Object.entries(verdictsOf(before)).map(([id, verdict]) => [id, mayPass(verdict)]);
-    expect(verdictsOf(now)).toMatchObject(Object.fromEntries(expected));
+    // That pass was wrong: both restores of the run are excused.
+    const corrected = run === 'snapshotRun' ? { 'SJ-17': 'vacuous' } : {};
+    expect(verdictsOf(now)).toMatchObject({ ...Object.fromEntries(expected), ...corrected });
     expect(failuresOf(now)).toEqual(expect.arrayContaining(failuresOf(before)));
     expect(code).toBe(1);
   });
