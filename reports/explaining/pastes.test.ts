@@ -585,3 +585,15 @@ test('credentials and control characters in a message are not shown', () => {
   );
   expect(problems[0]?.messages).toEqual(['put https://u:***@s/c?sig=***&a=1 aws.s3.secret_key=***']);
 });
+
+test.each([
+  [2, 'repair-under-way', 'by itself'],
+  [4, 'undecided', 'unknown'],
+])('a clone of version 2 while version %i is committed is %s', (committed, cause, ends) => {
+  const running = answer(
+    "SHOW PROC '/cluster_balance/running_tablets'",
+    'TabletId,Type,Status,State,VisibleVer,CmtVer',
+    `7,REPAIR,VERSION_INCOMPLETE,RUNNING,2,${committed}`,
+  );
+  expect(explained(backends({}, {}, {}), running).problems).toMatchObject([{ cause, ends }]);
+});

@@ -39,7 +39,7 @@ export function taskProblems(evidence: Evidence, obstacles: readonly Obstacle[])
   const behind = obstacles.filter(({ kind }) => isBehind(kind)).map(({ task }) => task.tabletId);
   return [...kinds].flatMap(([kind, same]) => {
     if (isBehind(kind)) return [];
-    const found = problemsByKind[kind](evidence, same);
+    const found = unlessFutile(evidence, same, problemsByKind[kind](evidence, same));
     const problem = {
       ...found,
       checks: replicaQuestions(evidence, unseenAmong(evidence, [...(found.tablets ?? []), ...behind])),
@@ -48,6 +48,19 @@ export function taskProblems(evidence: Evidence, obstacles: readonly Obstacle[])
     const why = `${problem.why} The repair of ${tabletsText(behind)} needs the same slots.`;
     return [{ ...problem, why, alike: behind }];
   });
+}
+
+/** A task shows that a clone will end, but not that the tablet is well afterwards. */
+function unlessFutile(evidence: Evidence, obstacles: Obstacles, problem: Problem): Problem {
+  const ids = obstacles.filter(lacksPublishedVersion).map(({ task }) => task.tabletId);
+  if (problem.outlook.ends !== 'by itself' || ids.length === 0) return problem;
+  const why = `${problem.why} A committed load of ${tabletsText(ids)} is not visible, and a clone may not bring its version.`;
+  if (problem.cause !== 'repair-under-way') return { ...problem, why, outlook: untold };
+  return { ...problem, cause: 'undecided', why, outlook: untold, provisos: [], questions: questionsOf(evidence, ids) };
+}
+
+function lacksPublishedVersion({ task: { status, row } }: Obstacle): boolean {
+  return status === 'VERSION_INCOMPLETE' && (row.id('CmtVer') ?? 0) > (row.id('VisibleVer') ?? Infinity);
 }
 
 function unseenAmong({ tablets }: Evidence, ids: readonly number[]): readonly number[] {
