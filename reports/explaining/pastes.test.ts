@@ -597,3 +597,17 @@ test.each([
   );
   expect(explained(backends({}, {}, {}), running).problems).toMatchObject([{ cause, ends }]);
 });
+
+test('beside a removal that waits for a load, no repair is promised unless that load ends', () => {
+  const tasks = (list: string, row: string) =>
+    answer(`SHOW PROC '/cluster_balance/${list}_tablets'`, 'TabletId,Type,Status,State,ErrMsg', row);
+  const { problems } = explained(
+    backends({}, {}, {}),
+    tasks('pending', '7,REPAIR,REDUNDANT,PENDING,wait for earlier loads to be finished'),
+    tasks('running', '8,REPAIR,REPLICA_RELOCATING,RUNNING,'),
+  );
+  expect(problems.map((each) => JSON.stringify(each).includes('loads that are running come to an end'))).toEqual([
+    true,
+    true,
+  ]);
+});

@@ -205,3 +205,8 @@ test.each(bothKinds)('snapshots of %s are healthy, fail while the store does, an
   expect(causesOf(explained({ do: 'breakStore', on: true }))).toEqual(['snapshot-jobs-fail']);
   expect(explained({ do: 'breakStore', on: false }).verdict).toBe('healthy');
 });
+
+test('the tablet of an error does not get its number of replicas from another table', { tags: 'long' }, () => {
+  const texts = fc.sample(distortions['wrapped errors'] ?? expect.unreachable(), { seed: 71129, numRuns: 30 });
+  expect(trialOfTexts(texts.slice(-1)).offences).toEqual([]);
+});

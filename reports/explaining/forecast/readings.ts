@@ -50,8 +50,13 @@ function surroundingsOf({ catalog }: Evidence, home: Home): Surroundings {
   const at = <T extends Placed>(all: readonly T[]): readonly T[] => all.filter((each) => mayBeSame(each.home, home));
   const named = <T extends Placed>(all: readonly T[]): readonly T[] =>
     at(all).filter((each) => isNamedIn(each.home, home));
+  const partitions = at(catalog.partitions);
+  // An error names no table. Partitions tell nothing of its tablet if it may be of a table whose own were not shown.
+  const mayLieElsewhere = at([...catalog.tables, ...catalog.quorums]).some(
+    (table) => !partitions.some((each) => mayBeSame(each.home, table.home)),
+  );
   return {
-    partitions: at(catalog.partitions),
+    partitions: mayLieElsewhere ? [] : partitions,
     writeQuorum: named(catalog.quorums).at(-1)?.writeQuorum,
     tableState: named(catalog.tables).at(-1)?.row.word('State'),
     unpublished: at(catalog.unpublished ?? []),

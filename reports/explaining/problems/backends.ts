@@ -10,7 +10,6 @@ import {
   colocateQuestion,
   settingsQuestion,
   statisticQuestion,
-  tasksQuestion,
   unhealthyQuestions,
   unseenTasks,
 } from '../questions.ts';
@@ -19,6 +18,7 @@ import { agreeing, backendsText, durationText, sentence } from '../words.ts';
 import { hasColocation } from './beyond.ts';
 import { objectionIn } from './heartbeats.ts';
 import { meanings } from './meanings.ts';
+import { loadsEnd } from './openLoads.ts';
 import { tabletRules } from './rules.ts';
 import { backendColumns } from './tablets.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
@@ -210,7 +210,7 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
     ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : unhealthyQuestions(evidence)),
     ...ifDropped(evidence),
     // A load that is open shows in no view until a task waits for it.
-    ...provided('the loads that are running come to an end', [tasksQuestion('pending')]),
+    ...(told.some((each) => each.provisos?.some((proviso) => loadsEnd.includes(proviso))) ? [] : loadsEnd),
   ];
   return { outlook: { ends: 'by itself', text }, provisos };
 }

@@ -32,6 +32,7 @@ import {
 import { stepOf } from '../remedies.ts';
 import { backendsText, distinct, durationText } from '../words.ts';
 import { remediesForLost } from './lostData.ts';
+import { ifLoadsEnd } from './openLoads.ts';
 import { tabletRuleOf } from './rules.ts';
 import { type Group, whatOf } from './tabletWords.ts';
 
@@ -231,6 +232,7 @@ function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
       'the table is not being altered',
       makesReplica ? about(evidence, group, 'tableState', tableQuestions) : [],
     ),
+    ...(makesReplica ? ifLoadsEnd(evidence) : []),
     ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
   ];
 }

@@ -11,6 +11,7 @@ import { shortageRemedies } from './backends.ts';
 import { byPace, failingProblem, type Obstacles, overdueProblem, shownBy, slotsProblem } from './clones.ts';
 import { meanings } from './meanings.ts';
 import { type Obstacle, type ObstacleKind, ofClones, reasonOf } from './obstacles.ts';
+import { ifLoadsEnd, loadsEnd } from './openLoads.ts';
 import { problemMeaning } from './refusals.ts';
 import { readable, tabletRules } from './rules.ts';
 import { hostsLeft, shortageText } from './tabletWords.ts';
@@ -208,6 +209,7 @@ function loadsProblem({ catalog, tasks }: Evidence, obstacles: Obstacles): Probl
       ends: isLong || (catalog.unpublished ?? []).length > 0 ? 'unknown' : 'by itself',
       text: 'It ends when those loads have become visible, have failed or have timed out.',
     },
+    provisos: loadsEnd,
     remedies: [
       [
         {
@@ -226,6 +228,7 @@ function underWayProblem(evidence: Evidence, obstacles: Obstacles): Problem {
   const provisos = [
     ...provided('the clones succeed', unseenTasks(evidence, 'history')),
     ...provided('those that wait find a source and a destination', replicaQuestions(evidence, untried)),
+    ...ifLoadsEnd(evidence),
   ];
   const what = sentence(`the repair of ${tabletsText(shown.tablets)} is under way`);
   return {
