@@ -36,6 +36,8 @@ interface Invocation {
   readonly options?: readonly string[];
   /** Those that the process may use, as `taskset` names them. */
   readonly cores?: string;
+  /** A stepped frontend often does, and then has less time for commands. */
+  readonly mayViolate?: boolean;
 }
 
 /**
@@ -54,7 +56,10 @@ export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
   if (effort.frontend === undefined) return medians;
   const gates = ['virtual', 'real'].map((clock) => {
     const options = ['--target', `frontend:${effort.frontend}?clock=${clock}`, '--time', '5m'];
-    return timed({ name: `frontend, ${clock} clock`, clone: thisClone, options }, { onPhase: effort.onPhase });
+    return timed(
+      { name: `frontend, ${clock} clock`, clone: thisClone, options, mayViolate: clock === 'virtual' },
+      { onPhase: effort.onPhase },
+    );
   });
   return [...medians, ...gates];
 }
@@ -82,7 +87,7 @@ function invocationsOf({ against, program }: CommandEffort): readonly Invocation
 }
 
 function timed(
-  { name, clone, options = [], cores }: Invocation,
+  { name, clone, options = [], cores, mayViolate = false }: Invocation,
   { runs, onPhase }: Pick<CommandEffort, 'runs' | 'onPhase'>,
 ): CommandTime {
   onPhase(name);
@@ -93,7 +98,7 @@ function timed(
   rmSync(out, { recursive: true, force: true });
   const commands = /runs?, (\d+) commands/.exec(stdout ?? '')?.[1];
   // Few runs leave something vacuous. But the time of a violation is mostly that of shrinking.
-  if (commands === undefined || status === 1)
+  if (commands === undefined || (status === 1 && !mayViolate))
     throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
-  return { name, wallS, processorS, commands: Number(commands) };
+  return { name: status === 1 ? `${name}, with a finding` : name, wallS, processorS, commands: Number(commands) };
 }
