@@ -1,4 +1,5 @@
 import { laterKinds } from '../../model/editions.ts';
+import { faultsWith, isSwitchKind } from '../../model/faults.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 
 /**
@@ -49,21 +50,16 @@ export const ownTableKinds: readonly CommandKind[] = [
   'advance',
 ];
 
-/** Faults that backends which the kit plays can keep to the tablets of one scenario. Stalled clones would take the slots of all. */
-export const ownFaultKinds = ['failWrites', 'failClones', 'stallPublish', 'repeatReports'] as const;
+/** Switches that simulated backends can keep to the tablets of one scenario. */
+export const ownFaultKinds = faultsWith('scope', 'tablets').filter(isSwitchKind);
 
 /** Commands that affect every scenario on a cluster. */
 export const clusterKinds: readonly CommandKind[] = [
-  'crashBackend',
-  'restartBackend',
+  ...faultsWith('scope', 'cluster'),
   'addBackend',
   'dropBackend',
   'decommissionBackend',
   'cancelDecommission',
-  'stallClones',
-  'failDisk',
-  'replaceDisk',
-  'fillDisk',
   'changeLeader',
   'setConfig',
   'heal',

@@ -1,9 +1,9 @@
+import { faultKinds } from '../../model/faults.ts';
 import { plainDisk } from '../../model/plainCluster.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { UnreliableError } from '../adapter.ts';
 import { type FaultInjector, FaultRefused } from '../starrocks/live/faultInjector.ts';
 import type { Owner } from '../starrocks/live/owner.ts';
-import { faultKinds } from './backends/faults.ts';
 import type { Login } from './backends/streamLoads.ts';
 import type { Keeper } from './keeper.ts';
 import type { Shaper } from './shaper.ts';

@@ -1,6 +1,7 @@
 import { copyWith } from '../copyWith.ts';
+import { type FaultSwitch, faultSwitches } from '../faults.ts';
 import { memoizedLatest } from '../memo.ts';
-import type { Medium, OnReplica, Outcome, SetReplicaStatus } from '../scenario.ts';
+import type { Medium, OnReplica, Outcome, SetReplicaStatus, SwitchFault } from '../scenario.ts';
 import { backendWith, replicaWith } from './change.ts';
 import { cancelClonesOf, forgetClones } from './clones/running.ts';
 import { compacted } from './copies.ts';
@@ -35,7 +36,7 @@ import {
 } from './state.ts';
 
 /** Nothing is wrong with a backend. */
-export const noFaults: BackendFaults = {
+export const noFaults: Required<BackendFaults> = {
   writesFail: false,
   clonesFail: false,
   clonesStall: false,
@@ -184,6 +185,12 @@ export function restartBackend(draft: Draft, name: string): Outcome {
   clearGarbage(draft, backend.id);
   draft.planted.afterRestart?.(draft, backend);
   return done;
+}
+
+/** Begins or ends one fault of a backend. */
+export function switchFault(draft: Draft, { do: kind, backend, on }: SwitchFault<FaultSwitch>): Outcome {
+  const flag: keyof BackendFaults = faultSwitches[kind];
+  return setFaults(draft, backend, { [flag]: on });
 }
 
 /** Switches faults of a backend. */

@@ -116,16 +116,6 @@ export interface BackendFaults {
   readonly reportsTwice: boolean;
 }
 
-/** The commands that switch such a fault on and off, and which one it is. */
-export const faultSwitches = {
-  failWrites: 'writesFail',
-  failClones: 'clonesFail',
-  stallClones: 'clonesStall',
-  stallPublish: 'publishStalls',
-  repeatReports: 'reportsTwice',
-} as const satisfies Readonly<Record<string, keyof BackendFaults>>;
-export type FaultSwitch = keyof typeof faultSwitches;
-
 export interface Backend {
   readonly id: number;
   readonly name: string;

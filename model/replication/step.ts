@@ -1,3 +1,4 @@
+import { isSwitch } from '../faults.ts';
 import { type ShowCommand, show } from '../operations/show.ts';
 import { noOrdinals } from '../ordinals.ts';
 import { plainDisk } from '../plainCluster.ts';
@@ -16,8 +17,8 @@ import {
   joinBackend,
   loseReplica,
   restartBackend,
-  setFaults,
   setReplicaStatus,
+  switchFault,
 } from './backends.ts';
 import { makeStatistics, noBytes, noStatistics } from './balancing/statistics.ts';
 import { advance } from './clock.ts';
@@ -30,7 +31,7 @@ import { SCENARIO_DATABASE } from './names.ts';
 import { done, refused } from './outcomes.ts';
 import { query, readReplica } from './queries.ts';
 import { type Rules, referenceRules } from './rules.ts';
-import { faultSwitches, type State } from './state.ts';
+import type { State } from './state.ts';
 import {
   alterReplicationNum,
   alterWriteQuorum,
@@ -111,6 +112,7 @@ export function earlyAnswer(draft: Draft, command: Command): Outcome | undefined
 }
 
 function apply(draft: Draft, command: Command): Outcome {
+  if (isSwitch(command)) return switchFault(draft, command);
   switch (command.do) {
     case 'createTable':
       return createTable(draft, command);
@@ -144,12 +146,6 @@ function apply(draft: Draft, command: Command): Outcome {
       return compact(draft, command);
     case 'setReplicaStatus':
       return setReplicaStatus(draft, command);
-    case 'failWrites':
-    case 'failClones':
-    case 'stallClones':
-    case 'stallPublish':
-    case 'repeatReports':
-      return setFaults(draft, command.backend, { [faultSwitches[command.do]]: command.on });
     case 'setConfig':
       return setConfig(draft, command);
     case 'alterReplicationNum':

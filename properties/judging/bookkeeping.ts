@@ -1,6 +1,7 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import type { AnyTabletCommand } from '../../model/editions.ts';
 import { unreachable } from '../../model/exhaustive.ts';
+import { type FaultSwitch, isSwitch } from '../../model/faults.ts';
 import type { Profile } from '../../model/profile.ts';
 import { clampSlotsPerPath } from '../../model/replication/decisions/slots.ts';
 import type { Command, CreateTable, Outcome, TabletRef } from '../../model/scenario.ts';
@@ -28,6 +29,7 @@ export function enter(ledger: Ledger, command: Command, outcome: Outcome, after:
   enterClones(ledger, after);
   if (outcome.kind === 'refused') enterFailure(ledger, command);
   else if (outcome.kind === 'indefinite') enterUncertainty(ledger, command);
+  else if (isSwitch(command)) toggle(Faults.switchedOn(ledger, command.do), command.backend, command.on);
   else if (!isSnapshotCommand(command)) enterSuccess(ledger, command, outcome, after, profile);
   ListedHints.enter(ledger, command, outcome, after);
   if (!Faults.areNone(ledger)) forgetDeparted(ledger, after);
@@ -71,7 +73,7 @@ function enterUncertainty(ledger: Ledger, command: Command): void {
 
 function enterSuccess(
   ledger: Ledger,
-  command: AnyTabletCommand,
+  command: Exclude<AnyTabletCommand, { do: FaultSwitch }>,
   outcome: Outcome,
   after: Observation,
   profile: Profile,
@@ -148,21 +150,6 @@ function enterSuccess(
       return;
     case 'compact':
       enterCompaction(ledger, command, after);
-      return;
-    case 'failWrites':
-      toggle(ledger.writesFail, command.backend, command.on);
-      return;
-    case 'failClones':
-      toggle(ledger.clonesFail, command.backend, command.on);
-      return;
-    case 'stallClones':
-      toggle(ledger.clonesStall, command.backend, command.on);
-      return;
-    case 'stallPublish':
-      toggle(ledger.publishStalls, command.backend, command.on);
-      return;
-    case 'repeatReports':
-      toggle(ledger.repeatReports, command.backend, command.on);
       return;
     case 'heal':
       for (const faults of Faults.inForce(ledger)) faults.clear();

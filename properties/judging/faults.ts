@@ -1,4 +1,5 @@
 import type { BackendView, DiskView, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { FaultSwitch } from '../../model/faults.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import { pairKey } from '../../model/pairKey.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
@@ -32,24 +33,29 @@ export const isQuiet = memoizedLatest((command: Command): boolean => {
   }
 });
 
+/** For each switch, where the ledger has the backends on which it is on. */
+const switchEntries = {
+  failWrites: 'writesFail',
+  failClones: 'clonesFail',
+  stallClones: 'clonesStall',
+  stallPublish: 'publishStalls',
+  repeatReports: 'repeatReports',
+} as const satisfies Record<FaultSwitch, keyof Ledger>;
+const lastingEntries = ['crashed', ...Object.values(switchEntries)] as const;
+
+/** The backends on which this switch is on. */
+export function switchedOn(ledger: Ledger, kind: FaultSwitch): Set<string> {
+  return ledger[switchEntries[kind]] ?? new Set();
+}
+
 /** Whether no fault is in force. */
-export function areNone({
-  crashed,
-  writesFail,
-  clonesFail,
-  clonesStall,
-  publishStalls,
-  repeatReports,
-}: Ledger): boolean {
-  return (
-    crashed.size + writesFail.size + clonesFail.size + clonesStall.size + publishStalls.size + repeatReports.size === 0
-  );
+export function areNone(ledger: Ledger): boolean {
+  return lastingEntries.every((entry) => !ledger[entry]?.size);
 }
 
 /** The faults that last until they are switched off, each as the backends that show it. */
 export function inForce(ledger: Ledger): readonly Set<string>[] {
-  const { crashed, writesFail, clonesFail, clonesStall, publishStalls, repeatReports } = ledger;
-  return [crashed, writesFail, clonesFail, clonesStall, publishStalls, repeatReports];
+  return lastingEntries.map((entry) => ledger[entry] ?? new Set());
 }
 
 /** Whether the kit has left this backend able to take writes. */

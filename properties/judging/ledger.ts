@@ -146,5 +146,5 @@ export function newLedger(): Ledger {
     orphans: new Set(),
     leaderChanges: 0,
     slotsLowered: false,
-  };
+  } satisfies Required<Omit<Ledger, 'residue'>>;
 }

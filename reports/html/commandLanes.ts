@@ -1,3 +1,4 @@
+import { isSwitch } from '../../model/faults.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { TraceStep } from '../../properties/campaign/index.ts';
 import { type Bar, bar } from './bars.ts';
@@ -67,12 +68,8 @@ function faultEffect(command: Command): Effect | undefined {
     bar: isOn ? { text, tone: 'bad' } : undefined,
     lasts,
   });
+  if (isSwitch(command)) return fault(switches[command.do], command.on);
   switch (command.do) {
-    case 'failWrites':
-    case 'failClones':
-    case 'stallClones':
-    case 'stallPublish':
-    case 'repeatReports':
     case 'breakStore':
     case 'holdPublish':
       return fault(switches[command.do], command.on);

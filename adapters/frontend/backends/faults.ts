@@ -1,23 +1,9 @@
-import type { Command, CommandKind, FillDisk, OnDisk } from '../../../model/scenario.ts';
+import { unreachable } from '../../../model/exhaustive.ts';
+import { isFault, isSwitch } from '../../../model/faults.ts';
+import type { Command, FillDisk, OnDisk } from '../../../model/scenario.ts';
 import type { Backend } from './backend.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
-
-/** What can befall a backend that the kit plays. */
-export const faultKinds = [
-  'crashBackend',
-  'restartBackend',
-  'failWrites',
-  'failClones',
-  'stallClones',
-  'stallPublish',
-  'repeatReports',
-  'loseReplica',
-  'compact',
-  'failDisk',
-  'replaceDisk',
-  'fillDisk',
-] as const satisfies readonly CommandKind[];
 
 /** The tablets that a fault is about. */
 export interface Aim {
@@ -27,11 +13,12 @@ export interface Aim {
 }
 
 /**
- * Makes one of {@link faultKinds}, or ends it.
+ * Makes a fault, or ends it.
  * @throws Refusal when that cannot be done there, and nothing has happened
  */
 export async function injectInto(backend: Backend, command: Command, { tabletId, onlyTablets }: Aim): Promise<void> {
-  if ('on' in command && 'backend' in command) return backend.switches.turn(command.do, command.on, onlyTablets);
+  if (!isFault(command)) throw new Refusal(`${command.do} is no fault of a backend`);
+  if (isSwitch(command)) return backend.switches.turn(command.do, command.on, onlyTablets);
   if (backend.isUp === (command.do === 'restartBackend'))
     throw new Refusal(backend.isUp ? 'the backend is not stopped' : 'the backend does not run');
   switch (command.do) {
@@ -54,7 +41,7 @@ export async function injectInto(backend: Backend, command: Command, { tabletId,
       fill(diskOn(backend, command, true), command);
       return backend.report(false);
     default:
-      throw new Refusal(`${command.do} is no fault of a backend`);
+      return unreachable(command);
   }
 }
 

@@ -1,3 +1,4 @@
+import { faultKinds } from '../../../model/faults.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import {
@@ -19,7 +20,6 @@ import {
   profileOfRelease,
 } from '../../starrocks/live/profileInForce.ts';
 import { expectHarmless, refusalOf } from '../../starrocks/live/refusals.ts';
-import { faultKinds } from '../backends/faults.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { Instance, type Reading } from './instance.ts';

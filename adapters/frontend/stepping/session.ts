@@ -1,3 +1,4 @@
+import { isFault } from '../../../model/faults.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, DiskSpec, Outcome, Topology } from '../../../model/scenario.ts';
@@ -13,7 +14,6 @@ import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
 import { Reader } from '../../starrocks/views/reader.ts';
 import { Backends } from '../backends/backends.ts';
-import { faultKinds } from '../backends/faults.ts';
 import { Refusal } from '../backends/refusal.ts';
 import { vouchBy } from '../owner.ts';
 import { type Jvm, START_MS } from './jvm.ts';
@@ -147,7 +147,7 @@ export class SteppedSession {
   }
 
   async #act(command: Command): Promise<Outcome> {
-    if (faultKinds.some((kind) => kind === command.do)) return this.#inject(command);
+    if (isFault(command)) return this.#inject(command);
     switch (command.do) {
       case 'advance':
         this.#nowMs += Math.round(1000 * command.seconds);

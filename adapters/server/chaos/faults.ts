@@ -1,23 +1,22 @@
-import type { FaultSwitch } from '../../../model/replication/state.ts';
+import type { FaultKind, FaultSwitch } from '../../../model/faults.ts';
 import { backendOfId, countOf, switchOf, tabletRefOf } from './chaosArguments.ts';
 import { command, type Procedure } from './chaosProcedure.ts';
 import { setRowBytes } from './rowBytes.ts';
 import { sharedProcedures } from './sharedDataFaults.ts';
 
-/** What can befall a cluster from outside, by name: procedures of the schema `chaos`, and paths of the control port. */
-export const faults: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
-  ['crash_backend', onBackend('crashBackend')],
-  ['restart_backend', onBackend('restartBackend')],
-  ['lose_replica', onReplica('loseReplica')],
-  ['compact', onReplica('compact')],
-  ['fail_writes', faultSwitch('failWrites')],
-  ['fail_clones', faultSwitch('failClones')],
-  ['stall_clones', faultSwitch('stallClones')],
-  ['stall_publish', faultSwitch('stallPublish')],
-  ['repeat_reports', faultSwitch('repeatReports')],
-  ['fail_disk', onDisk('failDisk')],
-  ['replace_disk', onDisk('replaceDisk')],
-  [
+const backendFaults: Readonly<Record<FaultKind, readonly [name: string, Procedure]>> = {
+  crashBackend: ['crash_backend', onBackend('crashBackend')],
+  restartBackend: ['restart_backend', onBackend('restartBackend')],
+  loseReplica: ['lose_replica', onReplica('loseReplica')],
+  compact: ['compact', onReplica('compact')],
+  failWrites: ['fail_writes', faultSwitch('failWrites')],
+  failClones: ['fail_clones', faultSwitch('failClones')],
+  stallClones: ['stall_clones', faultSwitch('stallClones')],
+  stallPublish: ['stall_publish', faultSwitch('stallPublish')],
+  repeatReports: ['repeat_reports', faultSwitch('repeatReports')],
+  failDisk: ['fail_disk', onDisk('failDisk')],
+  replaceDisk: ['replace_disk', onDisk('replaceDisk')],
+  fillDisk: [
     'fill_disk',
     command(['backend_id', 'disk', 'used_bytes'], (session, [id = '', disk = '', bytes = '']) => ({
       do: 'fillDisk',
@@ -26,6 +25,11 @@ export const faults: ReadonlyMap<string, Procedure> = new Map<string, Procedure>
       usedBytes: countOf(bytes, 'number of bytes'),
     })),
   ],
+};
+
+/** What can befall a cluster from outside, by name: procedures of the schema `chaos`, and paths of the control port. */
+export const faults: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
+  ...Object.values(backendFaults),
   ['begin_schema_change', onTable('beginSchemaChange')],
   ['end_schema_change', onTable('endSchemaChange')],
   ['change_leader', command([], () => ({ do: 'changeLeader' }))],

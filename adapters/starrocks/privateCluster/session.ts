@@ -1,3 +1,4 @@
+import { faultKinds, isSwitchKind } from '../../../model/faults.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, mayStayOpen, type Observation, showKinds } from '../../adapter.ts';
@@ -47,11 +48,7 @@ const sparesDisks: ReadonlySet<CommandKind> = new Set<CommandKind>([
   'alterReplicationNum',
   'repairTable',
   'cancelRepair',
-  'failWrites',
-  'failClones',
-  'stallClones',
-  'stallPublish',
-  'repeatReports',
+  ...faultKinds.filter(isSwitchKind),
 ]);
 
 /** Nothing times out where time stands still, so an error that the target answers is a refusal, whatever its number. */

@@ -1,4 +1,5 @@
 import type { AnyTabletCommand } from '../../../model/editions.ts';
+import { isSwitch } from '../../../model/faults.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, OnReplica, TabletRef } from '../../../model/scenario.ts';
 import { chaosCall, doubleQuoted, quoted, quotedText, switchText, tableOf, tableText } from './quoting.ts';
@@ -94,6 +95,7 @@ const nowhere: SharedPlaces = {
 };
 
 function statementOf(command: Command, places: Places): string {
+  if (isSwitch(command)) return chaosCall(command.do, places.backendId(command.backend), switchText(command.on));
   switch (command.do) {
     case 'createTable':
       return createTableStatement(command, places.home);
@@ -130,12 +132,6 @@ function statementOf(command: Command, places: Places): string {
       return chaosCall(command.do, places.tabletId(command), places.backendId(command.backend));
     case 'setReplicaStatus':
       return setReplicaStatus(places.tabletId(command), places.backendId(command.backend), command.status);
-    case 'failWrites':
-    case 'failClones':
-    case 'stallClones':
-    case 'stallPublish':
-    case 'repeatReports':
-      return chaosCall(command.do, places.backendId(command.backend), switchText(command.on));
     case 'failDisk':
     case 'replaceDisk':
       return chaosCall(command.do, places.backendId(command.backend), command.disk);

@@ -1,5 +1,6 @@
 import { ownFaultKinds } from '../../../adapters/adapter.ts';
-import { type Backend, faultSwitches, type State } from '../../../model/replication/state.ts';
+import { type FaultWith, faultSwitches } from '../../../model/faults.ts';
+import type { Backend, State } from '../../../model/replication/state.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { type Letter, type Weights, weighed } from '../generator/alphabet.ts';
 import { backendLetters } from '../generator/draws/backends.ts';
@@ -68,7 +69,7 @@ function unlessPublicationHangs(letter: Letter): Letter {
   return { ...letter, isEnabled: (state) => letter.isEnabled(state) && !hangs(state) };
 }
 
-const weights: Weights = {
+const weights: Weights & Record<FaultWith<{ scope: 'tablets' }>, number> = {
   failWrites: 6,
   stallPublish: 3,
   failClones: 3,

@@ -1,5 +1,5 @@
+import type { FaultSwitch } from '../../../model/faults.ts';
 import type { Profile } from '../../../model/profile.ts';
-import type { FaultSwitch } from '../../../model/replication/state.ts';
 import type { Command, CreateTable } from '../../../model/scenario.ts';
 import { settleMs } from '../../judging/index.ts';
 import type { Letter } from './alphabet.ts';

@@ -1,4 +1,4 @@
-import type { CommandKind } from '../../../model/scenario.ts';
+import type { TabletCommand } from '../../../model/scenario.ts';
 import type { Weights } from './alphabet.ts';
 
 /**
@@ -48,9 +48,7 @@ const table = {
   showStatistic: [0, 4, 0],
   showProc: [0, 6, 0],
   heal: [3, 3, 4],
-} as const satisfies Partial<
-  Record<CommandKind, readonly [replication: number, operations: number, balancing: number]>
->;
+} as const satisfies Record<TabletCommand['do'], readonly [replication: number, operations: number, balancing: number]>;
 
 export const replicationWeights = column(0);
 export const operationsWeights = column(1);

@@ -1,6 +1,6 @@
 import type { Capability, Observation, TabletView } from '../../../adapters/adapter.ts';
+import type { FaultSwitch } from '../../../model/faults.ts';
 import type { Profile } from '../../../model/profile.ts';
-import type { FaultSwitch } from '../../../model/replication/state.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { Cluster } from '../../judging/index.ts';
 

@@ -1,7 +1,8 @@
+import { isSwitch } from '../../../../model/faults.ts';
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
 import type { FaultyBackend } from '../faultInjector.ts';
-import type { HookedFault } from './faultHooks.ts';
+import { type HookedFault, hookedFaults } from './faultHooks.ts';
 
 /** A fault at one place, by the values that stand for the words in braces. */
 export interface PlacedFault {
@@ -24,24 +25,16 @@ export function commandsOf(fault: HookedFault): readonly CommandKind[] {
 /** Which fault a command begins or ends; undefined for one that is about none. */
 export function changeBy(command: Command): FaultChange | undefined {
   switch (command.do) {
-    case 'crashBackend':
-    case 'failDisk':
-    case 'changeLeader':
-      return { fault: command.do, begins: true };
     case 'restartBackend':
       return { fault: 'crashBackend', begins: false };
     case 'replaceDisk':
       return { fault: 'failDisk', begins: false };
     case 'fillDisk':
       return { fault: 'fillDisk', begins: command.usedBytes > 0 };
-    case 'failWrites':
-    case 'failClones':
-    case 'stallClones':
-    case 'stallPublish':
-    case 'repeatReports':
-      return { fault: command.do, begins: command.on };
-    default:
-      return undefined;
+    default: {
+      const fault = hookedFaults.find((kind) => kind === command.do);
+      return fault && { fault, begins: !isSwitch(command) || command.on };
+    }
   }
 }
 

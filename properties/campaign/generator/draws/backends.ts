@@ -1,4 +1,5 @@
-import { type Backend, type FaultSwitch, faultSwitches, type State } from '../../../../model/replication/state.ts';
+import { type FaultSwitch, faultSwitches } from '../../../../model/faults.ts';
+import type { Backend, State } from '../../../../model/replication/state.ts';
 import type { OnReplica } from '../../../../model/scenario.ts';
 import type { Letter } from '../alphabet.ts';
 import { freeName } from '../freeName.ts';
@@ -55,8 +56,7 @@ function hasFault(state: State): boolean {
 }
 
 function hasAnyFault({ faults }: Backend): boolean {
-  const { writesFail, clonesFail, clonesStall, publishStalls, reportsTwice } = faults;
-  return writesFail || clonesFail || clonesStall || publishStalls || reportsTwice;
+  return Object.values(faults).includes(true);
 }
 
 function isDecommissioned({ decommissioned }: Backend): boolean {
