@@ -51,7 +51,12 @@ async function shrunk(
 ): Promise<{ scenario: Scenario; executions: number }> {
   const { profile, ownCommands, adapter } = options;
   const drawn = { profile, suite: start.suite, length: start.commands.length, capabilities: adapter.capabilities };
-  const arbitrary = new ScenarioArbitrary({ ...drawn, ownCommands, keepsSense: true });
+  const arbitrary = new ScenarioArbitrary({
+    ...drawn,
+    ownCommands,
+    keepsSense: true,
+    isDense: adapter.stepping !== undefined,
+  });
   let simpler = arbitrary.shrink(start);
   const yieldNowAndThen = yielding();
   const { most, isPromising, limitMs } = budgetFor(start, found, options);

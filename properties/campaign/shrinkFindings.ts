@@ -19,8 +19,6 @@ import { withWorst } from './worst.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;
-/** A stepped target needs more of them, since leaving a wait out changes its luck. */
-const steppedShrinkExecutions = 400;
 
 /** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
 export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
@@ -159,8 +157,9 @@ function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interru
   if (interrupted !== undefined && !mayGoOnAfter(interrupted.fault, adapter)) return 0;
   // Whoever asks for another number than the usual one gets it.
   const isUsual = shrinkExecutions === campaignDefaults.shrinkExecutions;
-  if (adapter.mode === 'sync' || !isUsual) return shrinkExecutions;
-  return adapter.stepping === undefined ? wireShrinkExecutions : steppedShrinkExecutions;
+  return adapter.mode === 'async' && adapter.stepping === undefined && isUsual
+    ? wireShrinkExecutions
+    : shrinkExecutions;
 }
 
 /**

@@ -52,6 +52,12 @@ test('a finding that a fresh process shows counts, has the exceptions of that ru
   expect(await campaign(3, true)).toEqual(result);
 });
 
+test('a finding is shrunk until no step can go, even where the reference would refuse what is left', async () => {
+  expect((await campaign(1, true)).counterexamples).toMatchObject([
+    { evidence: { scenario: { commands: [{ do: 'query' }] } } },
+  ]);
+});
+
 test('a finding that only a reset process shows accuses nobody, and leaves no verdict', async () => {
   expect(await campaign(2, false)).toMatchObject({
     verdict: 'unknown',

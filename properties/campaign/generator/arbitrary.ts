@@ -1,8 +1,10 @@
 import * as fc from 'fast-check';
 import type { Command, OwnCommand, Scenario, Topology } from '../../../model/scenario.ts';
 import { replaced, without } from '../shrinker/scenarios.ts';
+import { shrinking } from '../shrinker/shrink.ts';
 import { simplerCommands } from '../shrinker/simplerCommands.ts';
 import { simplerTopologies } from '../shrinker/simplerTopologies.ts';
+import { shrinkingInSteps } from '../shrinker/stepped.ts';
 import { Turn } from '../shrinker/turns.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
 import { sourceOf } from './seeded.ts';
@@ -27,11 +29,13 @@ export class ScenarioArbitrary extends fc.Arbitrary<Scenario> {
   readonly #draw: (random: Random) => Scenario;
   readonly #own: fc.Arbitrary<OwnCommand> | undefined;
   readonly #keepsSense: boolean;
+  readonly #strategy: typeof shrinking;
 
   /** @param draw how a scenario is drawn; by one walk when absent */
   constructor(options: ScenarioOptions, draw = (random: Random): Scenario => walk(options, random)) {
     super();
     this.#draw = draw;
+    this.#strategy = options.isDense === true ? shrinkingInSteps : shrinking;
     this.#own = options.ownCommands;
     this.#keepsSense = options.keepsSense === true;
   }
@@ -46,7 +50,7 @@ export class ScenarioArbitrary extends fc.Arbitrary<Scenario> {
   }
 
   override shrink(scenario: Scenario, context?: unknown): fc.Stream<fc.Value<Scenario>> {
-    return fc.stream(this.#simpler(context instanceof Turn ? context : new Turn(scenario)));
+    return fc.stream(this.#simpler(context instanceof Turn ? context : new Turn(scenario, this.#strategy)));
   }
 
   *#simpler(from: Turn): Generator<fc.Value<Scenario>> {

@@ -87,7 +87,7 @@ function* dropChunks(failing: Scenario, meaning: Meaning, tried: Set<string>): S
  *
  * @param prepared what becomes of a candidate before it is tried.
  */
-function* firstFailing(
+export function* firstFailing(
   failing: Scenario,
   candidates: (scenario: Scenario) => Iterable<Scenario>,
   tried: Set<string>,
@@ -103,7 +103,8 @@ function* firstFailing(
   return best;
 }
 
-function* fails(candidate: Scenario, tried: Set<string>): Generator<Scenario, boolean, boolean> {
+/** Asks about a candidate, unless it was tried before. */
+export function* fails(candidate: Scenario, tried: Set<string>): Generator<Scenario, boolean, boolean> {
   const text = identityOf(candidate);
   if (tried.has(text)) return false;
   tried.add(text);

@@ -8,11 +8,13 @@ import { type Shrinking, shrinking } from './shrink.ts';
 export class Turn {
   /** The candidate of this turn; at the start, the scenario that fails. */
   readonly scenario: Scenario;
+  readonly #strategy: typeof shrinking;
   readonly #before: readonly [turn: Turn, hasFailed: boolean] | undefined;
   /** The conversation, as long as it stands at this turn. */
   #live: Shrinking | undefined;
 
-  constructor(scenario: Scenario, before?: readonly [turn: Turn, hasFailed: boolean]) {
+  constructor(scenario: Scenario, strategy = shrinking, before?: readonly [turn: Turn, hasFailed: boolean]) {
+    this.#strategy = strategy;
     this.scenario = scenario;
     this.#before = before;
   }
@@ -27,7 +29,7 @@ export class Turn {
     this.#live = undefined;
     const { done, value } = conversation.next(hasFailed);
     if (done) return undefined;
-    const next = new Turn(value, [this, hasFailed]);
+    const next = new Turn(value, this.#strategy, [this, hasFailed]);
     next.#live = conversation;
     return next;
   }
@@ -36,7 +38,7 @@ export class Turn {
     const answers: boolean[] = [];
     let first: Turn = this;
     for (; first.#before !== undefined; first = first.#before[0]) answers.push(first.#before[1]);
-    const conversation = shrinking(first.scenario);
+    const conversation = this.#strategy(first.scenario);
     for (const answer of answers.reverse()) conversation.next(answer);
     return conversation;
   }
