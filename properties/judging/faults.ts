@@ -77,6 +77,11 @@ export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): 
   return tablet.replicas.some(({ ReplicaId }) => ledger.lostIds?.has(ReplicaId) ?? true);
 }
 
+/** The same for any moment of a step, at whose end the replica or its backend may be gone. */
+export function mayBeLostDuring({ ledger, before }: Step, tablet: TabletView, backendId: string): boolean {
+  return mayBeLost(ledger, tabletWithId(before, tablet.tabletId) ?? tablet, backendName(before, backendId));
+}
+
 /** Whether a replica that the kit has destroyed has left the tablet in this step. A release removes it by a report, without any task. */
 export function wasReportedAway({ isReal, ledger, before, after }: Step, tabletId: string): boolean {
   const was = isReal === true ? tabletWithId(before, tabletId) : undefined;

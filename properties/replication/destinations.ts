@@ -93,7 +93,10 @@ const mayBeChosenUnavailable = excuses<[step: Step, row: ReplicaStatusRow, avail
 
 /** A release takes a copy into its catalog that a backend reports and the tablet lacks. Nobody has chosen that place (clones.md#tablet-reports). */
 function mayBeAdopted({ isReal, after }: Step, { TabletId, BackendId, State }: ReplicaStatusRow): boolean {
-  const isCloned = Tasks.allIn(after).some((task) => task.TabletId === TabletId && task.DestBe === BackendId);
+  // A clone that was given up, or whose replica was removed meanwhile, leaves such a copy.
+  const isCloned = Tasks.endedFor(after, TabletId).some(
+    (task) => task.DestBe === BackendId && Tasks.addsReplica(task) && Tasks.isFinishedClone(task),
+  );
   return isReal === true && State !== 'CLONE' && !isCloned;
 }
 

@@ -81,11 +81,12 @@ function quorumIn(seen: Observation, { table, replicationNum }: TabletView): num
 /** A clone is ordered from a backend that has held its version. */
 export function cloneOrders(): Watcher {
   return witnessing({
-    event: (order, soFar, { after, ledger }, say) => {
+    event: (order, soFar, step, say) => {
+      const { after } = step;
       const tablet = Cluster.tabletWithId(after, order.tabletId);
       if (order.saw !== 'cloneOrder' || tablet === undefined) return;
       const source = Cluster.backendName(after, order.sourceId);
-      if (Faults.mayBeLost(ledger, tablet, source)) return;
+      if (Faults.mayBeLostDuring(step, tablet, order.sourceId)) return;
       say.exercised();
       const held = soFar.highest(order.tabletId, order.sourceId);
       if (held >= order.version) return;
@@ -98,7 +99,8 @@ export function cloneOrders(): Watcher {
 /** A query is sent to backends that have held its version, also where the frontend would try another one, and to no bad replica. */
 export function readOrders(): Watcher {
   return witnessing({
-    event: (read, soFar, { command, before, after, ledger }, say) => {
+    event: (read, soFar, step, say) => {
+      const { command, before, after } = step;
       const tablet = Cluster.tabletWithId(after, read.tabletId);
       if (read.saw !== 'read' || command.do !== 'query' || tablet === undefined) return;
       const [held, backend] = [
@@ -107,7 +109,7 @@ export function readOrders(): Watcher {
       ];
       if ([before, after].every((seen) => isBadIn(seen, read)))
         say.violated('bad replica read', `a query has read ${Tablets.describe(tablet)} on ${backend}, where it is bad`);
-      if (held >= read.version || Faults.mayBeLost(ledger, tablet, backend)) return;
+      if (held >= read.version || Faults.mayBeLostDuring(step, tablet, read.backendId)) return;
       const asked = `a query asked ${backend} for version ${read.version} of ${Tablets.describe(tablet)}`;
       say.violated('read where the version never was', `${asked}, but it has never held more than ${held}`);
     },
@@ -133,7 +135,7 @@ export function dropOrders(): Watcher {
       if (saw !== 'dropped' || tablet === undefined || Cluster.tabletWithId(after, tabletId) === undefined) return;
       say.exercised();
       const [keeper, ...others] = soFar.keepers(tabletId, tablet.visibleVersion);
-      const backend = Cluster.backendName(after, backendId);
+      const backend = Cluster.backendName(before, backendId);
       if (keeper !== backendId || others.length > 0) return;
       if (Faults.mayBeLost(ledger, tablet, backend)) return void say.skipped?.('the replica may be lost');
       if (soFar.marked.has(tabletId)) return void say.skipped?.('a replica of the tablet was marked by hand');
