@@ -4,6 +4,7 @@ import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { properties } from '../properties/catalog.ts';
+import { wasFoundInRealTime } from '../reports/counterexample.ts';
 import { PERMISSION_VARIABLE } from '../reports/regression.ts';
 import { naming } from '../reports/story/names.ts';
 import { plainStyle } from '../reports/style.ts';
@@ -75,7 +76,8 @@ export async function replayNamed(
   const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
   const hasSharedData = replayable.form !== 'law' && replayable.fixture.scenario.topology.sharedData !== undefined;
   const isProfileGiven = options.profile !== undefined;
-  const wishes = { ...(await wishesOf(options, env)), isProfileGiven, hasSharedData, terminal };
+  const wasInRealTime = replayable.form !== 'law' && wasFoundInRealTime(replayable.fixture);
+  const wishes = { ...(await wishesOf(options, env)), isProfileGiven, hasSharedData, wasInRealTime, terminal };
   const spec = parseTarget(options.target, env);
   const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
   let evidence: Evidence | undefined;

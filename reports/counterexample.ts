@@ -133,3 +133,8 @@ function mutantOf({ target }: Judged): { readonly mutant?: string } {
 function titleOf({ property }: Counterexample, { properties }: Judged): string {
   return properties.find(({ id }) => id === property)?.title ?? property;
 }
+
+/** Whether a fixture of a report was found on a frontend that was not stepped. */
+export function wasFoundInRealTime({ story = '' }: Fixture): boolean {
+  return /, found in run \d+ on frontend:/.test(story) && !story.includes('clock=virtual');
+}

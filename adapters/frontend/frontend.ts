@@ -3,6 +3,7 @@ import { type ConfinementOptions, confinement } from './confinement.ts';
 import { type Launch, launchHere } from './launch.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from './options.ts';
 import { inRealTime } from './realTime.ts';
+import { SteppingError } from './stepping/line.ts';
 import { onVirtualClock } from './virtualTime.ts';
 
 export type { FrontendAdapter, FrontendOptions, FrontendSource };
@@ -24,10 +25,28 @@ export async function startFrontend(
       'unable',
       'with shared data the kit starts the frontend again and again: name a folder or an image, without debug or keep',
     );
-  if (options.clock === 'virtual' && ('url' in from || options.hasSharedData === true))
+  const { clock = 'real' } = options;
+  const isSteppable = !('url' in from) && options.hasSharedData !== true;
+  if (clock === 'virtual' && !isSteppable)
     throw new TargetError('unable', 'a frontend with shared data, or one that runs already, has no virtual clock');
-  const start = options.clock === 'virtual' ? onVirtualClock : inRealTime;
+  const start = clock !== 'real' && isSteppable ? steppedIfPossible : inRealTime;
   return start(from, await launchFor(from, options), options);
+}
+
+async function steppedIfPossible(
+  from: FrontendSource,
+  launch: Launch,
+  options: FrontendOptions,
+): Promise<FrontendAdapter> {
+  try {
+    return await onVirtualClock(from, launch, options);
+  } catch (error) {
+    if (!(error instanceof SteppingError)) throw error;
+    if (options.clock === 'virtual')
+      throw new TargetError('unable', `the frontend cannot be stepped, so use ?clock=real: ${error.message}`);
+    options.tell?.(`the frontend cannot be stepped, so it runs in real time: ${error.message}`);
+    return inRealTime(from, launch, options);
+  }
 }
 
 async function launchFor(from: FrontendSource, options: ConfinementOptions): Promise<Launch> {

@@ -52,6 +52,13 @@ test('a frontend that ends is told with its last words, and has had a configurat
   expect(readFileSync(join(folder, 'bin', 'fe.pid'), 'utf8')).toBe('of the user');
 });
 
+test('a frontend that cannot be stepped is started in real time, unless the virtual clock was asked for', async () => {
+  const [folder, tell] = [folderThat('exit 3'), vi.fn()];
+  await expect(startFrontend(folder, { clock: 'virtual' })).rejects.toThrow(/cannot be stepped, so use \?clock=real/);
+  await expect(startFrontend(folder, { clock: 'auto', tell })).rejects.toThrow('exit code 3');
+  expect(tell).toHaveBeenCalledWith(expect.stringMatching(/cannot be stepped, so it runs in real time: .*java/i));
+});
+
 test.each([
   ['missing', /there is no folder .*missing/],
   ['java', /is no built frontend, as it lacks bin\/start_fe.sh, conf, lib: name the folder fe of a release/],

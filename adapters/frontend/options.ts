@@ -19,8 +19,11 @@ export type FrontendSource = { readonly folder: string } | { readonly image: str
 export interface FrontendOptions extends ConfinementOptions {
   /** What it promises; what its release does when absent. */
   readonly profile?: Profile;
-  /** `virtual` steps the frontend, so that every scenario repeats. By default it runs in real time, where races can show. */
-  readonly clock?: 'virtual' | 'real';
+  /**
+   * `virtual` steps the frontend, so that every scenario repeats. `auto` does so where that is possible, as the command line does.
+   * The default is `real`, where races can show and other clients can connect.
+   */
+  readonly clock?: 'auto' | 'virtual' | 'real';
   /** A stepped frontend logs all that it does. Otherwise it does so only while a finding is confirmed. */
   readonly isLogged?: boolean;
   /** Lines that are added to its `fe.conf`. */

@@ -1,4 +1,3 @@
-import { TargetError } from '../adapter.ts';
 import { addedConfiguration, steppedConfiguration } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { Keeper } from './keeper.ts';
@@ -13,11 +12,10 @@ import {
   refusalText,
 } from './options.ts';
 import { startStepped } from './stepping/adapter.ts';
-import { SteppingError } from './stepping/line.ts';
 
 /**
  * Starts a frontend on a virtual clock.
- * @throws TargetError with the cause when it cannot be started or stepped
+ * @throws SteppingError when it cannot be stepped; another TargetError when it does not start
  */
 export async function onVirtualClock(
   from: FrontendSource,
@@ -36,7 +34,7 @@ export async function onVirtualClock(
   const stop = async (): Promise<void> => void (await Promise.all(keepers.map((keeper) => keeper.close())));
   options.onProgress?.('starting the frontend');
   try {
-    const [target, frontends] = [`frontend:${nameOf(from)}`, countOf(from, options, 'virtual')];
+    const [target, frontends] = [`frontend:${nameOf(from)}?clock=virtual`, countOf(from, options, 'virtual')];
     const { adapter, latest } = await startStepped({ target, boot, profile, frontends, isLogged, keeperOf });
     if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
     if (!latest().readsInside) tell('the views of this frontend cannot be read inside its JVM, so the run is slower');
@@ -54,7 +52,6 @@ export async function onVirtualClock(
     };
   } catch (error) {
     await stop();
-    if (!(error instanceof SteppingError)) throw error;
-    throw new TargetError('unable', `the frontend cannot be stepped, so use ?clock=real: ${error.message}`);
+    throw error;
   }
 }

@@ -38,9 +38,12 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   if (place === '') throw new UsageError('frontend: must be followed by a folder, for example frontend:./output/fe');
   const { conf, ...options } = parametersIn(new URLSearchParams(query));
   const source = isImage(place) ? { image: place } : { folder: place };
-  return specOf(`frontend:${text}`, source, ({ hasSharedData, search }) => ({
+  return specOf(`frontend:${text}`, source, ({ hasSharedData, search, wasInRealTime }) => ({
+    clock: wasInRealTime === true ? 'real' : 'auto',
     isLogged: search === undefined,
-    ...(search?.jobs === undefined || options.clock !== 'virtual' ? {} : { frontends: search.jobs }),
+    ...(search?.jobs === undefined || options.clock === 'real' || hasSharedData === true
+      ? {}
+      : { frontends: search.jobs }),
     ...options,
     ...(hasSharedData === true ? storeIn(env) : {}),
     ...(conf === null ? {} : { configuration: configurationIn(conf) }),
@@ -151,7 +154,7 @@ async function opened(name: string, adapter: FrontendAdapter, { store }: Fronten
   const { liveChecks } = await import('../../adapters/starrocks/live/checks.ts');
   const { access, version, logs, remarks, close } = adapter;
   return {
-    adapter: { ...adapter, target: name },
+    adapter: { ...adapter, target: adapter.stepping === undefined ? name : withVirtualClock(name) },
     redact: redactor([access.password, ...secretsOf(store)]),
     leftOut:
       'they need a frontend with shared data, which is judged in a run of its own: add --suite snapshot,restore --time 10m',
@@ -161,4 +164,9 @@ async function opened(name: string, adapter: FrontendAdapter, { store }: Fronten
     remarks,
     close,
   };
+}
+
+/** Reports and fixtures name the clock, since a finding may not show on the other one. */
+function withVirtualClock(name: string): string {
+  return /[?&]clock=/.test(name) ? name : `${name}${name.includes('?') ? '&' : '?'}clock=virtual`;
 }

@@ -56,6 +56,8 @@ export interface TargetWishes {
   readonly endMs?: number;
   /** Many scenarios will come, so many at a time if the user has said that. */
   readonly search?: { readonly jobs?: number | undefined };
+  /** What will be replayed was found on a frontend in real time. */
+  readonly wasInRealTime?: boolean;
   /** Where such a target keeps its logs. */
   readonly logFolder?: string;
   /** Told of every statement that a target behind the MySQL protocol answers; may hold secrets. */

@@ -30,7 +30,7 @@ const bootStep = { realMs: 20, virtualMs: 100 };
 
 /** Daemons that have nothing to do with replicas, and would cost a tenth of the time. */
 const UNCONCERNED =
-  '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load|backup|export|ConnectScheduler|materialized|task.?run|TaskManager|LeaderTaskExecutor).*';
+  '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load|backup|export|ConnectScheduler|materialized|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
 
 const sessionSettings = ["SET time_zone = '+08:00'", 'SET query_timeout = 28', 'SET insert_timeout = 3'];
 

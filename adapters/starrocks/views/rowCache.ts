@@ -23,7 +23,9 @@ export function createRowReader<C extends object>(
   let columns = '';
   let known = new Map<string, RowOf<View<C>>>();
   let last: readonly RowOf<View<C>>[] = [];
+  let lastAnswer: RowsAnswer | undefined;
   return (sql, answer) => {
+    if (answer === lastAnswer) return last;
     if (answer.columns.join() !== columns) known = new Map();
     columns = answer.columns.join();
     const next = new Map<string, RowOf<View<C>>>();
@@ -34,6 +36,7 @@ export function createRowReader<C extends object>(
       return row;
     });
     known = next;
+    lastAnswer = answer;
     last = sameElements(last, rows) ? last : rows;
     return last;
   };
