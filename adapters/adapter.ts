@@ -1,10 +1,12 @@
 import type { Profile, ProfileName } from '../model/profile.ts';
 import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts';
 import type { Capability } from './contract/capabilities.ts';
+import type { Code, Hits } from './contract/coverage.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 
 export * from './contract/capabilities.ts';
+export * from './contract/coverage.ts';
 export * from './contract/errors.ts';
 export * from './contract/laws.ts';
 export * from './contract/observation.ts';
@@ -35,6 +37,8 @@ export interface AsyncSession {
    * @param findings a name for each kind of failure that rests on it.
    */
   confirm?(findings: readonly string[]): Promise<void>;
+  /** What has run of the target's code, where `Stepping.code` lists that. Asked after the last command. */
+  hits?(): Promise<Hits | undefined>;
   close(): Promise<void>;
 }
 
@@ -55,6 +59,8 @@ export interface Stepping {
   readonly startMs: number;
   /** How many scenarios it has run a second time so far, with the same result. */
   repeated(): number;
+  /** Its code, where it measures coverage. */
+  code?(): Promise<Code>;
   /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile. */
   afresh<T>(use: (open: AsyncAdapter['open']) => Promise<T>): Promise<{ result: T; exceptions: readonly string[] }>;
 }

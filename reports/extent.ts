@@ -2,14 +2,15 @@ import type { CampaignResult } from '../properties/campaign/index.ts';
 import { reachedText } from './situations.ts';
 import { counted, plain } from './text.ts';
 
-type Extent = Pick<CampaignResult, 'situations' | 'reach' | 'leftOut' | 'remarks' | 'bailed'>;
+type Extent = Pick<CampaignResult, 'situations' | 'reach' | 'branches' | 'leftOut' | 'remarks' | 'bailed'>;
 
 /** How far a run went, in short phrases that stand beside its verdict; none when there is nothing to add to that. */
 export function extentPhrases(result: Extent): readonly string[] {
-  const { bailed, leftOut, remarks = [] } = result;
+  const { bailed, branches, leftOut, remarks = [] } = result;
   return [
     ...(bailed ? ['ended early by --bail'] : []),
     ...reachedText(result),
+    ...(branches === undefined ? [] : [`reached ${branches.reached} of ${branches.total} branches`]),
     ...(leftOut === undefined ? [] : [`not judged: ${leftOut.suites.join(', ')}`]),
     ...(remarks.length === 0 ? [] : [counted(remarks.length, 'remark')]),
   ];

@@ -66,6 +66,7 @@ const found = record(
   },
   { worst: record({ scenario, run: count, harm }), soundSystem: text, repetition },
 );
+const corpusEntry = record({ run: count, scenario, probes: arrayOf(count), steps: arrayOf(count) });
 const capabilities = arrayOf({ enum: allCapabilities });
 const knownDeviation = record(
   { property: text, kinds: texts, reason: text },
@@ -130,6 +131,7 @@ const $defs = {
       skipped: mapOf(mapOf(count)),
       interrupted: record({ fault: text, message: text }),
       reach: record({ known: count, missed: texts }),
+      coverage: record({ branches: count, corpus: arrayOf(corpusEntry) }),
     },
   ),
   witness: record({ scenario, trace: arrayOf(step) }, { timeline }),

@@ -72,6 +72,7 @@ function asyncSession(session: AsyncSession): AsyncSession {
     apply: async (command, choices) =>
       ended(await awaited(`apply ${command.do}`, () => session.apply(command, choices))),
     observe: async () => observed(await awaited('observe', () => session.observe())),
+    hits: () => awaited('hits', async () => session.hits?.()),
     confirm: (findings) => awaited('confirm', async () => session.confirm?.(findings)),
     close: () => awaited('close', () => session.close()),
   };

@@ -50,6 +50,7 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
         foresee: (scenario) => {
           if (!scenario.commands.some((command) => without.includes(command.do))) session.foresee?.(scenario);
         },
+        hits: async () => session.hits?.(),
         confirm: async (findings) => session.confirm?.(findings),
         close: () => session.close(),
       };

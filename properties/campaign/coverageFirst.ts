@@ -4,12 +4,13 @@ import type { Scenario } from '../../model/scenario.ts';
 import { isRelease, type Judge, newJudge, type Property, type Suite, suites } from '../judging/index.ts';
 import { runSync } from './execute.ts';
 import { ScenarioArbitrary, type ScenarioOptions } from './generator/arbitrary.ts';
-import type { Random } from './generator/random.ts';
+import { oneByWeight, oneIn, type Random } from './generator/random.ts';
 import { chanceOfRun } from './generator/seeded.ts';
 import { walkSharedDataDrill } from './generator/sharedData/walk.ts';
 import { drawableSuites, drawSuite } from './generator/suites.ts';
-import { type WalkOptions, walk, walkDrill } from './generator/walk.ts';
+import { type WalkOptions, walk, walkDrill, walkOn } from './generator/walk.ts';
 import { OPENING_RUNS } from './jobs.ts';
+import type { Prefix } from './steering/corpus.ts';
 
 /** So many candidates are compared for a run; more are drawn while none of them shows anything new. */
 const candidates = { fewest: 3, most: 30 };
@@ -27,17 +28,26 @@ const DRILL_EVERY = 5;
 /** Shared data has a single drill, which follows every tenth of the others. */
 const SHARED_DATA_DRILL_EVERY = 10 * DRILL_EVERY;
 
+/** Where the target tells its coverage, one in so many of the other runs continues a prefix. */
+const CONTINUED_ONE_IN = 2;
+
+/** A prefix may take up this share of a scenario: repeating it shows nothing new. */
+const LONGEST_PREFIX = 2 / 3;
+
 /** Chooses the scenarios of successive runs. */
 export interface Chooser {
-  /** The scenario of a run, counted from 1. */
-  scenarioOf(run: number): Scenario;
+  /**
+   * The scenario of a run, counted from 1.
+   * @param prefixes of earlier scenarios, which have reached rare code of the target.
+   */
+  scenarioOf(run: number, prefixes?: readonly Prefix[]): Scenario;
   /** Learns what the latest run has exercised on the target. */
   note(judge: Judge): void;
 }
 
 /**
  * For each of the opening runs, tries some scenarios on the reference and takes the one that exercises most of what the target has
- * not shown yet. Every later scenario follows from the seed and its number alone, so that anybody can run it.
+ * not shown yet. Every later scenario follows from the seed, its number and the prefixes alone, so that anybody can run it.
  *
  * @param properties those that the judges of the runs are made of, in the same order.
  * @param behaviour the profile that the target behaves by. A release waits before it repairs, so other scenarios make its tasks compete.
@@ -67,19 +77,29 @@ export function coverageFirst(
     const suite = drawSuite(drawing.suite, drawing.capabilities, random);
     return choose(() => walk(drawing, random, suite));
   };
-  const draw = (run: number, random: Random): Scenario => {
+  const draw = (run: number, random: Random, prefixes: readonly Prefix[]): Scenario => {
     if (run <= OPENING_RUNS && sought.size > 0)
       return bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
-    const drawn = run > OPENING_RUNS ? (drillIn(run, drawing, random) ?? chosen(random)) : walk(drawing, random);
+    const drawn =
+      run > OPENING_RUNS
+        ? (drillIn(run, drawing, random) ?? continued(prefixes, drawing, random) ?? chosen(random))
+        : walk(drawing, random);
     return { ...drawn, profile: options.profile.name };
   };
   return {
-    scenarioOf: (run) =>
-      new ScenarioArbitrary(options, (random) => draw(run, random)).generate(chanceOfRun(seed, run)).value,
+    scenarioOf: (run, prefixes = []) =>
+      new ScenarioArbitrary(options, (random) => draw(run, random, prefixes)).generate(chanceOfRun(seed, run)).value,
     note: (judge) => {
       for (const property of exercisedBy(judge, properties)) sought.delete(property);
     },
   };
+}
+
+function continued(prefixes: readonly Prefix[], options: WalkOptions, random: Random): Scenario | undefined {
+  const short = prefixes.filter(({ length }) => length <= LONGEST_PREFIX * options.length);
+  if (short.length === 0 || !oneIn(random, CONTINUED_ONE_IN)) return undefined;
+  const { scenario, length } = oneByWeight(random, short);
+  return walkOn(scenario, length, options, random);
 }
 
 function drillIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {

@@ -5,6 +5,7 @@ import { joined } from './deviations/occurrences.ts';
 import { isUntried, unconfirmedIn } from './doubts.ts';
 import { accuses, basisOfFinding, isNote, levelIn } from './notes.ts';
 import { reasonOf } from './repetition.ts';
+import type { Corpus } from './steering/corpus.ts';
 import type { Campaign, CampaignResult, Counterexample, Found, PropertyResult, Reach } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
@@ -31,6 +32,8 @@ export interface Gathered {
   bailed?: true;
   /** Only of a target that is steered job by job. */
   reach?: Reach;
+  /** Only of a target that measures it. */
+  coverage?: { readonly branches: number; readonly corpus: Corpus };
 }
 
 /** Nothing gathered yet. */
@@ -51,6 +54,7 @@ export function resultOf(
   const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
     propertyResult(options, { ...gathered, counterexamples }, setAside, each),
   );
+  const { coverage } = gathered;
   const result: Omit<CampaignResult, 'verdict'> = {
     target: options.adapter.target,
     profile: options.profile.name,
@@ -63,6 +67,7 @@ export function resultOf(
     ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
     ...(gathered.bailed ? { bailed: true } : {}),
     ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
+    ...(coverage === undefined ? {} : { branches: { reached: coverage.corpus.size, total: coverage.branches } }),
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };

@@ -2,11 +2,12 @@ import type { AsyncAdapter, Stepping } from '../../adapters/adapter.ts';
 import { isUnexcused } from './bail.ts';
 import { judgeOf } from './deviations/knowingJudge.ts';
 import { interruption } from './execute.ts';
-import { judgedOf } from './jobs.ts';
+import { judgedOf, OPENING_RUNS } from './jobs.ts';
 import { inLanes } from './lanes.ts';
 import { type Gathered, nothingGathered } from './result.ts';
 import type { Underway } from './scenarios.ts';
-import { findingKey, tallyOf } from './tally.ts';
+import { Feedback } from './steering/feedback.ts';
+import { addCoverage, findingKey, tallyOf } from './tally.ts';
 import { isOver } from './timeLimit.ts';
 import { witness } from './timeline/witness.ts';
 import type { CampaignOptions, Counterexample, Pool } from './types.ts';
@@ -14,6 +15,9 @@ import { work } from './work.ts';
 
 /** So many exceptions stay with a finding: the last ones. */
 const MOST_EXCEPTIONS = 3;
+
+/** A job does not learn from so many runs before it. Other processes then have work while one does the long job of the opening runs. */
+const LAG_RUNS = 2 * OPENING_RUNS;
 
 /** The same campaign, whose jobs run side by side if the target is stepped. The target does most of the work, so one thread drives them all. */
 export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
@@ -26,7 +30,23 @@ export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): C
     await work({ options: { ...ofJob, timeLimitMs: undefined }, judged: judgedOf(options), gathered, endMs }, job);
     return tallyOf(gathered);
   };
-  return { ...options, pool: { size, run } };
+  return { ...options, pool: { size, run: steered(run, options, campaign) } };
+}
+
+/** Gives each job the prefixes by which earlier runs have reached rare branches. A shard knows only its own runs. */
+function steered(run: Pool['run'], { shard }: CampaignOptions, campaign: Gathered): Pool['run'] {
+  const feedback = new Feedback(LAG_RUNS * (shard?.count ?? 1));
+  return (job, endMs) => {
+    if (job.do !== 'scenarios') return run(job, endMs);
+    return feedback.run(job.first, async (lastRun) => {
+      // After a few runs every branch still looks rare.
+      const corpus = lastRun < OPENING_RUNS ? undefined : campaign.coverage?.corpus;
+      const tally = await run({ ...job, prefixes: corpus?.prefixes(lastRun) ?? [] }, endMs);
+      // Jobs that wait for this one go on before the campaign has its tally.
+      addCoverage(campaign, tally);
+      return tally;
+    });
+  };
 }
 
 /**

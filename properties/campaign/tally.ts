@@ -3,6 +3,7 @@ import { joined } from './deviations/occurrences.ts';
 import { isInDoubt } from './doubts.ts';
 import { worseOf } from './harm.ts';
 import { type Gathered, nothingGathered } from './result.ts';
+import { Corpus } from './steering/corpus.ts';
 import type { Finding, Found, Reach, Tally } from './types.ts';
 
 /** What tells a finding from all others. */
@@ -12,7 +13,7 @@ export function findingKey({ property, kind }: Finding): string {
 
 /** What was gathered, as plain data for another thread, a file or a queue. */
 export function tallyOf(gathered: Gathered): Tally {
-  const { runs, commands, interrupted, reach } = gathered;
+  const { runs, commands, interrupted, reach, coverage } = gathered;
   const skipped = [...gathered.skipped].map(([id, reasons]) => [id, Object.fromEntries(reasons)] as const);
   return {
     runs,
@@ -24,6 +25,7 @@ export function tallyOf(gathered: Gathered): Tally {
     counterexamples: [...gathered.counterexamples],
     ...(interrupted === undefined ? {} : { interrupted }),
     ...(reach === undefined ? {} : { reach }),
+    ...(coverage === undefined ? {} : { coverage: { ...coverage, corpus: coverage.corpus.entries() } }),
   };
 }
 
@@ -38,6 +40,18 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
   addReach(gathered, tally.reach);
+  addCoverage(gathered, tally);
+}
+
+/** Adds the coverage of a tally. Adding it twice does no harm. */
+export function addCoverage(gathered: Gathered, { coverage }: Tally): void {
+  if (coverage !== undefined) corpusOf(gathered, coverage.branches).merge(coverage.corpus);
+}
+
+/** The corpus that is gathered on a target with so many branches. */
+export function corpusOf(gathered: Gathered, branches: number): Corpus {
+  gathered.coverage ??= { branches, corpus: new Corpus() };
+  return gathered.coverage.corpus;
 }
 
 /** What other scenarios have met is missed no longer. */

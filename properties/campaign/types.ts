@@ -6,6 +6,7 @@ import type { Basis, Facts, Failure, Level, Property, Suite, Verdict } from '../
 import type { JudgedDeviations, KnownDeviation } from './deviations/deviation.ts';
 import type { SituationResult } from './plan/progress.ts';
 import type { SessionAccount } from './sessionAccount.ts';
+import type { CorpusEntry, Prefix } from './steering/corpus.ts';
 import type { Timeline } from './timeline/types.ts';
 
 /** What a campaign is told to do. */
@@ -80,7 +81,7 @@ export interface Campaign
  */
 export type Job =
   | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
-  | { readonly do: 'scenarios'; readonly first: number; readonly last: number }
+  | { readonly do: 'scenarios'; readonly first: number; readonly last: number; readonly prefixes?: readonly Prefix[] }
   | { readonly do: 'shrink'; readonly found: Found };
 
 /** What some jobs have shown. */
@@ -99,6 +100,8 @@ export interface Tally {
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** Only of a target that is steered. */
   readonly reach?: Reach;
+  /** Only of a target that measures it: how many branches it has, and the runs that were first to reach them. */
+  readonly coverage?: { readonly branches: number; readonly corpus: readonly CorpusEntry[] };
 }
 
 /** Threads that do jobs, each on a target of its own. */
@@ -313,6 +316,8 @@ export interface CampaignResult {
   readonly situations?: readonly SituationResult[];
   /** Absent unless the target is steered by it: a program, or the crowds of a running cluster. */
   readonly reach?: Reach;
+  /** Of the branches in the code that the kit is about; only where the target measures its coverage. */
+  readonly branches?: { readonly reached: number; readonly total: number };
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;
   /** How much of a recorded session was read and judged; absent for other targets. */

@@ -11,8 +11,9 @@ import { nothingGathered } from './result.ts';
 import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './scenarios.ts';
 import { shrunk } from './shrinkFindings.ts';
 import { naming } from './steering/circumstances.ts';
+import { branchesOf, probed } from './steering/coverage.ts';
 import { sampleFor } from './steering/sample.ts';
-import { addReach, tallyOf } from './tally.ts';
+import { addReach, corpusOf, tallyOf } from './tally.ts';
 import { type EndMs, isOver, never } from './timeLimit.ts';
 import type { CampaignOptions, Job, Tally } from './types.ts';
 import { yielding } from './yielding.ts';
@@ -38,7 +39,7 @@ export async function work(underway: Underway, job: Job): Promise<void> {
   if (job.do === 'law') await askAbout(underway, job.property, job.isHurried ? lawSamples.fewest : samplesOf(options));
   else if (job.do === 'shrink')
     gathered.counterexamples.push(await shrunk(options, judged, gathered, job.found, endMs));
-  else gathered.interrupted ??= await interruption(() => judgeRuns(underway, job.first, job.last));
+  else gathered.interrupted ??= await interruption(() => judgeRuns(underway, job));
 }
 
 async function askAbout({ options, gathered, endMs }: Underway, id: string, samples: number): Promise<void> {
@@ -66,7 +67,10 @@ function samplesOf({ adapter, runs }: CampaignOptions): number {
   return adapter.mode === 'sync' ? Math.min(most, Math.max(fewest, runs)) : wireLawSamples;
 }
 
-async function judgeRuns(underway: Underway, first: number, last: number): Promise<void> {
+async function judgeRuns(
+  underway: Underway,
+  { first, last, prefixes }: Extract<Job, { do: 'scenarios' }>,
+): Promise<void> {
   const { options, judged, gathered } = underway;
   const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
   const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
@@ -82,7 +86,11 @@ async function judgeRuns(underway: Underway, first: number, last: number): Promi
   );
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
-    chooser.note(await judgeScenario(underway, chooser.scenarioOf(run), run, sample && following(met)));
+    const scenario = chooser.scenarioOf(run, prefixes);
+    const adapter = probed(options.adapter, (hits, code) =>
+      corpusOf(gathered, branchesOf(code).length).add(run, scenario, hits, branchesOf(code)),
+    );
+    chooser.note(await judgeScenario(underway, scenario, run, sample && following(met), adapter));
     addReach(gathered, sample?.reachOf(met));
     await yieldNowAndThen();
   }

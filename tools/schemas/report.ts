@@ -260,6 +260,12 @@ const report = described(
         closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
       ),
     ),
+    branches: optional(
+      described(
+        'How many branches the scenarios have reached in those classes of a stepped frontend that the kit is about.',
+        closed<NonNullable<Report['branches']>>({ reached: count, total: count }),
+      ),
+    ),
     session: optional(session),
     unconfirmed: optional(
       described('Failures that may be accidents of timing, and have not come again.', listOf(unconfirmed)),

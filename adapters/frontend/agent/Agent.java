@@ -35,7 +35,7 @@ public final class Agent implements ClassFileTransformer {
             return null;
         }
         try {
-            ClassReader reader = new ClassReader(bytes);
+            ClassReader reader = new ClassReader(Subjects.include(name) ? Probes.insertInto(bytes) : bytes);
             ClassWriter writer = new ClassWriter(reader, 0);
             reader.accept(new ClassRewriter(writer, name), 0);
             return writer.toByteArray();

@@ -80,6 +80,7 @@ final class Driver {
     }
 
     private static void runUntil(long ms, boolean clientWaits) {
+        Coverage.beginTurn();
         synchronized (Scheduler.LOCK) {
             Timers.runUntil(ms, clientWaits);
         }

@@ -12,6 +12,10 @@ final class Orders {
                 return Hooks.missing();
             case "show":
                 return Views.show(parts[1].split("\n"));
+            case "listing":
+                return Listing.text();
+            case "hits":
+                return Coverage.hits();
             default:
                 change(parts[0], parts[1]);
                 return "";
@@ -36,6 +40,7 @@ final class Orders {
     private static void reset(long nowMs) {
         Baseline.restore(nowMs);
         Journal.beginAnew();
+        Coverage.forget();
         Dice.forget();
         Views.forget();
     }

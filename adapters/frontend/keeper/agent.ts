@@ -9,7 +9,7 @@ const JAR = 'agent.jar';
 const MANIFEST = `Premain-Class: tabletproof.Agent\nCan-Retransform-Classes: true\nBoot-Class-Path: ${JAR}\n`;
 
 /** The agent uses the JDK's own copy of ASM, and so needs no library. */
-export const agentExports = ['misc', 'org.objectweb.asm'].map(
+export const agentExports = ['misc', 'org.objectweb.asm', 'org.objectweb.asm.tree'].map(
   (name) => `--add-exports=java.base/jdk.internal.${name}=ALL-UNNAMED`,
 );
 

@@ -22,6 +22,7 @@ import {
 import { expectHarmless, refusalOf } from '../../starrocks/live/refusals.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
+import { Coverage } from './coverage.ts';
 import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
 import { Repeats } from './repeats.ts';
@@ -71,10 +72,12 @@ export async function startStepped({
   let latest = await start(1);
   const pool = new Pool(latest, frontends, start);
   const repeats = new Repeats();
+  const coverage = new Coverage();
   const stepping: Stepping = {
     jobs: frontends,
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,
+    code: () => coverage.code(pool),
     afresh: async (use) => {
       let instance = await pool.take();
       try {
@@ -89,8 +92,8 @@ export async function startStepped({
   };
   const open: AsyncAdapter['open'] = async (topology, commands = []) => {
     for (const command of commands) expectHarmless(command, capabilities);
-    await repeats.check((sample) => openIn(pool, sample, 'compared'));
-    return repeats.sampled(topology, await openIn(pool, topology, 'inside'));
+    await repeats.check((sample) => openIn(pool, coverage, sample, 'compared'));
+    return repeats.sampled(topology, await openIn(pool, coverage, topology, 'inside'));
   };
   const described = await describe(latest.jvm.wire, profile);
   return {
@@ -99,12 +102,20 @@ export async function startStepped({
   };
 }
 
-async function openIn(pool: Pool<Instance>, topology: Topology, reading: Reading): Promise<AsyncSession> {
+async function openIn(
+  pool: Pool<Instance>,
+  coverage: Coverage,
+  topology: Topology,
+  reading: Reading,
+): Promise<AsyncSession> {
   if (topology.sharedData !== undefined)
     throw new TargetError('unable', 'this frontend was started without shared data');
   const instance = await pool.take();
   try {
-    return { ...(await instance.open(topology, reading)), close: async () => pool.give(instance) };
+    return {
+      ...coverage.measured(instance, await instance.open(topology, reading)),
+      close: async () => pool.give(instance),
+    };
   } catch (error) {
     pool.give(instance);
     throw error;

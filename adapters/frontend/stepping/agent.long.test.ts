@@ -10,18 +10,20 @@ import { agentExports, agentSources, buildAgent } from '../keeper/agent.ts';
 import { javaHome } from '../keeper/java.ts';
 import { agentOptions } from './jvm.ts';
 import { Line } from './line.ts';
+import { Listing } from './listing.ts';
 import { Simulation } from './simulation.ts';
 
 const START_MS = 1_000_000_000;
 const root = mkdtempSync(join(tmpdir(), 'agent-'));
 const folder = (): string => mkdtempSync(join(root, 'f'));
 const tool = (name: string): string => join(javaHome(process.env), 'bin', name);
+const sourceOf = (name: string): string => fileURLToPath(new URL(`../testing/${name}.java`, import.meta.url));
 const cache = join(root, 'cache');
 let jar = '';
 
 beforeAll(() => {
   jar = buildAgent(javaHome(process.env), root, cache);
-  execFileSync(tool('javac'), ['-d', root, fileURLToPath(new URL('../testing/Toy.java', import.meta.url))]);
+  execFileSync(tool('javac'), ['-d', root, sourceOf('Toy'), sourceOf('Quorum')]);
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
@@ -108,4 +110,32 @@ test('the compiler has no warning about the agent', () => {
   const out = folder();
   execFileSync(tool('javac'), ['-Xlint:all', '-Werror', ...agentExports, '-d', out, ...agentSources()]);
   expect(existsSync(join(out, 'tabletproof', 'Agent.class'))).toBe(true);
+});
+
+test('probes tell the lines and branches of one scenario, whatever ran before it', async () => {
+  const toy = await startToy();
+  const listing = await Listing.of(toy);
+  const source = readFileSync(sourceOf('Quorum'), 'utf8').split('\n');
+  const lines = listing.code.methods.flatMap((method) => method.lines);
+  const lineWith = (text: string) =>
+    lines.find(({ number }) => source[number - 1]?.includes(text)) ?? expect.unreachable();
+  const conditions = ['written < 2', '"most"', 'nth > REPLICAS'].map(lineWith);
+  const covered = async (...wishes: string[]) => {
+    const answers = await play(toy, wishes);
+    const hits = await listing.hitsIn(toy, [toy.turns]);
+    const branches = conditions.map((line) => line.branches.filter((probe) => hits.has(probe)).length);
+    return { answers, hits, branches, refuses: hits.has(lineWith('"refused"').probe) };
+  };
+  // The first one also runs the static initialiser.
+  const first = await covered('1');
+  expect(first).toMatchObject({ answers: ['refused'], branches: [1, 0, 0], refuses: true });
+  expect(await covered('2', '3')).toMatchObject({ answers: ['most++', 'all+++'], branches: [1, 2, 1], refuses: false });
+  expect(await covered('1', '2')).toMatchObject({ branches: [2, 1, 1] });
+  expect(await covered('1')).toEqual(first);
+
+  await play(toy, ['1', '2'], 0);
+  const ends = [toy.turns];
+  for (const ms of [1000, 2000, 3000]) ends.push(await toy.advanceTo(START_MS + ms).then(() => toy.turns));
+  const hits = await listing.hitsIn(toy, ends);
+  expect(conditions.map(({ probe }) => hits.get(probe))).toEqual([1, 2, 2]);
 });

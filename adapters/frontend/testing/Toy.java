@@ -1,5 +1,6 @@
 package com.starrocks.toy;
 
+import com.starrocks.clone.Quorum;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -57,6 +58,7 @@ public final class Toy {
     private static final class Wishes {
         static Object carryOut(String wish) throws Exception {
             return switch (wish) {
+                case "1", "2", "3" -> Quorum.decide(Integer.parseInt(wish));
                 case "time" -> time();
                 case "luck" -> luck();
                 case "count" -> List.of(STATE.add(++count), STATE, ++Late.count);

@@ -14,3 +14,13 @@ export function oneOf<T>(random: Random, values: readonly [T, ...T[]] | readonly
 export function oneIn(random: Random, count: number): boolean {
   return random.below(count) === 0;
 }
+
+/** One of `values`, each as often as it weighs. The weights are whole numbers, and not all 0. */
+export function oneByWeight<T extends { readonly weight: number }>(random: Random, values: readonly T[]): T {
+  let left = random.below(values.reduce((sum, { weight }) => sum + weight, 0));
+  for (const value of values) {
+    left -= value.weight;
+    if (left < 0) return value;
+  }
+  throw new RangeError('nothing to choose from');
+}

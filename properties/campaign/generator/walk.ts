@@ -4,6 +4,7 @@ import type { State } from '../../../model/replication/state.ts';
 import { initialState, step } from '../../../model/replication/step.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { type Drawn, follow } from './course.ts';
+import { always } from './draws/places.ts';
 import { drillOf } from './drills.ts';
 import { drawPlan, type Plan, type PlanOptions } from './plan.ts';
 import type { Random } from './random.ts';
@@ -50,6 +51,21 @@ export function walkDrill(options: WalkOptions, random: Random, turn: number): S
   const length = Math.min(options.length, Math.max(opening.length, isAll ? 0 : drawn.length));
   const plan = { ...drawn, topology, opening, length, settles: drawn.settles && !isAll };
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
+}
+
+/** A scenario that begins with the first `length` steps of another, and goes on by a new plan. There is none for shared data. */
+export function walkOn(parent: Scenario, length: number, options: WalkOptions, random: Random): Scenario | undefined {
+  const { topology, commands, choices } = parent;
+  const suite = drawSuite(options.suite, options.capabilities, random);
+  if (topology.sharedData !== undefined || isSharedDataSuite(suite)) return undefined;
+  const opening = commands
+    .slice(0, length)
+    .map((command) => ({ kind: command.do, isEnabled: always, draw: () => command }));
+  const plan = { ...drawPlan(suite, options, random), topology, opening, length: options.length };
+  // The opening draws nothing but the model's decisions, which its later commands rely on.
+  const decided = choices.slice(0, length).flat();
+  const repeating: Random = { below: (count) => (decided.shift() ?? random.below(count)) % count };
+  return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, repeating) };
 }
 
 /**

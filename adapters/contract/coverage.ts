@@ -1,0 +1,34 @@
+/** The code of a build, as far as is needed to measure its coverage and to compare it with another. It is plain JSON. */
+export interface Code {
+  /** Those of the classes that implement what the kit judges. Only they have probes. */
+  readonly methods: readonly Method[];
+  /** For each other source file, a checksum of its class files. */
+  readonly others: Readonly<Record<string, number>>;
+}
+
+/** A method with probes. */
+export interface Method {
+  /** Such as `com/starrocks/catalog/Replica.java`. */
+  readonly file: string;
+  /** Such as `Replica.isBad`. Overloads share a name, and so do the lambdas of a method. */
+  readonly name: string;
+  /** The same for the same instructions, wherever they stand in the file. */
+  readonly digest: number;
+  /** Empty for what belongs to no scenario, such as a static initialiser. */
+  readonly lines: readonly SourceLine[];
+}
+
+/** Consecutive instructions of one line. Several may have the same number, such as the two parts of the head of a loop. */
+export interface SourceLine {
+  readonly number: number;
+  readonly digest: number;
+  /** The indices, in its method, of the lines that it jumps to. */
+  readonly targets: readonly number[];
+  /** Is hit when it begins. */
+  readonly probe: number;
+  /** A probe for each outcome of each of its conditional jumps. */
+  readonly branches: readonly number[];
+}
+
+/** The probes that a scenario has hit, each with the step that first did: from 1, or 0 for the setup. */
+export type Hits = ReadonlyMap<number, number>;

@@ -1,0 +1,90 @@
+package tabletproof;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Notes in which turn each probe is first hit in a scenario. The probes are calls of the public methods. */
+public final class Coverage {
+    /** Several times what a frontend needs. A final array costs a probe the least. */
+    private static final int CAPACITY = 1 << 18;
+    private static final boolean[] IS_HIT = new boolean[CAPACITY];
+    private static final long[] FIRST_TURN = new long[CAPACITY];
+    private static final List<Range> RANGES = new ArrayList<>();
+
+    private static int reserved;
+    private static long turn;
+
+    private record Range(String type, int first, int count) {}
+
+    private Coverage() {}
+
+    /** Gives the first of so many ids. Ids depend on the order in which classes are loaded, so the kit never sees them. */
+    static synchronized int reserve(String type, int count) {
+        if (reserved + count > CAPACITY) {
+            throw new IllegalStateException("there is room for only " + CAPACITY + " probes");
+        }
+        RANGES.add(new Range(type, reserved, count));
+        reserved += count;
+        return reserved - count;
+    }
+
+    /** Where a line begins. */
+    public static void hit(int id) {
+        if (!IS_HIT[id]) {
+            note(id);
+        }
+    }
+
+    /** Before a jump on == or != of numbers. */
+    public static void equal(int left, int right, int id) {
+        hit(left == right ? id : id + 1);
+    }
+
+    /** Before a jump on {@code <} or {@code >=}. */
+    public static void less(int left, int right, int id) {
+        hit(left < right ? id : id + 1);
+    }
+
+    /** Before a jump on {@code >} or {@code <=}. */
+    public static void greater(int left, int right, int id) {
+        hit(left > right ? id : id + 1);
+    }
+
+    /** Before a jump on == or != of references. */
+    public static void same(Object left, Object right, int id) {
+        hit(left == right ? id : id + 1);
+    }
+
+    /** A static initialiser runs in whichever scenario comes first, and a frontend that is cut off is dead. */
+    private static void note(int id) {
+        if (Scheduler.isMyTurn() && Heap.classInInitialiser() == null && !Network.isCut()) {
+            IS_HIT[id] = true;
+            FIRST_TURN[id] = turn;
+        }
+    }
+
+    /** The kit counts the frontend's turns too, and knows to which step each belongs. */
+    static void beginTurn() {
+        turn++;
+    }
+
+    static void forget() {
+        Arrays.fill(IS_HIT, false);
+    }
+
+    /** A line for each class: its name, then for each hit the probe's number in the class and the turn. */
+    static synchronized String hits() {
+        StringBuilder text = new StringBuilder();
+        for (Range range : RANGES) {
+            text.append(range.type);
+            for (int nth = 0; nth < range.count; nth++) {
+                if (IS_HIT[range.first + nth]) {
+                    text.append('\t').append(nth).append('\t').append(FIRST_TURN[range.first + nth]);
+                }
+            }
+            text.append('\n');
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,94 @@
+package tabletproof;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import jdk.internal.org.objectweb.asm.tree.MethodNode;
+
+/** Lists the frontend's code on the class path, loaded or not, for stepping/listing.ts. */
+final class Listing {
+    private static final String SUFFIX = ".class";
+
+    /** By the name of the class. As for the JVM, the first on the class path counts. */
+    private final Map<String, Long> checksums = new TreeMap<>();
+
+    private Listing() {}
+
+    /** A row for each class. That of a subject is followed by rows for its methods and lines, in the order of the probes. */
+    static String text() throws IOException {
+        Listing listing = new Listing();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            listing.addFolder(Path.of(entry));
+            listing.addJar(new File(entry));
+        }
+        StringBuilder text = new StringBuilder();
+        for (Map.Entry<String, Long> type : listing.checksums.entrySet()) {
+            if (Subjects.include(type.getKey())) {
+                appendSubject(text, type.getKey());
+            } else {
+                appendRow(text, "other", type.getKey(), type.getValue());
+            }
+        }
+        return text.toString();
+    }
+
+    private void addFolder(Path root) throws IOException {
+        if (!Files.isDirectory(root.resolve(Hooks.OWN))) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(root.resolve(Hooks.OWN))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                add(root.relativize(file).toString(), Digests.checksum(Files.readAllBytes(file)));
+            }
+        }
+    }
+
+    private void addJar(File file) throws IOException {
+        if (!file.isFile()) {
+            return;
+        }
+        try (ZipFile jar = new ZipFile(file)) {
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                add(entry.getName(), entry.getCrc());
+            }
+        } catch (ZipException e) {
+            // The JVM skips such a file too.
+        }
+    }
+
+    private void add(String path, long checksum) {
+        if (path.startsWith(Hooks.OWN) && path.endsWith(SUFFIX)) {
+            checksums.putIfAbsent(path.substring(0, path.length() - SUFFIX.length()), checksum);
+        }
+    }
+
+    private static void appendSubject(StringBuilder text, String type) throws IOException {
+        appendRow(text, "class", type);
+        try (InputStream file = ClassLoader.getSystemResourceAsStream(type + SUFFIX)) {
+            for (MethodNode method : Probes.parse(file.readAllBytes()).methods) {
+                Digests digests = new Digests(method);
+                appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
+                for (SourceLine line : digests.lines) {
+                    appendRow(text, "line", line.number(), line.probes(), digests.ofLine(line), digests.targetsOf(line));
+                }
+            }
+        }
+    }
+
+    private static void appendRow(StringBuilder text, String kind, Object... cells) {
+        text.append(kind);
+        for (Object cell : cells) {
+            text.append('\t').append(cell);
+        }
+        text.append('\n');
+    }
+}

@@ -1,0 +1,23 @@
+package tabletproof;
+
+/** The classes that implement what the kit judges. Only they get probes. A name that a release lacks does no harm. */
+final class Subjects {
+    private static final String[] PREFIXES = {"clone/", "transaction/", "alter/SystemHandler",
+        "catalog/DiskInfo", "catalog/LocalTablet", "catalog/MaterializedIndex",
+        "catalog/MetadataViewer", "catalog/OlapTable", "catalog/PartitionInfo", "catalog/PhysicalPartition",
+        "catalog/Replica", "catalog/Tablet",
+        "common/proc/Backend", "common/proc/Balance", "common/proc/Cluster", "common/proc/IncompleteTablets",
+        "common/proc/LocalTablets", "common/proc/PriorityRepair", "common/proc/Replicas", "common/proc/Scheduler",
+        "common/proc/Statistic", "common/proc/TabletScheduler",
+        "leader/LeaderImpl", "leader/ReportHandler", "leader/TabletCollector",
+        "planner/OlapScanNode", "planner/OlapTableSink", "server/LocalMetastore",
+        "system/Backend", "system/ComputeNode", "system/HeartbeatMgr", "system/NodeSelector", "system/SystemInfoService",
+        "task/Agent", "task/CloneTask", "task/CreateReplicaTask", "task/DropReplicaTask", "task/PublishVersionTask",
+        "task/StorageMediaMigrationTask", "task/TabletTaskExecutor"};
+
+    private Subjects() {}
+
+    static boolean include(String type) {
+        return type.startsWith(Hooks.OWN) && Frontend.startsWithAny(type.substring(Hooks.OWN.length()), PREFIXES);
+    }
+}

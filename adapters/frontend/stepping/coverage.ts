@@ -1,0 +1,32 @@
+import type { AsyncSession, Code } from '../../adapter.ts';
+import type { Instance } from './instance.ts';
+import { Listing } from './listing.ts';
+import type { Pool } from './pool.ts';
+
+/** Reads the probes of the JVMs of one build. Its code is listed once, and only if somebody asks. */
+export class Coverage {
+  #listing: Promise<Listing> | undefined;
+
+  /** The code of the build. */
+  async code(pool: Pool<Instance>): Promise<Code> {
+    if (this.#listing !== undefined) return (await this.#listing).code;
+    const instance = await pool.take();
+    return (await this.#listedBy(instance).finally(() => pool.give(instance))).code;
+  }
+
+  /** A session that has just been opened on this instance, with `hits`. */
+  measured(instance: Instance, session: AsyncSession): AsyncSession {
+    const { simulation } = instance.jvm;
+    const ends = [simulation.turns];
+    return {
+      ...session,
+      apply: (command, choices) => session.apply(command, choices).finally(() => ends.push(simulation.turns)),
+      hits: async () => (await this.#listedBy(instance)).hitsIn(simulation, ends),
+    };
+  }
+
+  #listedBy({ jvm }: Instance): Promise<Listing> {
+    this.#listing ??= Listing.of(jvm.simulation);
+    return this.#listing;
+  }
+}

@@ -1,0 +1,73 @@
+import type { Code, Hits, Method, SourceLine } from '../../adapter.ts';
+import type { Simulation } from './simulation.ts';
+
+/** Static initialisers, and the constants of an enum, which the JDK caches, run in whichever scenario comes first. */
+const ONCE_IN_A_JVM = /\.(<clinit>|\$?values)$/;
+
+/** The code of a frontend, from the rows of `Listing.java`. It numbers the probes alike for all JVMs of a build. */
+export class Listing {
+  readonly #methods: Method[] = [];
+  readonly #others: Record<string, number> = {};
+  readonly code: Code = { methods: this.#methods, others: this.#others };
+  /** By the name of the class. */
+  readonly #firstProbes = new Map<string, number>();
+  #probes = 0;
+  /** Those of the latest method. */
+  #lines: SourceLine[] = [];
+
+  /** Asks the agent. */
+  static async of(simulation: Simulation): Promise<Listing> {
+    const listing = new Listing();
+    for (const row of rowsOf(await simulation.order('listing'))) listing.#add(row);
+    return listing;
+  }
+
+  /**
+   * What has run since the last reset.
+   * @param ends the last turn of the setup, and then of each step
+   */
+  async hitsIn(simulation: Simulation, ends: readonly number[]): Promise<Hits> {
+    const hits = new Map<number, number>();
+    for (const [type = '', ...cells] of rowsOf(await simulation.order('hits'))) {
+      // A class that is generated at run time is in no listing.
+      const first = this.#firstProbes.get(type);
+      for (let at = 0; first !== undefined && at < cells.length; at += 2)
+        hits.set(first + Number(cells[at]), stepAt(Number(cells[at + 1]), ends));
+    }
+    return hits;
+  }
+
+  #add([kind, first = '', ...rest]: readonly string[]): void {
+    if (kind === 'class') this.#firstProbes.set(first, this.#probes);
+    else if (kind === 'method') this.#addMethod(first, Number(rest[0]));
+    else if (kind === 'line') this.#addLine(Number(first), rest);
+    else if (kind === 'other') this.#others[fileOf(first)] = (this.#others[fileOf(first)] ?? 0) + Number(rest[0]);
+  }
+
+  #addMethod(path: string, digest: number): void {
+    const name = path.slice(path.lastIndexOf('/') + 1);
+    this.#lines = [];
+    this.#methods.push({ file: fileOf(path), name, digest, lines: ONCE_IN_A_JVM.test(name) ? [] : this.#lines });
+  }
+
+  #addLine(number: number, [probes, digest, jumps]: readonly string[]): void {
+    const probe = this.#probes;
+    const branches = Array.from({ length: Number(probes) - 1 }, (_, nth) => probe + 1 + nth);
+    const targets = jumps ? jumps.split(' ').map(Number) : [];
+    this.#probes += Number(probes);
+    this.#lines.push({ number, digest: Number(digest), targets, probe, branches });
+  }
+}
+
+function rowsOf(text: string): readonly (readonly string[])[] {
+  return text.split('\n').map((row) => row.split('\t'));
+}
+
+function fileOf(path: string): string {
+  return `${path.replace(/[$.].*/, '')}.java`;
+}
+
+function stepAt(turn: number, ends: readonly number[]): number {
+  const step = ends.findIndex((end) => end >= turn);
+  return step < 0 ? ends.length - 1 : step;
+}
