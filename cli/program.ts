@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander';
+import { GoneError } from '../adapters/adapter.ts';
 import { messageOf } from '../fixtures/errors.ts';
 import { plain } from '../reports/text.ts';
 import { version } from '../reports/version.ts';
@@ -79,6 +80,12 @@ function codeOfCommander({ code, exitCode }: CommanderError): number {
 function tellError(error: unknown, { stderr }: Io): number {
   const code = exitOfError(error);
   const defect = code === exits.internal ? ' This is a defect of tabletproof: please report it.' : '';
-  stderr.write(`tabletproof: ${plain(messageOf(error), MESSAGE_LENGTH)}${defect}\n`);
+  stderr.write(`tabletproof: ${errorText(error)}${defect}\n`);
   return code;
+}
+
+/** The last lines of a target that has ended stay lines. Their margin keeps them from passing for the kit's own. */
+function errorText(error: unknown): string {
+  const lines = error instanceof GoneError ? error.message.split('\n') : [messageOf(error)];
+  return lines.map((line) => plain(line, MESSAGE_LENGTH)).join('\n  | ');
 }

@@ -63,6 +63,7 @@ export const sharedDataConfiguration: readonly string[] = [
   'star_mgr_meta_sync_interval_sec = 3',
   'shard_group_clean_threshold_sec = 30',
   'starmgr_grpc_timeout_seconds = 30',
+  'enable_storage_volume_access_check = false',
 ];
 
 /** On a busy machine a planner that has not run yet exceeds its 3 s. */

@@ -1,7 +1,7 @@
 import { TargetError } from '../adapter.ts';
-import { type ConfinementOptions, confinement } from './confinement.ts';
-import { type Launch, launchHere } from './launch.ts';
+import type { Launch } from './launch.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from './options.ts';
+import { launchFor } from './preflight/preflight.ts';
 import { inRealTime } from './realTime.ts';
 import { SteppingError } from './stepping/line.ts';
 import { onVirtualClock } from './virtualTime.ts';
@@ -30,7 +30,7 @@ export async function startFrontend(
   if (clock === 'virtual' && !isSteppable)
     throw new TargetError('unable', 'a frontend with shared data, or one that runs already, has no virtual clock');
   const start = clock !== 'real' && isSteppable ? steppedIfPossible : inRealTime;
-  return start(from, await launchFor(from, options), options);
+  return start(from, await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' }), options);
 }
 
 async function steppedIfPossible(
@@ -47,11 +47,4 @@ async function steppedIfPossible(
     options.tell?.(`the frontend cannot be stepped, so it runs in real time: ${error.message}`);
     return inRealTime(from, launch, options);
   }
-}
-
-async function launchFor(from: FrontendSource, options: ConfinementOptions): Promise<Launch> {
-  if ('image' in from) return (await import('./image.ts')).launchIn(from.image);
-  if ('folder' in from) return launchHere(confinement(options));
-  if (options.mustBeConfined !== true) return launchHere([]);
-  throw new TargetError('unable', 'a frontend that runs already cannot be confined: name a folder or an image');
 }

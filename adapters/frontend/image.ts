@@ -1,10 +1,9 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { GenericContainer } from 'testcontainers';
-import { TargetError } from '../adapter.ts';
 import { launch, noWait } from '../containers/member.ts';
 import { openRuntime } from '../containers/runtime.ts';
-import { keeperProgram, type Launch } from './launch.ts';
+import { type Belongings, keeperProgram, type Launch, type Launched } from './launch.ts';
 
 /** The folder of the kit's package, seen from its built files. */
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -13,30 +12,28 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
  * Starts the keeper in a container without a network. The container gets the Node.js that runs the kit, so the engine must run on this
  * machine. It ends with the keeper, and is removed then.
  */
-export function launchIn(image: string): Launch {
-  return async ({ folder, logFiles }) => {
-    if (process.platform !== 'linux') {
-      const copy = `docker cp $(docker create ${image}):/opt/starrocks/fe .`;
-      throw new TargetError('unable', `a frontend is run from an image only on Linux; take its folder out: ${copy}`);
-    }
-    const client = await openRuntime();
-    const mounts = (mode: 'ro' | 'rw', ...paths: readonly string[]) =>
-      paths.map((path) => ({ source: path, target: path, mode }));
-    const container = new FleetingContainer(image)
-      .withNetworkMode('none')
-      .withUser('0')
-      .withBindMounts([
-        ...mounts('ro', process.execPath, join(root, 'dist'), join(root, 'package.json')),
-        ...mounts('rw', folder, ...logFiles),
-      ])
-      .withEntrypoint(['sh', '-c', 'log=$1; shift; exec "$@" >>"$log" 2>&1', 'sh', logFiles[1]])
-      .withCommand([process.execPath, keeperProgram, folder, ...logFiles])
-      .withAutoCleanup(false)
-      .withWaitStrategy(noWait);
-    const started = await launch(container, `of ${image}`);
-    const ended = client.container.getById(started.getId()).wait({ condition: 'removed' });
-    return { isConfined: true, ended: ended.then(nothing, nothing) };
-  };
+export function launchIn(image: string, temporary: string): Launch {
+  return { temporary, start: (belongings) => startIn(image, belongings) };
+}
+
+async function startIn(image: string, { folder, logFiles }: Belongings): Promise<Launched> {
+  const client = await openRuntime();
+  const mounts = (mode: 'ro' | 'rw', ...paths: readonly string[]) =>
+    paths.map((path) => ({ source: path, target: path, mode }));
+  const container = new FleetingContainer(image)
+    .withNetworkMode('none')
+    .withUser('0')
+    .withBindMounts([
+      ...mounts('ro', process.execPath, join(root, 'dist'), join(root, 'package.json')),
+      ...mounts('rw', folder, ...logFiles),
+    ])
+    .withEntrypoint(['sh', '-c', 'log=$1; shift; exec "$@" >>"$log" 2>&1', 'sh', logFiles[1]])
+    .withCommand([process.execPath, keeperProgram, folder, ...logFiles])
+    .withAutoCleanup(false)
+    .withWaitStrategy(noWait);
+  const started = await launch(container, `of ${image}`);
+  const ended = client.container.getById(started.getId()).wait({ condition: 'removed' });
+  return { isConfined: true, ended: ended.then(nothing, nothing) };
 }
 
 class FleetingContainer extends GenericContainer {

@@ -1,13 +1,23 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { GoneError, TargetError } from '../adapter.ts';
-import { type Given, type Order, type OrderName, type Result, socketsIn, type Word } from './keeper/orders.ts';
+import {
+  FOLDER_PREFIX,
+  type Given,
+  type Order,
+  type OrderName,
+  type Result,
+  socketsIn,
+  type Word,
+} from './keeper/orders.ts';
 import type { Launch, Launched } from './launch.ts';
 import { Logs } from './logs.ts';
+
+const KEEPER_ENDED =
+  "the kit's own process for the backends was killed or has failed, and the frontend has ended with it.";
 
 /** The kit's end of the line to the process that plays the backends and holds the frontend. */
 export class Keeper {
@@ -31,13 +41,13 @@ export class Keeper {
    * @throws TargetError when it does not come up
    */
   static async start(launch: Launch, logFolder: string | undefined, nth = 1): Promise<Keeper> {
-    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-keeper-'));
+    const folder = mkdtempSync(join(launch.temporary, FOLDER_PREFIX));
     const server = createServer();
     try {
       const logs = new Logs(logFolder ?? folder, logFolder !== undefined, nth);
       await once(server.listen(socketsIn(folder).orders), 'listening');
       const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
-      const launched = await launch({ folder, logFiles: logs.files });
+      const launched = await launch.start({ folder, logFiles: logs.files });
       const line = await Promise.race([connected, launched.ended]);
       if (typeof line !== 'string') return new Keeper(folder, logs, line, launched);
       throw new TargetError('unable', `the process for the backends did not start: ${line || logs.lastOfBackends()}`);
@@ -54,7 +64,7 @@ export class Keeper {
     this.logs = logs;
     this.isConfined = isConfined;
     this.#ended = ended;
-    this.#line = line.on('close', () => this.#lose(`the process of the backends has ended. ${logs.lastOfBackends()}`));
+    this.#line = line.on('close', () => this.#lose(`${KEEPER_ENDED} ${logs.lastOfBackends()}`));
     createInterface(line)
       .on('error', () => line.destroy())
       .on('line', (text) => this.#hear(JSON.parse(text)));
@@ -93,7 +103,7 @@ export class Keeper {
     this.#whyGone ??= 'the frontend was stopped';
     this.#line.destroy();
     await this.#ended;
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
     this.logs.close();
   }
 

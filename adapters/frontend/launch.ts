@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { keeperEnvironment } from './environment.ts';
@@ -21,7 +22,11 @@ export interface Launched {
 }
 
 /** Starts a keeper somewhere. */
-export type Launch = (belongings: Belongings) => Promise<Launched>;
+export interface Launch {
+  /** Where the keeper's folder is made. */
+  readonly temporary: string;
+  start(belongings: Belongings): Promise<Launched>;
+}
 
 /** The program of the keeper, beside this file. */
 export const keeperProgram = fileURLToPath(new URL(`./keeper/main${extname(import.meta.url)}`, import.meta.url));
@@ -29,20 +34,27 @@ export const keeperProgram = fileURLToPath(new URL(`./keeper/main${extname(impor
 /**
  * Starts a keeper on this machine.
  * @param confinement the words before its command that give it a network of its own; none for the network of this machine
+ * @param env names its temporary folder and its Java
  */
-export function launchHere(confinement: readonly string[]): Launch {
-  return (belongings) => launchBy(confinement, belongings);
+export function launchHere(confinement: readonly string[], env = process.env): Launch {
+  return { temporary: env.TMPDIR || tmpdir(), start: (belongings) => launchBy(confinement, env, belongings) };
 }
 
-async function launchBy(confinement: readonly string[], { folder, logFiles }: Belongings): Promise<Launched> {
+async function launchBy(
+  confinement: readonly string[],
+  env: NodeJS.ProcessEnv,
+  { folder, logFiles }: Belongings,
+): Promise<Launched> {
   // From the sources the process needs the same loader as this one.
   const loader = keeperProgram.endsWith('.ts') ? ['--import', 'tsx'] : [];
-  const [program = '', ...words] = [...confinement, process.execPath, ...loader, keeperProgram, folder, ...logFiles];
+  // With the frontend's home in the same folder, the kit removes it even if the keeper is killed.
+  const paths = [folder, ...logFiles, folder];
+  const [program = '', ...words] = [...confinement, process.execPath, ...loader, keeperProgram, ...paths];
   const log = openSync(logFiles[1], 'a');
   // Detached, since an interrupt from the keyboard goes to all processes of the terminal's group, and the kit still needs it then.
   const child = spawn(program, words, {
     detached: true,
-    env: keeperEnvironment(process.env),
+    env: keeperEnvironment(env),
     stdio: ['ignore', log, log],
   });
   closeSync(log);

@@ -1,6 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -70,7 +79,7 @@ test.each([
 test.runIf(process.platform === 'linux')(
   'neither the frontend nor the keeper has a key in its environment',
   async () => {
-    for (const name of ['TABLETPROOF_S3_SECRET_KEY', 'AWS_SECRET_ACCESS_KEY', 'GITHUB_TOKEN', 'UNHEARD_OF'])
+    for (const name of ['TABLETPROOF_S3_SECRET_KEY', 'AWS_SECRET_ACCESS_KEY', 'GITHUB_TOKEN', 'JAVA_OPTS_FOR_JDK_11'])
       vi.stubEnv(name, 'dummy-key');
     const folder = folderThat(`env >${root}/frontend; cat /proc/$PPID/environ >${root}/keeper; exit 3`);
 
@@ -94,6 +103,26 @@ test('where it cannot be confined, the user is told before it starts, and can ha
   await expect(startFrontend(folder, { tell })).rejects.toThrow('exit code 3');
 
   expect(told).toEqual([{ line: expect.stringContaining('cannot be confined'), hasStarted: false }]);
+});
+
+test('a script that quotes no paths runs with spaces in TMPDIR and JAVA_HOME', async () => {
+  const spaced = join(root, 'a b');
+  renameSync(join(root, 'java'), spaced);
+  for (const name of ['TMPDIR', 'JAVA_HOME']) vi.stubEnv(name, spaced);
+  const folder = folderThat('ls $PWD/conf $JAVA_HOME/bin/java && echo found && exit 3');
+  const tell = vi.fn();
+
+  await expect(startFrontend(folder, { tell })).rejects.toThrow(/exit code 3.*found$/s);
+
+  expect(tell).toHaveBeenCalledWith(expect.stringContaining(`since ${spaced} has a space`));
+});
+
+test('a keeper that is killed leaves no folder, and the frontend is not blamed', async () => {
+  const folder = folderThat(`printf %s "$PWD" >${root}/home; kill -9 $PPID; exec sleep 600`);
+
+  await expect(startFrontend(folder)).rejects.toThrow("the kit's own process for the backends was killed");
+
+  expect(existsSync(readFileSync(join(root, 'home'), 'utf8'))).toBe(false);
 });
 
 /** A process that nobody has waited for is still listed. */

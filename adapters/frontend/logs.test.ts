@@ -36,6 +36,12 @@ test.each([
   ['SIGKILL', entry('10:00:00.000Z', 'all is well'), /killed .* lack of memory/],
   ['exit code 255', 'Error: JDK 11 is not supported\n', /ended \(exit code 255\).*\nError: JDK 11/],
   ['exit code 255', entry('10:00:00.000Z', 'start failed', 'java.net.BindException: in use'), /BindException: in use/],
+  [
+    'exit code 255',
+    entry('10:00:00.000Z', 'the disk is full').replace('WARN', 'ERROR') +
+      entry('10:00:01.000Z', 'start failed', 'InvalidMetaDirException: null'),
+    /the disk is full.*InvalidMetaDirException/s,
+  ],
 ])('an end by %s after %j is told by its cause', (how, log, cause) => {
   expect(causeOfEnd(how, log)).toMatch(cause);
 });

@@ -103,11 +103,12 @@ export function causeOfEnd(how: string, log: string): string {
     /^.*(?:OutOfMemoryError|insufficient memory|Could not reserve enough space|Cannot allocate memory).*$/m.exec(log);
   if (memory !== null) return `the frontend has run out of memory (${how}): ${cut(memory[0])}`;
   if (how === 'SIGKILL') return 'the frontend was killed (SIGKILL), most likely by the system, for lack of memory.';
-  const last = log
-    .split(entryStart)
-    .slice(-3)
-    .findLast((entry) => /^\tat /m.test(entry));
-  return `the frontend has ended (${how}). It printed last:\n${last === undefined ? lastLines(log) : thrownIn(last)}`;
+  const entries = log.split(entryStart).slice(-3);
+  const last = entries.findLastIndex((entry) => /^\tat /m.test(entry));
+  const [before = '', thrown] = [entries[last - 1], entries[last]];
+  // Some exceptions have no message, and their reason is logged just before.
+  const reason = /^\S+ \S+ ERROR /.test(before) ? `${firstLines(before)}\n` : '';
+  return `the frontend has ended (${how}). It printed last:\n${thrown === undefined ? lastLines(log) : reason + thrownIn(thrown)}`;
 }
 
 /** The script that starts a frontend prints lines before its first entry. */

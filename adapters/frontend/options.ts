@@ -1,14 +1,14 @@
-import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import type { Profile } from '../../model/profile.ts';
+import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import type { AsyncAdapter } from '../adapter.ts';
+import { usableCores } from '../cores.ts';
 import type { S3StoreOptions } from '../objects/s3/options.ts';
 import type { Target } from '../starrocks/connection/target.ts';
 import type { OnAnswer } from '../starrocks/connection/wire.ts';
 import { ownConfiguration } from './configuration.ts';
 import type { ConfinementOptions } from './confinement.ts';
-import { memoryBytes } from './keeper/frontendProcess.ts';
+import { memoryBytes } from './keeper/memory.ts';
 import type { Boot } from './keeper/orders.ts';
 import { type Logs, MOST_FRONTENDS } from './logs.ts';
 
@@ -19,6 +19,8 @@ export type FrontendSource = { readonly folder: string } | { readonly image: str
 export interface FrontendOptions extends ConfinementOptions {
   /** What it promises; what its release does when absent. */
   readonly profile?: Profile;
+  /** The release that a build of a branch or fork is based on, such as `starrocks-3.5`. A version with a known release number overrules it. */
+  readonly release?: ProfileName | undefined;
   /**
    * `virtual` steps the frontend, so that every scenario repeats. `auto` does so where that is possible, as the command line does.
    * The default is `real`, where races can show and other clients can connect.
@@ -63,8 +65,8 @@ export interface FrontendAdapter extends AsyncAdapter {
   remarks(): readonly string[];
 }
 
-/** Where the images of StarRocks have it. */
-const FOLDER_IN_IMAGE = '/opt/starrocks/fe';
+/** Where the images `fe-*` and `allin1-*` of StarRocks have it. */
+const inImage = { folder: '/opt/starrocks/fe', otherFolders: ['/data/deploy/starrocks/fe'] };
 
 /** Two frontends with their keepers, and what else runs on the machine. */
 const bytesForTwo = { real: 6 * 2 ** 30, virtual: 3.5 * 2 ** 30 };
@@ -76,10 +78,7 @@ export function countOf(
   clock: 'virtual' | 'real',
 ): number {
   if ('url' in from || debugPort !== undefined || isKept === true) return 1;
-  return Math.min(
-    MOST_FRONTENDS,
-    frontends ?? (availableParallelism() >= 2 && memoryBytes() >= bytesForTwo[clock] ? 2 : 1),
-  );
+  return Math.min(MOST_FRONTENDS, frontends ?? (usableCores() >= 2 && memoryBytes() >= bytesForTwo[clock] ? 2 : 1));
 }
 
 /** As it may be shown: without a password. */
@@ -90,8 +89,8 @@ export function nameOf(from: FrontendSource): string {
 
 /** How it is started, with these lines after the kit's. */
 export function bootOf(from: FrontendSource, added: readonly string[], isDebugged: boolean): Boot {
-  const folder = 'folder' in from ? resolve(from.folder) : FOLDER_IN_IMAGE;
-  return { folder, configuration: [...ownConfiguration, ...added], isDebugged };
+  const place = 'folder' in from ? { folder: resolve(from.folder) } : inImage;
+  return { ...place, configuration: [...ownConfiguration, ...added], isDebugged };
 }
 
 /** The remark about something that the backends have refused so often. */

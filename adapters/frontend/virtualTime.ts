@@ -22,7 +22,7 @@ export async function onVirtualClock(
   launch: Launch,
   options: FrontendOptions,
 ): Promise<FrontendAdapter> {
-  const { debugPort, profile, tell = () => {}, isLogged = false } = options;
+  const { debugPort, profile, release, tell = () => {}, isLogged = false } = options;
   const added = addedConfiguration(options.configuration ?? [], 'the configuration');
   const boot = bootOf(from, [...steppedConfiguration, ...added], debugPort !== undefined);
   const keepers: Keeper[] = [];
@@ -35,7 +35,7 @@ export async function onVirtualClock(
   options.onProgress?.('starting the frontend');
   try {
     const [target, frontends] = [`frontend:${nameOf(from)}?clock=virtual`, countOf(from, options, 'virtual')];
-    const { adapter, latest } = await startStepped({ target, boot, profile, frontends, isLogged, keeperOf });
+    const { adapter, latest } = await startStepped({ target, boot, profile, release, frontends, isLogged, keeperOf });
     if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
     if (!latest().readsInside) tell('the views of this frontend cannot be read inside its JVM, so the run is slower');
     const keep = async (): Promise<void> => {

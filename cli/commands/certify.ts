@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { type CampaignResult, drawableSuites, isSharedDataSuite } from '../../properties/campaign/index.ts';
+import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
@@ -71,6 +71,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
   const isProfileGiven = isGiven('profile') || listed !== undefined || spec.picksDeviations === true;
   const known = {
     isProfileGiven,
+    release: releaseOf(listed?.deviations ?? [])?.name,
     hasSharedData: given.suite.every(isSharedDataSuite),
     search: { jobs: given.jobs },
     tell: note,
@@ -154,11 +155,11 @@ function leftOutOf(
 /** The target as a failure is shown on it again. A recording cannot be asked again. */
 function namedTarget(
   { name }: TargetSpec,
-  { adapter, recording }: OpenTarget,
+  { adapter, recording, replayName = name }: OpenTarget,
   { profile, tune, faults }: CertifyOptions,
 ): NamedTarget {
   return {
-    target: recording === undefined ? name : adapter.target,
+    target: recording === undefined ? replayName : adapter.target,
     profile: (adapter.inForce ?? profile).name,
     ...(recording === undefined ? {} : { isRecorded: true }),
     ...(tune === undefined ? {} : { tune }),

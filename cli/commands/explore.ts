@@ -1,5 +1,5 @@
-import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
+import { usableCores } from '../../adapters/cores.ts';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scope, SearchResult, Violation } from '../../properties/explore/index.ts';
@@ -100,7 +100,7 @@ function list({ format }: ExploreOptions, context: Context): number {
 }
 
 async function explore(options: ExploreOptions, context: Context): Promise<number> {
-  const { profile, behaviour = profile, mutant, maxStates, jobs = availableParallelism() } = options;
+  const { profile, behaviour = profile, mutant, maxStates, jobs = usableCores() } = options;
   const progress = progressLine(context.stderr);
   const orders = (options.scope ?? scopesFor(mutant)).map(({ name }) => {
     return { scope: name, profile, behaviour, mutant: mutant?.name, maxStates };

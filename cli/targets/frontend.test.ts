@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { tabletproof } from '../testing/judging.ts';
+import { nameWithRelease } from './frontend.ts';
 import { parseTarget } from './registry.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'frontend-target-'));
@@ -17,6 +18,7 @@ test.each([
   ['frontend:', /must be followed by a folder/],
   ['frontend:./fe?kep', /did you mean keep/],
   ['frontend:./fe?clock=virtal', /did you mean virtual/],
+  ['frontend:./fe?release=3.3', /unknown release.*starrocks-3.5/],
   ['frontend:./fe?debug=many', /debug/],
   [
     conf('ports.conf', '\uFEFF# mine\r\n\r\nquery_port = 9030\r\n'),
@@ -50,4 +52,13 @@ test('with the parameter confined, a machine that cannot confine starts nothing'
   ]);
 
   expect({ code, err }).toEqual({ code: 69, err: expect.stringMatching(/cannot be confined.*util-linux/s) });
+});
+
+test.each([
+  ['frontend:fe', 'UNKNOWN', 'frontend:fe?release=starrocks-3.5'],
+  ['frontend:fe?confined', 'main-1', 'frontend:fe?confined&release=starrocks-3.5'],
+  ['frontend:fe?release=3.5', 'UNKNOWN', 'frontend:fe?release=3.5'],
+  ['frontend:fe', '3.5.1-1', 'frontend:fe'],
+])('with the deviations of 3.5, %s of version %s is replayed as %s', (name, version, replayed) => {
+  expect(parseTarget(nameWithRelease(name, version, 'starrocks-3.5'), {}).name).toBe(replayed);
 });

@@ -4,9 +4,9 @@ import { addedConfiguration } from '../../adapters/frontend/configuration.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../adapters/frontend/frontend.ts';
 import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/logs.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
-import { profileOfRelease, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
+import { profileOfRelease, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
-import type { Profile } from '../../model/profile.ts';
+import { type Profile, profileNames } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -18,7 +18,7 @@ import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
-const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep'];
+const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep', 'release'];
 const clocks = ['virtual', 'real'] as const;
 
 /** A real StarRocks frontend, whose backends the kit plays. */
@@ -73,6 +73,7 @@ function parametersIn(parameters: URLSearchParams) {
   const [debug, frontends] = [parameters.get('debug'), parameters.get('frontends')];
   return {
     ...clockIn(parameters.get('clock')),
+    ...releaseIn(parameters.get('release')),
     conf: parameters.get('conf'),
     mustBeConfined: parameters.has('confined'),
     isKept: parameters.has('keep'),
@@ -86,6 +87,21 @@ function clockIn(named: string | null): Pick<FrontendOptions, 'clock'> {
   const clock = clocks.find((each) => each === named);
   if (clock === undefined) throw unknownName('clock', named, clocks);
   return { clock };
+}
+
+function releaseIn(named: string | null): Pick<FrontendOptions, 'release'> {
+  if (named === null) return {};
+  const releases = profileNames.filter((name) => name.startsWith('starrocks-'));
+  const release = releases.find((name) => name === named || name === `starrocks-${named}`);
+  if (release === undefined) throw unknownName('release', named, releases);
+  return { release };
+}
+
+/** The name of a target with the release that `--deviations` has decided, since `replay` takes no list. */
+export function nameWithRelease(name: string, version: string, release: FrontendOptions['release']): string {
+  const isDecisive = profileOfRelease(version, release).name !== profileOfRelease(version).name;
+  if (!isDecisive || /^frontend:mysql:|[?&]release=/.test(name)) return name;
+  return `${name}${name.includes('?') ? '&' : '?'}release=${release}`;
 }
 
 function configurationIn(path: string): readonly string[] {
@@ -107,7 +123,7 @@ function specOf(name: string, source: FrontendSource, options: (wishes: TargetWi
     isRecorded: true,
     picksDeviations: true,
     open: async (profile, wishes) => {
-      const own = options(wishes);
+      const own = { release: wishes.release, hasSharedData: wishes.hasSharedData === true, ...options(wishes) };
       return opened(name, await started(source, own, profile, wishes), own);
     },
   };
@@ -145,12 +161,16 @@ async function started(
   const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
   tell(
-    `judging the frontend of StarRocks ${versionText(adapter.version)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
+    `judging the frontend of StarRocks ${versionText(adapter.version, own.release)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
   );
   return adapter;
 }
 
-async function opened(name: string, adapter: FrontendAdapter, { store }: FrontendOptions): Promise<OpenTarget> {
+async function opened(
+  name: string,
+  adapter: FrontendAdapter,
+  { store, release, hasSharedData = false }: FrontendOptions,
+): Promise<OpenTarget> {
   const { liveChecks } = await import('../../adapters/starrocks/live/checks.ts');
   const { access, version, logs, remarks, close } = adapter;
   return {
@@ -158,10 +178,11 @@ async function opened(name: string, adapter: FrontendAdapter, { store }: Fronten
     redact: redactor([access.password, ...secretsOf(store)]),
     leftOut:
       'they need a frontend with shared data, which is judged in a run of its own: add --suite snapshot,restore --time 10m',
-    release: profileOfRelease(version).name,
+    release: profileOfRelease(version, release).name,
+    replayName: nameWithRelease(name, version, release),
     checks: adapter.stepping === undefined ? liveChecks(access) : [],
     log: { file: FRONTEND_LOG, exceptionsBetween: (fromMs, toMs) => logs.exceptionsBetween(fromMs, toMs) },
-    remarks,
+    remarks: () => [...unseenOf(version, hasSharedData), ...remarks()],
     close,
   };
 }

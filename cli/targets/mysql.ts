@@ -96,7 +96,7 @@ async function closeBoth(adapter: AsyncAdapter, bucket: S3Store | undefined): Pr
 async function connected(
   { url, password, bucket: options, live: means }: Access,
   profile: Profile,
-  { isProfileGiven, isTuned, memoryFolder, faults, without, tell, onAnswer }: TargetWishes,
+  { isProfileGiven, release, isTuned, memoryFolder, faults, without, tell, onAnswer }: TargetWishes,
   redact: Redact,
   store: S3Store | undefined,
 ): Promise<AsyncAdapter> {
@@ -112,6 +112,7 @@ async function connected(
       ...(without === undefined ? {} : { without }),
       ...(isTuned === undefined ? {} : { isTuned }),
       ...(memoryFolder === undefined ? {} : { memoryFolder }),
+      release,
       ...(isProfileGiven === true ? { profile } : {}),
       ...(tell === undefined ? {} : { tell }),
     };

@@ -3,7 +3,7 @@ import type { Check } from '../../adapters/check.ts';
 import type { OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import type { FaultInjector } from '../../adapters/starrocks/live/faultInjector.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
-import type { Profile } from '../../model/profile.ts';
+import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import type { Io } from '../context.ts';
 import type { Terminal } from '../progress.ts';
@@ -14,6 +14,8 @@ export interface OpenTarget {
   readonly adapter: Adapter;
   /** Takes the secrets of the connection out of whatever the target said. */
   readonly redact: Redact;
+  /** The value of `--target` for a replay, where that must say more than the user has written. */
+  readonly replayName?: string;
   /** What was recorded, when it is judged again instead of a system. */
   readonly recording?: Recording;
   /** The list of known deviations that comes with the kit for its version, where the target asks for that. */
@@ -38,6 +40,8 @@ export interface OpenTarget {
 export interface TargetWishes {
   /** The user has said what it promises; else the system may show which known profile is nearest. */
   readonly isProfileGiven?: boolean;
+  /** The release whose deviations the user tolerates. */
+  readonly release?: ProfileName | undefined;
   /** A running system waits less long while it is judged, and its configuration may change and is put back. */
   readonly isTuned?: boolean;
   /** Where it is remembered what must be put back on a running system. */

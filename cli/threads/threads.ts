@@ -1,6 +1,6 @@
-import { availableParallelism } from 'node:os';
 import type { MessagePort } from 'node:worker_threads';
 import type { Command } from 'commander';
+import { usableCores } from '../../adapters/cores.ts';
 import { inLanes } from '../../properties/campaign/index.ts';
 import { integerValue } from '../values.ts';
 import type * as tasks from './tasks.ts';
@@ -26,7 +26,7 @@ export function withJobs(command: Command): Command {
  * @param worthwhile how many the work can keep busy for long enough: each takes seconds to start and to get up to speed.
  */
 export function threadCount({ jobs }: JobsOptions, worthwhile: number): number {
-  return jobs ?? Math.max(1, Math.min(availableParallelism(), Math.floor(worthwhile)));
+  return jobs ?? Math.max(1, Math.min(usableCores(), Math.floor(worthwhile)));
 }
 
 /** Threads that call the functions of `tasks.ts`. */

@@ -11,7 +11,7 @@ import { StreamLoads } from './streamLoads.ts';
 import { Witness } from './witness.ts';
 
 /** A frontend keeps two replicas of a tablet off one host, so each backend has an address of its own on the loopback. */
-const hosts = Array.from({ length: 250 }, (_, nth) => `127.0.0.${nth + 2}`);
+export const hosts = Array.from({ length: 250 }, (_, nth) => `127.0.0.${nth + 2}`);
 
 /** All backends that are played for one frontend. */
 export class Backends {

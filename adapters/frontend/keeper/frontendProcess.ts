@@ -1,22 +1,18 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { totalmem } from 'node:os';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Login } from '../backends/streamLoads.ts';
 import { buildAgent } from './agent.ts';
-import { configure, frontendIn, furnish, START_SCRIPT } from './home.ts';
+import { configure, frontendIn, furnish, plainJava, START_SCRIPT } from './home.ts';
 import { javaHome } from './java.ts';
 import type { Boot } from './orders.ts';
 import type { Ports } from './ports.ts';
 
-/** The frontend, the backends and the kit together take about this much. */
-const NEEDED_BYTES = 2 * 2 ** 30;
-
 const PROBE_MS = 30_000;
 
 /** Kills the program as soon as its input is closed, which the kernel does also when the keeper is killed. */
-const TETHER = 'exec 3<&0; (read -r _ <&3; kill -9 $$) & exec bash "$@" 3<&-';
+const TETHER = 'exec 3<&0; (read -r _ <&3; kill -9 $$ 2>/dev/null) & exec bash "$@" 3<&-';
 
 /** The process of a frontend, in a home that outlasts it. */
 export class FrontendProcess {
@@ -46,10 +42,10 @@ export class FrontendProcess {
    */
   async start(boot: Boot): Promise<void> {
     await this.kill();
-    const folder = frontendIn(boot.folder);
+    const folder = frontendIn([boot.folder, ...(boot.otherFolders ?? [])].find(existsSync) ?? boot.folder);
+    const java = plainJava(this.#home, javaHome(process.env));
     // Its connectors would otherwise ask a cloud for credentials.
-    const env = { ...process.env, JAVA_HOME: javaHome(process.env), AWS_EC2_METADATA_DISABLED: 'true' };
-    expectMemory(memoryBytes());
+    const env = { ...process.env, JAVA_HOME: java, AWS_EC2_METADATA_DISABLED: 'true' };
     if (!this.#isFurnished) furnish(this.#home, folder);
     this.#isFurnished = true;
     configure(this.#home, folder, boot, this.#ports);
@@ -110,19 +106,4 @@ export class FrontendProcess {
     writeFileSync(path, restoreFile);
     return ['--cluster_snapshot'];
   }
-}
-
-/** How much memory this machine or container has. */
-export function memoryBytes(): number {
-  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
-}
-
-/**
- * Makes sure that a frontend has room.
- * @throws Error when it has not
- */
-export function expectMemory(bytes: number): void {
-  if (bytes >= NEEDED_BYTES) return;
-  const gib = (count: number): string => `${(count / 2 ** 30).toFixed(1)} GiB`;
-  throw new Error(`a frontend needs ${gib(NEEDED_BYTES)} of memory, and this machine or container has ${gib(bytes)}`);
 }

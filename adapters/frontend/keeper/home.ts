@@ -1,13 +1,24 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { heapOption, memoryBytes } from './memory.ts';
 import type { Boot } from './orders.ts';
 import type { Ports } from './ports.ts';
+import { configurationIn, javaOptionLines } from './variables.ts';
 
 /** The script that starts a frontend. It knows its release's class path and the Java that it needs. */
 export const START_SCRIPT = join('bin', 'start_fe.sh');
 
 /** A run is too short for the second compiler of Java to pay. */
-const JAVA_OPTIONS = '-Xmx2g -XX:TieredStopAtLevel=1 -XX:-UsePerfData';
+const JAVA_OPTIONS = '-XX:TieredStopAtLevel=1 -XX:-UsePerfData';
 
 /**
  * The folder of the frontend: the one that is named, or the `fe` in it.
@@ -18,9 +29,41 @@ export function frontendIn(named: string): string {
   if (!statSync(named).isDirectory()) throw new Error(`${named} is a file: unpack it, and name the folder fe in it`);
   const folder = existsSync(join(named, 'fe', START_SCRIPT)) ? join(named, 'fe') : named;
   const missing = [START_SCRIPT, 'conf', 'lib'].filter((part) => !existsSync(join(folder, part)));
-  if (missing.length === 0) return folder;
+  if (missing.length === 0) return readable(folder);
   const hint = 'name the folder fe of a release, or output/fe after ./build.sh --fe';
   throw new Error(`${named} is no built frontend, as it lacks ${missing.join(', ')}: ${hint}`);
+}
+
+function readable(folder: string): string {
+  const paths = [START_SCRIPT, 'lib', 'conf', join('conf', 'fe.conf')].map((part) => join(folder, part));
+  const closed = paths.find((path) => existsSync(path) && !isAllowed(path, constants.R_OK));
+  if (closed === undefined) return folder;
+  throw new Error(
+    `this user may not read ${closed}: join its group, which is starrocks for the Debian package, or name a copy of the frontend`,
+  );
+}
+
+/** Whether this user may access a path in this mode. */
+export function isAllowed(path: string, mode: number): boolean {
+  try {
+    accessSync(path, mode);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Whether a path survives the start script, which quotes none, and the options of Java, which split at `:`, `,` and `=`. */
+export function isPlainPath(path: string): boolean {
+  return /^[\w./@+-]+$/.test(path);
+}
+
+/** A path to a Java that the start script can take: its own, or else a link in the frontend's home. */
+export function plainJava(home: string, java: string): string {
+  if (isPlainPath(java)) return java;
+  const link = join(home, 'java');
+  if (!existsSync(link)) symlinkSync(java, link);
+  return link;
 }
 
 /**
@@ -42,12 +85,10 @@ export function configure(
   { configuration, isDebugged, javaOptions = [] }: Boot,
   ports: Ports,
 ): void {
-  const own = join(folder, 'conf', 'fe.conf');
-  const released = existsSync(own) ? readFileSync(own, 'utf8').split(/\r?\n/) : [];
   const agent = `-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:${ports.debugger}`;
   const lines = [
-    ...released.filter((line) => /^\s*(?:DATE|JAVA_OPTS)\s*=/.test(line)),
-    `JAVA_OPTS="$JAVA_OPTS ${JAVA_OPTIONS} -Djava.io.tmpdir=$STARROCKS_HOME/tmp ${isDebugged ? agent : ''}"`,
+    ...javaOptionLines(configurationIn(folder)),
+    `JAVA_OPTS="$JAVA_OPTS ${heapOption(memoryBytes())} ${JAVA_OPTIONS} -Djava.io.tmpdir=$STARROCKS_HOME/tmp ${isDebugged ? agent : ''}"`,
     `JAVA_OPTS="$JAVA_OPTS ${javaOptions.join(' ')}"`,
     `query_port = ${ports.query}`,
     `http_port = ${ports.http}`,

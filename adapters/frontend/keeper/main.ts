@@ -20,9 +20,9 @@ import { relay } from './relay.ts';
 /** A clone must last longer than a round of the scheduler, or nobody sees it. */
 const pace = { cloneMs: 1_200, reportMs: 1_000 };
 
-const [exchange = '', frontendLog = '', backendsLog = ''] = process.argv.slice(2);
+const [exchange = '', frontendLog = '', backendsLog = '', temporary = tmpdir()] = process.argv.slice(2);
 const sockets = socketsIn(exchange);
-const home = mkdtempSync(join(tmpdir(), 'tabletproof-frontend-'));
+const home = mkdtempSync(join(temporary, 'tabletproof-frontend-'));
 const ports = await freePorts();
 const logFile = openSync(backendsLog, 'a');
 // The user of a container is not the one outside, and the folder keeps others out.

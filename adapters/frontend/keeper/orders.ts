@@ -10,6 +10,8 @@ import type { Address } from '../wire/network.ts';
 export interface Boot {
   /** Laid out as a release is, as the keeper sees it. */
   readonly folder: string;
+  /** Tried in turn where that one does not exist. */
+  readonly otherFolders?: readonly string[];
   /** Lines for `fe.conf`. Later ones overrule earlier ones. */
   readonly configuration: readonly string[];
   /** More options for Java. */
@@ -67,6 +69,9 @@ export type Word =
   | { readonly id: number; readonly error: string }
   | { readonly news: 'notOffered'; readonly what: string }
   | { readonly news: 'frontendEnded'; readonly how: string };
+
+/** How the name of a keeper's folder begins. Six random characters follow. */
+export const FOLDER_PREFIX = 'tabletproof-keeper-';
 
 /** The sockets by which the kit and the keeper reach each other, in a folder that only the user may enter. */
 export function socketsIn(folder: string) {

@@ -11,6 +11,7 @@ import { type Boot, socketsIn } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { capabilities, refusalOf, specIn, usualSpec } from './abilities.ts';
 import { Cluster, type Ground } from './cluster.ts';
+import { Daemons } from './daemons.ts';
 import { Gate } from './gate.ts';
 import { Leader } from './leader.ts';
 import { SharedSession } from './session.ts';
@@ -20,11 +21,11 @@ import { openStore, withStore } from './store.ts';
 export interface SharedFrontend extends Omit<AsyncAdapter, 'target'> {
   readonly version: string;
   readonly access: Target;
-  /** What it was not allowed to do in the store. */
+  /** What it was not allowed to do in the store, and which of the kit's scripts have failed. */
   remarks(): readonly string[];
 }
 
-interface Options extends Pick<LiveOptions, 'profile' | 'tell' | 'onAnswer'> {
+interface Options extends Pick<LiveOptions, 'profile' | 'release' | 'tell' | 'onAnswer'> {
   readonly store?: S3StoreOptions;
 }
 
@@ -43,6 +44,7 @@ export async function startWithSharedData(
   const gate = new Gate(store.access);
   const own = { ...boot, configuration: [...sharedDataConfiguration, ...configuration] };
   const leader = new Leader(keeper, gate, own, timeoutMs, options.onAnswer);
+  const daemons = new Daemons(options.tell);
   let clusters: Clusters | undefined;
   const close = async (): Promise<void> => {
     await clusters
@@ -53,14 +55,14 @@ export async function startWithSharedData(
   try {
     await withStore(store, (objects) => objects.list('tabletproof-none/'));
     await gate.listen(socketsIn(keeper.folder).store);
-    clusters = new Clusters({ keeper, leader, gate, store, endpoint: await keeper.order('relayStore', null) });
+    clusters = new Clusters({ keeper, leader, daemons, gate, store, endpoint: await keeper.order('relayStore', null) });
     await clusters.prepare();
     const [found, { next }] = [await described(leader, options), clusters];
-    const release = profileOfRelease(found.version);
+    const release = profileOfRelease(found.version, options.release);
     return {
       ...found,
       open: async (topology) => new SharedSession(await next(topology), release),
-      remarks: () => gate.remarks(),
+      remarks: () => [...gate.remarks(), ...daemons.remarks()],
       close,
     };
   } catch (error) {
@@ -73,7 +75,7 @@ async function described(
   leader: Leader,
   options: Options,
 ): Promise<Omit<SharedFrontend, 'open' | 'remarks' | 'close'>> {
-  const { version, profile, behaviour } = await discover(await leader.wire(), options.profile);
+  const { version, profile, behaviour } = await discover(await leader.wire(), options.profile, options.release);
   return {
     mode: 'async',
     version,

@@ -10,6 +10,7 @@ import { doubleQuoted, quoted, quotedText } from '../../starrocks/statements/quo
 import { PATIENT_PLANNER } from '../configuration.ts';
 import type { Keeper } from '../keeper.ts';
 import type { Address } from '../wire/network.ts';
+import type { Daemons } from './daemons.ts';
 import type { Gate } from './gate.ts';
 import type { Leader } from './leader.ts';
 import { type Store, withStore } from './store.ts';
@@ -24,6 +25,7 @@ export const JOBS = 'SELECT SNAPSHOT_NAME, STATE FROM information_schema.cluster
 export interface Ground {
   readonly keeper: Keeper;
   readonly leader: Leader;
+  readonly daemons: Daemons;
   readonly gate: Gate;
   readonly store: Store;
   /** The address of the gate, as the frontend and the nodes reach it. */

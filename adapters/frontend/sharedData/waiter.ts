@@ -5,7 +5,7 @@ import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import { eventually } from '../../starrocks/live/patience.ts';
 import { intervalItem } from '../../starrocks/sharedData/look.ts';
 import type { Ground } from './cluster.ts';
-import { ERASING_MS, hasten, wakeScheduler } from './daemons.ts';
+import { ERASING_MS } from './daemons.ts';
 import type { Onlooker } from './onlooker.ts';
 import { isOver } from './waiting.ts';
 
@@ -46,7 +46,7 @@ export class Waiter {
       this.#isOn = kind !== 'disableSnapshots';
     this.#isHangingKnown &&= this.#ground.gate.faults.isHanging;
     if (this.#release.firstJobAfter === 'firstRound' && this.#makesJobDue(command))
-      await wakeScheduler(await this.#ground.leader.wire());
+      await this.#ground.daemons.run('wakeScheduler', await this.#ground.leader.wire());
   }
 
   /** A scheduler that is woken starts a job at once, so the new interval must have passed, as far as whole seconds tell. */
@@ -92,9 +92,10 @@ export class Waiter {
 
   /** Not before a job needs it, since the first script costs a frontend a few seconds. */
   async #hasten(): Promise<void> {
-    const { leader } = this.#ground;
+    const { leader, daemons } = this.#ground;
     if (this.#hastened.upMs === leader.upMs) return;
-    const hasWorked = await hasten(await leader.wire());
+    await daemons.run('hastenCheckpoints', await leader.wire());
+    const hasWorked = await daemons.run('hastenBin', await leader.wire());
     const rounds = Math.ceil((performance.now() - leader.upMs + ROUND_MS) / ERASING_MS);
     this.#hastened = {
       upMs: leader.upMs,

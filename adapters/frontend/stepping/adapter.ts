@@ -1,5 +1,5 @@
 import { faultKinds } from '../../../model/faults.ts';
-import type { Profile } from '../../../model/profile.ts';
+import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import {
   type AsyncAdapter,
@@ -40,6 +40,7 @@ export interface SteppingOptions {
   readonly target: string;
   readonly boot: Boot;
   readonly profile: Profile | undefined;
+  readonly release?: ProfileName | undefined;
   /** How many run at a time, at most. */
   readonly frontends: number;
   /** They log all that they do. */
@@ -63,6 +64,7 @@ export async function startStepped({
   target,
   boot,
   profile,
+  release,
   frontends,
   isLogged,
   keeperOf,
@@ -95,7 +97,7 @@ export async function startStepped({
     await repeats.check((sample) => openIn(pool, coverage, sample, 'compared'));
     return repeats.sampled(topology, await openIn(pool, coverage, topology, 'inside'));
   };
-  const described = await describe(latest.jvm.wire, profile);
+  const described = await describe(latest.jvm.wire, profile, release);
   return {
     adapter: { mode: 'async', target, ...described, capabilities, refusalOf, stepping, open, law },
     latest: () => latest,
@@ -122,10 +124,10 @@ async function openIn(
   }
 }
 
-async function describe(wire: Wire, given: Profile | undefined) {
+async function describe(wire: Wire, given: Profile | undefined, release?: ProfileName) {
   const [config, version] = [await configOf(wire), versionOf(await frontendsOf(wire))];
   expectKnownRelease(version);
-  const behaviour = profileInForce(profileOfRelease(version), config);
+  const behaviour = profileInForce(profileOfRelease(version, release), config);
   const inForce = given === undefined ? behaviour : profileInForce(asPatched(given, version), config);
   return { version, profile: inForce.name, inForce, behaviour };
 }

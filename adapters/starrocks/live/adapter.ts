@@ -1,4 +1,4 @@
-import type { Profile } from '../../../model/profile.ts';
+import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Command, CommandKind, Topology } from '../../../model/scenario.ts';
 import { type AsyncAdapter, TargetError } from '../../adapter.ts';
 import { turns } from '../connection/inTurn.ts';
@@ -36,6 +36,8 @@ import { noteFaults } from './undo/leftFaults.ts';
 export interface LiveOptions {
   /** What it is judged by; the nearest of the known profiles when absent. */
   readonly profile?: Profile;
+  /** The release that it is based on, unless its version has a known release number. */
+  readonly release?: ProfileName | undefined;
   /** How faults come over it; without them none are drawn. */
   readonly faults?: FaultInjector;
   /** Whoever runs all of its backends for the kit; scenarios then have the backends that they ask for. */
@@ -133,6 +135,7 @@ async function siteOn(
   { pool, clock, homes, journal }: Pick<Site, 'pool' | 'clock' | 'homes' | 'journal'>,
   {
     profile: given,
+    release,
     faults: programs,
     owner,
     without = [],
@@ -142,7 +145,7 @@ async function siteOn(
     tell = () => {},
   }: LiveOptions,
 ): Promise<Site & { readonly discovery: Discovery }> {
-  const discovery = await discover(wire, given);
+  const discovery = await discover(wire, given, release);
   const isAlone = discovery.strangers.length === 0;
   const isShared = discovery.topology.sharedData !== undefined;
   const { hasObservers, profile } = discovery;

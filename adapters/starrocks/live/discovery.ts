@@ -1,4 +1,4 @@
-import type { Profile } from '../../../model/profile.ts';
+import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { BackendSpec, Topology } from '../../../model/scenario.ts';
 import { disksView } from '../../../model/views/catalog.ts';
 import { backendsView, configView } from '../../../model/views/replication.ts';
@@ -39,19 +39,21 @@ export interface Discovery {
 /**
  * Finds out what the connection leads to, which must be the leader.
  * @param given the profile that the user wants it to be judged by; the nearest of the known ones when absent
+ * @param named the release that the user says it is based on
  * @throws TargetError `unable` when such a system cannot be judged, with what to do
  */
-export async function discover(wire: Wire, given: Profile | undefined): Promise<Discovery> {
+export async function discover(wire: Wire, given: Profile | undefined, named?: ProfileName): Promise<Discovery> {
   const config = await configOf(wire);
   const frontends = await frontendsOf(wire);
   const isShared = config.get('run_mode') === 'shared_data';
   const version = versionOf(frontends);
   expectKnownRelease(version);
+  const release = profileOfRelease(version, named);
   return {
     version,
     topology: isShared ? await sharedTopologyOf(wire, frontends) : { backends: await backendsOf(wire) },
-    profile: profileInForce(given === undefined ? profileOfRelease(version) : asPatched(given, version), config),
-    behaviour: profileInForce(profileOfRelease(version), config),
+    profile: profileInForce(given === undefined ? release : asPatched(given, version), config),
+    behaviour: profileInForce(release, config),
     strangers: isShared ? await sharedStrangersOf(wire) : await strangersOf(wire),
     hasObservers: frontends.some(({ isObserver }) => isObserver),
   };

@@ -12,7 +12,7 @@ const RESTORES =
 /** What was found and chosen, in a few lines. */
 export function placeText(
   target: string,
-  { version, topology, profile, strangers }: Discovery,
+  { version, behaviour, topology, profile, strangers }: Discovery,
   capabilities: ReadonlySet<Capability>,
 ): readonly string[] {
   const seconds = (ms: number): string => `${ms / 1000} s`;
@@ -24,7 +24,7 @@ export function placeText(
   const others = strangers.map(({ database, tablets }) => `${database} (${tablets} tablets)`).join(', ');
   const isKilled = strangers.some(({ database }) => runOf(database) !== undefined);
   return [
-    `${target} is StarRocks ${versionText(version)} with ${nodes}; judged by ${profile.name} as configured (${intervals})`,
+    `${target} is StarRocks ${versionText(version, behaviour.name)} with ${nodes}; judged by ${profile.name} as configured (${intervals})`,
     others === '' ? 'nobody else has tables there' : `others have tables there, which are left alone: ${others}`,
     ...(isKilled ? ['what a killed run has left is removed ten minutes after its last sign'] : []),
     ...fullDisksText(topology, profile),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
-import { expectKnownRelease, profileInForce, profileOfRelease, versionText } from './profileInForce.ts';
+import { expectKnownRelease, profileInForce, profileOfRelease, unseenOf, versionText } from './profileInForce.ts';
 
 const documented = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
@@ -41,11 +41,28 @@ test.each([
 });
 
 test('a version that no profile describes is said to be taken for main', () => {
-  for (const version of ['4.2.0-1234567', 'branch-4.2-c15ba7c', 'my-branch-c15ba7c']) {
+  for (const version of ['4.20.0-1234567', 'branch-5.0-c15ba7c', 'my-branch-c15ba7c']) {
     expect(profileOfRelease(version).name).toBe('starrocks-main');
     expect(versionText(version)).toBe(`${version} (an unknown version, taken for main)`);
   }
-  expect(['branch-3.5-c15ba7c', 'main-70d1c24'].map(versionText)).toEqual(['branch-3.5-c15ba7c', 'main-70d1c24']);
+  expect(['branch-3.5-c15ba7c', 'main-70d1c24'].map((each) => versionText(each))).toEqual([
+    'branch-3.5-c15ba7c',
+    'main-70d1c24',
+  ]);
+});
+
+test('a named release decides the behaviour, unless the version has the number of another', () => {
+  const versions = ['UNKNOWN-UNKNOWN', 'main-70d1c24', '4.1.2-1234567'];
+  const taken = versions.map((version) => profileOfRelease(version, 'starrocks-3.5').name);
+  expect(taken).toEqual(['starrocks-3.5', 'starrocks-3.5', 'starrocks-4.1']);
+  expect(versionText('main-70d1c24', 'starrocks-3.5')).toBe('main-70d1c24 (taken for 3.5)');
+});
+
+test.each(['4.2.0-1234567', 'branch-4.2-c15ba7c'])('%s is recognised, with what is not checked of it', (version) => {
+  expect(versionText(version)).toContain('4.2 is newer than any build that the kit has seen, taken for main');
+  expect(unseenOf(version, false).join()).toMatch(/never run against 4.2.*SC-1/);
+  expect(unseenOf(version, true).join()).toMatch(/RS-5.*snapshot_meta.json/);
+  expect(unseenOf(version.replace('4.2', '4.1'), true)).toEqual([]);
 });
 
 test('what a move evens out is told since 3.5.3', () => {

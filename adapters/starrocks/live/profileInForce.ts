@@ -26,14 +26,38 @@ export function releaseOf(version: string): ProfileName | undefined {
   return profileNames.find((name) => name.replace('starrocks-', '') === release);
 }
 
-/** The profile of a release, or that of the main branch when the version is unknown. */
-export function profileOfRelease(version: string): Profile {
-  return asPatched(known(releaseOf(version) ?? 'starrocks-main'), version);
+/**
+ * The profile of a release, or that of the main branch when the version is unknown.
+ * @param named takes the place of main, since a build is named after its branch, and the main branch of a fork may be of any release
+ */
+export function profileOfRelease(version: string, named?: ProfileName): Profile {
+  const shown = releaseOf(version) ?? 'starrocks-main';
+  return asPatched(known(shown === 'starrocks-main' ? (named ?? shown) : shown), version);
 }
 
 /** A version as it is told to the user. */
-export function versionText(version: string): string {
-  return releaseOf(version) === undefined ? `${version} (an unknown version, taken for main)` : version;
+export function versionText(version: string, named?: ProfileName): string {
+  const [shown, { name }] = [releaseOf(version), profileOfRelease(version, named)];
+  if (shown === name) return version;
+  const taken = `taken for ${name.replace('starrocks-', '')}`;
+  if (isRelease42(version)) return `${version} (4.2 is newer than any build that the kit has seen, ${taken})`;
+  return `${version} (${shown === undefined ? 'an unknown version, ' : ''}${taken})`;
+}
+
+/** What a verdict on this version leaves open because the kit has not seen its release, one sentence each. */
+export function unseenOf(version: string, hasSharedData: boolean): readonly string[] {
+  if (!isRelease42(version)) return [];
+  const excused =
+    'the kit has never run against 4.2: its lists still tolerate deviations that 4.2 may have fixed, such as';
+  if (!hasSharedData) return [`${excused} those of SC-1 and SC-7 about tasks of dropped tablets`];
+  return [
+    `${excused} those of RS-5 and SN-20`,
+    'not checked of 4.2: the file snapshot_meta.json, vacuum in two rounds, and images in the format v3',
+  ];
+}
+
+function isRelease42(version: string): boolean {
+  return /^(?:branch-)?4\.2(?!\d)/.test(version);
 }
 
 /** The profile of a release as one of its patches is: up to 3.5.2 nobody tells what a move evens out. */
