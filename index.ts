@@ -41,6 +41,7 @@ export type {
 } from './adapters/stdio/wireTypes.ts';
 export type { Config } from './cli/config.ts';
 export { type ReplayOnOptions, replayOn } from './cli/replayOn.ts';
+export { readAcceptedChanges } from './fixtures/comparison/accepted.ts';
 export { type CorpusEntry, corpus } from './fixtures/corpus.ts';
 export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';
 export { DataError, MissingInputError } from './fixtures/errors.ts';
@@ -78,6 +79,18 @@ export {
 } from './properties/campaign/index.ts';
 export { properties, propertiesOf, propertiesWithSafety } from './properties/catalog.ts';
 export { type Clause, clauses } from './properties/clauses.ts';
+export {
+  type Acceptance,
+  type Change,
+  type ComparisonOptions,
+  type ComparisonResult,
+  compareBuilds,
+  type RecordedBase,
+  recordBase,
+  type Symptom,
+} from './properties/comparison/index.ts';
 export type { Basis, Level, Property, Suite, Verdict } from './properties/judging/index.ts';
 export { suites } from './properties/judging/index.ts';
+export { writeComparison } from './reports/comparison/folder.ts';
+export { readRecordedBase, writeRecordedBase } from './reports/comparison/recordedBase.ts';
 export { writeReport } from './reports/folder.ts';

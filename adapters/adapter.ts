@@ -31,6 +31,8 @@ export interface AsyncSession {
    * The target may then carry out several before the first of them is judged.
    */
   foresee?(scenario: Scenario): void;
+  /** A stepped system takes its free choices in another way from now on: one for each number from 1. */
+  reschedule?(schedule: number): Promise<void>;
   /**
    * Asked after the last command. Rejects with an `UnreliableError` if what was observed turns out not to be what the target has.
    *

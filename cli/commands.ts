@@ -32,6 +32,12 @@ export const commands: readonly CommandEntry[] = [
     load: async () => (await import('./commands/certify.ts')).defineCertify,
   },
   {
+    name: 'compare',
+    description: 'run the same scenarios on two builds, and show what has changed',
+    group: groups.judging,
+    load: async () => (await import('./commands/compare.ts')).defineCompare,
+  },
+  {
     name: 'doctor',
     description:
       'check that a system is ready to be certified: connection, privileges, clocks, bucket, and every operation it claims',

@@ -9,6 +9,8 @@ export const exits = {
   violates: 1,
   /** Nothing can be said: the target could not be judged, or there was nothing to judge. */
   unknown: 2,
+  /** The target behaves differently from the base, and somebody should review that. */
+  changed: 3,
   /** The command line is wrong. */
   usage: 64,
   /** A file does not hold what it should. */

@@ -75,9 +75,10 @@ export async function replayNamed(
   const { wishesOf } = await import('./targets/wishes.ts');
   const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
   const hasSharedData = replayable.form !== 'law' && replayable.fixture.scenario.topology.sharedData !== undefined;
-  const isProfileGiven = options.profile !== undefined;
+  const mustRepeat = replayable.form !== 'law' && replayable.fixture.compared !== undefined;
+  const isProfileGiven = options.profile !== undefined || mustRepeat;
   const wasInRealTime = replayable.form !== 'law' && wasFoundInRealTime(replayable.fixture);
-  const wishes = { ...(await wishesOf(options, env)), isProfileGiven, hasSharedData, wasInRealTime, terminal };
+  const wishes = { ...(await wishesOf(options, env)), isProfileGiven, mustRepeat, hasSharedData, wasInRealTime, terminal };
   const spec = parseTarget(options.target, env);
   const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
   let evidence: Evidence | undefined;

@@ -9,6 +9,7 @@ import { renderProperties } from './renderProperties.ts';
 import { renderRecordingSchema } from './renderRecordingSchema.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
+import { comparisonSchemas } from './schemas/comparison.ts';
 import { renderExplanationSchema } from './schemas/explanation.ts';
 import { renderReportSchema } from './schemas/report.ts';
 import { renderScenarioSchema } from './schemas/scenario.ts';
@@ -36,6 +37,7 @@ export const generatedPages: readonly GeneratedPage[] = [
     path: 'docs/examples/containers/starrocks-shared-data.yaml',
     render: () => renderContainers('starrocks-shared-data', starrocksSharedData),
   },
+  ...comparisonSchemas,
   { path: 'fixtures/schemas/explanation.schema.json', render: renderExplanationSchema },
   { path: 'fixtures/schemas/law-types.schema.json', render: renderLawSchema },
   { path: 'fixtures/schemas/part.schema.json', render: renderPartSchema },

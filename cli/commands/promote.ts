@@ -87,7 +87,10 @@ function regressionOf(file: string, chosen: string | undefined): Regression {
     name: slug(name),
     named,
     files: [
-      [fileName, caseText(withExpected(document, profile, outcomesIn(dirname(file))))],
+      [
+        fileName,
+        caseText('compared' in document ? document : withExpected(document, profile, outcomesIn(dirname(file)))),
+      ],
       ['regression.test.ts', regressionTest(title, fileName, named)],
       // The test is an ECMAScript module, also within a project of CommonJS.
       ['package.json', jsonText({ type: 'module' })],

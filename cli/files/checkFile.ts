@@ -4,6 +4,7 @@ import { decodeText } from '../../adapters/documents/decode.ts';
 import { refined } from '../../adapters/documents/document.ts';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { parseYaml, topOfYaml } from '../../adapters/documents/yaml.ts';
+import { acceptedFile } from '../../fixtures/comparison/accepted.ts';
 import { containersFile } from '../../fixtures/containers.ts';
 import { deviationsFile } from '../../fixtures/deviations/read.ts';
 import { faultsFile } from '../../fixtures/faultHooks.ts';
@@ -11,7 +12,8 @@ import { bytesOf } from '../../fixtures/input.ts';
 import { checkCheckpoint, checkShard } from '../../fixtures/parts/checks.ts';
 import { checkReplayable, kindOf } from '../../fixtures/read.ts';
 import { readRecording } from '../../fixtures/runs/read.ts';
-import { checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
+import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
+import { readRecordedBase } from '../../reports/comparison/recordedBase.ts';
 import { plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';
@@ -33,6 +35,8 @@ export async function checkFile(path: string, options: ReadOptions, context: Con
   const decoded = decodeText(bytesOf(path));
   if ('flaws' in decoded) return decoded;
   const { text } = decoded;
+  if (text.startsWith('{"kind":"tabletproof-base"') && path !== '-')
+    return { kind: `recorded base of ${plain(readRecordedBase(path).target)}` };
   const isYaml = /\.ya?ml$/i.test(path) || (!/\.json$/i.test(path) && /^[\w-]+:(?:\s|$)/m.test(text));
   if (isConfiguration(path, text, isYaml))
     return (await import('./configuration.ts')).checkConfiguration(path, text, context);
@@ -60,6 +64,9 @@ function checkJson(path: string, text: string, options: ReadOptions): CheckedFil
   if (kind === 'tabletproof-shard') return checkedAs({ parse: parseJson, check: checkShard }, text, 'shard');
   if (kind === 'tabletproof-checkpoint')
     return checkedAs({ parse: parseJson, check: checkCheckpoint }, text, 'checkpoint');
+  if (kind === 'tabletproof-accepted') return checkYaml(path, text, options);
+  if (kind === 'tabletproof-comparison')
+    return checkedAs({ parse: parseJson, check: checkComparisonForm }, text, 'comparison');
   if (kind === 'tabletproof-explanation')
     return checkedAs({ parse: parseJson, check: checkExplanationForm }, text, 'explanation');
   const checked =
@@ -75,6 +82,7 @@ function noFlaws(): readonly [] {
 
 function checkYaml(path: string, text: string, options: ReadOptions): CheckedFile {
   const top = topOfYaml(text);
+  if (top.get('kind') === 'tabletproof-accepted') return checkedAs(acceptedFile, text, 'accepted changes');
   const missing = missingRestoreFile(text, top);
   if (missing !== undefined) return missing;
   const kind = yamlKindOf(path, top);

@@ -38,16 +38,18 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   if (place === '') throw new UsageError('frontend: must be followed by a folder, for example frontend:./output/fe');
   const { conf, ...options } = parametersIn(new URLSearchParams(query));
   const source = isImage(place) ? { image: place } : { folder: place };
-  return specOf(`frontend:${text}`, source, ({ hasSharedData, search, wasInRealTime }) => ({
+  const spec = specOf(`frontend:${text}`, source, ({ hasSharedData, search, mustRepeat, wasInRealTime }) => ({
     clock: wasInRealTime === true ? 'real' : 'auto',
     isLogged: search === undefined,
     ...(search?.jobs === undefined || options.clock === 'real' || hasSharedData === true
       ? {}
       : { frontends: search.jobs }),
     ...options,
+    ...(mustRepeat === true ? { clock: 'virtual', frontends: 1 } : {}),
     ...(hasSharedData === true ? storeIn(env) : {}),
     ...(conf === null ? {} : { configuration: configurationIn(conf) }),
   }));
+  return { ...spec, isRepeatable: options.clock !== 'real' };
 }
 
 function storeIn(env: Io['env']): Pick<FrontendOptions, 'store'> {

@@ -36,6 +36,7 @@ function specOf(name: string, behaviour: Behaviour, behavesBy?: Profile): Target
 function opening(name: string, adapterFor: (profile: Profile) => SyncAdapter): TargetSpec {
   return {
     name,
+    isRepeatable: true,
     copies: 'freely',
     open: async (profile) => ({ adapter: adapterFor(profile), redact: redactor([]), close: async () => undefined }),
   };

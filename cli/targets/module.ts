@@ -18,6 +18,7 @@ export const moduleTargets: TargetKind = {
     if (path === '') throw new UsageError('module: must be followed by a file, for example module:./adapter.ts');
     return {
       name,
+      isRepeatable: true,
       copies: 'onRequest',
       open: async (profile) => {
         const adapter = withUserCode(await adapterIn(path, exported, profile));

@@ -20,7 +20,12 @@ export const stdioTargets: TargetKind = {
     const limit = env[TIMEOUT_VARIABLE];
     const timeoutMs =
       limit === undefined ? DEFAULT_TIMEOUT_MS : integerValue(TIMEOUT_VARIABLE, 1, MOST_TIMEOUT_MS)(limit);
-    return { name, copies: 'onRequest', open: (profile) => openProgram({ name, argv, env, timeoutMs }, profile) };
+    return {
+      name,
+      isRepeatable: true,
+      copies: 'onRequest',
+      open: (profile) => openProgram({ name, argv, env, timeoutMs }, profile),
+    };
   },
 };
 

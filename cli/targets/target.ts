@@ -50,6 +50,8 @@ export interface TargetWishes {
   readonly faults?: (target: string) => FaultInjector;
   /** Only scenarios with shared data will come, so that a target that the kit starts is started so. */
   readonly hasSharedData?: boolean;
+  /** Its runs must repeat, so that a frontend gets a virtual clock. */
+  readonly mustRepeat?: boolean;
   /** Commands that it is never given, whatever it says that it can do. */
   readonly without?: readonly CommandKind[];
   /** Told in short lines what was found and chosen. */
@@ -78,6 +80,8 @@ export interface TargetSpec {
   readonly picksDeviations?: true;
   /** Whether a run is recorded: what it saw cannot be had again. */
   readonly isRecorded?: true;
+  /** Whether it can be opened so that its runs repeat. */
+  readonly isRepeatable?: boolean;
   /** Whether each thread can open a copy of its own, and whether that needs `--jobs`. Absent where there is only one. */
   readonly copies?: 'freely' | 'onRequest';
   /**

@@ -9,17 +9,19 @@ export const OPENING_RUNS = 20;
 /** Few enough that all cores finish at about the same time, and that a killed process loses little. */
 const RUNS_OF_A_JOB = 5;
 
+type Judged = Pick<Campaign, 'adapter' | 'profile' | 'properties'>;
+
 /** The laws that the target can be asked about. */
-export function lawsOf(campaign: Campaign): readonly LawProperty[] {
+export function lawsOf(campaign: Judged): readonly LawProperty[] {
   return ableOf(campaign).filter((property) => property.form === 'law');
 }
 
 /** The properties by which scenarios on the target are judged. */
-export function judgedOf(campaign: Campaign): readonly Property[] {
+export function judgedOf(campaign: Judged): readonly Property[] {
   return ableOf(campaign).filter((property) => property.form !== 'law');
 }
 
-function ableOf({ properties, adapter, profile }: Campaign): readonly Property[] {
+function ableOf({ properties, adapter, profile }: Judged): readonly Property[] {
   return properties.filter((property) => holdsIn(profile, property) && missingFor(property, adapter).length === 0);
 }
 

@@ -40,7 +40,12 @@ export interface Underway {
 }
 
 /** What the scenarios of a campaign are drawn from. */
-export function walkOptionsOf({ adapter, profile, suites, length }: CampaignOptions): WalkOptions {
+export function walkOptionsOf({
+  adapter,
+  profile,
+  suites,
+  length,
+}: Pick<CampaignOptions, 'adapter' | 'profile' | 'suites' | 'length'>): WalkOptions {
   const { capabilities, refusalOf, topology } = adapter;
   const target = {
     capabilities,

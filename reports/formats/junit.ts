@@ -13,7 +13,7 @@ const junit: Builder = createRequire(import.meta.url)('junit-report-builder');
 /** `junit.xml`: a test case for each property. What forbids a certificate is a failure or an error, never skipped. */
 export function junitXml(findings: Findings): string {
   const { properties, target, profile, seed } = findings.result;
-  const builder = junit.newBuilder().name('tabletproof');
+  const builder = newJunit();
   for (const name of new Set(properties.map(({ suite }) => suite))) {
     const suite = builder
       .testSuite()
@@ -42,6 +42,16 @@ export function junitXml(findings: Findings): string {
       .name('the run')
       .error(warnings.join(' '), 'run');
   }
+  return junitText(builder);
+}
+
+/** An empty report. */
+export function newJunit(): Builder {
+  return junit.newBuilder().name('tabletproof');
+}
+
+/** The text of a report. */
+export function junitText(builder: Builder): string {
   // The schema of Jenkins has no count of skipped tests at the root.
   return `${builder.build().replace(/(<testsuites [^>]*) skipped="\d+"/, '$1')}\n`;
 }
@@ -62,6 +72,6 @@ function conclude(testCase: TestCase, property: PropertyResult, { stories }: Fin
 }
 
 /** The library escapes only the first end of a CDATA section in a text. */
-function forCdata(text: string): string {
+export function forCdata(text: string): string {
   return text.replaceAll(']]>', ']] >');
 }

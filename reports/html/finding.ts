@@ -82,6 +82,7 @@ function links({ folder, counterexample }: FiledStory, { sessions }: Findings): 
   return names.map((name) => html` <a href="${folder}/${name}">${name}</a>`);
 }
 
-function command({ purpose, line }: ShellCommand): Markup {
+/** A command with a button that copies it. */
+export function command({ purpose, line }: ShellCommand): Markup {
   return html`<p class="command"><small>${purpose}</small><code>${line}</code><button type="button" aria-live="polite">Copy</button></p>`;
 }

@@ -22,21 +22,29 @@ const UNPACKED = 25;
 
 const verdictTones = { conforms: 'good', violates: 'bad', unknown: 'warn' } as const;
 
-/** `report.html`: one file that loads nothing, and runs no script but its own. */
-export function reportPage(findings: Findings): string {
-  const { result } = findings;
+/** One file that loads nothing, and runs no script but its own. */
+export function pageOf(title: string, body: Markup): string {
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${createHash('sha256').update(script).digest('base64')}'`;
   return html`<!doctype html><html lang="en"><head><meta charset="utf-8">
     <meta http-equiv="Content-Security-Policy" content="${policy}"><meta name="viewport" content="width=device-width, initial-scale=1">
-    <title>${result.verdict}: ${plain(result.target)} · tabletproof</title><style>${{ markup: styleSheet }}</style></head>
-    <body><header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
+    <title>${title} · tabletproof</title><style>${{ markup: styleSheet }}</style></head>
+    <body>${body}
+    <script>${{ markup: script }}</script></body></html>
+    `.markup;
+}
+
+/** `report.html`. */
+export function reportPage(findings: Findings): string {
+  const { result } = findings;
+  return pageOf(
+    `${result.verdict}: ${plain(result.target)}`,
+    html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Situations', situationLines(result))}
     ${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
-    <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>
-    <script>${{ markup: script }}</script></body></html>
-    `.markup;
+    <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,
+  );
 }
 
 function logLink(file: string | undefined): Content {

@@ -51,6 +51,11 @@ tbody th { width: 1%; font-weight: normal; white-space: nowrap; }
 .listing td { white-space: nowrap; }
 .compared table { table-layout: fixed; }
 .compared th:first-child { width: 22%; white-space: normal; }
+.timeline table { min-width: 900px; table-layout: fixed; font-size: 12px; }
+.timeline th, .timeline td { padding: 2px; border: 0; font-size: 12px; font-weight: normal; }
+.timeline th:first-child { width: 170px; white-space: normal; }
+.timeline td > * { display: block; padding: 0 4px; border: 2px solid var(--tone); border-radius: 4px; background: var(--tone); }
+.timeline td > strong { border-color: var(--ink); }
 .cell { display: inline-block; max-width: 100%; margin-right: 8px; }
 mark { padding: 0 4px; border-radius: 3px; background: var(--idle); color: inherit; font-weight: bold; }
 td:last-child mark { background: var(--bad); }

@@ -9,7 +9,9 @@ import { plain } from '../text.ts';
 import { judge, profileOf } from './judging.ts';
 import { type ConformanceSettings, expectNoOtherTarget, shardOf } from './options.ts';
 import { endingOf, whyNoVerdict } from './telling.ts';
+import { Violation } from './violation.ts';
 
+export { type ComparisonSettings, comparison } from './comparison.ts';
 export type { ConformanceOptions, ConformanceSettings } from './options.ts';
 
 const TIMEOUT_MS = 600_000;
@@ -89,13 +91,4 @@ function declareUpToDate(judged: () => Findings): void {
     const { outdated = [] } = judged().result.deviations ?? {};
     if (outdated.length > 0) throw new Violation(outdated.join('\n'));
   });
-}
-
-/** Its stack would only show where the kit has thrown it. */
-class Violation extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'Violation';
-    this.stack = `${this.name}: ${message}`;
-  }
 }

@@ -38,6 +38,13 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         replace("java/lang/Thread.holdsLock(Ljava/lang/Object;)Z", "Monitors", "isHeld", Hooks.OWN);
         replace("java/lang/Object.notify()V", "Monitors", "signal", Hooks.OWN);
         replace("java/lang/Object.notifyAll()V", "Monitors", "signalAll", Hooks.OWN);
+        for (String map : new String[] {"java/util/Map", CONCURRENT + "ConcurrentMap", CONCURRENT + "ConcurrentHashMap"}) {
+            replace(map + ".entrySet()Ljava/util/Set;", "HashOrder", "entrySet", Hooks.OWN);
+            replace(map + ".keySet()Ljava/util/Set;", "HashOrder", "keySet", Hooks.OWN);
+            replace(map + ".values()Ljava/util/Collection;", "HashOrder", "values", Hooks.OWN);
+        }
+        replace("java/util/Set.iterator()Ljava/util/Iterator;", "HashOrder", "iterator", Hooks.OWN);
+        replace("java/util/Set.stream()Ljava/util/stream/Stream;", "HashOrder", "stream", Hooks.OWN);
         withSite("java/lang/Object.wait()V", "Monitors", "await");
         withSite("java/lang/Object.wait(J)V", "Monitors", "await");
         withSite("java/lang/Thread.sleep(J)V", "Waits", "sleep");
@@ -87,7 +94,8 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         Substitute substitute = substituteFor(owner, name, descriptor);
-        if (substitute != null) {
+        // The substitute for a call to `super` would call the overriding method again.
+        if (substitute != null && !(opcode == INVOKESPECIAL && owner.startsWith("java/util/"))) {
             String all = opcode == INVOKESTATIC ? descriptor : "(Ljava/lang/Object;" + descriptor.substring(1);
             String taken = substitute.takesSite ? pushSite(all) : all;
             mv.visitMethodInsn(INVOKESTATIC, substitute.owner, substitute.name, taken, false);

@@ -49,7 +49,8 @@ public final class Dice extends Random {
         long second = initialising == null ? Clock.millis() / 1000 : 0;
         Source source = SOURCES.get(key);
         if (source == null || source.second != second) {
-            source = new Source(second, new SplittableRandom((second << Integer.SIZE) + key.hashCode()));
+            long salt = initialising == null ? Schedule.salt() : 0;
+            source = new Source(second, new SplittableRandom((second << Integer.SIZE) + key.hashCode() + salt));
             SOURCES.put(key, source);
         }
         return source.numbers.nextLong();

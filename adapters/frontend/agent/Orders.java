@@ -27,6 +27,7 @@ final class Orders {
             case "save" -> save(Long.parseLong(argument));
             case "mute" -> Baseline.mute(argument);
             case "reset" -> reset(Long.parseLong(argument));
+            case "schedule" -> Schedule.change(Long.parseLong(argument));
             case "changeLeader" -> Journal.changeLeader(argument.equals("image"));
             default -> throw new IllegalArgumentException(order);
         }
@@ -38,6 +39,7 @@ final class Orders {
     }
 
     private static void reset(long nowMs) {
+        Schedule.change(Schedule.USUAL);
         Baseline.restore(nowMs);
         Journal.beginAnew();
         Coverage.forget();

@@ -1,5 +1,7 @@
 package tabletproof;
 
+import java.util.Locale;
+
 /** Makes actors of the threads that the frontend starts. */
 public final class Threads {
     private Threads() {}
@@ -13,6 +15,10 @@ public final class Threads {
         }
         // The numbers in names depend on how many threads there were before.
         Actor actor = Scheduler.enrol(thread.getName().replaceAll("\\d+", ""), thread);
+        if (!isPlain) {
+            // A build that only renames a thread must run as before.
+            actor.rank = thread.getClass().getName().replaceAll(".*\\.|\\d+", "").toLowerCase(Locale.ROOT);
+        }
         if (!isPlain || Baseline.isBooted()) {
             actor.awaitsFirstTurn = true;
             Scheduler.makeReady(actor);

@@ -3,6 +3,8 @@ package tabletproof;
 /** Something that is due at a virtual moment. Timers of one moment go by name, so that the boot does not matter. */
 abstract class Timer implements Comparable<Timer> {
     final String name;
+    /** What orders it within a moment. */
+    String rank;
     long dueMs;
     long spanMs;
     long serial;
@@ -11,6 +13,7 @@ abstract class Timer implements Comparable<Timer> {
 
     Timer(String name) {
         this.name = name;
+        rank = name;
     }
 
     abstract void fire();
@@ -20,7 +23,7 @@ abstract class Timer implements Comparable<Timer> {
         if (dueMs != other.dueMs) {
             return Long.compare(dueMs, other.dueMs);
         }
-        int byName = name.compareTo(other.name);
-        return byName != 0 ? byName : Long.compare(serial, other.serial);
+        int byRank = Schedule.compareTimers(rank, other.rank);
+        return byRank != 0 ? byRank : Long.compare(serial, other.serial);
     }
 }

@@ -34,6 +34,14 @@ final class Timers {
         return new ArrayList<>(ARMED);
     }
 
+    /** Makes a change to how timers are compared. */
+    static void reorder(Runnable change) {
+        List<Timer> timers = all();
+        ARMED.clear();
+        change.run();
+        ARMED.addAll(timers);
+    }
+
     /** Lets time pass up to this moment, unless the frontend has something to say before. */
     static void runUntil(long ms, boolean clientWaits) {
         if (clientWaits && !isClientWaiting) {

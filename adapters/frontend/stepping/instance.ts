@@ -56,6 +56,7 @@ export class Instance {
     return {
       apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
+      reschedule: async (schedule) => void (await jvm.simulation.order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
         if (reading === 'compared') await session.expectSameBySql();

@@ -28,6 +28,7 @@ export class Repeats {
     this.#opened += 1;
     if (this.#opened % ONE_IN !== 1) return session;
     const events: Event[] = [];
+    let isUsual = true;
     const noted = <T extends object>(result: T, cause: Pick<Event, 'command'> = {}): T => {
       events.push({ ...cause, result });
       return result;
@@ -36,8 +37,12 @@ export class Repeats {
       ...session,
       apply: async (command, choices) => noted(await session.apply(command, choices), { command }),
       observe: async () => noted(await session.observe()),
+      reschedule: async (schedule) => {
+        isUsual = false;
+        await session.reschedule?.(schedule);
+      },
       close: () => {
-        this.#due.push({ topology, events });
+        if (isUsual) this.#due.push({ topology, events });
         return session.close();
       },
     };

@@ -1,0 +1,53 @@
+package tabletproof;
+
+import java.util.Objects;
+import java.util.SplittableRandom;
+
+/** One of the ways to decide what Java leaves open: random numbers, the order of hash tables, and of timers that are due together. */
+final class Schedule {
+    /** Every scenario begins with this one. */
+    static final long USUAL = 0;
+
+    private static final long DRAWS = 1;
+    private static final long TABLES = 2;
+    private static final long TIMERS = 4;
+    /** What each schedule varies, in turn. Mostly it is one thing, since a build that is compared differs in few. */
+    private static final long[] VARIED = {TIMERS, DRAWS, TABLES, TABLES, DRAWS, DRAWS | TABLES, TABLES};
+
+    private static volatile long number = USUAL;
+
+    private Schedule() {}
+
+    static void change(long next) {
+        synchronized (Scheduler.LOCK) {
+            Timers.reorder(() -> number = next);
+        }
+        Dice.forget();
+    }
+
+    private static boolean varies(long what) {
+        return number != USUAL && (VARIED[(int) (number % VARIED.length)] & what) != 0;
+    }
+
+    /** What is added to the seed of each draw. */
+    static long salt() {
+        return varies(DRAWS) ? scrambled(0) : 0;
+    }
+
+    static boolean reordersTables() {
+        return varies(TABLES) && Scheduler.isMyTurn() && Heap.classInInitialiser() == null;
+    }
+
+    /** The first schedules put ids in ascending order, as sorted and linked tables mostly have them. */
+    static long placeOf(Object key) {
+        return number <= 3 && key instanceof Long id ? id : scrambled(Objects.hashCode(key));
+    }
+
+    static int compareTimers(String one, String other) {
+        return varies(TIMERS) ? Long.compare(scrambled(one.hashCode()), scrambled(other.hashCode())) : one.compareTo(other);
+    }
+
+    private static long scrambled(int hash) {
+        return new SplittableRandom((number << Integer.SIZE) + hash).nextLong();
+    }
+}

@@ -1,0 +1,157 @@
+import { type Command, Option } from 'commander';
+import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
+import type { CommandKind } from '../../model/scenario.ts';
+import {
+  type ComparisonResult,
+  compareBuilds,
+  type RecordedBase,
+  recordBase,
+  type SearchOptions,
+} from '../../properties/comparison/index.ts';
+import {
+  comparisonDocument,
+  defaultComparisonFolder,
+  expectComparisonFolder,
+  writeComparison,
+} from '../../reports/comparison/folder.ts';
+import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
+import { counted, plain } from '../../reports/text.ts';
+import { Builds, deterministicTarget, recordedFileOf } from '../comparing/builds.ts';
+import { comparisonText } from '../comparing/text.ts';
+import { type Context, print } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { exits } from '../exits.ts';
+import {
+  type DrawOptions,
+  type OutputOptions,
+  type ProfileOptions,
+  withDrawing,
+  withFormat,
+  withProfile,
+  withTime,
+} from '../options.ts';
+import { type ProgressLine, progressLine } from '../progress.ts';
+import type { TargetSpec } from '../targets/target.ts';
+import { colorsOf } from '../terminal.ts';
+import { commandsValue, profileValue } from '../values.ts';
+
+interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOptions> {
+  readonly base: string;
+  readonly target?: string;
+  readonly record?: string;
+  readonly accept?: string;
+  readonly out: string;
+  readonly time?: number;
+  readonly bail?: true;
+  readonly without?: readonly CommandKind[];
+}
+
+/** The options of scenarios whose defaults depend on the builds and on `--time`. */
+const ownHelp = new Map([
+  ['runs', 'number of scenarios (default: as many as fit into --time, or else 300)'],
+  ['length', 'maximum number of commands in a scenario (default: 150; 60 for frontends)'],
+  ['shrink', 'how many shorter scenarios may be tried for each change (default: 250; 70 for frontends)'],
+]);
+
+/** Of `--time`, so much is for starting this program, ending the builds and writing the report. However long they take to start, the search gets its least. */
+const shares = { ending: 0.04, least: 0.3 };
+
+const exitCodes: Record<ComparisonResult['verdict'], number> = {
+  unchanged: exits.conforms,
+  violates: exits.violates,
+  unknown: exits.unknown,
+  changed: exits.changed,
+};
+
+/** `compare`: shows what one build does differently from another. */
+export function defineCompare(command: Command, context: Context): void {
+  const recording = new Option('--record <file>', 'only run the base, and keep what it does in this file');
+  command
+    .requiredOption('--base <target>', 'the build before the change, named like --target, or a file of --record')
+    .option(
+      '--target <target>',
+      'the build with the change: frontend:FOLDER, stdio:COMMAND, module:PATH, memory:MUTANT',
+    )
+    .addOption(recording.conflicts(['target', 'accept', 'bail']))
+    .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
+    .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
+    .option('--bail', 'end the search with the first scenario that shows a change')
+    .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
+  withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
+    if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
+    else await record(options.record, options, context);
+  });
+}
+
+function withOwnDefaults(command: Command): Command {
+  for (const option of command.options) {
+    const help = ownHelp.get(option.name());
+    if (help === undefined) continue;
+    option.default(undefined).description = help;
+    command.setOptionValueWithSource(option.name(), undefined, 'default');
+  }
+  return command;
+}
+
+function baseOf(command: Command, options: CompareOptions, { env }: Context): TargetSpec | RecordedBase {
+  const file = recordedFileOf(options.base);
+  if (file === undefined) return deterministicTarget(options.base, env);
+  const base = readRecordedBase(file);
+  const agrees = {
+    seed: options.seed === base.seed,
+    profile: options.profile.name === base.profile,
+    suite: String(options.suite) === String(base.suites),
+    length: false,
+  };
+  const [other] =
+    Object.entries(agrees).find(([name, isSame]) => !isSame && command.getOptionValueSource(name) === 'cli') ?? [];
+  if (other === undefined) return base;
+  throw new UsageError(`a recorded base brings its own scenarios: leave out --${other}, or record it again`);
+}
+
+async function compare(given: TargetSpec | RecordedBase, options: CompareOptions, context: Context): Promise<void> {
+  if (options.target === undefined)
+    throw new UsageError('name the changed build with --target, or a file for the base with --record');
+  const { out, bail, without = [], shrink: shrinkExecutions } = options;
+  const spec = deterministicTarget(options.target, context.env);
+  const accepted = options.accept === undefined ? [] : readAcceptedChanges(options.accept);
+  expectComparisonFolder(out);
+  const [progress, startMs] = [progressLine(context.stderr), performance.now()];
+  const builds = new Builds('open' in given ? options.profile : profileValue(given.profile), {
+    without,
+    terminal: context.stderr,
+  });
+  const result = await builds.during(async () => {
+    const [base, target] = await Promise.all(['open' in given ? builds.open(given) : given, builds.open(spec)]);
+    const search = searchOf(options, startMs, progress);
+    const found = await compareBuilds({ ...search, base, target, accepted, bail, shrinkExecutions }).finally(
+      progress.clear,
+    );
+    return { ...found, remarks: [...found.remarks, ...(await builds.remarks())] };
+  });
+  writeComparison(out, result);
+  print(context, options.format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
+  context.exitWith(exitCodes[result.verdict]);
+}
+
+async function record(file: string, options: CompareOptions, context: Context): Promise<void> {
+  const spec = deterministicTarget(options.base, context.env);
+  const [progress, startMs] = [progressLine(context.stderr), performance.now()];
+  const builds = new Builds(options.profile, { without: options.without ?? [], terminal: context.stderr });
+  const base = await builds.during(async () =>
+    recordBase(await builds.open(spec), searchOf(options, startMs, progress)).finally(progress.clear),
+  );
+  writeRecordedBase(file, base);
+  const runs = base.runs.length;
+  print(context, options.format, { file, runs }, () => plain(`recorded ${counted(runs, 'scenario')} in ${file}`));
+}
+
+function searchOf(
+  { profile, suite, seed, runs, length, time }: CompareOptions,
+  startMs: number,
+  progress: ProgressLine,
+): SearchOptions {
+  const timeLimitMs = time && Math.max(shares.least * time, (1 - shares.ending) * time - (performance.now() - startMs));
+  const onProgress = (done: number): void => progress.show(`${counted(done, 'scenario')} run`);
+  return { profile, suites: suite, seed, runs, length, timeLimitMs, onProgress };
+}

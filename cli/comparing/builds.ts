@@ -1,0 +1,77 @@
+import { existsSync, statSync } from 'node:fs';
+import type { Adapter } from '../../adapters/adapter.ts';
+import type { Profile } from '../../model/profile.ts';
+import type { Io } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { onInterrupt } from '../interrupt.ts';
+import { openTarget, parseTarget } from '../targets/registry.ts';
+import type { OpenTarget, TargetSpec, TargetWishes } from '../targets/target.ts';
+
+/** The file that `--base` names, if it names one. */
+export function recordedFileOf(base: string): string | undefined {
+  if (base.startsWith('recording:')) return base.slice('recording:'.length);
+  if (/^(memory$|\w{2,}:)|\.[cm]?[jt]s$/.test(base)) return undefined;
+  return (existsSync(base) ? statSync(base).isFile() : /[./]/.test(base)) ? base : undefined;
+}
+
+/** @throws UsageError unless the text names a target whose runs repeat */
+export function deterministicTarget(text: string, env: Io['env']): TargetSpec {
+  const spec = parseTarget(text, env);
+  if (spec.isRepeatable === true) return spec;
+  throw new UsageError(
+    `${spec.name} does not repeat its runs, so it cannot be compared; name frontend:FOLDER (without clock=real), stdio:COMMAND, module:PATH or memory`,
+  );
+}
+
+/** The builds that a command has started. */
+export class Builds {
+  readonly #profile: Profile;
+  readonly #wishes: TargetWishes;
+  readonly #opening: Promise<OpenTarget>[] = [];
+
+  constructor(profile: Profile, wishes: TargetWishes) {
+    this.#profile = profile;
+    this.#wishes = { ...wishes, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } };
+  }
+
+  /** Starts one. Reports name it as the command line does. */
+  async open(spec: TargetSpec): Promise<Adapter> {
+    const opening = openTarget(spec, this.#profile, false, this.#wishes);
+    this.#opening.push(opening);
+    return { ...(await opening).adapter, target: spec.name };
+  }
+
+  /** What the kit's own side could not do. */
+  async remarks(): Promise<string[]> {
+    return (await this.#opened()).flatMap(
+      ({ adapter, remarks }) => remarks?.().map((remark) => `${adapter.target}: ${remark}`) ?? [],
+    );
+  }
+
+  /** Does the work, and ends all builds. Its result, which is plain JSON, loses their secrets. */
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    const close = async (): Promise<void> =>
+      void (await Promise.all((await this.#opened()).map((each) => each.close())));
+    const release = onInterrupt(close);
+    try {
+      return withoutSecrets(await work(), await this.#opened());
+    } finally {
+      await close().finally(release);
+    }
+  }
+
+  async #opened(): Promise<OpenTarget[]> {
+    return (await Promise.allSettled(this.#opening)).flatMap((each) =>
+      each.status === 'fulfilled' ? [each.value] : [],
+    );
+  }
+}
+
+/** Only prose can quote a secret. Other texts must stay as they are, or they would no longer replay. */
+function withoutSecrets<T>(result: T, targets: readonly OpenTarget[]): T {
+  const redacted = (key: string, value: unknown): unknown =>
+    typeof value === 'string' && ['Error', 'message', 'reason'].includes(key)
+      ? targets.reduce((text, { redact }) => redact(text), value)
+      : value;
+  return JSON.parse(JSON.stringify(result, redacted));
+}

@@ -1,0 +1,107 @@
+import { type Adapter, carriesOut, TargetError } from '../../adapters/adapter.ts';
+import { profileNamed, profiles } from '../../model/profile.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { campaignDefaults, endAfter, yielding } from '../campaign/index.ts';
+import { propertiesWithSafety } from '../catalog.ts';
+import { suites as allSuites } from '../judging/index.ts';
+import { Build } from './build.ts';
+import { runNumbers, scenariosFor } from './draw.ts';
+import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examiner.ts';
+import { type BrokenLaw, brokenLaws } from './laws.ts';
+import { expectRepeatable, Pair } from './pair.ts';
+import { recordedTrace, timelineOf } from './trace.ts';
+import type { ComparisonOptions, RecordedBase, RecordedRun, SearchOptions } from './types.ts';
+
+/** How many shorter scenarios are tried for a symptom. */
+const executions = { stepped: 70, other: 250 };
+/** So many runs at the start of a recording are repeated. */
+const REPEATED_RUNS = 3;
+
+/** The two sides of a comparison, whether the base runs or was recorded. */
+export interface Sides {
+  /** Absent if it was recorded. */
+  readonly base?: Build;
+  readonly target: Build;
+  readonly seed: number;
+  /** How many runs there are, unless the options say so. */
+  readonly runs?: number;
+  readonly examiner: Examiner;
+  readonly remarks: readonly string[];
+  lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
+  /** Undefined when there are no more. */
+  run(number: number): Promise<Run | undefined>;
+}
+
+/** @param endMs when shrinking must end */
+export function sidesOf(options: ComparisonOptions, endMs: number): Sides {
+  return 'mode' in options.base ? running(options.base, options, endMs) : recorded(options.base, options.target);
+}
+
+function running(adapter: Adapter, options: ComparisonOptions, endMs: number): Sides {
+  const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
+  const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
+  const [pair, scenarioOf] = [new Pair(base, target), scenariosFor(base, options)];
+  const budget = { endMs, executions: options.shrinkExecutions ?? executions[pair.isStepped ? 'stepped' : 'other'] };
+  return {
+    ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
+    lawsOfBase: () => brokenLaws(base, seed),
+    run: async (number) => {
+      const scenario = expectAble(target, scenarioOf(number));
+      return { number, scenario, ...(await pair.both((build) => build.judge(scenario))) };
+    },
+  };
+}
+
+function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBase, adapter: Adapter): Sides {
+  const target = buildOf(adapter, { profile: profileNamed(profile), suites });
+  return {
+    ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target) },
+    remarks: ['the base is a recording: steps are not shrunk, and a free choice can pass for a change'],
+    lawsOfBase: async () => laws,
+    run: async (number) => {
+      const run = runs[number - 1];
+      return (
+        run && {
+          number,
+          scenario: run.scenario,
+          base: recordedTrace(run),
+          target: await target.judge(expectAble(target, run.scenario)),
+        }
+      );
+    },
+  };
+}
+
+function buildOf(adapter: Adapter, { profile = profiles[adapter.profile], suites = allSuites }: SearchOptions): Build {
+  return new Build(adapter, profile, propertiesWithSafety(suites));
+}
+
+/** To leave out silently what the target has lost would hide that change. */
+function expectAble({ adapter }: Build, scenario: Scenario): Scenario {
+  const lost = scenario.commands.find((command) => !carriesOut(adapter, command));
+  if (lost === undefined) return scenario;
+  throw new TargetError(
+    'unable',
+    `the base carries out ${lost.do}, and the target does not; --without ${lost.do} leaves it out`,
+  );
+}
+
+/**
+ * Runs scenarios on a build, so that later builds can be compared with it.
+ * @throws TargetError when it breaks off, or differs from itself
+ */
+export async function recordBase(adapter: Adapter, options: SearchOptions = {}): Promise<RecordedBase> {
+  const { seed = campaignDefaults.seed, suites = allSuites } = options;
+  const [endMs, build, yieldNowAndThen] = [endAfter(options.timeLimitMs), buildOf(adapter, options), yielding()];
+  const scenarioOf = scenariosFor(build, options);
+  const laws = (await brokenLaws(build, seed))?.map(({ law: _, ...promise }) => promise);
+  const runs: RecordedRun[] = [];
+  for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
+    const scenario = scenarioOf(number);
+    const trace = await build.judge(scenario);
+    if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
+    runs.push({ scenario, timeline: timelineOf(trace), broken: trace.broken });
+    await yieldNowAndThen();
+  }
+  return { target: adapter.target, profile: build.profile.name, seed, suites, ...(laws && { brokenLaws: laws }), runs };
+}

@@ -1,0 +1,51 @@
+import type { Scenario } from '../../model/scenario.ts';
+import type { Schedule } from './build.ts';
+import { aspectOf, cellOf, differencesOf } from './differences.ts';
+import { type Divergence, statesAt } from './divergence.ts';
+import type { Pair } from './pair.ts';
+import type { Both, Difference, State } from './types.ts';
+import { endingWith, followedBy, lastWait } from './waits.ts';
+
+/**
+ * Other schedules for a choice that shows after the command with this index. Half of them begin there, so that all before stays as it is.
+ * The others begin earlier, since a choice can stay unseen for a while, as the order of a queue does.
+ */
+export function schedulesFor(index: number, count: number): Schedule[] {
+  return Array.from({ length: count }, (_, nth) => ({
+    number: nth + 1,
+    from: nth % 2 === 0 ? index : Math.max(0, index - 1 - (Math.floor(nth / 2) % Math.max(1, index))),
+  }));
+}
+
+/**
+ * Whether the base can do what the target did: from the same state, each cell that differs gets the target's value under one of so many
+ * schedules. The same rows are looked at again a little later, or else "never" would pass for "one round later".
+ */
+export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
+  if (!pair.base.hasSchedules || found.step === 0) return false;
+  const scenario = followedBy(withLastSecond(pair, found.scenario), [{ do: 'advance', seconds: pair.settlingSeconds }]);
+  const step = scenario.commands.length - 1;
+  const traces = await pair.both((build) => build.run(scenario));
+  const later = chief(found, statesAt(traces, step + 1)).filter(({ name }) => name === found.differences[0].name);
+  let open = [
+    ...chief(found, found).map((cell) => ({ cell, at: step })),
+    ...later.map((cell) => ({ cell, at: step + 1 })),
+  ];
+  for (const schedule of schedulesFor(step - 1, count)) {
+    const other = await pair.base.run(scenario, schedule);
+    if (differencesOf(statesAt({ base: traces.base, target: other }, step - 1)).length > 0) continue;
+    open = open.filter(({ cell, at }) => cellOf(other.at(at), cell) !== cell.target);
+    if (open.length === 0) return true;
+  }
+  return false;
+}
+
+/** Other rows follow from those of the kind that differs first. */
+function chief({ differences: [first], ignored }: Divergence, states: Both<State>): Difference[] {
+  return differencesOf(states).filter((each) => each.subject === first.subject && !ignored.includes(aspectOf(each)));
+}
+
+function withLastSecond({ isStepped }: Pair, scenario: Scenario): Scenario {
+  const seconds = lastWait(scenario);
+  return isStepped && seconds > 1 ? endingWith(scenario, [seconds - 1, 1]) : scenario;
+}

@@ -1,0 +1,49 @@
+import { isDeepStrictEqual } from 'node:util';
+import { EXISTS } from './differences.ts';
+import type { Divergence } from './divergence.ts';
+import type { CanonicalRow, Difference, State } from './types.ts';
+
+/** Where the choices show that the model leaves open: the place of a replica, the ends of a clone, and which task goes first. */
+const chosenColumns: ReadonlySet<string> = new Set([EXISTS, 'State', 'From', 'To', 'Disk']);
+
+/**
+ * Whether the builds have only chosen differently among equals: the rows that differ are the same once each backend is described
+ * instead of named. What else differs in that moment may follow from the choice.
+ *
+ * @param isStrict backends must also have the same load, and tasks the same age, although the model does not demand that.
+ */
+export function isTie(found: Divergence, isStrict: boolean): boolean {
+  const { differences, scenario } = found;
+  if (differences[0].subject === 'answer' || differences[0].subject === 'backend') return false;
+  const isPlacement = scenario.commands.at(-1)?.do === 'createTable';
+  const isAlike = (names: readonly string[]): boolean => {
+    const described = (state: State): string[] =>
+      names
+        .flatMap((name) => state.get(name) ?? [])
+        .map((row) => JSON.stringify(anonymous(row, found, isStrict && !isPlacement)))
+        .sort();
+    return names.length > 0 && isDeepStrictEqual(described(found.base), described(found.target));
+  };
+  const [tasks, replicas] = [chosen(differences, 'task'), chosen(differences, 'replica')];
+  return tasks.length > 0 ? isAlike(tasks) || tasks.some((name) => isAlike([name])) : isAlike(replicas);
+}
+
+function chosen(differences: readonly Difference[], subject: Difference['subject']): string[] {
+  const shown = differences.filter((each) => each.subject === subject && chosenColumns.has(each.column));
+  return [...new Set(shown.map(({ name }) => name))];
+}
+
+function anonymous({ subject, owners, cells }: CanonicalRow, { base, before }: Divergence, isStrict: boolean): unknown {
+  const stateOf = (backend = '') => base.get(`backend ${backend}`)?.cells.State;
+  const loadOf = (backend = '') =>
+    isStrict && ['HDD', 'SSD'].map((medium) => base.get(`${medium} load of ${backend}`)?.cells.Score);
+  if (subject === 'replica') return [owners[1], cells, stateOf(owners[0]), loadOf(owners[0])];
+  const { State, Type, Priority, Status, Created, From, To, Disk = '' } = cells;
+  const healthOf = (state: State, backend = '') => {
+    const replica = state.get(`replica ${owners[0]} on ${backend}`)?.cells;
+    return [stateOf(backend), replica?.Status, replica?.IsBad];
+  };
+  const disk = base.get(Disk)?.cells;
+  const strictly = isStrict && [Status, Created, disk?.Used, loadOf(To), Type === 'BALANCE' && loadOf(From)];
+  return [State, Type, Priority, healthOf(base, From), healthOf(before, To), disk?.State, disk?.Medium, strictly];
+}

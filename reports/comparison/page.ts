@@ -1,0 +1,32 @@
+import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import { command } from '../html/finding.ts';
+import { folded, html, type Markup, table } from '../html/markup.ts';
+import { pageOf } from '../html/page.ts';
+import { plain } from '../text.ts';
+import { type Entry, OTHERS, otherLine, type Told } from './entries.ts';
+import { timelines } from './timelines.ts';
+import { scopeLines, verdictLine } from './words.ts';
+
+const verdictTones = { unchanged: 'good', changed: 'warn', violates: 'bad', unknown: 'warn' } as const;
+
+/** `comparison.html`. */
+export function comparisonPage(result: ComparisonResult, entries: readonly Entry[]): string {
+  return pageOf(
+    `${result.verdict}: ${plain(result.target)}`,
+    html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1>${scopeLines(result).map((line) => html`<p>${line}</p>`)}</header>
+    <main>${entries.map(section)}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
+  );
+}
+
+function section(entry: Entry): Markup {
+  const others = entry.others.map((other) => folded(otherLine(other), body(other)));
+  return html`<section class="finding" id="change-${entry.number}"><h2>${entry.heading}</h2><h3>How it shows</h3>${body(entry)}
+    ${others.length > 0 && html`<h3>${OTHERS}</h3>${others}`}</section>`;
+}
+
+function body({ symptom, steps, table: [heads, ...rows], promises, commands }: Told): Markup {
+  return html`${steps.length > 0 && html`<ol class="steps">${steps.map((step) => html`<li>${step}</li>`)}</ol>`}
+    ${heads && html`<div class="compared">${table('Differences', heads, rows)}</div>`}
+    ${promises.map((promise, nth) => html`<p class="claim ${nth < symptom.breaks.length ? 'bad' : 'good'}">${promise}</p>`)}
+    ${symptom.example && timelines(symptom.example)}${commands.map(command)}`;
+}

@@ -1,0 +1,42 @@
+import wrapAnsi from 'wrap-ansi';
+import { plain } from '../text.ts';
+import { type Entry, OTHERS, otherLines } from './entries.ts';
+
+const COLUMNS = 80;
+const CELL = 24;
+
+/** A change as plain text in 80 columns, without its commands. */
+export function entryText(entry: Entry): string {
+  const { heading, promises, steps, table } = entry;
+  const others = otherLines(entry).map((line) => hanging('  - ', line));
+  const [heads, ...rows] = table.map(sideBySide);
+  const blocks = [
+    [hanging('', heading)],
+    steps.map((step, nth) => hanging(`${String(nth + 1).padStart(3)}. `, step)),
+    heads === undefined ? [] : [heads, `  ${'-'.repeat(CELL)}`.repeat(3), ...rows],
+    promises.map((promise) => hanging('  ', promise)),
+    others.length === 0 ? [] : [`  ${OTHERS}:`, ...others],
+  ];
+  return blocks
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}
+
+function hanging(mark: string, text: string): string {
+  return mark + linesOf(text, COLUMNS - mark.length).join(`\n${' '.repeat(mark.length)}`);
+}
+
+function sideBySide(cells: readonly string[]): string {
+  const columns = cells.map((cell) => linesOf(cell, CELL - 1).map((line, nth) => (nth === 0 ? line : ` ${line}`)));
+  const line = (nth: number): string =>
+    columns
+      .map((lines) => `  ${(lines[nth] ?? '').padEnd(CELL)}`)
+      .join('')
+      .trimEnd();
+  return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, nth) => line(nth)).join('\n');
+}
+
+function linesOf(text: string, width: number): string[] {
+  return wrapAnsi(plain(text), width, { hard: true }).split('\n');
+}

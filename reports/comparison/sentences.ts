@@ -1,0 +1,73 @@
+import type { Command } from '../../model/scenario.ts';
+import {
+  type Both,
+  type CanonicalRow,
+  type Difference,
+  EXISTS,
+  type State,
+} from '../../properties/comparison/index.ts';
+import { clip } from '../text.ts';
+
+const LONGEST_VALUE = 100;
+
+const nouns: Partial<Record<Command['do'], string>> = {
+  ...{ load: 'the load', beginLoad: 'the start of the load', commitLoad: 'the commit', createTable: 'the new table' },
+  ...{ query: 'the query', readTable: 'the query', readReplica: 'the read', restore: 'the restore' },
+};
+
+const verbs = new Map<string, (noun: string) => string>([
+  ['refused', (noun) => `refuses ${noun}`],
+  ['done', (noun) => `accepts ${noun}`],
+  ['VISIBLE', (noun) => `publishes ${noun}`],
+  ['COMMITTED', (noun) => `accepts ${noun} without publishing`],
+  ['indefinite', (noun) => `gives ${noun} no definite answer`],
+]);
+
+/** A difference in words: what the base does, and what the target does. */
+export function sentenceOf(difference: Difference, states: Both<State>, command: Command | undefined): string {
+  const [base, target] = predicates(difference, states, command);
+  return `the base ${base}; the target ${target}`;
+}
+
+function predicates(difference: Difference, states: Both<State>, command: Command | undefined): [string, string] {
+  const { subject, name, column } = difference;
+  const [base, target] = [states.base.get(name), states.target.get(name)];
+  const [was, is] = [valueText(difference.base), valueText(difference.target)];
+  const noun = (command && nouns[command.do]) ?? 'the statement';
+  if (subject === 'answer' && column === 'Content') return [`returns ${was}`, `returns ${is}`];
+  if (subject === 'answer' && column === 'Duration') return [`takes ${was} for ${noun}`, `takes ${is}`];
+  if (subject === 'answer') return [answering(base, noun), answering(target, 'it')];
+  if (subject === 'listing') return [`lists ${column} ${was}`, `lists ${is}`];
+  if (column === EXISTS)
+    return base === undefined
+      ? [`has no ${name}`, `has it${aside(target)}`]
+      : [`has ${name}${aside(base)}`, 'does not'];
+  if (column === 'State') return [`has ${name} ${was}${reason(base)}`, `has it ${is}${reason(target)}`];
+  return [`shows ${column} ${was} for ${name}`, `shows ${is}`];
+}
+
+function answering(row: CanonicalRow | undefined, noun: string): string {
+  return `${verbs.get(row?.cells.Outcome ?? 'indefinite')?.(noun) ?? `answers ${noun}`}${reason(row)}`;
+}
+
+function reason(row: CanonicalRow | undefined): string {
+  return row?.cells.Error ? ` ("${clip(row.cells.Error, LONGEST_VALUE)}")` : '';
+}
+
+function aside(row: CanonicalRow | undefined): string {
+  return ` (${briefOf(row)})`;
+}
+
+/** The first cells of a row. */
+export function briefOf(row: CanonicalRow | undefined): string {
+  if (row === undefined) return 'not there';
+  const cells = Object.entries(row.cells).slice(0, 3);
+  return cells
+    .map(([column, value]) => (/^(State|Type|Status)$/.test(column) ? value : `${column} ${valueText(value)}`))
+    .join(', ');
+}
+
+/** The value of a cell, cut to fit a line. */
+export function valueText(value: string): string {
+  return clip(value || 'none', LONGEST_VALUE);
+}

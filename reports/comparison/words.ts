@@ -1,0 +1,28 @@
+import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import { counted } from '../text.ts';
+
+/** The verdict in one line. */
+export function verdictLine({ verdict, changes, accepted, reason }: ComparisonResult): string {
+  const lines = {
+    unchanged: accepted.length === 0 ? 'no change' : 'no change but what is accepted',
+    changed: `changed: ${counted(changes.length, 'change')} to review`,
+    violates: 'violates: the target breaks a promise that the base keeps',
+    unknown: `no verdict: ${reason}`,
+  };
+  return lines[verdict];
+}
+
+/** What was compared, and what was not. */
+export function scopeLines(result: ComparisonResult): string[] {
+  const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;
+  const parted = compared < commands ? `, of which ${compared} came before the builds parted` : '';
+  return [
+    `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
+    `${counted(runs, 'scenario')} with ${counted(commands, 'command')}${parted}`,
+    cosmetic + freeChoices > 0 &&
+      `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
+    accepted.length > 0 && `accepted: ${[...new Set(accepted.map(({ kind }) => kind))].join('; ')}`,
+    result.verdict === 'violates' && reason !== undefined && `the search ended early: ${reason}`,
+    ...result.remarks,
+  ].filter((line) => line !== false);
+}

@@ -1,0 +1,66 @@
+import { beforeAll, describe, test } from 'vitest';
+import type { Adapter } from '../../adapters/adapter.ts';
+import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
+import { type ComparisonOptions, type ComparisonResult, compareBuilds } from '../../properties/comparison/index.ts';
+import { entriesOf } from '../comparison/entries.ts';
+import { writeComparison } from '../comparison/folder.ts';
+import { entryText } from '../comparison/plainText.ts';
+import { readRecordedBase } from '../comparison/recordedBase.ts';
+import { verdictLine } from '../comparison/words.ts';
+import { plain } from '../text.ts';
+import { Violation } from './violation.ts';
+
+const TIMEOUT_MS = 600_000;
+
+/** An adapter, or a function that opens one. What a function has opened is closed after the comparison. */
+type Source = Adapter | (() => Adapter | Promise<Adapter>);
+
+/** What `comparison` compares. */
+export interface ComparisonSettings extends Omit<ComparisonOptions, 'base' | 'target' | 'accepted'> {
+  /** A text is the file of a recorded base. */
+  readonly base: Source | string;
+  readonly target: Source;
+  /** A file of accepted changes. */
+  readonly accept?: string;
+  /** The folder for the report; none is written when absent. */
+  readonly out?: string;
+  readonly timeoutMs?: number;
+}
+
+/** Declares two tests that share one comparison. Both fail when there is no verdict. */
+export function comparison(settings: ComparisonSettings): void {
+  describe('comparison', () => {
+    let result: ComparisonResult;
+    beforeAll(
+      async () => {
+        result = await compared(settings);
+        if (settings.out !== undefined) writeComparison(settings.out, result);
+      },
+      settings.timeoutMs ?? TIMEOUT_MS + (settings.timeLimitMs ?? 0),
+    );
+    test('the target keeps every promise that the base keeps', { retry: 0 }, () =>
+      expectNone(result, true, settings.out),
+    );
+    test('no other behaviour has changed', { retry: 0 }, () => expectNone(result, false, settings.out));
+  });
+}
+
+function compared({ base, target, accept, ...options }: ComparisonSettings): Promise<ComparisonResult> {
+  const accepted = accept === undefined ? [] : readAcceptedChanges(accept);
+  const against = (opened: ComparisonOptions['base']) =>
+    using(target, (adapter) => compareBuilds({ ...options, accepted, base: opened, target: adapter }));
+  return typeof base === 'string' ? against(readRecordedBase(base)) : using(base, against);
+}
+
+async function using<T>(source: Source, work: (adapter: Adapter) => Promise<T>): Promise<T> {
+  if (typeof source !== 'function') return work(source);
+  const adapter = await source();
+  return work(adapter).finally(() => (adapter.mode === 'async' ? adapter.close() : undefined));
+}
+
+function expectNone(result: ComparisonResult, areViolations: boolean, out: string | undefined): void {
+  const entries = entriesOf(result, out).filter(({ severity }) => (severity === 'violation') === areViolations);
+  const texts = entries.flatMap((entry) => [entryText(entry), ...entry.commands.map(({ line }) => line)]);
+  if (result.verdict === 'unknown') texts.push(plain(verdictLine(result)));
+  if (texts.length > 0) throw new Violation(texts.join('\n\n'));
+}

@@ -1,0 +1,163 @@
+import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
+import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
+import { profileNames } from '../../model/profile.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import {
+  type Acceptance,
+  type Broken,
+  type CanonicalRow,
+  type Change,
+  type Conduct,
+  comparedSubjects,
+  comparisonVerdicts,
+  type Delta,
+  type Difference,
+  type Example,
+  type RecordedBase,
+  type RecordedRun,
+  type Symptom,
+  severities,
+} from '../../properties/comparison/index.ts';
+import { suites } from '../../properties/judging/index.ts';
+import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
+import {
+  anything,
+  closed,
+  count,
+  described,
+  exactly,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  oneOf,
+  optional,
+  type SchemaOf,
+  schemaFile,
+  someOf,
+} from './typed.ts';
+
+const words: SchemaOf<string> = { json: { type: 'string' } };
+const scenario: SchemaOf<Scenario> = { json: { $ref: 'urn:tabletproof:schema:scenario:1' } };
+const digest = described('Of the state after the last step.', matching('^[0-9a-f]{12}$'));
+const subject = oneOf(comparedSubjects);
+const kind = described('What differs first, without names and numbers.', words);
+
+const row = closed<CanonicalRow>({ subject, name: words, owners: listOf(words), cells: mapOf(words) });
+
+const timeline = named(
+  'timeline',
+  described(
+    'The rows at the start, and what each step has changed.',
+    listOf(closed<Delta>({ changed: listOf(row), gone: listOf(words) }), undefined, 1),
+  ),
+);
+
+const promises = named(
+  'promises',
+  listOf(
+    closed<Broken>({
+      property: words,
+      kind: words,
+      message: words,
+      index: described('Of the command, from 0; -1 for a law.', integer({ minimum: -1 })),
+    }),
+  ),
+);
+
+const conduct = named(
+  'conduct',
+  closed<Conduct>({ timeline, ending: described('What a client sees in the end.', listOf(words)), digest }),
+);
+
+const difference = closed<Difference>({
+  subject,
+  name: words,
+  column: described('`Exists` where only one build has the row.', words),
+  base: words,
+  target: words,
+});
+
+const example = closed<Example>({
+  scenario,
+  step: described('After which command the builds first differ, from 1; 0 before the first.', count),
+  differences: described('Those of that step, the most telling first.', listOf(difference)),
+  base: conduct,
+  target: conduct,
+});
+
+const symptom = closed<Symptom>({
+  kind,
+  run: described('In which run it was found; 0 for a law.', count),
+  breaks: described('Promises that only the target breaks.', promises),
+  fixes: described('Promises that only the base breaks.', promises),
+  aspects: described('What differs in its first moment and before.', listOf(words)),
+  example: optional(example),
+  law: optional(described('The counterexample of a law. Its stable form is the law.json of the symptom.', anything)),
+});
+
+const change = closed<Change>({
+  severity: oneOf(severities),
+  symptoms: described('They probably have one cause. The clearest comes first.', listOf(symptom, undefined, 1)),
+});
+
+const acceptances = listOf(
+  closed<Acceptance>({
+    reason: optional(described('For readers.', words)),
+    kind,
+    example: optional(closed<NonNullable<Acceptance['example']>>({ base: digest, target: digest, scenario })),
+  }),
+);
+
+const comparison = closed<ComparisonDocument>({
+  kind: exactly('tabletproof-comparison'),
+  version: exactly(1),
+  verdict: oneOf(comparisonVerdicts),
+  reason: optional(described('Why there is no verdict, or why the search ended early.', words)),
+  base: words,
+  target: words,
+  profile: words,
+  seed: integer(),
+  runs: count,
+  commands: count,
+  compared: described('Commands up to the point at which the builds parted.', count),
+  cosmetic: described('Scenarios that differed only in ids, wording, new columns or the order of rows.', count),
+  freeChoices: described('Scenarios in which the builds parted by a free choice.', count),
+  changes: described('The worst first.', listOf(change)),
+  accepted: described('The accepted changes that hold.', acceptances),
+  remarks: listOf(words),
+});
+
+const accepted = closed<AcceptedDocument>({
+  kind: exactly('tabletproof-accepted'),
+  version: exactly(1),
+  accepted: { json: { ...acceptances.json, type: ['array', 'null'] } },
+});
+
+const base = closed<BaseDocument>({
+  kind: exactly('tabletproof-base'),
+  version: exactly(1),
+  kit: described('The version of the kit. No other one reads the file.', words),
+  sha256: described('Of `base` as compact JSON.', words),
+  base: closed<RecordedBase>({
+    target: words,
+    profile: someOf<string>(profileNames),
+    seed: integer(),
+    suites: listOf(oneOf(suites)),
+    brokenLaws: optional(promises),
+    runs: listOf(closed<RecordedRun>({ scenario, timeline, broken: promises }), undefined, 1),
+  }),
+});
+
+/** The schemas of the files of `compare`, for the list of generated pages. */
+export const comparisonSchemas = (
+  [
+    ['comparison', 'Comparison of two builds', comparison],
+    ['accepted', 'Accepted changes', accepted],
+    ['base', 'Recorded base', base],
+  ] as const
+).map(([name, title, schema]) => ({
+  path: `fixtures/schemas/${name}.schema.json`,
+  render: () => schemaFile(`urn:tabletproof:schema:${name}:1`, title, schema),
+}));
