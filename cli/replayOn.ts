@@ -78,7 +78,14 @@ export async function replayNamed(
   const mustRepeat = replayable.form !== 'law' && replayable.fixture.compared !== undefined;
   const isProfileGiven = options.profile !== undefined || mustRepeat;
   const wasInRealTime = replayable.form !== 'law' && wasFoundInRealTime(replayable.fixture);
-  const wishes = { ...(await wishesOf(options, env)), isProfileGiven, mustRepeat, hasSharedData, wasInRealTime, terminal };
+  const wishes = {
+    ...(await wishesOf(options, env)),
+    isProfileGiven,
+    mustRepeat,
+    hasSharedData,
+    wasInRealTime,
+    terminal,
+  };
   const spec = parseTarget(options.target, env);
   const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
   let evidence: Evidence | undefined;

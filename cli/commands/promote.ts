@@ -10,6 +10,7 @@ import { bytesOf } from '../../fixtures/input.ts';
 import { expectProfile, readReplayable } from '../../fixtures/read.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { didYouMean } from '../../model/closest.ts';
+import { defaultComparisonFolder } from '../../reports/comparison/folder.ts';
 import { findingFolders } from '../../reports/earlier.ts';
 import { outcomesIn, targetIn } from '../../reports/kept.ts';
 import { type NamedTarget, needsPermission } from '../../reports/namedTarget.ts';
@@ -34,7 +35,7 @@ interface Regression {
 /** `promote FINDING...`: keeps findings as fixtures of the user's project, each with its expected results and its test. */
 export function definePromote(command: Command, context: Context): void {
   withFormat(command)
-    .argument('<finding...>', 'its name in the report, such as SL-4, or its folder or file')
+    .argument('<finding...>', 'its name in the report, such as SL-4, the number of a change, or its folder or file')
     .option('--from <dir>', 'folder of the report', defaultReportFolder)
     .option('--to <dir>', 'folder of your fixtures', 'regressions')
     .option('--target <target>', 'the system that the test judges (default: the one that showed the finding)')
@@ -50,7 +51,8 @@ export function definePromote(command: Command, context: Context): void {
 }
 
 function fileOf(finding: string, report: string): string {
-  const place = existsSync(finding) ? finding : folderNamed(finding, report);
+  const change = join(report === defaultReportFolder ? defaultComparisonFolder : report, 'changes', finding);
+  const place = [finding, change].find(existsSync) ?? folderNamed(finding, report);
   if (!statSync(place).isDirectory()) return place;
   return join(place, existsSync(join(place, 'law.json')) ? 'law.json' : 'fixture.json');
 }

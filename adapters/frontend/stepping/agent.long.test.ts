@@ -42,7 +42,12 @@ async function startToy(bootMs = 0, hangSeconds = 100): Promise<Simulation> {
 }
 
 /** Resets the toy, and gives what it answers to these wishes. */
-async function play(simulation: Simulation, wishes: readonly string[], seconds = 10): Promise<readonly string[]> {
+async function play(
+  simulation: Simulation,
+  wishes: readonly string[],
+  seconds = 10,
+  schedule = 0,
+): Promise<readonly string[]> {
   const [left, answers] = [[...wishes], [] as string[]];
   await simulation.newNetwork().listen(
     { host: '127.0.0.2', port: 7 },
@@ -54,6 +59,7 @@ async function play(simulation: Simulation, wishes: readonly string[], seconds =
     new AbortController().signal,
   );
   await simulation.order('reset', START_MS);
+  if (schedule > 0) await simulation.order('schedule', schedule);
   await simulation.advanceTo(START_MS + 1000 * seconds);
   return answers;
 }
@@ -74,6 +80,15 @@ test('luck is the same in another JVM with another past, and is not the same eac
   const drawn = await play(one, ['luck', 'luck']);
   expect(new Set(drawn).size).toBe(2);
   expect(await play(other, ['luck', 'luck'])).toEqual(drawn);
+});
+
+test('another schedule changes luck or the order of hash tables, until the next reset', async () => {
+  const toy = await startToy();
+  const under = (schedule: number) => play(toy, ['table', 'luck'], 10, schedule);
+  const [, luck] = await under(0);
+  expect(await under(1)).toEqual(['cab', expect.not.stringContaining(luck ?? '')]);
+  expect(await under(2)).toEqual(['abc', luck]);
+  expect(await under(0)).toEqual(['cab', luck]);
 });
 
 test('a reset brings back fields, lists, and classes that were loaded later', async () => {

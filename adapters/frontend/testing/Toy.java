@@ -7,8 +7,10 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -61,6 +63,7 @@ public final class Toy {
                 case "1", "2", "3" -> Quorum.decide(Integer.parseInt(wish));
                 case "time" -> time();
                 case "luck" -> luck();
+                case "table" -> table();
                 case "count" -> List.of(STATE.add(++count), STATE, ++Late.count);
                 case "pool" -> inPool(() -> after(30), () -> after(10), () -> after(5));
                 case "monitor" -> inPool(() -> locked(30), () -> locked(10));
@@ -85,6 +88,12 @@ public final class Toy {
             Set<Object> hashed = new HashSet<>(List.of(new Toy(), new Toy(), Colour.RED.hashCode()));
             return List.of(shuffled, hashed, new Random().nextLong(), Math.random(), UUID.randomUUID(),
                     ThreadLocalRandom.current().nextLong(), System.nanoTime());
+        }
+
+        static Object table() {
+            Map<Long, String> table = new HashMap<>(Map.of(1L, "a", 2L, "gone", 3L, "b", 16L, "c"));
+            table.values().remove("gone");
+            return String.join("", table.values());
         }
 
         static List<Object> inPool(Callable<?>... tasks) throws Exception {

@@ -1,0 +1,88 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { writeComparison } from '../../reports/comparison/folder.ts';
+import { type Said, tabletproof } from '../testing/judging.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'tabletproof-compare-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const FASTER = 'memory:clones-take-1-second';
+const search = ['--suite', 'replication', '--runs', '5', '--length', '30', '--shrink', '40'];
+const at = (...parts: string[]): string => join(root, ...parts);
+const read = (...parts: string[]): string => readFileSync(at(...parts), 'utf8');
+const compare = (base: string, target: string, ...more: string[]) =>
+  tabletproof(['compare', '--base', base, '--target', target, '--out', at('scratch'), ...more]);
+const replay = async (file: string, target: string) => (await tabletproof(['replay', file, '--target', target])).code;
+
+describe('a change', () => {
+  let said: Said;
+  beforeAll(async () => {
+    said = await compare('memory', FASTER, ...search, '--out', at('report'));
+  }, 120_000);
+
+  test('ends with 3, and is told in every format', async () => {
+    expect(said.code).toBe(3);
+    for (const text of [
+      said.out,
+      ...['comparison.md', 'comparison.html', 'junit.xml'].map((name) => read('report', name)),
+    ])
+      expect(text).toMatch(/Change 1: the base has task.*create table.*in the end/s);
+    expect(await tabletproof(['validate', at('report/comparison.json'), at('report/accept.yaml')])).toMatchObject({
+      code: 0,
+    });
+  });
+
+  test('is kept as a fixture that only the target fails', async () => {
+    const { out } = await tabletproof(['promote', '1', '--from', at('report'), '--to', at('kept'), '--format', 'json']);
+    const file = join(JSON.parse(out).folders[0], 'fixture.json');
+    expect([await replay(file, FASTER), await replay(file, 'memory')]).toEqual([1, 0]);
+  });
+
+  test('is accepted by a file, also as Windows saves it', async () => {
+    writeFileSync(at('accepted.yaml'), `\ufeff${read('report/accept.yaml').replaceAll('\n', '\r\n')}`, 'utf16le');
+    expect(await compare('memory', FASTER, ...search, '--accept', at('accepted.yaml'))).toMatchObject({ code: 0 });
+  });
+
+  test('shows what a target says as text', () => {
+    writeComparison(at('hostile'), JSON.parse(read('report/comparison.json').replaceAll('RUNNING', '<img src=x>')));
+    for (const name of ['comparison.md', 'comparison.html']) {
+      expect(read('hostile', name)).toContain('img src=x');
+      expect(read('hostile', name)).not.toContain('<img');
+    }
+  });
+});
+
+describe('a recorded base', () => {
+  const file = at('base.json.gz');
+  const edited = (from: string, to: string) => () => String(gunzipSync(readFileSync(file))).replace(from, to);
+  beforeAll(() => tabletproof(['compare', '--base', 'memory', ...search, '--record', file]), 120_000);
+
+  test('stands in for the build, with its own scenarios', async () => {
+    expect((await compare(file, 'memory')).code).toBe(0);
+    expect((await compare(file, 'memory:majority-of-even-is-half')).code).toBe(1);
+    expect(await compare(file, 'memory', '--seed', '9')).toMatchObject({
+      code: 64,
+      err: expect.stringContaining('--seed'),
+    });
+  });
+
+  test.each([
+    ['it is damaged', () => readFileSync(file).subarray(0, 500)],
+    ['its checksum is wrong', edited('alive', 'dead')],
+    ['of tabletproof has recorded it, and this is', edited('"kit":"', '"kit":"9')],
+    ['it is no recorded base', () => 'null'],
+  ])('is refused with: %s', async (message, content) => {
+    writeFileSync(at('bad.json'), content());
+    expect(await compare(at('bad.json'), 'memory')).toMatchObject({ code: 65, err: expect.stringContaining(message) });
+  });
+});
+
+test('a target in real time is refused before anything starts', async () => {
+  expect(await compare('memory', `frontend:${root}?clock=real`)).toMatchObject({
+    code: 64,
+    err: expect.stringContaining('does not repeat'),
+  });
+});

@@ -1,0 +1,181 @@
+import { describe, expect, test } from 'vitest';
+import type { Capability, SyncAdapter } from '../../adapters/adapter.ts';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Outcome } from '../../model/scenario.ts';
+import { acceptanceOf, type ComparisonOptions, type ComparisonResult, compareBuilds, recordBase } from './index.ts';
+
+const profile = profiles['documented-3.4'];
+const search = { suites: ['replication'], runs: 12, length: 30 } as const;
+
+function lacking(adapter: SyncAdapter, lacked: Capability): SyncAdapter {
+  return { ...adapter, capabilities: new Set([...adapter.capabilities].filter((each) => each !== lacked)) };
+}
+
+const reference = lacking(memoryAdapter(profile), 'laws');
+const mutant = (name: string) => memoryAdapter(profile, mutantNamed(name) ?? expect.unreachable(name));
+const variant = (...names: string[]) =>
+  lacking(
+    variedAdapter(
+      profile,
+      names.map((name) => soundVariants.find((each) => each.name === name) ?? expect.unreachable(name)),
+    ),
+    'laws',
+  );
+
+/** The same system with other answers. */
+function answering(
+  adapter: SyncAdapter,
+  change: (outcome: Outcome, choices: readonly number[]) => Outcome,
+): SyncAdapter {
+  const open: SyncAdapter['open'] = (topology) => {
+    const session = adapter.open(topology);
+    return {
+      observe: () => session.observe(),
+      apply: (command, choices) => change(session.apply(command, choices), choices),
+    };
+  };
+  return { ...adapter, open };
+}
+
+/** The same system, which ignores the scenario's choices and takes these. */
+function choosing(adapter: SyncAdapter, choice: () => number): SyncAdapter {
+  const open: SyncAdapter['open'] = (topology) => {
+    const [session, choices] = [adapter.open(topology), Array(50).fill(choice())];
+    return { observe: () => session.observe(), apply: (command) => session.apply(command, choices) };
+  };
+  return { ...lacking(adapter, 'choices'), open };
+}
+
+function withColumn(outcome: Outcome, cell: string): Outcome {
+  if (outcome.kind !== 'listed') return outcome;
+  const results = outcome.results.map(({ columns, rows }) => ({
+    columns: [...columns, 'New'],
+    rows: rows.map((row) => [...row, cell]),
+  }));
+  return { ...outcome, results };
+}
+
+const forgetful = (adapter: SyncAdapter) =>
+  answering(adapter, (outcome) =>
+    outcome.kind === 'answered'
+      ? { ...outcome, contents: outcome.contents.map((each) => ({ ...each, loads: [] })) }
+      : outcome,
+  );
+
+const compare = (target: SyncAdapter, more: Partial<ComparisonOptions> = {}) =>
+  compareBuilds({ ...search, base: reference, target, shrinkExecutions: 60, ...more });
+const symptomsOf = ({ changes }: ComparisonResult) => changes.flatMap(({ symptoms }) => symptoms);
+
+test('a build does not differ from itself, even if it breaks promises', async () => {
+  const result = await compare(forgetful(reference), { base: forgetful(reference) });
+  expect(result).toMatchObject({
+    verdict: 'unchanged',
+    runs: 12,
+    compared: result.commands,
+    cosmetic: 0,
+    freeChoices: 0,
+  });
+});
+
+test('a broken promise is one short entry, and a fix the other way round', async () => {
+  const result = await compare(forgetful(reference));
+  expect(result).toMatchObject({ verdict: 'violates', changes: [{ severity: 'violation' }] });
+  expect(symptomsOf(result)[0]?.example?.scenario.commands).toHaveLength(3);
+  expect(await compare(reference, { base: forgetful(reference) })).toMatchObject({
+    verdict: 'changed',
+    changes: [{ severity: 'fix' }],
+  });
+});
+
+test('a law that only the target breaks is a violation', async () => {
+  const result = await compare(mutant('majority-of-even-is-half'), { base: memoryAdapter(profile), runs: 1 });
+  expect(symptomsOf(result).find(({ law }) => law)?.breaks).toMatchObject([{ property: 'WQ-1' }]);
+});
+
+describe('harmless differences', () => {
+  test.each([
+    ['refusals-in-other-words', 'replication'],
+    ['job-ids-at-random', 'snapshot'],
+  ] as const)('%s is only counted', async (name, suite) => {
+    const { verdict, cosmetic } = await compare(variant(name), { suites: [suite] });
+    expect([verdict, cosmetic > 0]).toEqual(['unchanged', true]);
+  });
+
+  test('a new column is none, and a lost one is a change', async () => {
+    const wider = answering(reference, (outcome) => withColumn(outcome, 'x'));
+    expect((await compare(wider, { suites: ['operations'] })).verdict).toBe('unchanged');
+    expect((await compare(reference, { base: wider, suites: ['operations'], bail: true })).verdict).toBe('changed');
+  });
+
+  test('other choices among equals are free, also without schedules, and hide no violation', async () => {
+    const [base, target] = [choosing(reference, () => 0), choosing(reference, () => 1)];
+    const { verdict, freeChoices } = await compare(target, { base });
+    expect([verdict, freeChoices > 0]).toEqual(['unchanged', true]);
+    expect((await compare(forgetful(target), { base })).verdict).toBe('violates');
+  });
+
+  test('what the base does under another schedule is free', async () => {
+    const showing = (choice: (choices: readonly number[]) => number) =>
+      answering(reference, (outcome, choices) => withColumn(outcome, String(choice(choices))));
+    const more = { base: showing(([first = 0]) => first % 2), suites: ['operations'], runs: 3 } as const;
+    expect(
+      (
+        await compare(
+          showing(() => 1),
+          more,
+        )
+      ).verdict,
+    ).toBe('unchanged');
+    expect(
+      (
+        await compare(
+          showing(() => 2),
+          { ...more, bail: true },
+        )
+      ).verdict,
+    ).toBe('changed');
+  });
+});
+
+describe('no verdict', () => {
+  test('for a target that differs from itself, even if only in free choices', async () => {
+    let opened = 0;
+    const result = await compare(choosing(reference, () => opened++));
+    expect(result).toMatchObject({
+      verdict: 'unknown',
+      changes: [],
+      reason: expect.stringContaining('differs from itself'),
+    });
+  });
+
+  test('for a target that has lost a command', async () => {
+    expect(await compare(lacking(reference, 'load'))).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringContaining('--without load'),
+    });
+  });
+});
+
+test('an accepted change hides no other, and lapses when it grows or is merged', { tags: 'long' }, async () => {
+  const accepted = symptomsOf(await compare(variant('eight-slots'))).map(acceptanceOf);
+  expect(await compare(variant('eight-slots'), { accepted })).toMatchObject({ verdict: 'unchanged', accepted });
+  for (const target of [variant('eight-slots', 'clones-take-1-second'), variant('sixteen-slots')])
+    expect((await compare(target, { accepted, bail: true })).verdict).toBe('changed');
+  expect((await compare(forgetful(variant('eight-slots')), { accepted })).verdict).toBe('violates');
+  expect((await compare(variant('eight-slots'), { accepted, base: variant('eight-slots') })).accepted).toEqual([]);
+});
+
+test('a violation cannot be accepted', async () => {
+  const accepted = symptomsOf(await compare(forgetful(reference))).map(acceptanceOf);
+  expect((await compare(forgetful(reference), { accepted })).verdict).toBe('violates');
+});
+
+test('a recorded base gives the same verdicts', async () => {
+  const base = JSON.parse(JSON.stringify(await recordBase(reference, search)));
+  const targets = [reference, variant('refusals-in-other-words'), variant('eight-slots'), forgetful(reference)];
+  const results = await Promise.all(targets.map((target) => compare(target, { base })));
+  expect(results.map(({ verdict }) => verdict)).toEqual(['unchanged', 'unchanged', 'changed', 'violates']);
+});
