@@ -41,9 +41,26 @@ function anonymous({ subject, owners, cells }: CanonicalRow, { base, before }: D
   const { State, Type, Priority, Status, Created, From, To, Disk = '' } = cells;
   const healthOf = (state: State, backend = '') => {
     const replica = state.get(`replica ${owners[0]} on ${backend}`)?.cells;
-    return [stateOf(backend), replica?.Status, replica?.IsBad];
+    return [replica?.Status, replica?.IsBad];
   };
   const disk = base.get(Disk)?.cells;
-  const strictly = isStrict && [Status, Created, disk?.Used, loadOf(To), Type === 'BALANCE' && loadOf(From)];
-  return [State, Type, Priority, healthOf(base, From), healthOf(before, To), disk?.State, disk?.Medium, strictly];
+  const strictly = isStrict && [
+    Status,
+    Created,
+    stateOf(From),
+    disk?.Used,
+    loadOf(To),
+    Type === 'BALANCE' && loadOf(From),
+  ];
+  return [
+    State,
+    Type,
+    Priority,
+    healthOf(base, From),
+    healthOf(before, To),
+    stateOf(To),
+    disk?.State,
+    disk?.Medium,
+    strictly,
+  ];
 }
