@@ -9,6 +9,7 @@
  * - `scenario.ts`: a scenario of your own, and decisions that are taken otherwise
  * - `replay.ts`: recorded cases in a test
  * - `fastCheck.ts`: generated scenarios, clusters and commands in a property of your own
+ * - `customProperty.ts`: a promise of your own, checked beside those of the kit
  * - `model.ts`: the model step by step
  * - `catalog.ts`: clauses, properties, planted faults, profiles
  * - `server.ts`: the reference behind the MySQL protocol, and a client that judges it
@@ -89,7 +90,16 @@ export {
   recordBase,
   type Symptom,
 } from './properties/comparison/index.ts';
-export type { Basis, Level, Property, Suite, Verdict } from './properties/judging/index.ts';
+export {
+  type Check,
+  type CustomProperty,
+  customProperties,
+  type ReplicaStep,
+  type Report,
+  type SnapshotStep,
+  tabletsOf,
+} from './properties/custom/index.ts';
+export type { Basis, Level, Property, Say, SharedDataStep, Step, Suite, Verdict } from './properties/judging/index.ts';
 export { suites } from './properties/judging/index.ts';
 export { writeComparison } from './reports/comparison/folder.ts';
 export { readRecordedBase, writeRecordedBase } from './reports/comparison/recordedBase.ts';

@@ -8,6 +8,8 @@ export interface Config {
   readonly target?: string;
   readonly suites?: readonly Suite[];
   readonly properties?: readonly string[];
+  /** The module whose default export has your own properties. */
+  readonly customProperties?: string;
   readonly clauses?: readonly string[];
   readonly deviations?: string;
   readonly conventions?: boolean;

@@ -27,6 +27,8 @@ export class ConfigurationError extends Error {
 /** The exit code of anything that was thrown. */
 export function exitOfError(error: unknown): number {
   if (error instanceof UsageError) return exits.usage;
+  // By its name, since its class would make even --help load all properties.
+  if (error instanceof Error && error.name === 'CustomPropertyError') return exits.usage;
   if (error instanceof DataError || error instanceof InvalidRecordingError) return exits.data;
   if (error instanceof MissingInputError || error instanceof RecordingsNotFoundError) return exits.noInput;
   if (error instanceof TargetError) return exits.unavailable;

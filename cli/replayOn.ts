@@ -10,6 +10,7 @@ import { naming } from '../reports/story/names.ts';
 import { plainStyle } from '../reports/style.ts';
 import { traceBlocks } from '../reports/trace.ts';
 import type { Io } from './context.ts';
+import { type CustomOptions, loadCustomProperties } from './customProperties.ts';
 import { UsageError } from './errors.ts';
 import type { TargetOptions } from './targets/wishes.ts';
 
@@ -23,6 +24,8 @@ export interface ReplayOnOptions {
   readonly tune?: true;
   /** Hold the target to the conventions of StarRocks, whatever the file says. */
   readonly conventions?: true;
+  /** The module with your own properties. */
+  readonly customProperties?: string;
   /** A `faults.yaml`. */
   readonly faults?: string;
 }
@@ -66,7 +69,8 @@ export type Replayed = ReplayResult & { readonly trace?: string };
 export async function replayNamed(
   path: string,
   replayable: Replayable,
-  options: TargetOptions & { readonly profile?: Profile; readonly trace?: true; readonly conventions?: true },
+  options: TargetOptions &
+    CustomOptions & { readonly profile?: Profile; readonly trace?: true; readonly conventions?: true },
   env: Io['env'],
   terminal: Io['stderr'] = process.stderr,
 ): Promise<Replayed> {
@@ -86,6 +90,7 @@ export async function replayNamed(
     wasInRealTime,
     terminal,
   };
+  const custom = await loadCustomProperties(options);
   const spec = parseTarget(options.target, env);
   const { adapter, redact, close } = await openTarget(spec, profile, options.allowDestructive === true, wishes);
   let evidence: Evidence | undefined;
@@ -96,7 +101,7 @@ export async function replayNamed(
     const { verdict, failures, notes, reason } = await replayAny(
       options.conventions ? byConventions(replayable) : replayable,
       adapter,
-      properties,
+      [...properties, ...custom],
       adapter.inForce ?? profile,
       options.trace && follow,
     );

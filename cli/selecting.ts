@@ -1,8 +1,9 @@
 import type { Command } from 'commander';
 import type { Profile } from '../model/profile.ts';
-import { propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
+import { inSuites, propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
 import type { Property, Suite } from '../properties/judging/index.ts';
 import { selectedAmong, suitesOf } from '../properties/selection.ts';
+import type { Custom } from './customProperties.ts';
 import { UsageError } from './errors.ts';
 
 /** Options that choose less than whole suites. */
@@ -25,14 +26,18 @@ export function withSelection(command: Command): Command {
  * @param profile by which they are judged; any when absent.
  * @throws UsageError when an id means nothing in these suites.
  */
-export function narrowed<Options extends SelectOptions & { readonly suite: readonly Suite[] }>(
+export function narrowed<Options extends SelectOptions & Custom & { readonly suite: readonly Suite[] }>(
   options: Options,
   profile?: Profile,
 ): Options & Only {
-  const { property: properties, clause: clauses, suite } = options;
+  const { property: properties, clause: clauses, suite, custom = [] } = options;
   if (properties === undefined && clauses === undefined) return options;
   try {
-    const chosen = selectedAmong(propertiesOf(suite), { properties, clauses }, profile);
+    const chosen = selectedAmong(
+      [...propertiesOf(suite), ...inSuites(custom, suite)],
+      { properties, clauses },
+      profile,
+    );
     return { ...options, suite: suitesOf(chosen), only: chosen.map(({ id }) => id) };
   } catch (error) {
     throw error instanceof RangeError ? new UsageError(error.message) : error;
@@ -40,6 +45,6 @@ export function narrowed<Options extends SelectOptions & { readonly suite: reado
 }
 
 /** What a campaign on these suites is judged by. */
-export function judgedIn(suites: readonly Suite[], { only }: Only): readonly Property[] {
-  return propertiesWithSafety(suites).filter(({ id }) => only?.includes(id) ?? true);
+export function judgedIn(suites: readonly Suite[], { only, custom = [] }: Only & Custom): readonly Property[] {
+  return [...propertiesWithSafety(suites), ...inSuites(custom, suites)].filter(({ id }) => only?.includes(id) ?? true);
 }

@@ -15,7 +15,12 @@ export const properties: readonly Property[] = [
 
 /** The properties of some suites. */
 export function propertiesOf(wanted: readonly Suite[]): readonly Property[] {
-  return properties.filter((property) => wanted.includes(property.suite));
+  return inSuites(properties, wanted);
+}
+
+/** Those of some properties that belong to these suites. */
+export function inSuites(among: readonly Property[], wanted: readonly Suite[]): readonly Property[] {
+  return among.filter(({ suite }) => wanted.includes(suite));
 }
 
 /**

@@ -3,6 +3,7 @@ import { holdsIn } from '../model/editions.ts';
 import type { Profile } from '../model/profile.ts';
 import { properties } from './catalog.ts';
 import { clauses } from './clauses.ts';
+import { isCustomId } from './custom/index.ts';
 import type { Property } from './judging/index.ts';
 
 /** Some properties, by their ids and by those of their clauses. Where both are given, each adds to the other. */
@@ -35,7 +36,7 @@ export function knownId(what: keyof typeof ids, text: string): string {
 export function selectedAmong(all: readonly Property[], selection: Selection, profile?: Profile): readonly Property[] {
   const among = all.filter((property) => profile === undefined || holdsIn(profile, property));
   const wanted = [
-    ...(selection.properties ?? []).map((id) => knownId('property', id)),
+    ...(selection.properties ?? []).map((text) => propertyId(text, all)),
     ...(selection.clauses ?? []).map((id) => knownId('clause', id)),
   ];
   if (wanted.length === 0) return among;
@@ -45,6 +46,15 @@ export function selectedAmong(all: readonly Property[], selection: Selection, pr
   if (edition !== undefined) throw new RangeError(`${idle} is judged only by the profile documented-${edition}`);
   if (idle !== undefined) throw new RangeError(`${idle} is not judged by the suites that were chosen`);
   return among.filter((property) => wanted.some((id) => isMeant(property, id)));
+}
+
+function propertyId(text: unknown, all: readonly Property[]): string {
+  if (typeof text !== 'string') throw new RangeError('properties takes ids; give definitions as customProperties');
+  const wanted = text.trim().toUpperCase();
+  if (!isCustomId(wanted)) return knownId('property', text);
+  const found = all.find(({ id }) => id.toUpperCase() === wanted);
+  if (found === undefined) throw new RangeError(`${text} is not among the custom properties of the chosen suites`);
+  return found.id;
 }
 
 /** The suites to which these properties belong. */

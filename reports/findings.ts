@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { type Profile, profileNamed } from '../model/profile.ts';
 import type { CampaignResult, Counterexample } from '../properties/campaign/index.ts';
+import { isCustomId } from '../properties/custom/index.ts';
 import { type NamedTarget, needsPermission, replayCommand } from './namedTarget.ts';
 import type { Session } from './recorded/sessions.ts';
 import { foldersOf, replayFileOf } from './report.ts';
@@ -64,7 +65,7 @@ export function findingsOf(result: CampaignResult, setting: Setting): Findings {
       ...storyOf(counterexample, title, profile),
       folder,
       path,
-      commands: commandsFor(path, worst, setting.named, result),
+      commands: commandsFor(path, worst, setting.named, result, counterexample.property),
     };
   });
   return { ...setting, result, stories, causes: causesOf(stories) };
@@ -85,14 +86,21 @@ function commandsFor(
   worst: string | undefined,
   named: NamedTarget | undefined,
   { profile }: CampaignResult,
+  property: string,
 ): ShellCommand[] {
   // A session that somebody has recorded cannot be had again.
   if (named?.target.startsWith('recording:')) return [];
-  const [purpose, target] = seeingAgain(named, profile);
+  const [purpose, judged] = seeingAgain(named, profile);
+  // Code that has passed its definitions as objects has named no file.
+  const customProperties = named?.customProperties ?? (isCustomId(property) ? 'PROPERTIES_FILE' : undefined);
+  const target = { ...judged, customProperties };
   return [
     { purpose, line: replayCommand(path, target) },
     ...(worst === undefined ? [] : [{ purpose: 'See the worst case', line: replayCommand(worst, target) }]),
-    { purpose: 'Run it on the reference', line: `${replayCommand(path, { target: 'memory', profile })} --trace` },
+    {
+      purpose: 'Run it on the reference',
+      line: `${replayCommand(path, { target: 'memory', profile, customProperties })} --trace`,
+    },
     { purpose: 'Keep it as a regression test', line: `npx tabletproof promote ${shellWord(path)}` },
   ];
 }

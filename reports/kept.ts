@@ -51,12 +51,19 @@ function namedInTest(text: string, profile: string): NamedTarget | undefined {
 }
 
 function namedBy(field: (name: string) => unknown, usualProfile: string): NamedTarget | undefined {
-  const [target, profile, tune, faults] = ['target', 'profile', 'tune', 'faults'].map(field);
+  const [target, profile, tune, faults, customProperties] = [
+    'target',
+    'profile',
+    'tune',
+    'faults',
+    'customProperties',
+  ].map(field);
   if (typeof target !== 'string') return undefined;
   return {
     target,
     profile: typeof profile === 'string' ? profile : usualProfile,
     ...(tune === true ? { tune } : {}),
     ...(typeof faults === 'string' ? { faults } : {}),
+    ...(typeof customProperties === 'string' ? { customProperties } : {}),
   };
 }

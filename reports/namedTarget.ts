@@ -10,6 +10,8 @@ export interface NamedTarget {
   readonly tune?: true;
   /** The programs that break it. */
   readonly faults?: string;
+  /** The file with the custom properties. */
+  readonly customProperties?: string | undefined;
   /** The name comes from a recording. It says what was judged, and nothing is ever aimed at it. */
   readonly isRecorded?: true;
 }
@@ -36,11 +38,12 @@ export function needsPermission({ target }: NamedTarget): boolean {
 
 /** A line for a shell that shows a failure again. It holds neither a password nor the permission to destroy. */
 export function replayCommand(path: string, named: NamedTarget): string {
-  const { tune, faults, profile } = named;
+  const { tune, faults, profile, customProperties } = named;
   const words = [
     ...['npx', 'tabletproof', 'replay', path, '--target', named.target],
     ...(tune === undefined ? [] : ['--tune']),
     ...(faults === undefined ? [] : ['--faults', faults]),
+    ...(customProperties === undefined ? [] : ['--custom-properties', customProperties]),
     ...['--profile', profile],
   ];
   return words.map(shellWord).join(' ');

@@ -22,8 +22,8 @@ export function regressionTest(
 }
 
 function testOfTarget(name: string, file: string, named: NamedTarget): string {
-  const { profile, tune, faults } = named;
-  const treatment = Object.entries({ profile, tune, faults }).flatMap(([option, value]) =>
+  const { profile, tune, faults, customProperties } = named;
+  const treatment = Object.entries({ profile, tune, faults, customProperties }).flatMap(([option, value]) =>
     value === undefined ? [] : [`  ${option}: ${literal(value)},\n`],
   );
   const warning = needsPermission(named)

@@ -116,7 +116,7 @@ const $defs = {
       length: { type: 'integer', minimum: 1, maximum: 100_000 },
       shrink: count,
     },
-    { only: texts, terms, causes: record({}, { release: { enum: profileNames } }) },
+    { only: texts, customIds: texts, terms, causes: record({}, { release: { enum: profileNames } }) },
   ),
   tally: record(
     {

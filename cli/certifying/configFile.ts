@@ -147,6 +147,8 @@ function valueFor(option: Option, value: unknown): unknown {
   }
   const parts = option.parseArg === undefined ? [value] : [value].flat();
   if (parts.some((part) => typeof part !== 'string' && typeof part !== 'number'))
-    throw new UsageError('it is neither a text nor a number');
+    throw new UsageError(
+      option.flags.endsWith('<file>') ? 'it is not the path of a file' : 'it is neither a text nor a number',
+    );
   return option.parseArg?.(parts.join(), undefined) ?? parts.join();
 }

@@ -13,6 +13,8 @@ export function withConfiguredTarget(command: Command): Command {
     const path = isGiven('target') && !isGiven('config') ? undefined : configFileOf(command);
     if (path === undefined) return;
     const settings = await settingsIn(path, await optionsOfCertify(), isGiven('target'));
+    if (!isGiven('customProperties'))
+      command.setOptionValueWithSource('customProperties', settings.get('customProperties'), 'config');
     if (!settings.has('target') || (isGiven('target') && settings.get('target') !== command.getOptionValue('target')))
       return;
     for (const [name, value] of settings) {

@@ -8,6 +8,7 @@ import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { lastReport, withNewNotes } from '../../reports/newNotes.ts';
 import { counted, plain } from '../../reports/text.ts';
 import type { Context } from '../context.ts';
+import type { Custom } from '../customProperties.ts';
 import type { Division } from '../fleet/division.ts';
 import { onInterrupt } from '../interrupt.ts';
 import type { DrawOptions, OutputOptions, ProfileOptions } from '../options.ts';
@@ -28,6 +29,7 @@ import { timeBudget } from './timeBudget.ts';
 export type JudgeOptions = ProfileOptions &
   DeviationOptions &
   Only &
+  Custom &
   OutputOptions &
   Verbosity &
   DrawOptions & { readonly time?: number; readonly out: string; readonly history?: boolean; readonly bail?: true };

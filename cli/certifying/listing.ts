@@ -6,6 +6,7 @@ import { properties, propertiesWithSafety } from '../../properties/catalog.ts';
 import { missingFor, type Property, type Suite } from '../../properties/judging/index.ts';
 import { plain } from '../../reports/text.ts';
 import { type Io, print } from '../context.ts';
+import type { Custom } from '../customProperties.ts';
 import type { ProfileOptions } from '../options.ts';
 import type { Only } from '../selecting.ts';
 import type { OpenTarget } from '../targets/target.ts';
@@ -16,11 +17,11 @@ import { byReason } from './certificate.ts';
 /** `certify --list`: prints what would be judged on a target, and why the rest would not. */
 export function printListing(
   target: OpenTarget,
-  { suite: suites, only, profile }: Only & ProfileOptions & { readonly suite: readonly Suite[] },
+  { suite: suites, only, profile, custom = [] }: Only & Custom & ProfileOptions & { readonly suite: readonly Suite[] },
   format: Format,
   io: Io,
 ): void {
-  const all = properties
+  const all = [...properties, ...custom]
     .filter((property) => holdsIn(profile, property))
     .map((property) => {
       const { id, title, suite, level, clauses } = property;
@@ -38,7 +39,7 @@ export function printListing(
   const name = target.redact(target.adapter.target);
   print(io, format, { target: name, judged, notJudged }, () =>
     [
-      ...judged.map(({ id, title }) => id.padEnd(8) + wrapped(title, 8)),
+      ...judged.map(({ id, title }) => `${id} `.padEnd(8) + wrapped(title, 8)),
       ...byReason(notJudged.map(({ id, reason }) => ({ id, why: `not judged: ${reason}` }))).map(
         (line) => `\n${wrapped(line)}`,
       ),

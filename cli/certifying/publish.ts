@@ -17,6 +17,7 @@ import { type ReporterName, reporterFiles, reporterNames } from '../../reports/r
 import { causesOf } from '../../reports/story/causes.ts';
 import { version } from '../../reports/version.ts';
 import { type Context, type Io, print } from '../context.ts';
+import type { Custom } from '../customProperties.ts';
 import { exitOf } from '../exits.ts';
 import { unknownName } from '../names.ts';
 import { defaultReportFolder, type OutputOptions, withFormat } from '../options.ts';
@@ -48,7 +49,7 @@ function reportersValue(text: string, before: readonly ReporterName[] = []): rea
 }
 
 /** A finished run. */
-export interface Finished {
+export interface Finished extends Custom {
   /** Without secrets, and with the known deviations applied. */
   readonly result: CampaignResult;
   readonly named: NamedTarget;
@@ -112,11 +113,11 @@ function usualReporters({ env }: Io): readonly ReporterName[] {
   return env.GITHUB_ACTIONS === 'true' ? ['html', 'junit', 'sarif', 'github'] : ['html'];
 }
 
-async function findingsIn({ result, named, evidence, inForce }: Finished, out: string): Promise<Findings> {
+async function findingsIn({ result, named, evidence, inForce, custom }: Finished, out: string): Promise<Findings> {
   const setting = { out, named, inForce, complete: true };
   if (evidence?.form !== 'campaign' || result.counterexamples.length === 0) return findingsOf(result, setting);
   const { withRecordedEvidence } = await import('../../reports/recorded/evidence.ts');
-  const recorded = await withRecordedEvidence(result, evidence, inForce ?? evidence.profile);
+  const recorded = await withRecordedEvidence(result, evidence, inForce ?? evidence.profile, custom);
   return findingsOf(recorded.result, { ...setting, sessions: recorded.sessions });
 }
 

@@ -5,6 +5,12 @@ import { counted, plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type DeviationOptions, givenDeviations, promisedBy } from '../certifying/deviations.ts';
 import { type Context, print } from '../context.ts';
+import {
+  type CustomOptions,
+  customPropertiesFor,
+  loadCustomProperties,
+  withCustomProperties,
+} from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { campaignOf, expectDivisible, expectSameCampaign, judgedWith, manifestOf } from '../fleet/manifest.ts';
 import { busyWorkers, queueJobs, withQueue } from '../fleet/queue.ts';
@@ -43,7 +49,7 @@ export function defineCampaign(command: Command, context: Context): void {
           action(new CampaignStore(redis, campaign), options, context, self),
         ),
       );
-  const withAnyTarget = (each: Command): Command => withConfiguredTarget(withTarget(each));
+  const withAnyTarget = (each: Command): Command => withConfiguredTarget(withCustomProperties(withTarget(each)));
   const submitting = define('submit', 'put the runs of a campaign into the queue', submit);
   withDrawing(withProfile(withAnyTarget(submitting))).option(
     '--deviations <file>',
@@ -73,23 +79,28 @@ async function opened(options: TargetOptions, profile: Profile, { env }: Context
   }
 }
 
-type SubmitOptions = TargetOptions & DrawOptions & ProfileOptions & Pick<DeviationOptions, 'deviations'>;
+type SubmitOptions = TargetOptions &
+  CustomOptions &
+  DrawOptions &
+  ProfileOptions &
+  Pick<DeviationOptions, 'deviations'>;
 
 const submit: Action<SubmitOptions> = async (store, given, context, command) => {
   if (given.runs > MOST_RUNS) throw new UsageError(`a queued campaign can have at most ${MOST_RUNS} runs`);
+  const custom = await loadCustomProperties(given);
   const deviations = givenDeviations(given);
   const options = promisedBy(deviations, given, command.getOptionValueSource('profile') !== 'default');
   const target = await opened(options, options.profile, context, (each) => expectDivisible('a queue', each));
   await target.close();
   const isChosen = command.getOptionValueSource('suite') !== 'default';
   const suite = isChosen ? options.suite : drawableSuites(options.suite, target.adapter.capabilities);
-  const manifest = manifestOf(parseTarget(options.target, context.env).name, target, { ...options, suite });
+  const manifest = manifestOf(parseTarget(options.target, context.env).name, target, { ...options, suite, custom });
   await store.create({ ...manifest, terms: termsOf(options, deviations) });
   await withQueue(store, (queue) => queueJobs(queue, jobsOf(campaignOf(manifest)).count));
   context.stdout.write(`${store.name}: ${counted(manifest.runs, 'run')} submitted, about ${suite.join(', ')}\n`);
 };
 
-const work: Action<TargetOptions> = async (store, options, context, command) => {
+const work: Action<TargetOptions & CustomOptions> = async (store, options, context, command) => {
   const manifest = await store.manifest();
   const target = command.getOptionValueSource('target') === 'default' ? builtIn(manifest.target) : options.target;
   const { name } = parseTarget(target, context.env);
@@ -97,7 +108,7 @@ const work: Action<TargetOptions> = async (store, options, context, command) => 
     expectSameCampaign('this worker', { ...manifest, ...judgedWith(name, own) }, manifest);
   const without = options.without ?? manifest.terms?.without ?? [];
   const open = () => opened({ ...options, target, without }, profileValue(manifest.profile), context, check);
-  const runs = await new CampaignWorker(store, manifest, open).work();
+  const runs = await new CampaignWorker(store, manifest, open, await customPropertiesFor(manifest, options)).work();
   context.stdout.write(`${store.name} is finished; this worker made ${counted(runs, 'run')}\n`);
 };
 

@@ -21,6 +21,7 @@ import { publish, type ReportingOptions, withReporting } from '../certifying/pub
 import { startRecorder } from '../certifying/recorder.ts';
 import { timeBudget } from '../certifying/timeBudget.ts';
 import type { Context } from '../context.ts';
+import { type CustomOptions, loadCustomProperties, withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
@@ -35,6 +36,7 @@ type CertifyOptions = ReportingOptions &
   TargetOptions &
   JudgeOptions &
   DivisionOptions &
+  CustomOptions &
   SelectOptions & { readonly list?: true };
 
 /** `certify`: judges a target, writes a report and says whether it conforms. */
@@ -43,14 +45,15 @@ export function defineCertify(command: Command, context: Context): void {
     const isGiven = (option: string): boolean => command.getOptionValueSource(option) !== 'default';
     // A file of deviations may name another profile.
     const profile = options.deviations === undefined ? options.profile : undefined;
-    context.exitWith(await certify(narrowed(options, profile), isGiven, context));
+    const custom = await loadCustomProperties(options);
+    context.exitWith(await certify(narrowed({ ...options, custom }, profile), isGiven, context));
   });
 }
 
 /** Adds the options of `certify`, which are also the keys of the configuration file. */
 export function withCertifyOptions(command: Command): Command {
   withDeviations(withDivision(withTime(withSelection(withDrawing(withProfile(withTarget(command)))))));
-  withConfigFile(command)
+  withConfigFile(withCustomProperties(command))
     .option('--list', 'say what would be judged on this target, and why the rest would not; run no scenario')
     .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first');
@@ -110,6 +113,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const judged = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
       const result = { ...judged, ...left };
       const told = {
+        custom: options.custom,
         evidence: evidenceOf(result, target, recorder, context),
         inForce: target.adapter.inForce ?? options.profile,
       };
@@ -156,7 +160,7 @@ function leftOutOf(
 function namedTarget(
   { name }: TargetSpec,
   { adapter, recording, replayName = name }: OpenTarget,
-  { profile, tune, faults }: CertifyOptions,
+  { profile, tune, faults, customProperties }: CertifyOptions,
 ): NamedTarget {
   return {
     target: recording === undefined ? replayName : adapter.target,
@@ -164,6 +168,7 @@ function namedTarget(
     ...(recording === undefined ? {} : { isRecorded: true }),
     ...(tune === undefined ? {} : { tune }),
     ...(faults === undefined ? {} : { faults }),
+    customProperties,
   };
 }
 

@@ -83,7 +83,10 @@ function regressionOf(file: string, chosen: string | undefined): Regression {
       : ([replayable.fixture.id, 'fixture.json', replayable.fixture, replayable.fixture.properties] as const);
   const profile = expectProfile(profileNameOf(replayable), file, '/profile');
   const kept = targetIn(dirname(file), profile.name);
-  const named = chosen === undefined || chosen === kept?.target ? kept : { target: chosen, profile: profile.name };
+  const named =
+    chosen === undefined || chosen === kept?.target
+      ? kept
+      : { target: chosen, profile: profile.name, customProperties: kept?.customProperties };
   const title = plain(`${properties.join(', ') || name}: ${document.title}`);
   return {
     name: slug(name),

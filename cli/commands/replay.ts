@@ -6,6 +6,7 @@ import { targetText } from '../../reports/summary.ts';
 import { plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
+import { type CustomOptions, withCustomProperties } from '../customProperties.ts';
 import { exitOf, worstOf } from '../exits.ts';
 import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
 import { progressLine } from '../progress.ts';
@@ -16,6 +17,7 @@ import type { TargetOptions } from '../targets/wishes.ts';
 import { profileValue } from '../values.ts';
 
 type ReplayOptions = OutputOptions &
+  CustomOptions &
   TargetOptions & { readonly profile?: Profile; readonly trace?: true; readonly conventions?: true };
 
 interface Input {
@@ -35,7 +37,7 @@ export function defineReplay(command: Command, context: Context): void {
       profileValue,
     )
     .option('--trace', 'also show what happened step by step, as in the trace.md of a counterexample');
-  withFormat(withConfiguredTarget(withConventions(withTarget(command)))).action(
+  withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
     async (paths: readonly string[], options: ReplayOptions) =>
       context.exitWith(await replayFiles(paths, options, context)),
   );

@@ -10,6 +10,7 @@ import {
   tallyOf,
 } from '../../properties/campaign/index.ts';
 import type { Io } from '../context.ts';
+import type { Custom, CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import type { DrawOptions, ProfileOptions } from '../options.ts';
@@ -26,6 +27,8 @@ import { shardValue, writeShard } from './shards.ts';
 export type DivisionOptions = JobsOptions & { readonly shard?: Shard; readonly resume?: true };
 
 type Options = DivisionOptions &
+  CustomOptions &
+  Custom &
   DrawOptions &
   ProfileOptions &
   TargetOptions & { readonly out: string; readonly terms: Terms };
@@ -72,7 +75,13 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
   const { out, terms, without = [], shard = { index: 1, count: 1 } } = options;
   const manifest = manifestOf(spec.name, target, options);
   const owner = { manifest: { ...manifest, terms }, shard };
-  const order = { manifest, target: options.target, without, env: { ...io.env } };
+  const order = {
+    manifest,
+    target: options.target,
+    customProperties: options.customProperties,
+    without,
+    env: { ...io.env },
+  };
   const resumed = checkpointToResume(out, owner, options.resume === true, io);
   const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);
   let tally = resumed?.tally ?? tallyOf(nothingGathered());

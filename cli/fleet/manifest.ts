@@ -7,6 +7,7 @@ import type { Campaign, CampaignOptions } from '../../properties/campaign/index.
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';
 import { knowledgeOf } from '../certifying/deviations.ts';
+import type { Custom } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import type { DrawOptions, ProfileOptions } from '../options.ts';
 import { judgedIn, type Only } from '../selecting.ts';
@@ -35,8 +36,12 @@ export function expectedKit({ kit }: Manifest): string {
  *
  * @param name the value of `--target`, without a password.
  */
-export function manifestOf(name: string, target: OpenTarget, options: DrawOptions & ProfileOptions & Only): Manifest {
-  const { profile, suite: suites, seed, runs, length, shrink, only } = options;
+export function manifestOf(
+  name: string,
+  target: OpenTarget,
+  options: DrawOptions & ProfileOptions & Only & Custom,
+): Manifest {
+  const { profile, suite: suites, seed, runs, length, shrink, only, custom = [] } = options;
   return {
     ...judgedWith(name, target),
     profile: profile.name,
@@ -46,6 +51,7 @@ export function manifestOf(name: string, target: OpenTarget, options: DrawOption
     length,
     shrink,
     ...(only && { only }),
+    ...(custom.length > 0 && { customIds: custom.map(({ id }) => id) }),
   };
 }
 
@@ -59,15 +65,22 @@ export function judgedWith(
 }
 
 /** The campaign of a manifest, as far as it can be known without its target. */
-export function campaignOf(manifest: Manifest): Campaign {
+export function campaignOf(manifest: Manifest, custom?: Custom['custom']): Campaign {
   const { title, capabilities, profile, suites, seed, runs } = manifest;
   const adapter = { target: title, capabilities: new Set(capabilities) };
-  return { adapter, profile: profileValue(profile), suites, properties: judgedIn(suites, manifest), seed, runs };
+  return {
+    adapter,
+    profile: profileValue(profile),
+    suites,
+    properties: judgedIn(suites, { ...manifest, custom }),
+    seed,
+    runs,
+  };
 }
 
 /** The campaign of a manifest on an open target. */
-export function campaignOn(adapter: Adapter, manifest: Manifest): CampaignOptions {
-  const campaign = campaignOf(manifest);
+export function campaignOn(adapter: Adapter, manifest: Manifest, custom?: Custom['custom']): CampaignOptions {
+  const campaign = campaignOf(manifest, custom);
   const { length, shrink: shrinkExecutions } = manifest;
   const profile = adapter.inForce ?? campaign.profile;
   return { ...campaign, adapter, profile, length, shrinkExecutions, timeLimitMs: undefined, known: knownIn(manifest) };
@@ -78,7 +91,18 @@ function knownIn({ terms, causes, capabilities }: Manifest): CampaignOptions['kn
   return knowledgeOf(terms?.deviations, new Set(capabilities), new Date()).known;
 }
 
-const compared = ['kit', 'target', 'profile', 'suites', 'only', 'seed', 'runs', 'length', 'shrink'] as const;
+const compared = [
+  'kit',
+  'target',
+  'profile',
+  'suites',
+  'only',
+  'customIds',
+  'seed',
+  'runs',
+  'length',
+  'shrink',
+] as const;
 
 /**
  * Makes sure that some work belongs to a campaign.

@@ -14,15 +14,16 @@ import {
 } from '../certifying/deviations.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import type { Context } from '../context.ts';
+import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../customProperties.ts';
 import { campaignOf } from './manifest.ts';
 import { expectCausesNoted } from './terms.ts';
 
 /** Options of the commands that give the verdict on work done elsewhere. */
-export type VerdictOptions = ReportingOptions & DeviationOptions;
+export type VerdictOptions = ReportingOptions & DeviationOptions & CustomOptions;
 
 /** Adds them. */
 export function withVerdict(command: Command): Command {
-  return withReporting(withDeviations(command));
+  return withReporting(withDeviations(withCustomProperties(command)));
 }
 
 /**
@@ -31,7 +32,7 @@ export function withVerdict(command: Command): Command {
  *
  * @returns the exit code.
  */
-export function giveVerdict(
+export async function giveVerdict(
   manifest: Manifest,
   gathered: Gathered,
   options: VerdictOptions,
@@ -43,7 +44,7 @@ export function giveVerdict(
   // A first list is drafted from a run that knows nothing.
   const deviations =
     givenDeviations(options) ?? (options.writeDeviations === undefined ? terms?.deviations : undefined);
-  const campaign = promisedBy(deviations, campaignOf(manifest), true);
+  const campaign = promisedBy(deviations, campaignOf(manifest, await customPropertiesFor(manifest, options)), true);
   const knowledge = knowledgeOf(
     leavingOut(deviations, { ...options, profile: campaign.profile, without: terms?.without ?? [] }),
     campaign.adapter.capabilities,
@@ -53,6 +54,6 @@ export function giveVerdict(
   const result = resultOf({ ...campaign, conventions, known: knowledge.known }, gathered);
   expectCausesNoted(manifest, result.counterexamples, knowledge.known);
   writeFound(result, options, context);
-  const named = { target: manifest.target, profile: manifest.profile };
+  const named = { target: manifest.target, profile: manifest.profile, customProperties: options.customProperties };
   return publish({ result: knowledge.judge(result, result.interrupted === undefined), named }, options, context);
 }

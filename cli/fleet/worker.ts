@@ -2,6 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import { type Job, jobsOf, runJob, type Tally } from '../../properties/campaign/index.ts';
+import type { Property } from '../../properties/judging/index.ts';
 import { tallyWithoutSecrets } from '../secrets.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { campaignOf, campaignOn } from './manifest.ts';
@@ -14,6 +15,7 @@ const LOOK_EVERY_MS = 1_000;
 export class CampaignWorker {
   readonly #store: CampaignStore;
   readonly #manifest: Manifest;
+  readonly #custom: readonly Property[];
   readonly #jobs: ReturnType<typeof jobsOf>;
   readonly #open: () => Promise<OpenTarget>;
   readonly #failed = new AbortController();
@@ -21,10 +23,16 @@ export class CampaignWorker {
   #runs = 0;
 
   /** @param open opens the worker's own target; called again after it has broken off. */
-  constructor(store: CampaignStore, manifest: Manifest, open: () => Promise<OpenTarget>) {
+  constructor(
+    store: CampaignStore,
+    manifest: Manifest,
+    open: () => Promise<OpenTarget>,
+    custom: readonly Property[] = [],
+  ) {
+    this.#custom = custom;
     this.#store = store;
     this.#manifest = manifest;
-    this.#jobs = jobsOf(campaignOf(manifest));
+    this.#jobs = jobsOf(campaignOf(manifest, custom));
     this.#open = open;
   }
 
@@ -85,7 +93,7 @@ export class CampaignWorker {
   async #run(job: Job): Promise<Tally> {
     this.#target ??= await this.#open();
     const target = this.#target;
-    const tally = await runJob(campaignOn(target.adapter, this.#manifest), job);
+    const tally = await runJob(campaignOn(target.adapter, this.#manifest, this.#custom), job);
     this.#runs += tally.runs;
     if (tally.interrupted !== undefined) {
       this.#target = undefined;

@@ -9,14 +9,17 @@ import {
   type Tally,
   tallyOf,
 } from '../../properties/campaign/index.ts';
+import { CustomPropertyError } from '../../properties/custom/index.ts';
+import type { Property } from '../../properties/judging/index.ts';
 import type { Io } from '../context.ts';
+import { type CustomOptions, customPropertiesFor } from '../customProperties.ts';
 import { campaignOn } from '../fleet/manifest.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { profileValue } from '../values.ts';
 
 /** A job of a campaign, with all that a thread needs to open a target of its own. */
-export interface JobOrder {
+export interface JobOrder extends CustomOptions {
   readonly manifest: Manifest;
   /** The value of `--target`. */
   readonly target: string;
@@ -30,15 +33,28 @@ export interface JobOrder {
 
 /** A thread serves one campaign, and keeps its target from job to job. */
 let opened: OpenTarget | undefined;
+let custom: readonly Property[] | undefined;
 
-/** Does a job in this thread. */
-export async function workAsOrdered(order: JobOrder): Promise<Tally> {
+/** Does a job in this thread. An error would lose its class on the way back, so that of a custom property is returned. */
+export function workAsOrdered(order: JobOrder): Promise<Tally | { readonly brokenProperty: string }> {
+  return work(order).catch((error: unknown) => {
+    if (error instanceof CustomPropertyError) return { brokenProperty: error.message };
+    throw error;
+  });
+}
+
+async function work(order: JobOrder): Promise<Tally> {
   const { manifest, target, without, env, known, job, endsAtMs } = order;
   const interrupted = await interruption(async () => {
     opened ??= await openTarget(parseTarget(target, env), profileValue(manifest.profile), false, { without });
   });
   if (opened === undefined) return tallyOf({ ...nothingGathered(), interrupted });
-  return runJob({ ...campaignOn(opened.adapter, manifest), known }, job, performance.now() + endsAtMs - Date.now());
+  custom ??= await customPropertiesFor(manifest, order);
+  return runJob(
+    { ...campaignOn(opened.adapter, manifest, custom), known },
+    job,
+    performance.now() + endsAtMs - Date.now(),
+  );
 }
 
 /** Closes the target of this thread, if it has one. */

@@ -1,4 +1,5 @@
 import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../properties/campaign/index.ts';
+import { CustomPropertyError } from '../../properties/custom/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
 import type { JobOrder } from './campaignOrders.ts';
 import { type Threads, withThreads } from './threads.ts';
@@ -41,8 +42,15 @@ export function runInThreads(campaign: CampaignOptions, size: number, order: Ord
 }
 
 function running(threads: Threads, order: Order): Pool['run'] {
-  return (job, endMs) =>
-    threads.run('workAsOrdered', { ...order, job, endsAtMs: Date.now() + endMs - performance.now() });
+  return async (job, endMs) => {
+    const result = await threads.run('workAsOrdered', {
+      ...order,
+      job,
+      endsAtMs: Date.now() + endMs - performance.now(),
+    });
+    if ('brokenProperty' in result) throw new CustomPropertyError(result.brokenProperty);
+    return result;
+  };
 }
 
 /** Laws go to the one thread and scenarios to the others. All of them shrink. */

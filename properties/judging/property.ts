@@ -170,9 +170,9 @@ export function isAboutSharedData(property: Property): property is SharedDataPro
   return property.form !== 'law' && property.of === 'sharedData';
 }
 
-/** Whether one occurrence of this failure proves it. A property without a basis is the user's own, and is taken at its word. */
-export function isConclusive({ form, basis, conclusive = [] }: Property, kind: string): boolean {
-  return form === 'law' || basis === undefined || conclusive === true || conclusive.includes(kind);
+/** Whether one occurrence of this failure proves it. A property without a basis is the user's own, and is taken at its word unless it says otherwise. */
+export function isConclusive({ form, basis, conclusive = basis === undefined || [] }: Property, kind: string): boolean {
+  return form === 'law' || conclusive === true || conclusive.includes(kind);
 }
 
 /** The verdicts, the better first; of several the worst counts. */

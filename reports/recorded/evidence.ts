@@ -38,10 +38,11 @@ export async function withRecordedEvidence(
   result: CampaignResult,
   recording: RecordedCampaign,
   profile: Profile,
+  custom: readonly Property[] = [],
 ): Promise<Evidenced> {
   const known = result.deviations?.known;
   const needed = new Set(result.counterexamples.flatMap(({ property }) => [...neededFor(property, known)]));
-  const failed = properties.filter(({ id }) => needed.has(id));
+  const failed = [...properties, ...custom].filter(({ id }) => needed.has(id));
   const sightings = await sightingsIn(recording, failed, profile, known);
   const chosen = result.counterexamples.map((each) => shortestOf(each, sightings, known));
   const isReal = !recording.capabilities.has('virtualTime');

@@ -22,9 +22,11 @@ const projects = {
   reference: "shard: '1/2', tags: true",
   faulty: `adapter: () => memoryAdapter(${profile}, mutantNamed('slot-kept-on-timeout'))`,
   vacuous: 'runs: 1, length: 1',
+  custom: `properties: ['X-1'], customProperties: [{ id: 'X-1', title: 'no loads', suite: 'balancing',
+    check({ command }, report) { if (command.do === 'load') report.violated('a load', 'there is one'); } }]`,
 } as const;
 
-/** A process that starts vitest and judges three times may have to wait for others. */
+/** A process that starts vitest and judges four times may have to wait for others. */
 const TIMEOUT_MS = 300_000;
 
 let folder = '';
@@ -83,6 +85,12 @@ describe('conformance()', () => {
       const [, path = ''] = /npx tabletproof replay (\S+)/.exec(message) ?? [];
       expect((await executeFixture(join(folder, path))).verdict).toBe('pass');
     }
+  });
+
+  test('declares a test for a custom property', () => {
+    expect(testsOf('custom', 'failed')).toMatchObject([
+      { title: 'X-1 (must): no loads', failureMessages: [expect.stringMatching(/a load.*--custom-properties/s)] },
+    ]);
   });
 
   test('fails for a MUST that was never exercised, and skips a SHOULD', () => {

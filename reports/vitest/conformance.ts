@@ -1,5 +1,6 @@
 import { beforeAll, describe, test } from 'vitest';
-import { propertiesOf, propertiesWithSafety } from '../../properties/catalog.ts';
+import { properties as builtIn, inSuites, propertiesWithSafety } from '../../properties/catalog.ts';
+import { customProperties } from '../../properties/custom/index.ts';
 import type { Property, Suite } from '../../properties/judging/index.ts';
 import { suites as allSuites } from '../../properties/judging/index.ts';
 import { selectedAmong, suitesOf } from '../../properties/selection.ts';
@@ -24,7 +25,8 @@ const TIMEOUT_MS = 600_000;
  */
 export function conformance(options: ConformanceSettings = {}): void {
   expectNoOtherTarget(options);
-  const selected = selectedAmong(propertiesOf(options.suites ?? allSuites), options, profileOf(options));
+  const all = [...builtIn, ...customProperties(options.customProperties ?? [])];
+  const selected = selectedAmong(inSuites(all, options.suites ?? allSuites), options, profileOf(options));
   const suites = options.suites ?? suitesOf(selected);
   const properties = shardOf(selected, options.shard);
   const watched = shardOf(safetyBeyond(options), options.shard);

@@ -3,6 +3,7 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import { didYouMean } from '../../model/closest.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { OwnCommand } from '../../model/scenario.ts';
+import type { CustomProperty } from '../../properties/custom/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
 
 /** What is judged, by what, and how thoroughly. */
@@ -20,6 +21,8 @@ export interface ConformanceSettings {
   readonly properties?: readonly string[];
   /** Only the properties of these clauses, for example `R03`, and those of `properties`. */
   readonly clauses?: readonly string[];
+  /** Promises of your own. Each becomes a test like those of the kit. */
+  readonly customProperties?: readonly CustomProperty[];
   /** Commands of your own to mix into the scenarios. Your system gets each as the field `own` of an `advance`. */
   readonly ownCommands?: fc.Arbitrary<OwnCommand>;
   /** Scenarios, 300 when absent. */
