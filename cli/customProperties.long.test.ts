@@ -30,6 +30,8 @@ test('named in the configuration, it catches a mutant in any number of threads, 
   await tabletproof(['promote', 'X-1', '--from', one, '--to', kept]);
 
   expect(said).toMatchObject({ code: 1, out: expect.stringContaining(`--target ${MUTANT} ${defined.join(' ')}`) });
+  for (const told of [said.out, readFileSync(join(one, 'report.md'), 'utf8')])
+    expect(told.match(/got a replica/g)).toHaveLength(1);
   expect(readFixture(fixtureIn(one)).scenario.commands.length).toBeLessThanOrEqual(8);
   expect(readFixture(fixtureIn(two))).toEqual(readFixture(fixtureIn(one)));
   expect((await tabletproof(['replay', fixtureIn(one), '--target', MUTANT, ...defined])).out).toMatch(

@@ -70,11 +70,11 @@ function propertyTable({ properties, interrupted }: CampaignResult): string {
   );
 }
 
-/** A reason that stands above the table already is not repeated in every row. */
+/** A reason that stands above the table, or in a finding, is not repeated. */
 function propertyCells(property: PropertyResult, told: string | undefined): readonly string[] {
   const { id, clauses, level, exercised, title, reason } = property;
   const verdict = toldVerdict(property);
-  const why = reason === undefined || reason === told ? '' : ` (${markdown(reason)})`;
+  const why = reason === undefined || reason === told || property.verdict === 'fail' ? '' : ` (${markdown(reason)})`;
   const shown = verdict === 'pass' ? verdict : `**${verdict}**`;
   return [
     markdown(id),
@@ -90,9 +90,9 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
   const [clearest, ...others] = cause;
   const link = (story: FiledStory): string => `[${markdown(headingOf(story))}](${story.folder}/trace.md)`;
   const file = `${clearest.folder}/${replayFileOf(clearest.counterexample)}`;
+  const head = `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}:`;
   return [
-    `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}: ${markdown(causeText(cause))}`,
-    `### ${link(clearest)}`,
+    ...(others.length === 0 ? [`${head} ${link(clearest)}`] : [`${head} ${markdown(causeText(cause))}`, `### ${link(clearest)}`]),
     ...storyBlocks(representativeOf(cause)),
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0

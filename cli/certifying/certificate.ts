@@ -186,13 +186,15 @@ export function byReason(
 
 /** @param inFull how many of its findings are told; the others are named. */
 function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): string {
-  const head = wrapped(plain(causeText(cause), 300), 5);
+  // The text of a cause with one finding is what was seen, which follows anyway.
+  const isAlone = cause.length === 1 && inFull > 0;
+  const head = wrapped(plain(isAlone ? headingOf(cause[0]) : causeText(cause), 300), 5);
   const others = cause
     .slice(inFull)
     .map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);
   const line = ([label, text]: Labelled): string => `  ${colors.dim(label.padEnd(9))} ${wrapped(text, 12)}`;
   const told = (inFull === 1 ? [representativeOf(cause)] : cause.slice(0, inFull)).flatMap((story) => [
-    `\n  ${colors.bold(wrapped(plain(headingOf(story))))}`,
+    ...(isAlone ? [] : [`\n  ${colors.bold(wrapped(plain(headingOf(story))))}`]),
     ...storyLines(story).map(line),
     ...story.commands.slice(0, 1).map((command) => colors.cyan(wrappedCommand(showable(command.line)))),
   ]);

@@ -27,7 +27,7 @@ export function annotations(findings: Findings, root: string): readonly string[]
     const [story] = cause;
     return error(
       { file: locationOf(story, findings, root), title: plain(headingOf(story)) },
-      `${plain(causeText(cause))}\n${storyText(story)}`,
+      cause.length === 1 ? storyText(story) : `${plain(causeText(cause))}\n${storyText(story)}`,
     );
   });
 }
@@ -46,8 +46,8 @@ export function jobSummary(findings: Findings): string {
   const told = causes
     .slice(0, MOST_CAUSES)
     .flatMap((cause) => [
-      `### ${markdown(causeText(cause))}`,
-      `Violated: ${markdown(cause.map(headingOf).join('; '))}`,
+      `### ${markdown(cause.length === 1 ? headingOf(cause[0]) : causeText(cause))}`,
+      ...(cause.length === 1 ? [] : [`Violated: ${markdown(cause.map(headingOf).join('; '))}`]),
       ...storyBlocks(representativeOf(cause)).filter(({ length }) => length <= BLOCK_LENGTH),
       ...commandBlocks(cause[0]),
     ]);

@@ -1,3 +1,4 @@
+import { withJoinedWaits } from './waits.ts';
 import { basisText, declarableLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
@@ -67,12 +68,13 @@ function proofText({ name, seen, before, marked }: Proof): string {
 function stepLines({ counterexample: { evidence, shrinkExecutions } }: Story): string[] {
   if (evidence.form === 'law') return [];
   const named = naming(evidence.timeline?.aliases ?? []);
-  const skipped = Math.max(0, evidence.scenario.commands.length - STEPS_SHOWN);
-  const lines = evidence.scenario.commands.slice(skipped).map((command, nth) => {
-    const outcome = evidence.trace[skipped + nth]?.outcome;
+  const shown = withJoinedWaits(evidence.scenario.commands).slice(-STEPS_SHOWN);
+  const skipped = shown[0]?.first ?? 0;
+  const lines = shown.map(({ first, last, command }) => {
+    const outcome = evidence.trace[last]?.outcome;
     const ending =
       outcome === undefined || outcome.kind === 'done' ? '' : `: ${plain(named(narrateOutcome(outcome)), 160)}`;
-    return `${skipped + nth + 1}. ${narrate(command)}${ending}`;
+    return `${first === last ? '' : `${first + 1}-`}${last + 1}. ${narrate(command)}${ending}`;
   });
   const notes = [
     ...(skipped === 0 ? [] : [counted(skipped, 'earlier step')]),
