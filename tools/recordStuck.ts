@@ -11,8 +11,8 @@ import type { SessionAnswer } from '../fixtures/runs/session.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { configItems } from '../model/replication/configItems.ts';
 import type { Command } from '../model/scenario.ts';
-import { type Inquiry, inquire } from '../reports/explaining/inquiry.ts';
-import type { Cause, Problem, Step } from '../reports/explaining/problem.ts';
+import { type Inquiry, inquire } from '../cli/diagnosis/inquiry.ts';
+import type { Cause, Problem, Step } from '../cli/diagnosis/problem.ts';
 
 /*
  * Brings a real frontend into stuck states, explains each, and follows the first remedy until nothing is wrong. The answers are kept in

@@ -55,6 +55,10 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
   [['fixtures/**']],
   [['reports/**']],
   [['cli/**', 'index.ts']],
+  [
+    ['cli/diagnosis/**'],
+    ban('the diagnosis gets answers and gives causes: it knows no command, target or terminal.', 'commander', '**/commands/**', '**/explaining/**', '**/targets/**', '**/context.ts', '**/terminal.ts'),
+  ],
   [['bench/**']],
   [['tools/**']],
 ];

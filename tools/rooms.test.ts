@@ -42,6 +42,7 @@ const forbidden: readonly Planted[] = [
   ['fixtures/recorded/a.ts', '../../cli/program.ts'],
   ['reports/a.ts', '../cli/exits.ts'],
   ['reports/b.ts', 'tabletproof'],
+  ['cli/diagnosis/a.ts', '../context.ts'],
   ['cli/a.ts', '../bench/main.ts'],
   ['index.ts', './tools/build.ts'],
 ];

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import type { Target } from '../../adapters/starrocks/connection/target.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
-import { documentOf, type ExplanationDocument } from '../../reports/explaining/document.ts';
-import { explain } from '../../reports/explaining/explain.ts';
-import { inquire } from '../../reports/explaining/inquiry.ts';
+import { documentOf, type ExplanationDocument } from '../diagnosis/document.ts';
+import { explain } from '../diagnosis/explain.ts';
+import { inquire } from '../diagnosis/inquiry.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { informantOn } from '../explaining/informant.ts';

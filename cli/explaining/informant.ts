@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer, Wire } from '../../adapters/starrocks/connection/wire.ts';
-import type { Informant, Reply } from '../../reports/explaining/inquiry.ts';
+import type { Informant, Reply } from '../diagnosis/inquiry.ts';
 
 /** Longer than a release waits for a slow backend before it publishes a load without it (loads.md#publication). */
 const PAUSE_MS = 6_000;

@@ -1,6 +1,6 @@
-import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../reports/explaining/document.ts';
-import type { Step } from '../../reports/explaining/problem.ts';
-import { listed, sentence } from '../../reports/explaining/words.ts';
+import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../diagnosis/document.ts';
+import type { Step } from '../diagnosis/problem.ts';
+import { listed, sentence } from '../diagnosis/words.ts';
 import { counted } from '../../reports/text.ts';
 import { inert, wrapped } from '../terminal.ts';
 

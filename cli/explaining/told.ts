@@ -3,8 +3,8 @@ import { textLinesOf } from '../../fixtures/pasted/decode.ts';
 import { exportedSession } from '../../fixtures/pasted/exported.ts';
 import { NoAnswerError, pastedSession } from '../../fixtures/pasted/session.ts';
 import type { Session } from '../../fixtures/runs/session.ts';
-import type { Told } from '../../reports/explaining/evidence/evidence.ts';
-import { toldIn } from '../../reports/explaining/evidence/session.ts';
+import type { Told } from '../diagnosis/evidence/evidence.ts';
+import { toldIn } from '../diagnosis/evidence/session.ts';
 import { tuneForLargeText } from '../compiling.ts';
 import { UsageError } from '../errors.ts';
 

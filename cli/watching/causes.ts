@@ -1,9 +1,9 @@
 import type { Bystander } from '../../adapters/starrocks/bystander/bystander.ts';
 import type { SessionAnswer } from '../../fixtures/runs/session.ts';
 import type { Profile } from '../../model/profile.ts';
-import { documentOf, type ShownProblem } from '../../reports/explaining/document.ts';
-import { type Explanation, explain } from '../../reports/explaining/explain.ts';
-import { inquire } from '../../reports/explaining/inquiry.ts';
+import { documentOf, type ShownProblem } from '../diagnosis/document.ts';
+import { type Explanation, explain } from '../diagnosis/explain.ts';
+import { inquire } from '../diagnosis/inquiry.ts';
 import { informantOn, replyOf } from '../explaining/informant.ts';
 import type { Redact } from '../secrets.ts';
 

@@ -1,4 +1,4 @@
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { SeenReplica } from '../evidence/tablets.ts';
 import { VISIBLE } from '../forecast/cases.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { mayBeSame } from '../evidence/homes.ts';
 import { has, type Row, rowsWith } from '../evidence/sheets.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import { computeNodesIn, isDiskless } from '../evidence/backends.ts';
 import type { Complaint } from '../evidence/catalogue.ts';
 import type { Evidence } from '../evidence/evidence.ts';

@@ -1,7 +1,7 @@
 import { hardDiskLimitOf } from '../../../model/replication/configItems.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import { roomWithin } from '../../../model/replication/usage.ts';
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../text.ts';
+import { counted } from '../../reports/text.ts';
 import { isMistake } from './evidence/errorLines.ts';
 import type { Evidence, Told } from './evidence/evidence.ts';
 import type { Snapshots } from './evidence/snapshots.ts';

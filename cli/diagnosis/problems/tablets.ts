@@ -1,4 +1,4 @@
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { grouped } from '../evidence/sheets.ts';
 import { allTasks, type SeenTask } from '../evidence/tasks.ts';

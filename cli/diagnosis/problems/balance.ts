@@ -1,4 +1,4 @@
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import { heardAtMs, sharesData } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Home } from '../evidence/homes.ts';

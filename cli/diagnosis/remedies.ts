@@ -1,5 +1,5 @@
 import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
-import { counted } from '../text.ts';
+import { counted } from '../../reports/text.ts';
 import type { Evidence } from './evidence/evidence.ts';
 import type { Home } from './evidence/homes.ts';
 import { grouped } from './evidence/sheets.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../text.ts';
+import { counted } from '../../reports/text.ts';
 import { type Evidence, evidenceOf, type Told } from './evidence/evidence.ts';
 import { type Snapshots, snapshotsIn } from './evidence/snapshots.ts';
 import { says } from './evidence/tasks.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../text.ts';
+import { counted } from '../../reports/text.ts';
 
 /** So many are named before the rest is counted. */
 const NAMED = 4;

@@ -1,5 +1,5 @@
 import { referenceJobRules } from '../../../model/snapshot/jobRules.ts';
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
 import { createdMs, intervalName, type Snapshots } from '../evidence/snapshots.ts';

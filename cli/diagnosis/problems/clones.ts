@@ -1,5 +1,5 @@
 import { referenceRules } from '../../../model/replication/rules.ts';
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { has, type Row } from '../evidence/sheets.ts';
 import { allTasks } from '../evidence/tasks.ts';

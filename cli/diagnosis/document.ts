@@ -1,5 +1,5 @@
-import { citationsOf } from '../story/citations.ts';
-import { plain } from '../text.ts';
+import { citationsOf } from '../../reports/story/citations.ts';
+import { plain } from '../../reports/text.ts';
 import type { Explanation } from './explain.ts';
 import type { Doubt, Outlook, Problem, Question, Quote, Step } from './problem.ts';
 import { distinct } from './words.ts';

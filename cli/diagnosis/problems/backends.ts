@@ -1,5 +1,5 @@
 import { referenceRules } from '../../../model/replication/rules.ts';
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import { type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
 import { grouped, type Row } from '../evidence/sheets.ts';

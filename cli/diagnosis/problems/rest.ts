@@ -1,4 +1,4 @@
-import { counted } from '../../text.ts';
+import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Message } from '../evidence/messages.ts';
 import type { SeenTablet } from '../evidence/tablets.ts';
