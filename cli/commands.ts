@@ -16,7 +16,7 @@ export interface CommandEntry {
 }
 
 const groups = {
-  judging: 'Judge a system:',
+  judging: 'Check a system:',
   keeping: 'Repeat findings, and keep them as tests:',
   helping: 'Look up, check files, practise:',
   sharing: 'Share a run among machines:',
@@ -70,7 +70,7 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: 'generate',
-    description: 'write a pack of cases with expected results, which a test suite in any language can run',
+    description: 'write test vectors: cases with expected results, which a test suite in any language can run',
     group: groups.keeping,
     load: async () => (await import('./commands/generate.ts')).defineGenerate,
   },
@@ -118,7 +118,7 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: 'mutants',
-    description: 'test the kit itself: plant each known fault in the reference, and show which property catches it',
+    description: 'test the kit itself: run each mutant of the reference, and show which property catches it',
     group: groups.ofTheKit,
     load: async () => (await import('./commands/mutants.ts')).defineMutants,
   },

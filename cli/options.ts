@@ -101,7 +101,7 @@ export function withDrawing(command: Command, runs: number = campaignDefaults.ru
     )
     .option(
       '--shrink <n>',
-      'how many times a failing scenario may be run again to shorten it; behind a wire 250 unless another number is given',
+      'how many times a failing scenario may be run again to shorten it; 250 by default for a remote target',
       integerValue('--shrink', 0, MOST),
       campaignDefaults.shrinkExecutions,
     );

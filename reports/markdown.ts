@@ -92,7 +92,9 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
   const file = `${clearest.folder}/${replayFileOf(clearest.counterexample)}`;
   const head = `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}:`;
   return [
-    ...(others.length === 0 ? [`${head} ${link(clearest)}`] : [`${head} ${markdown(causeText(cause))}`, `### ${link(clearest)}`]),
+    ...(others.length === 0
+      ? [`${head} ${link(clearest)}`]
+      : [`${head} ${markdown(causeText(cause))}`, `### ${link(clearest)}`]),
     ...storyBlocks(representativeOf(cause)),
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0

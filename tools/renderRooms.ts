@@ -57,7 +57,15 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
   [['cli/**', 'index.ts']],
   [
     ['cli/diagnosis/**'],
-    ban('the diagnosis gets answers and gives causes: it knows no command, target or terminal.', 'commander', '**/commands/**', '**/explaining/**', '**/targets/**', '**/context.ts', '**/terminal.ts'),
+    ban(
+      'the diagnosis gets answers and gives causes: it knows no command, target or terminal.',
+      'commander',
+      '**/commands/**',
+      '**/explaining/**',
+      '**/targets/**',
+      '**/context.ts',
+      '**/terminal.ts',
+    ),
   ],
   [['bench/**']],
   [['tools/**']],

@@ -54,7 +54,7 @@ export function defineCertify(command: Command, context: Context): void {
 export function withCertifyOptions(command: Command): Command {
   withDeviations(withDivision(withTime(withSelection(withDrawing(withProfile(withTarget(command)))))));
   withConfigFile(withCustomProperties(command))
-    .option('--list', 'say what would be judged on this target, and why the rest would not; run no scenario')
+    .option('--list', 'say what would be checked on this target, and why the rest would not; run no scenario')
     .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first');
   return withReporting(command);

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import type { Target } from '../../adapters/starrocks/connection/target.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
+import { type Context, print } from '../context.ts';
 import { documentOf, type ExplanationDocument } from '../diagnosis/document.ts';
 import { explain } from '../diagnosis/explain.ts';
 import { inquire } from '../diagnosis/inquiry.ts';
-import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { informantOn } from '../explaining/informant.ts';
 import { explanationText } from '../explaining/text.ts';

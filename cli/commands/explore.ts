@@ -66,7 +66,7 @@ const columns: readonly Column[] = [
 export function defineExplore(command: Command, context: Context): void {
   command
     .option('--scope <name>', 'where to search; all scopes when absent', addScope)
-    .option('--mutant <name>', 'search for the shortest counterexample of a planted fault', mutantValue)
+    .option('--mutant <name>', 'search for the shortest counterexample of a mutant', mutantValue)
     .option('--behaviour <profile>', 'search the reference as another profile describes it', profileValue)
     .option(
       '--max-states <n>',

@@ -50,7 +50,7 @@ const columns: readonly Column[] = [
 /** `generate [MUTANT...]`: writes a pack of cases with expected results, or the cases of some planted faults. */
 export function defineGenerate(command: Command, context: Context): void {
   command
-    .argument('[mutant...]', 'write only the cases of these planted faults, and no index')
+    .argument('[mutant...]', 'write only the cases of these mutants, and no index')
     .option('--out <dir>', 'folder of the fixtures', 'tabletproof-fixtures')
     .option(
       '--target <target>',

@@ -28,10 +28,10 @@ const columns: readonly Column[] = [
 /** `mutants [MUTANT...]`: plants faults in turn and says which property caught each. */
 export function defineMutants(command: Command, context: Context): void {
   command
-    .argument('[mutant...]', 'faults to plant (default: all)')
-    .option('--list', 'list the faults without planting them')
-    .option('--sound', 'judge variants that do other things the documents allow: no property may object')
-    .option('--shortest', 'search exhaustively for the shortest counterexample of each fault');
+    .argument('[mutant...]', 'mutants to run (default: all)')
+    .option('--list', 'list the mutants without running them')
+    .option('--sound', 'check conforming implementations that differ from the reference: no property may fail')
+    .option('--shortest', 'search exhaustively for the shortest counterexample of each mutant');
   withFormat(withProfile(withJobs(withDrawing(command)))).action(
     async (names: readonly string[], options: MutantsOptions) => {
       if (options.sound === true) {

@@ -38,7 +38,7 @@ export function definePromote(command: Command, context: Context): void {
     .argument('<finding...>', 'its name in the report, such as SL-4, the number of a change, or its folder or file')
     .option('--from <dir>', 'folder of the report', defaultReportFolder)
     .option('--to <dir>', 'folder of your fixtures', 'regressions')
-    .option('--target <target>', 'the system that the test judges (default: the one that showed the finding)')
+    .option('--target <target>', 'the system that the test checks (default: the one that showed the finding)')
     .action((findings: readonly string[], { from, to, target, format }: PromoteOptions) => {
       const chosen = target === undefined ? undefined : parseTarget(target, context.env).name;
       // All are read before any is written.

@@ -102,7 +102,7 @@ export function defineServe(command: Command, context: Context): void {
       'accept requests for faults over HTTP on this port of 127.0.0.1; 0 picks a free one',
       integerValue('--control-port', 0, 65_535),
     )
-    .option('--mutant <name>', 'run with this planted fault; `tabletproof mutants --list` names them')
+    .option('--mutant <name>', 'run as this mutant; `tabletproof mutants --list` names them')
     .addOption(new Option('--auth <plugin>', 'authentication method').choices(plugins).default(plugins[0]))
     .option('--tls-key <file>', 'private key (PEM); enables TLS')
     .option('--tls-cert <file>', 'certificate of that key (PEM)')

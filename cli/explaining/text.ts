@@ -1,7 +1,7 @@
+import { counted } from '../../reports/text.ts';
 import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../diagnosis/document.ts';
 import type { Step } from '../diagnosis/problem.ts';
 import { listed, sentence } from '../diagnosis/words.ts';
-import { counted } from '../../reports/text.ts';
 import { inert, wrapped } from '../terminal.ts';
 
 const INDENT = 12;

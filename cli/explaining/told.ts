@@ -3,9 +3,9 @@ import { textLinesOf } from '../../fixtures/pasted/decode.ts';
 import { exportedSession } from '../../fixtures/pasted/exported.ts';
 import { NoAnswerError, pastedSession } from '../../fixtures/pasted/session.ts';
 import type { Session } from '../../fixtures/runs/session.ts';
+import { tuneForLargeText } from '../compiling.ts';
 import type { Told } from '../diagnosis/evidence/evidence.ts';
 import { toldIn } from '../diagnosis/evidence/session.ts';
-import { tuneForLargeText } from '../compiling.ts';
 import { UsageError } from '../errors.ts';
 
 const LARGE_BYTES = 2_000_000;

@@ -42,7 +42,8 @@ export function representativeOf<Told extends Story>(cause: Cause<Told>): Told {
 function guess(story: Story): string {
   const { course } = story;
   const [first] = course === undefined ? [] : firstDifferences(course, topicOf(story));
-  if (course?.parting === undefined || first === undefined || !course.seen.timeline?.isFine) return story.questions.length > 0 ? story.seen : story.counterexample.kind;
+  if (course?.parting === undefined || first === undefined || !course.seen.timeline?.isFine)
+    return story.questions.length > 0 ? story.seen : story.counterexample.kind;
   return `${occasionOf(course, course.parting)}, ${differenceText(first)}`;
 }
 

@@ -1,4 +1,3 @@
-import { withJoinedWaits } from './waits.ts';
 import { basisText, declarableLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
@@ -8,6 +7,7 @@ import { naming } from './names.ts';
 import { partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
 import { harmText, notShrunk, type Story, topicOf } from './story.ts';
+import { withJoinedWaits } from './waits.ts';
 
 const STEPS_SHOWN = 12;
 const ROWS_SHOWN = 6;

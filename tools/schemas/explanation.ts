@@ -1,6 +1,6 @@
-import { profileNames } from '../../model/profile.ts';
 import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../cli/diagnosis/document.ts';
 import { acts, causes, harms, type Step } from '../../cli/diagnosis/problem.ts';
+import { profileNames } from '../../model/profile.ts';
 import {
   closed,
   count,
