@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import * as threads from 'node:worker_threads';
 import { MissingInputError, messageOf } from '../../fixtures/errors.ts';
 import { nearFile } from '../../fixtures/nearFile.ts';
 import { UsageError } from '../errors.ts';
@@ -41,9 +42,17 @@ async function importTypeScript(file: string): Promise<object> {
       file,
     );
   }
-  // It registers itself, and stays: the adapter may import more files while it is judged.
-  await import(pathToFileURL(tsx).href);
+  await registerTsx(pathToFileURL(tsx));
   return await import(pathToFileURL(file).href);
+}
+
+/** It stays registered: an adapter may import more files while it is judged. */
+async function registerTsx(loader: URL): Promise<void> {
+  await import(loader.href);
+  // Where Node.js cannot tell its own threads from others, tsx registers itself only in the main one.
+  if (threads.isMainThread || 'isInternalThread' in threads) return;
+  const api: { register(): unknown } = await import(new URL('./esm/api/index.mjs', loader).href);
+  api.register();
 }
 
 function resolvedFrom(place: string, name: string): string | undefined {
