@@ -1,4 +1,6 @@
+import type { Observation } from '../../adapters/adapter.ts';
 import type { Command, Outcome, ResultSet } from '../../model/scenario.ts';
+import { toArray } from '../../model/vector.ts';
 import type { Aliases } from '../campaign/index.ts';
 import type { CanonicalRow } from './types.ts';
 
@@ -13,12 +15,22 @@ const INCIDENTAL =
 const AMOUNT = /^-?\d+(\.\d+)?(e-?\d+)?(?= ?(%|[KMGT]?B)?$)/i;
 const TIME = /^\d{4}-\d\d-\d\d /;
 
-/** How a command ended, and what it has listed. */
-export function answerRows(command: Command, outcome: Outcome, tookMs: number, names: Aliases): CanonicalRow[] {
-  const took = command.do === 'advance' ? {} : { Duration: `${Math.round(tookMs / 1000)} s` };
+/** How a command between two observations ended, and what it has listed. */
+export function answerRows(
+  command: Command,
+  outcome: Outcome,
+  [before, after]: readonly [Observation, Observation],
+  names: Aliases,
+): CanonicalRow[] {
+  const took = command.do === 'advance' ? {} : { Duration: `${Math.round((after.nowMs - before.nowMs) / 1000)} s` };
   const results = outcome.kind === 'listed' ? outcome.results : [];
   return [
-    { subject: 'answer', name: ANSWER, owners: [], cells: { ...outcomeCells(outcome), ...took } },
+    {
+      subject: 'answer',
+      name: ANSWER,
+      owners: [],
+      cells: { ...outcomeCells(outcome), ...took, ...readCells(before, after) },
+    },
     ...results.map((result, nth): CanonicalRow => {
       return { subject: 'listing', name: `result ${nth + 1}`, owners: [], cells: listed(command, result, names) };
     }),
@@ -34,6 +46,19 @@ function outcomeCells(outcome: Outcome): CanonicalRow['cells'] {
       `${loads.toSorted().join(' ') || 'nothing'} in ${table}.${partition}[${bucket}]`,
   );
   return { Outcome: outcome.kind, Content: tablets.sort().join(', ') };
+}
+
+/** Which healthy replica a query reads is a free choice. Where the kit plays the backends, it sees any other read. */
+function readCells({ tablets }: Observation, { witnessed = [] }: Observation): CanonicalRow['cells'] {
+  const reads = new Set(
+    witnessed.filter(({ saw }) => saw === 'read').map(({ tabletId, backendId }) => `${tabletId} ${backendId}`),
+  );
+  const flaws = toArray(tablets)
+    .flatMap((tablet) => tablet?.replicas ?? [])
+    .filter(({ TabletId, BackendId }) => reads.has(`${TabletId} ${BackendId}`))
+    .flatMap(({ IsBad, Status, State }) => [IsBad === 'true' ? 'BAD' : Status, State])
+    .filter((word) => word !== 'OK' && word !== 'NORMAL');
+  return flaws.length === 0 ? {} : { UnhealthyReads: [...new Set(flaws)].sort().join(', ') };
 }
 
 /** The values of each column. Only ORDER BY gives them an order, and LIMIT may take any of the rows that it leaves equal. */

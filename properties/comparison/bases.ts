@@ -1,7 +1,7 @@
 import { type Adapter, carriesOut, TargetError } from '../../adapters/adapter.ts';
 import { profileNamed, profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { campaignDefaults, endAfter, yielding } from '../campaign/index.ts';
+import { campaignDefaults, endAfter, shrinking, shrinkingInSteps, yielding } from '../campaign/index.ts';
 import { propertiesWithSafety } from '../catalog.ts';
 import { suites as allSuites } from '../judging/index.ts';
 import { Build } from './build.ts';
@@ -13,7 +13,10 @@ import { recordedTrace, timelineOf } from './trace.ts';
 import type { ComparisonOptions, RecordedBase, RecordedRun, SearchOptions } from './types.ts';
 
 /** How many shorter scenarios are tried for a symptom. */
-const executions = { stepped: 70, other: 250 };
+const budgets = {
+  stepped: { strategy: shrinkingInSteps, executions: 70 },
+  other: { strategy: shrinking, executions: 250 },
+};
 /** So many runs at the start of a recording are repeated. */
 const REPEATED_RUNS = 3;
 
@@ -41,7 +44,8 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
   const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
   const [pair, scenarioOf] = [new Pair(base, target), scenariosFor(base, options)];
-  const budget = { endMs, executions: options.shrinkExecutions ?? executions[pair.isStepped ? 'stepped' : 'other'] };
+  const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
+  const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
   return {
     ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),

@@ -15,7 +15,7 @@ const chiefColumns = [EXISTS, 'Outcome', 'Rows', 'State', 'Type', 'Version', 'St
 const gaugeSubjects: ReadonlySet<string> = new Set(['listing', 'hint', 'slots', 'score', 'data']);
 const gaugeColumns: ReadonlySet<string> = new Set([
   ...['Content', 'Priority', 'OrigPrio', 'Timeout', 'FailedSched', 'FailedRunning', 'VisibleVer', 'CmtVer'],
-  ...['Used', 'Interval', 'Comment', 'Created', 'Finished'],
+  ...['UnhealthyReads', 'Used', 'Interval', 'Comment', 'Created', 'Finished'],
 ]);
 
 /** The value of a cell, as a difference has it. */

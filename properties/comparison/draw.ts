@@ -6,6 +6,8 @@ import {
   drawableSuites,
   OPENING_RUNS,
   sampleFor,
+  seededForRun,
+  swarm,
   walkOptionsOf,
 } from '../campaign/index.ts';
 import { suites as allSuites } from '../judging/index.ts';
@@ -27,7 +29,10 @@ export function scenariosFor({ adapter, profile }: Build, options: SearchOptions
   const sample = adapter.mode === 'async' ? sampleFor(adapter, drawing) : undefined;
   const chooser = coverageFirst(drawing, [], seed, undefined, undefined, sample && ((draw) => sample.choose(draw)));
   // The opening runs of a campaign only serve its certificate.
-  return (run) => ({ ...chooser.scenarioOf(OPENING_RUNS + run), profile: profile.name });
+  const walked = (turn: number): Scenario => chooser.scenarioOf(OPENING_RUNS + turn);
+  const inTurn = (run: number, turn = Math.ceil(run / 2)): Scenario =>
+    run % 2 === 1 ? swarm(drawing, seededForRun(seed, -turn), turn - 1) : walked(turn);
+  return (run) => ({ ...(adapter.stepping === undefined ? walked(run) : inTurn(run)), profile: profile.name });
 }
 
 function lengthFor({ stepping }: Adapter): number {

@@ -108,10 +108,12 @@ export class Findings {
 
   /**
    * A free choice can lead to a bug that both builds have, and other wording can keep a property from excusing one. So without a change,
-   * the other build must never have failed that property; and without any difference, none at all.
+   * the other build must never have failed that property; and without any difference, none at all. Nor is anything fixed that the
+   * target still fails elsewhere.
    */
   #mayCount(after: Accusation['after'], side: Side, property: string): boolean {
     const failed = this.#failed[opposite[side]];
-    return after === 'change' || (after === 'choice' ? !failed.has(property) : failed.size === 0);
+    if (after === 'nothing') return failed.size === 0;
+    return (after === 'change' && side === 'target') || !failed.has(property);
   }
 }

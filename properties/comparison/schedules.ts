@@ -1,6 +1,6 @@
 import type { Scenario } from '../../model/scenario.ts';
 import type { Schedule } from './build.ts';
-import { aspectOf, cellOf, differencesOf } from './differences.ts';
+import { aspectOf, cellOf, differencesOf, EXISTS } from './differences.ts';
 import { type Divergence, statesAt } from './divergence.ts';
 import type { Pair } from './pair.ts';
 import type { Both, Difference, State } from './types.ts';
@@ -34,10 +34,21 @@ export async function isWithinBase(pair: Pair, found: Divergence, count: number)
   for (const schedule of schedulesFor(step - 1, count)) {
     const other = await pair.base.run(scenario, schedule);
     if (differencesOf(statesAt({ base: traces.base, target: other }, step - 1)).length > 0) continue;
+    if (totalsOf(other.at(step), found) !== totalsOf(found.target, found)) continue;
     open = open.filter(({ cell, at }) => cellOf(other.at(at), cell) !== cell.target);
     if (open.length === 0) return true;
   }
   return false;
+}
+
+/** How often each value occurs, in whichever rows. Cell by cell, to move another tablet would pass for moving none. */
+function totalsOf(state: State, { differences: [{ subject, column }] }: Divergence): string {
+  const counted = ['From', 'To', 'Disk'].includes(column) ? EXISTS : column;
+  const rows = [...state.values()].filter((row) => row.subject === subject);
+  return rows
+    .map(({ name }) => cellOf(state, { name, column: counted }))
+    .sort()
+    .join();
 }
 
 /** Other rows follow from those of the kind that differs first. */

@@ -57,7 +57,7 @@ function taskDetails(tasks: readonly TaskRow[], names: Aliases): [string, Cells]
   });
 }
 
-/** Which replica a query reads is a free choice, so reads are left out. */
+/** Reads belong to the answer of their query. */
 function copyRows(sightings: readonly Sighting[], names: Aliases): CanonicalRow[] {
   const rows = new Map<string, CanonicalRow>();
   for (const sighting of sightings) {

@@ -33,8 +33,8 @@ export function traceOf(looks: readonly Look[], broken: readonly Broken[]): Trac
     if (look === undefined) return new Map();
     for (const seen of observations.slice(learnt, step + 1)) names.learn(seen);
     learnt = Math.max(learnt, step + 1);
-    const tookMs = look.seen.nowMs - (observations[step - 1]?.nowMs ?? 0);
-    const answers = look.after === undefined ? [] : answerRows(look.after.command, look.after.outcome, tookMs, names);
+    const around = [observations[step - 1] ?? look.seen, look.seen] as const;
+    const answers = look.after === undefined ? [] : answerRows(look.after.command, look.after.outcome, around, names);
     return new Map([...answers, ...observedRows(observations.slice(0, step + 1), names)].map((row) => [row.name, row]));
   };
   const at = (step: number): State => {

@@ -36,6 +36,7 @@ function predicates(difference: Difference, states: Both<State>, command: Comman
   const noun = (command && nouns[command.do]) ?? 'the statement';
   if (subject === 'answer' && column === 'Content') return [`returns ${was}`, `returns ${is}`];
   if (subject === 'answer' && column === 'Duration') return [`takes ${was} for ${noun}`, `takes ${is}`];
+  if (column === 'UnhealthyReads') return [reading(difference.base), reading(difference.target)];
   if (subject === 'answer') return [answering(base, noun), answering(target, 'it')];
   if (subject === 'listing') return [`lists ${column} ${was}`, `lists ${is}`];
   if (column === EXISTS)
@@ -44,6 +45,10 @@ function predicates(difference: Difference, states: Both<State>, command: Comman
       : [`has ${name}${aside(base)}`, 'does not'];
   if (column === 'State') return [`has ${name} ${was}${reason(base)}`, `has it ${is}${reason(target)}`];
   return [`shows ${column} ${was} for ${name}`, `shows ${is}`];
+}
+
+function reading(flaws: string): string {
+  return flaws === '' ? 'reads only healthy replicas' : `reads a replica that is ${valueText(flaws)}`;
 }
 
 function answering(row: CanonicalRow | undefined, noun: string): string {

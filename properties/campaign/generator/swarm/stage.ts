@@ -1,0 +1,61 @@
+import type { Command, CreateTable, TabletRef, Topology } from '../../../../model/scenario.ts';
+import { oneIn, oneOf, type Random } from '../random.ts';
+
+/** The cluster and the one table of a scenario that is being drawn. */
+export class Stage {
+  readonly random: Random;
+  readonly topology: Topology;
+  readonly creation: CreateTable;
+  readonly table: string;
+  /** Those that are in the cluster now. */
+  backends: readonly string[];
+  #added = 0;
+  #loads = 0;
+
+  constructor(topology: Topology, creation: CreateTable, random: Random) {
+    this.random = random;
+    this.topology = topology;
+    this.creation = creation;
+    this.table = creation.table;
+    this.backends = topology.backends.map(({ name }) => name);
+  }
+
+  backend(): string {
+    return oneOf(this.random, this.backends);
+  }
+
+  added(): Command {
+    this.#added += 1;
+    const backend = `b${this.topology.backends.length + this.#added}`;
+    this.backends = [...this.backends, backend];
+    return { do: 'addBackend', backend };
+  }
+
+  dropped(): Command {
+    const backend = this.backend();
+    this.backends = this.backends.filter((name) => name !== backend);
+    return { do: 'dropBackend', backend };
+  }
+
+  /** Mostly the same one, so that faults meet. */
+  tablet(): TabletRef {
+    const { random, table, creation } = this;
+    return { table, partition: 'p1', bucket: oneIn(random, 3) ? random.below(creation.buckets) : 0 };
+  }
+
+  /** Mostly all of them. */
+  partitions(): readonly string[] {
+    const { partitions } = this.creation;
+    return oneIn(this.random, 4) ? [oneOf(this.random, partitions)] : partitions;
+  }
+
+  load<Kind extends 'load' | 'beginLoad'>(kind: Kind) {
+    this.#loads += 1;
+    return { do: kind, load: `l${this.#loads}`, table: this.table, partitions: this.partitions() };
+  }
+
+  /** A wait of one of these lengths. */
+  wait(...seconds: readonly number[]): Command {
+    return { do: 'advance', seconds: oneOf(this.random, seconds) };
+  }
+}
