@@ -63,6 +63,8 @@ test('a frontend that ends is told with its last words, and has had a configurat
 
 test('a frontend that cannot be stepped is started in real time, unless the virtual clock was asked for', async () => {
   const [folder, tell] = [folderThat('exit 3'), vi.fn()];
+  // A Java without any compiler would be passed over for another one of this machine.
+  writeFileSync(join(root, 'java', 'bin', 'javac'), '');
   await expect(startFrontend(folder, { clock: 'virtual' })).rejects.toThrow(/cannot be stepped, so use \?clock=real/);
   await expect(startFrontend(folder, { clock: 'auto', tell })).rejects.toThrow('exit code 3');
   expect(tell).toHaveBeenCalledWith(expect.stringMatching(/cannot be stepped, so it runs in real time: .*java/i));
