@@ -6,6 +6,7 @@ import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 
 export * from './contract/capabilities.ts';
+export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
 export * from './contract/errors.ts';
 export * from './contract/laws.ts';

@@ -6,7 +6,7 @@ export interface Code {
   readonly others: Readonly<Record<string, number>>;
 }
 
-/** A method with probes. */
+/** A method with probes. The supertypes, fields and annotations of a class count as one without lines, named `<declaration>`. */
 export interface Method {
   /** Such as `com/starrocks/catalog/Replica.java`. */
   readonly file: string;

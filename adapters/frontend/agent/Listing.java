@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import jdk.internal.org.objectweb.asm.tree.ClassNode;
 import jdk.internal.org.objectweb.asm.tree.MethodNode;
 
 /** Lists the frontend's code on the class path, loaded or not, for stepping/listing.ts. */
@@ -74,7 +75,9 @@ final class Listing {
     private static void appendSubject(StringBuilder text, String type) throws IOException {
         appendRow(text, "class", type);
         try (InputStream file = ClassLoader.getSystemResourceAsStream(type + SUFFIX)) {
-            for (MethodNode method : Probes.parse(file.readAllBytes()).methods) {
+            ClassNode parsed = Probes.parse(file.readAllBytes());
+            appendRow(text, "method", Digests.unnumbered(type) + ".<declaration>", Declaration.digestOf(parsed));
+            for (MethodNode method : parsed.methods) {
                 Digests digests = new Digests(method);
                 appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
                 for (SourceLine line : digests.lines) {

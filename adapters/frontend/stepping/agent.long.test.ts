@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { changedMethods, otherChangedFiles } from '../../adapter.ts';
 import { agentExports, agentSources, buildAgent } from '../keeper/agent.ts';
 import { javaHome } from '../keeper/java.ts';
 import { agentOptions } from './jvm.ts';
@@ -23,15 +24,15 @@ let jar = '';
 
 beforeAll(() => {
   jar = buildAgent(javaHome(process.env), root, cache);
-  execFileSync(tool('javac'), ['-d', root, sourceOf('Toy'), sourceOf('Quorum')]);
+  execFileSync(tool('javac'), ['-g', '-d', root, sourceOf('Toy'), sourceOf('Quorum')]);
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
-async function startToy(bootMs = 0, hangSeconds = 100): Promise<Simulation> {
+async function startToy(bootMs = 0, hangSeconds = 100, classPath = root): Promise<Simulation> {
   const path = join(folder(), 'line');
   const server = createServer().listen(path);
   await once(server, 'listening');
-  const options = [...agentOptions(jar, path, bootMs, hangSeconds), '-cp', root];
+  const options = [...agentOptions(jar, path, bootMs, hangSeconds), '-cp', classPath];
   const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy'], { stdio: 'ignore' });
   onTestFinished(() => void java.kill('SIGKILL'));
   const line = new Line(await new Promise<Socket>((resolve) => server.once('connection', resolve)), 200_000);
@@ -153,4 +154,28 @@ test('probes tell the lines and branches of one scenario, whatever ran before it
   for (const ms of [1000, 2000, 3000]) ends.push(await toy.advanceTo(START_MS + ms).then(() => toy.turns));
   const hits = await listing.hitsIn(toy, ends);
   expect(conditions.map(({ probe }) => hits.get(probe))).toEqual([1, 2, 2]);
+});
+
+test('edited lines are found in a jar, and shifted lines, slots, constants and lambdas are not', async () => {
+  const edited = readFileSync(sourceOf('Quorum'), 'utf8')
+    .replace('private Quorum() {}', '$&\nstatic IntPredicate added() { return n -> n > 70_000; }')
+    .replace('("replicas", 3)', '(\n"replicas",\n3)')
+    .replace('if (written < 2) {', 'long unused = 5;\nif (written <= 2) {')
+    .replace('private static final int', '@Deprecated $&')
+    .replace('break;', 'continue;');
+  const out = folder();
+  writeFileSync(join(out, 'Quorum.java'), edited);
+  execFileSync(tool('javac'), ['-g', '-d', '.', 'Quorum.java'], { cwd: out });
+  execFileSync(tool('jar'), ['cf', 'edited.jar', 'com'], { cwd: out });
+  const base = (await Listing.of(await startToy())).code;
+  const target = (await Listing.of(await startToy(0, 100, `${out}/edited.jar:${root}`))).code;
+  const changed = changedMethods(target, base);
+  expect(changed.map(({ method }) => method.name)).toEqual(['Quorum.<declaration>', 'Quorum.added', 'Quorum.decide', 'Quorum.lambda$added']);
+  expect(changed[2]?.lines.map(({ number }) => edited.split('\n')[number - 1]?.trim())).toEqual([
+    'long unused = 5;',
+    'if (written <= 2) {',
+    'continue;',
+  ]);
+  expect(otherChangedFiles(target, base)).toEqual([]);
+  expect(otherChangedFiles(target, { ...base, others: {} })).toEqual(['com/starrocks/toy/Toy.java']);
 });

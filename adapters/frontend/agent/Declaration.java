@@ -1,0 +1,31 @@
+package tabletproof;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeSet;
+import jdk.internal.org.objectweb.asm.tree.AnnotationNode;
+import jdk.internal.org.objectweb.asm.tree.ClassNode;
+import jdk.internal.org.objectweb.asm.tree.FieldNode;
+
+/** What a class has beside its methods. Supertypes, fields and annotations decide what an image keeps, for example. */
+final class Declaration {
+    private Declaration() {}
+
+    static long digestOf(ClassNode type) {
+        TreeSet<String> parts = new TreeSet<>(type.interfaces);
+        parts.add(type.superName + textOf(type.visibleAnnotations));
+        for (FieldNode field : type.fields) {
+            parts.add(textOf(Arrays.asList(field.name, field.desc, field.access, field.value, field.visibleAnnotations)));
+        }
+        return Digests.checksum(Driver.bytes(Digests.unnumbered(parts.toString())));
+    }
+
+    private static String textOf(Object value) {
+        if (value instanceof AnnotationNode annotation) {
+            return annotation.desc + textOf(annotation.values);
+        } else if (value instanceof List<?> items) {
+            return items.stream().map(Declaration::textOf).toList().toString();
+        }
+        return Arrays.deepToString(new Object[] {value});
+    }
+}
