@@ -15,7 +15,9 @@ export function changedMethods(code: Code, other: Code): readonly ChangedMethod[
 
 /** The source files without probes whose class files differ, if only in line numbers. */
 export function otherChangedFiles({ others: one }: Code, { others: other }: Code): readonly string[] {
-  return Object.keys({ ...one, ...other }).filter((file) => one[file] !== other[file]).sort();
+  return Object.keys({ ...one, ...other })
+    .filter((file) => one[file] !== other[file])
+    .sort();
 }
 
 /** Lambdas keep their order, which alone tells which is used where. That of overloads means nothing. */
@@ -25,7 +27,8 @@ function byName(methods: readonly Method[]): ReadonlyMap<string, readonly Method
     const key = `${method.file} ${method.name}`;
     groups.set(key, [...(groups.get(key) ?? []), method]);
   }
-  for (const [key, group] of groups) if (!key.includes('.lambda$')) group.sort((one, other) => one.digest - other.digest);
+  for (const [key, group] of groups)
+    if (!key.includes('.lambda$')) group.sort((one, other) => one.digest - other.digest);
   return groups;
 }
 
@@ -76,6 +79,8 @@ function commonLengths(own: Digested, others: Digested): (from: number, to: numb
   for (let from = own.length - 1; from >= 0; from -= 1)
     for (let to = width - 1; to >= 0; to -= 1)
       table[from * width + to] =
-        own[from]?.digest === others[to]?.digest ? 1 + common(from + 1, to + 1) : Math.max(common(from + 1, to), common(from, to + 1));
+        own[from]?.digest === others[to]?.digest
+          ? 1 + common(from + 1, to + 1)
+          : Math.max(common(from + 1, to), common(from, to + 1));
   return common;
 }

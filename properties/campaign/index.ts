@@ -44,6 +44,8 @@ export type { LinesWithReason, SessionAccount } from './sessionAccount.ts';
 export { cutAfter } from './shrinker/scenarios.ts';
 export { shrinking } from './shrinker/shrink.ts';
 export { shrinkingInSteps } from './shrinker/stepped.ts';
+export { Corpus, type Prefix } from './steering/corpus.ts';
+export { probed } from './steering/coverage.ts';
 export { sampleFor } from './steering/sample.ts';
 export { addSkipped, byStep, findingKey, putInOrder, sumOf, tallyOf } from './tally.ts';
 export { endAfter, isOver } from './timeLimit.ts';

@@ -5,6 +5,7 @@ import { campaignDefaults, endAfter, shrinking, shrinkingInSteps, yielding } fro
 import { propertiesWithSafety } from '../catalog.ts';
 import { suites as allSuites } from '../judging/index.ts';
 import { Build } from './build.ts';
+import type { ChangeCoverage } from './changeCoverage.ts';
 import { runNumbers, scenariosFor } from './draw.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examiner.ts';
 import { type BrokenLaw, brokenLaws } from './laws.ts';
@@ -32,7 +33,7 @@ export interface Sides {
   readonly remarks: readonly string[];
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
   /** Undefined when there are no more. */
-  run(number: number): Promise<Run | undefined>;
+  run(number: number, coverage?: ChangeCoverage): Promise<Run | undefined>;
 }
 
 /** @param endMs when shrinking must end */
@@ -49,9 +50,13 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   return {
     ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),
-    run: async (number) => {
-      const scenario = expectAble(target, scenarioOf(number));
-      return { number, scenario, ...(await pair.both((build) => build.judge(scenario))) };
+    run: async (number, coverage) => {
+      const scenario = expectAble(target, scenarioOf(number, coverage?.prefixesFor(number)));
+      const judge = (build: Build) =>
+        build === target
+          ? build.measure(scenario, (hits) => coverage?.add(number, scenario, hits))
+          : build.judge(scenario);
+      return { number, scenario, ...(await pair.both(judge)) };
     },
   };
 }
@@ -62,14 +67,16 @@ function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBas
     ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target) },
     remarks: ['the base is a recording: steps are not shrunk, and a free choice can pass for a change'],
     lawsOfBase: async () => laws,
-    run: async (number) => {
+    run: async (number, coverage) => {
       const run = runs[number - 1];
       return (
         run && {
           number,
           scenario: run.scenario,
           base: recordedTrace(run),
-          target: await target.judge(expectAble(target, run.scenario)),
+          target: await target.measure(expectAble(target, run.scenario), (hits) =>
+            coverage?.add(number, run.scenario, hits),
+          ),
         }
       );
     },
@@ -99,6 +106,7 @@ export async function recordBase(adapter: Adapter, options: SearchOptions = {}):
   const [endMs, build, yieldNowAndThen] = [endAfter(options.timeLimitMs), buildOf(adapter, options), yielding()];
   const scenarioOf = scenariosFor(build, options);
   const laws = (await brokenLaws(build, seed))?.map(({ law: _, ...promise }) => promise);
+  const code = await adapter.stepping?.code?.();
   const runs: RecordedRun[] = [];
   for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
     const scenario = scenarioOf(number);
@@ -107,5 +115,13 @@ export async function recordBase(adapter: Adapter, options: SearchOptions = {}):
     runs.push({ scenario, timeline: timelineOf(trace), broken: trace.broken });
     await yieldNowAndThen();
   }
-  return { target: adapter.target, profile: build.profile.name, seed, suites, ...(laws && { brokenLaws: laws }), runs };
+  return {
+    target: adapter.target,
+    profile: build.profile.name,
+    seed,
+    suites,
+    ...(laws && { brokenLaws: laws }),
+    ...(code && { code }),
+    runs,
+  };
 }

@@ -1,7 +1,7 @@
-import { type Adapter, type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, type AsyncAdapter, type Hits, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { isNote, judgedOf, type OnStep, runAsync, runSync, seeded } from '../campaign/index.ts';
+import { isNote, judgedOf, type OnStep, probed, runAsync, runSync, seeded } from '../campaign/index.ts';
 import { newJudge, type Property } from '../judging/index.ts';
 import { type Look, type Trace, traceOf } from './trace.ts';
 
@@ -47,8 +47,17 @@ export class Build {
     return this.#trace(scenario, this.#judged, schedule);
   }
 
-  async #trace(given: Scenario, properties: readonly Property[], schedule: Schedule | undefined): Promise<Trace> {
-    const { adapter } = this;
+  /** The same as `judge`, and tells what has run of its code if it has probes. */
+  measure(scenario: Scenario, onHits: (hits: Hits) => void): Promise<Trace> {
+    return this.#trace(scenario, this.#judged, undefined, probed(this.adapter, onHits));
+  }
+
+  async #trace(
+    given: Scenario,
+    properties: readonly Property[],
+    schedule: Schedule | undefined,
+    adapter = this.adapter,
+  ): Promise<Trace> {
     const judge = newJudge(properties, this.profile);
     const looks: Look[] = [];
     const onStep: OnStep = (command, outcome, before, seen) => {

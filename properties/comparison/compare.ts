@@ -3,6 +3,7 @@ import { endAfter, yielding } from '../campaign/index.ts';
 import { holdingOf, isAccepted } from './acceptances.ts';
 import { type Sides, sidesOf } from './bases.ts';
 import { changesOf } from './causes.ts';
+import { type ChangeCoverage, changeCoverageOf } from './changeCoverage.ts';
 import { runNumbers } from './draw.ts';
 import { Findings } from './findings.ts';
 import { brokenLaws, lawSymptoms } from './laws.ts';
@@ -31,6 +32,7 @@ class Comparison {
   readonly #endMs: number;
   readonly #sides: Sides;
   #findings: Findings;
+  #coverage: ChangeCoverage | undefined;
   #laws: readonly Symptom[] = [];
   #holding: readonly Acceptance[] = [];
 
@@ -46,8 +48,9 @@ class Comparison {
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.#holding = await holdingOf(options.accepted ?? [], sides, this.#laws);
     this.#findings = new Findings(sides.examiner, this.#holding);
+    this.#coverage = await changeCoverageOf(options);
     for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs)) {
-      const run = await sides.run(number);
+      const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
       await this.#findings.add(run);
       if (options.bail === true && this.#symptoms().length > 0) return;
@@ -69,6 +72,7 @@ class Comparison {
       ...counts,
       changes,
       accepted: this.#holding,
+      ...(this.#coverage && { code: this.#coverage.summary() }),
       remarks: [
         ...this.#sides.remarks,
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),

@@ -5,6 +5,7 @@ import {
   coverageFirst,
   drawableSuites,
   OPENING_RUNS,
+  type Prefix,
   sampleFor,
   seededForRun,
   swarm,
@@ -17,11 +18,13 @@ import type { SearchOptions } from './types.ts';
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
 
+type Draw = (run: number, prefixes?: readonly Prefix[]) => Scenario;
+
 /**
- * The scenario of each run, from 1. It depends on the base alone, so that a base can be recorded.
+ * The scenario of each run, from 1. Without prefixes it depends on the base alone, so that a base can be recorded.
  * @throws TargetError if the base can do nothing of the suites
  */
-export function scenariosFor({ adapter, profile }: Build, options: SearchOptions): (run: number) => Scenario {
+export function scenariosFor({ adapter, profile }: Build, options: SearchOptions): Draw {
   const { seed = campaignDefaults.seed, length = lengthFor(adapter) } = options;
   const suites = drawableSuites(options.suites ?? allSuites, adapter.capabilities);
   if (suites.length === 0) throw new TargetError('unable', `${adapter.target} can do nothing of these suites`);
@@ -29,10 +32,13 @@ export function scenariosFor({ adapter, profile }: Build, options: SearchOptions
   const sample = adapter.mode === 'async' ? sampleFor(adapter, drawing) : undefined;
   const chooser = coverageFirst(drawing, [], seed, undefined, undefined, sample && ((draw) => sample.choose(draw)));
   // The opening runs of a campaign only serve its certificate.
-  const walked = (turn: number): Scenario => chooser.scenarioOf(OPENING_RUNS + turn);
-  const inTurn = (run: number, turn = Math.ceil(run / 2)): Scenario =>
-    run % 2 === 1 ? swarm(drawing, seededForRun(seed, -turn), turn - 1) : walked(turn);
-  return (run) => ({ ...(adapter.stepping === undefined ? walked(run) : inTurn(run)), profile: profile.name });
+  const walked: Draw = (turn, prefixes) => chooser.scenarioOf(OPENING_RUNS + turn, prefixes);
+  const inTurn: Draw = (run, prefixes, turn = Math.ceil(run / 2)) =>
+    run % 2 === 1 ? swarm(drawing, seededForRun(seed, -turn), turn - 1) : walked(turn, prefixes);
+  return (run, prefixes) => ({
+    ...(adapter.stepping === undefined ? walked(run) : inTurn(run, prefixes)),
+    profile: profile.name,
+  });
 }
 
 function lengthFor({ stepping }: Adapter): number {

@@ -1,4 +1,4 @@
-import type { Adapter } from '../../adapters/adapter.ts';
+import type { Adapter, Code } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Counterexample, Row, Subject } from '../campaign/index.ts';
@@ -104,7 +104,23 @@ export interface RecordedBase {
   readonly suites: readonly Suite[];
   /** Absent if it answers no laws. */
   readonly brokenLaws?: readonly Broken[];
+  /** Only of a build that measures its coverage. */
+  readonly code?: Code;
   readonly runs: readonly RecordedRun[];
+}
+
+/** Where the code of two builds differs, and how much of that the scenarios of the search have run on the target. */
+export interface CodeChange {
+  /** Those that were edited, added or removed, in the classes that have probes. */
+  readonly methods: readonly string[];
+  /** Source files without probes whose classes differ. */
+  readonly otherFiles: readonly string[];
+  /** How many lines of the target have changed. */
+  readonly lines: number;
+  /** Each as `path:number`. */
+  readonly neverRan: readonly string[];
+  /** They ran, but have a branch that was never taken. */
+  readonly partlyRan: readonly string[];
 }
 
 /** Which scenarios are run. A recorded base brings its own profile, suites and scenarios. */
@@ -156,6 +172,8 @@ export interface ComparisonResult extends Both<string> {
   readonly changes: readonly Change[];
   /** The acceptances that hold. */
   readonly accepted: readonly Acceptance[];
+  /** Only where both builds tell their code, as frontends do. */
+  readonly code?: CodeChange;
   /** What else a reader must know, one sentence each. */
   readonly remarks: readonly string[];
 }

@@ -1,15 +1,16 @@
 import type { ComparisonResult } from '../../properties/comparison/index.ts';
 import { counted } from '../text.ts';
+import { codeLines, codeShare } from './code.ts';
 
 /** The verdict in one line. */
-export function verdictLine({ verdict, changes, accepted, reason }: ComparisonResult): string {
+export function verdictLine({ verdict, changes, accepted, reason, code }: ComparisonResult): string {
   const lines = {
     unchanged: accepted.length === 0 ? 'no change' : 'no change but what is accepted',
     changed: `changed: ${counted(changes.length, 'change')} to review`,
     violates: 'violates: the target breaks a promise that the base keeps',
     unknown: `no verdict: ${reason}`,
   };
-  return lines[verdict];
+  return verdict === 'unchanged' && code !== undefined ? `${lines.unchanged}; ${codeShare(code)}` : lines[verdict];
 }
 
 /** What was compared, and what was not. */
@@ -23,6 +24,7 @@ export function scopeLines(result: ComparisonResult): string[] {
       `harmless differences: ${counted(freeChoices, 'scenario')} with another free choice, ${cosmetic} with other ids, wording, columns or order`,
     accepted.length > 0 && `accepted: ${[...new Set(accepted.map(({ kind }) => kind))].join('; ')}`,
     result.verdict === 'violates' && reason !== undefined && `the search ended early: ${reason}`,
+    ...(result.code === undefined ? [] : codeLines(result.code)),
     ...result.remarks,
   ].filter((line) => line !== false);
 }

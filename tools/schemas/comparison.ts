@@ -1,3 +1,4 @@
+import type { Code, Method, SourceLine } from '../../adapters/adapter.ts';
 import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
 import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
 import { profileNames } from '../../model/profile.ts';
@@ -7,6 +8,7 @@ import {
   type Broken,
   type CanonicalRow,
   type Change,
+  type CodeChange,
   type Conduct,
   comparedSubjects,
   comparisonVerdicts,
@@ -110,6 +112,24 @@ const acceptances = listOf(
   }),
 );
 
+const codeChange = closed<CodeChange>({
+  methods: described('Those that were edited, added or removed, in the classes that have probes.', listOf(words)),
+  otherFiles: described('Source files without probes whose classes differ.', listOf(words)),
+  lines: described('How many lines of the target have changed.', count),
+  neverRan: described('Those that ran in no scenario, each as path:number.', listOf(words)),
+  partlyRan: described('Those that ran, but have a branch that was never taken.', listOf(words)),
+});
+
+const sourceLine = closed<SourceLine>({
+  number: count,
+  digest: count,
+  targets: listOf(count),
+  probe: count,
+  branches: listOf(count),
+});
+const method = closed<Method>({ file: words, name: words, digest: count, lines: listOf(sourceLine, 65_535) });
+const code = closed<Code>({ methods: listOf(method), others: mapOf(count) });
+
 const comparison = closed<ComparisonDocument>({
   kind: exactly('tabletproof-comparison'),
   version: exactly(1),
@@ -126,6 +146,7 @@ const comparison = closed<ComparisonDocument>({
   freeChoices: described('Scenarios in which the builds parted by a free choice.', count),
   changes: described('The worst first.', listOf(change)),
   accepted: described('The accepted changes that hold.', acceptances),
+  code: optional(described('Where the code of two frontends differs.', codeChange)),
   remarks: listOf(words),
 });
 
@@ -146,6 +167,7 @@ const base = closed<BaseDocument>({
     seed: integer(),
     suites: listOf(oneOf(suites)),
     brokenLaws: optional(promises),
+    code: optional(described('Digests of the methods and lines of a frontend.', code)),
     runs: listOf(closed<RecordedRun>({ scenario, timeline, broken: promises }), undefined, 1),
   }),
 });

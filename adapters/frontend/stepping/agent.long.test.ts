@@ -170,7 +170,12 @@ test('edited lines are found in a jar, and shifted lines, slots, constants and l
   const base = (await Listing.of(await startToy())).code;
   const target = (await Listing.of(await startToy(0, 100, `${out}/edited.jar:${root}`))).code;
   const changed = changedMethods(target, base);
-  expect(changed.map(({ method }) => method.name)).toEqual(['Quorum.<declaration>', 'Quorum.added', 'Quorum.decide', 'Quorum.lambda$added']);
+  expect(changed.map(({ method }) => method.name)).toEqual([
+    'Quorum.<declaration>',
+    'Quorum.added',
+    'Quorum.decide',
+    'Quorum.lambda$added',
+  ]);
   expect(changed[2]?.lines.map(({ number }) => edited.split('\n')[number - 1]?.trim())).toEqual([
     'long unused = 5;',
     'if (written <= 2) {',

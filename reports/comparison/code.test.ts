@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import type { AsyncAdapter, Code } from '../../adapters/adapter.ts';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
+import { compareBuilds, recordBase } from '../../properties/comparison/index.ts';
+import { scopeLines, verdictLine } from './words.ts';
+
+const profile = profiles['documented-3.4'];
+const reference = memoryAdapter(profile);
+const search = { suites: ['replication'], runs: 2, length: 8 } as const;
+
+/** One method, with a line for each digest. The second line has two branches. */
+function codeOf(...digests: number[]): Code {
+  const lines = digests.map((digest, nth) => ({
+    number: nth + 1,
+    digest,
+    targets: [],
+    probe: nth,
+    branches: nth === 1 ? [8, 9] : [],
+  }));
+  return { methods: [{ file: 'a/A.java', name: 'A.run', digest: Number(digests.join('')), lines }], others: {} };
+}
+
+/** Only its first scenario gets to the second line, in step 4, and none gets further. */
+function build(code: Code, played: (readonly Command[])[] = []): AsyncAdapter {
+  const open: AsyncAdapter['open'] = async (topology, commands = []) => {
+    const session = reference.open(topology);
+    return {
+      apply: async (command, choices) => session.apply(command, choices),
+      observe: async () => session.observe(),
+      hits: async () => new Map((played.push(commands) === 1 ? [0, 1, 8] : [0]).map((probe) => [probe, 4])),
+      close: async () => undefined,
+    };
+  };
+  return {
+    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities: reference.capabilities, open },
+    ...{ law: async (call) => reference.law(call), close: async () => undefined },
+    stepping: { jobs: 1, startMs: 0, repeated: () => 0, afresh: () => expect.unreachable(), code: async () => code },
+  };
+}
+
+test('"no change" says which changed lines have not run, also against a recorded base', async () => {
+  const running = build(codeOf(1, 2, 3, 4, 5));
+  // Line 2 is edited, and a line before line 4 is deleted.
+  const edited = { ...codeOf(1, 7, 3, 5), others: { 'a/B.java': 1 } };
+  for (const base of [running, await recordBase(running, search)]) {
+    const result = await compareBuilds({ base, target: build(edited), ...search });
+    expect(verdictLine(result)).toBe('no change; 1 of 2 changed lines ran');
+    expect(scopeLines(result).slice(2, 6)).toEqual([
+      'changed code: A.run',
+      '1 of 2 changed lines ran in no scenario: A.java:4',
+      'changed lines with a branch that was never taken: A.java:2',
+      'other files that differ, and are not measured: B.java',
+    ]);
+  }
+});
+
+test('a scenario that has reached rare code is continued only if that code has changed', { tags: 'long' }, async () => {
+  const continuations = async (code: Code): Promise<number> => {
+    const played: (readonly Command[])[] = [];
+    await compareBuilds({ base: build(codeOf(1, 2)), target: build(code, played), ...search, runs: 30 });
+    const [first, ...others] = played.map((commands) => JSON.stringify(commands.slice(0, 4)));
+    return others.filter((start) => start === first).length;
+  };
+  expect(await continuations(codeOf(1, 2))).toBe(0);
+  expect(await continuations(codeOf(1, 7))).toBeGreaterThan(0);
+});
