@@ -43,7 +43,7 @@ public final class Toy {
             Thread.sleep(1000);
             String wish = tell("?");
             if (!wish.isEmpty()) {
-                tell(String.valueOf(Wishes.carryOut(wish)));
+                tell(wish.matches("\\d") ? Quorum.decide(Integer.parseInt(wish)) : String.valueOf(Wishes.carryOut(wish)));
             }
         }
     }
@@ -60,7 +60,6 @@ public final class Toy {
     private static final class Wishes {
         static Object carryOut(String wish) throws Exception {
             return switch (wish) {
-                case "1", "2", "3" -> Quorum.decide(Integer.parseInt(wish));
                 case "time" -> time();
                 case "luck" -> luck();
                 case "table" -> table();
