@@ -92,6 +92,8 @@ interface Described {
   readonly isSound?: boolean;
   /** Its clock is virtual and its steps cost far more than the reference's, so it pays to choose each scenario among several. */
   readonly isSteered?: boolean;
+  /** It gets the scenarios of a stepped system, although it is none. */
+  readonly isDense?: boolean;
   /** Present where it is a real system on a virtual clock. */
   readonly stepping?: Stepping;
 }

@@ -32,6 +32,8 @@ export interface Behaviour {
   readonly rules?: Rules;
   readonly snapshotRules?: SnapshotRules;
   readonly restoreFileRules?: RestoreFileRules;
+  /** It is to get the scenarios of a stepped frontend. */
+  readonly isDense?: boolean;
 }
 
 /**
@@ -44,6 +46,7 @@ export function memoryAdapter(
     rules = referenceRules,
     snapshotRules = referenceSnapshotRules,
     restoreFileRules = referenceRestoreFileRules,
+    isDense,
   }: Behaviour = {},
   target = 'memory',
 ): SyncAdapter {
@@ -56,6 +59,7 @@ export function memoryAdapter(
     target,
     profile: profile.name,
     capabilities: everything,
+    ...(isDense === true && { isDense }),
     isSound:
       rules === referenceRules &&
       snapshotRules === referenceSnapshotRules &&

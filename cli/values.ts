@@ -1,4 +1,5 @@
 import { commandKinds } from '../adapters/adapter.ts';
+import { denseKinds } from '../model/denseCommands.ts';
 import { laterKinds } from '../model/editions.ts';
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import type { CommandKind } from '../model/scenario.ts';
@@ -43,7 +44,7 @@ export function commandsValue(text: string): readonly CommandKind[] {
 }
 
 function commandNamed(name: string): CommandKind {
-  const kinds = [...commandKinds, ...laterKinds];
+  const kinds = [...commandKinds, ...laterKinds, ...denseKinds];
   const kind = kinds.find((known) => known === name);
   if (kind !== undefined) return kind;
   throw unknownName('command', name, kinds);

@@ -1,5 +1,5 @@
 import type { Edition, Profile } from './profile.ts';
-import type { Command, CommandKind, ShowBalance, TabletCommand } from './scenario.ts';
+import type { Command, CommandKind, DenseCommand, ShowBalance, TabletCommand } from './scenario.ts';
 
 /** Commands that only the edition 4.0 of the documents has. */
 export const laterKinds = [
@@ -10,7 +10,7 @@ export const laterKinds = [
 ] as const satisfies readonly CommandKind[];
 
 /** A command on replicated tablets, of any edition. `TabletCommand` stays as it was released, for programs that handle each of its kinds. */
-export type AnyTabletCommand = TabletCommand | ShowBalance;
+export type AnyTabletCommand = TabletCommand | ShowBalance | DenseCommand;
 
 /** What holds by some profiles only. */
 interface Conditional {

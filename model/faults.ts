@@ -12,6 +12,7 @@ interface Traits {
 type StatementKind =
   | 'addBackend'
   | 'dropBackend'
+  | 'dropBackendWithoutForce'
   | 'decommissionBackend'
   | 'cancelDecommission'
   | 'setReplicaStatus'
@@ -39,6 +40,10 @@ const faults = {
   failDisk: { scope: 'cluster', hasHook: true },
   replaceDisk: { scope: 'cluster', hasHook: false },
   fillDisk: { scope: 'cluster', hasHook: true },
+  delayReports: { scope: 'cluster', hasHook: false },
+  loseAnswers: { scope: 'cluster', hasHook: false },
+  // Its backend must be stopped.
+  loseVersion: { scope: 'cluster', hasHook: false },
 } as const satisfies Record<FaultKind, Traits>;
 
 /** The faults that have these traits. */
@@ -51,6 +56,8 @@ export const faultSwitches = {
   stallClones: 'clonesStall',
   stallPublish: 'publishStalls',
   repeatReports: 'reportsTwice',
+  delayReports: 'reportsLate',
+  loseAnswers: 'answersLost',
 } as const satisfies Record<FaultSwitch, string>;
 
 /** All faults of backends. */

@@ -264,8 +264,22 @@ export type TabletCommand =
   | Advance
   | Heal;
 
+/** A table, or one partition of it, is dropped without FORCE, lies in the recycle bin for so long, and is recovered. */
+export interface Recycle extends OnTable<'recycle'> {
+  readonly partition?: string;
+  readonly seconds: number;
+}
+
+/** Commands that only dense scenarios hold, which are those of a stepped frontend. `TabletCommand` is released, so a new fault goes here. */
+export type DenseCommand =
+  | SwitchFault<'delayReports'>
+  | SwitchFault<'loseAnswers'>
+  | OnReplica<'loseVersion'>
+  | OnBackend<'dropBackendWithoutForce'>
+  | Recycle;
+
 /** One thing that a client, an operator or misfortune does to the system. */
-export type Command = TabletCommand | ShowBalance | SnapshotCommand;
+export type Command = TabletCommand | ShowBalance | DenseCommand | SnapshotCommand;
 
 export type CommandKind = Command['do'];
 

@@ -105,7 +105,11 @@ interface Hunt {
 /** Draws scenarios until an expected property fails. */
 function hunt(options: Planting, mutant: Mutant, adapter: ReturnType<typeof memoryAdapter>): Hunt {
   const judged = options.properties.filter((property) => property.form !== 'law');
-  const scenarioOf = scenariosFor(options, suitesOf(options, mutant), judged);
+  const scenarioOf = scenariosFor(
+    options,
+    { suite: suitesOf(options, mutant), isDense: mutant.isDense === true },
+    judged,
+  );
   const expected = judged.filter(({ id }) => mutant.expected.includes(id));
   for (let run = 1; run <= options.runs; run += 1) {
     const scenario = scenarioOf(run);
@@ -139,9 +143,15 @@ type Scenarios = (run: number) => Scenario;
 const shared = new Map<string, Scenarios>();
 const SHARED_RUNS = 300;
 
-function scenariosFor(options: Planting, suite: string, judged: readonly Property[]): Scenarios {
-  const key = JSON.stringify([options.profile, options.length, options.seed, suite, judged.map(({ id }) => id)]);
-  const scenarios = shared.get(key) ?? scenariosOnReference(options, suite, judged);
+/** Which scenarios reach a fault. */
+interface Focus {
+  readonly suite: string;
+  readonly isDense: boolean;
+}
+
+function scenariosFor(options: Planting, focus: Focus, judged: readonly Property[]): Scenarios {
+  const key = JSON.stringify([options.profile, options.length, options.seed, focus, judged.map(({ id }) => id)]);
+  const scenarios = shared.get(key) ?? scenariosOnReference(options, focus, judged);
   shared.set(key, scenarios);
   return scenarios;
 }
@@ -149,11 +159,11 @@ function scenariosFor(options: Planting, suite: string, judged: readonly Propert
 /** The scenarios that a campaign runs on the reference: they know nothing of the fault. */
 function scenariosOnReference(
   { profile, length, seed }: Planting,
-  suite: string,
+  focus: Focus,
   judged: readonly Property[],
 ): Scenarios {
   const reference = memoryAdapter(profile);
-  const chooser = coverageFirst({ profile, suite, length, capabilities: reference.capabilities }, judged, seed);
+  const chooser = coverageFirst({ profile, ...focus, length, capabilities: reference.capabilities }, judged, seed);
   const kept: Scenario[] = [];
   const draw: Scenarios = (run) => {
     const scenario = chooser.scenarioOf(run);

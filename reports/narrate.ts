@@ -57,10 +57,18 @@ export function narrate(command: Command): string {
       return command.on
         ? `let ${command.backend} report finished clones twice`
         : `let ${command.backend} report finished clones once again`;
-    case 'alterReplicationNum': {
-      const what = command.partition === undefined ? command.table : `${command.table}.${command.partition}`;
-      return `set the replication number of ${what} to ${command.replicationNum}`;
-    }
+    case 'delayReports':
+      return `let the tablet reports of ${command.backend} come ${command.on ? 'late' : 'in time again'}`;
+    case 'loseAnswers':
+      return `${command.on ? 'lose' : 'stop losing'} the answers of ${command.backend} to publications and clones`;
+    case 'loseVersion':
+      return `lose the newest version of ${place(command)} on ${command.backend}`;
+    case 'dropBackendWithoutForce':
+      return `drop backend ${command.backend} without FORCE`;
+    case 'recycle':
+      return `drop ${tableOrPartition(command)} without FORCE, and recover it after ${command.seconds} s`;
+    case 'alterReplicationNum':
+      return `set the replication number of ${tableOrPartition(command)} to ${command.replicationNum}`;
     case 'repairTable':
       return `ask for the repair of ${object(command)}`;
     case 'cancelRepair':
@@ -165,4 +173,8 @@ function selection({ where, orderBy, limit, offset }: ShowTablets): string {
 
 function loads(names: readonly string[]): string {
   return names.length === 0 ? 'nothing' : names.join(', ');
+}
+
+function tableOrPartition({ table, partition }: { readonly table: string; readonly partition?: string }): string {
+  return partition === undefined ? table : `${table}.${partition}`;
 }

@@ -113,6 +113,7 @@ const sighted = { tabletId: text, backendId: text };
 const sighting = {
   oneOf: [
     record({ ...sighted, saw: { enum: ['holds', 'read', 'recovered'] }, version: number }, { newest: number }),
+    record({ ...sighted, saw: { enum: ['lostVersion'] }, version: number, reported: number }),
     record({ ...sighted, saw: { const: 'cloneOrder' }, version: number, sourceId: text }),
     record({ ...sighted, saw: { enum: ['cloned', 'dropped'] } }),
   ],

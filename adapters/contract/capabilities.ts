@@ -1,3 +1,4 @@
+import { denseKinds } from '../../model/denseCommands.ts';
 import { laterKinds } from '../../model/editions.ts';
 import { faultsWith, isSwitchKind } from '../../model/faults.ts';
 import type { CommandKind } from '../../model/scenario.ts';
@@ -79,7 +80,7 @@ export const catalogKinds: readonly CommandKind[] = [
   'readTable',
 ];
 
-/** Every command that a scenario may hold by the default profile. Those of later editions are `laterKinds`. */
+/** Every command that a scenario may hold by the default profile. Those of later editions are `laterKinds`, and those of stepped frontends `denseKinds`. */
 export const commandKinds: readonly CommandKind[] = [
   'createTable',
   'dropTable',
@@ -139,6 +140,7 @@ export const commandKinds: readonly CommandKind[] = [
 export const allCapabilities: readonly Capability[] = [
   ...commandKinds,
   ...laterKinds,
+  ...denseKinds,
   'laws',
   'choices',
   'virtualTime',

@@ -65,6 +65,8 @@ export type Sighting = {
   | { readonly saw: 'holds'; readonly version: number; readonly newest?: number }
   | { readonly saw: 'read' | 'recovered'; readonly version: number }
   | { readonly saw: 'cloneOrder'; readonly version: number; readonly sourceId: string }
+  /** `version` is what is left, and `reported` what the leader last had in a tablet report. */
+  | { readonly saw: 'lostVersion'; readonly version: number; readonly reported: number }
   | { readonly saw: 'cloned' | 'dropped' }
 );
 

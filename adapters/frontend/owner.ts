@@ -1,3 +1,4 @@
+import { isDenseKind } from '../../model/denseCommands.ts';
 import { faultKinds } from '../../model/faults.ts';
 import { plainDisk } from '../../model/plainCluster.ts';
 import type { CommandKind } from '../../model/scenario.ts';
@@ -14,7 +15,10 @@ import type { Shaper } from './shaper.ts';
  */
 export function faultsOf(keeper: Keeper, restart: (() => Promise<void>) | undefined): FaultInjector {
   return {
-    commands: new Set<CommandKind>([...faultKinds, ...(restart === undefined ? [] : (['changeLeader'] as const))]),
+    commands: new Set<CommandKind>([
+      ...faultKinds.filter((kind) => !isDenseKind(kind)),
+      ...(restart === undefined ? [] : (['changeLeader'] as const)),
+    ]),
     inject: async (command, backend) => {
       if (backend === undefined) return restart?.();
       const tablet = backend.tabletId === undefined ? {} : { tabletId: Number(backend.tabletId) };

@@ -2,6 +2,7 @@ import { balanceMutants } from './balance.ts';
 import { cellMutants } from './cells.ts';
 import { restoreFileMutants } from './clusterSnapshotFile.ts';
 import { damageMutants } from './damage.ts';
+import { denseMutants } from './dense.ts';
 import { editionMutants } from './edition.ts';
 import { healthMutants } from './health.ts';
 import { judgementMutants } from './judgement.ts';
@@ -60,6 +61,7 @@ export const mutants: readonly Mutant[] = [
   ...restoreSectionMutants,
   ...restoreFileMutants,
   ...editionMutants,
+  ...denseMutants,
 ];
 
 /** The planted fault of that name, or undefined. */

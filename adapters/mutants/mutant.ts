@@ -16,6 +16,8 @@ export interface Mutant {
   readonly story: string;
   /** The profile in which it shows, when that is not every one. */
   readonly profile?: ProfileName;
+  /** Only dense scenarios reach it, so it is given those. */
+  readonly isDense?: boolean;
   /** Where a real system had such a fault. */
   readonly source?: string;
   readonly rules: Rules;

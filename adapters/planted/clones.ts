@@ -1,7 +1,7 @@
 import { updated } from '../../model/lists.ts';
 import { replicaWith, tabletWith, taskWith } from '../../model/replication/change.ts';
 import { redundantReplicas } from '../../model/replication/choices/redundant.ts';
-import { recordClone } from '../../model/replication/clones/finish.ts';
+import { destinationOf, recordClone } from '../../model/replication/clones/finish.ts';
 import { type Draft, pick, putTablet, tabletAt, takeId } from '../../model/replication/draft.ts';
 import { diagnosisOf, homeOf } from '../../model/replication/facts.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
@@ -24,6 +24,7 @@ export const cloneEffects: Effects<Draft> = {
     replaceReplica(draft, tablet, replicaWith(after, { id: takeId(draft) }));
   },
   afterClone(draft, task) {
+    if (destinationOf(draft, task)?.faults.reportsLate === true) believeStaleReport(draft, task);
     if (task.type === 'REPAIR' && draft.planted.trimsAfterClone()) trim(draft, task.ordinal);
   },
   keepsFailedTask(draft, task, reason) {
@@ -46,6 +47,13 @@ export const cloneEffects: Effects<Draft> = {
     if (draft.planted.revivesTask()) revive(draft, task);
   },
 };
+
+/** A tablet report from before a clone is taken for the present. */
+function believeStaleReport(draft: Draft, task: Task): void {
+  const tablet = tabletAt(draft, task.ordinal);
+  if (tablet !== undefined && task.clone === 'full' && draft.planted.staleReportEffect() === 'dropsReplica')
+    removeReplica(draft, tablet, task.replicaId);
+}
 
 /** A late report is taken for that of the next task of its tablet. */
 function mistakeForReportOf(draft: Draft, next: Task, late: Task): void {

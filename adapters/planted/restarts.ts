@@ -6,9 +6,13 @@ import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import { suspect } from '../../model/replication/shortcuts/suspects.ts';
 import type { Replica, State } from '../../model/replication/state.ts';
 
-/** What a cluster forgets or gets wrong when a table is dropped, a backend restarts or the leader changes. */
+/** What a cluster forgets or gets wrong when a table is dropped, a backend restarts or reports late, or the leader changes. */
 export const restartEffects: Effects<Draft> = {
   afterDrop: (draft, former) => revise(draft, draft.planted.changesWithDrop(draft.state, former)),
+  beforeWait(draft) {
+    if (draft.planted.staleReportEffect() !== 'lowersVersion') return;
+    for (const { id, faults } of draft.state.backends) if (faults.reportsLate) reviseReplicas(draft, id, setBack);
+  },
   afterRestart(draft, backend) {
     reviseReplicas(draft, backend.id, draft.planted.replicaAfterRestart);
     revise(draft, draft.planted.changesWithRestart(draft.state, backend));
@@ -23,6 +27,11 @@ export const restartEffects: Effects<Draft> = {
     if (!planted.newLeaderChecks()) state.suspects = noOrdinals;
   },
 };
+
+function setBack(replica: Replica): Replica {
+  const isCurrent = replica.version > 1 && replica.version === replica.lastSuccessVersion;
+  return isCurrent ? replicaWith(replica, { version: replica.version - 1 }) : replica;
+}
 
 function inherited({ planted }: Draft, replica: Replica, former: State): Replica | undefined {
   const isForgiven = replica.bad && !planted.keepsBadMarks();

@@ -79,6 +79,8 @@ async function generate(
   const chosen = chosenMutants(names, options.suite)
     // A pack has one profile, and some faults show under another one only.
     .filter(({ profile }) => !isPack || profile === undefined || profile === options.profile.name)
+    // Its expectations know nothing of the commands of dense scenarios.
+    .filter(({ isDense }) => !isPack || isDense !== true)
     .filter(({ expected, clauses }) => isSelected(expected, clauses));
   const found = await faultCases(chosen, searches, options, context);
   const missing = found.filter((each) => 'reason' in each);

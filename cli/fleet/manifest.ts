@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Adapter } from '../../adapters/adapter.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
+import { isDenseKind } from '../../model/denseCommands.ts';
 import { laterKinds } from '../../model/editions.ts';
 import type { Campaign, CampaignOptions } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
@@ -126,10 +127,11 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
   }
 }
 
-/** Commands of a later edition are never drawn under other profiles, and earlier kits did not list them. */
-function usedCapabilities({ capabilities, profile }: Manifest): Manifest['capabilities'] {
-  if (profileValue(profile).edition !== undefined) return capabilities;
-  return capabilities.filter((each) => !laterKinds.some((kind) => kind === each));
+/** Commands of a later edition are never drawn under other profiles, nor dense ones for other systems, and earlier kits did not list them. */
+function usedCapabilities({ capabilities, profile, target }: Manifest): Manifest['capabilities'] {
+  const used = capabilities.filter((each) => target.startsWith('frontend:') || !isDenseKind(each));
+  if (profileValue(profile).edition !== undefined) return used;
+  return used.filter((each) => !laterKinds.some((kind) => kind === each));
 }
 
 /** Each machine may run its own copy of a server, at an address of its own. Two running clusters are never the same. */

@@ -42,6 +42,8 @@ export const noFaults: Required<BackendFaults> = {
   clonesStall: false,
   publishStalls: false,
   reportsTwice: false,
+  reportsLate: false,
+  answersLost: false,
 };
 
 /** What is new about a backend that joins the cluster. */
@@ -223,6 +225,18 @@ export function loseReplica(draft: Draft, command: OnReplica<'loseReplica'>): Ou
   return done;
 }
 
+/** Truth: a stopped backend loses the newest version of a replica. The reference then gives up the whole copy. */
+export function loseVersion(draft: Draft, command: OnReplica<'loseVersion'>): Outcome {
+  const found = copyAt(draft, command);
+  if (typeof found === 'string') return refused(found);
+  const { tablet, backend } = found;
+  if ((copyOn(tablet, backend.id)?.version ?? 0) <= 1) return refused(`'${backend.name}' has no version to lose`);
+  putTablet(draft, withoutCopy(tablet, backend.id));
+  if (draft.planted.noticesLostVersion())
+    draft.state.lost = [...draft.state.lost, { ordinal: tablet.ordinal, backendId: backend.id }];
+  return done;
+}
+
 /** Truth: a backend merges the versions of a replica into one rowset. */
 export function compact(draft: Draft, command: OnReplica<'compact'>): Outcome {
   const found = copyAt(draft, command);
@@ -308,7 +322,7 @@ function hasReplica(tablet: Tablet, backendId: number): boolean {
 
 function copyAt(
   draft: Draft,
-  command: OnReplica<'loseReplica' | 'compact'>,
+  command: OnReplica<'loseReplica' | 'loseVersion' | 'compact'>,
 ): { readonly tablet: Tablet; readonly backend: Backend } | string {
   const ordinal = ordinalAt(draft.state, command);
   const tablet = ordinal === undefined ? undefined : tabletAt(draft, ordinal);
@@ -316,6 +330,9 @@ function copyAt(
   if (tablet === undefined || backend === undefined || !hasReplica(tablet, backend.id)) {
     return `no replica of ${command.table}.${command.partition}[${command.bucket}] on '${command.backend}'`;
   }
-  if (!backend.running || copyOn(tablet, backend.id) === undefined) return `'${command.backend}' has no such data`;
+  const mustRun = command.do !== 'loseVersion';
+  if (backend.running && !mustRun) return `backend '${command.backend}' is not stopped`;
+  if (backend.running !== mustRun || copyOn(tablet, backend.id) === undefined)
+    return `'${command.backend}' has no such data`;
   return { tablet, backend };
 }

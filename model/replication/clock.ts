@@ -13,6 +13,7 @@ const never = Number.POSITIVE_INFINITY;
 
 /** Lets virtual time pass; moments at which nothing can happen are skipped. */
 export function advance(draft: Draft, durationMs: number): void {
+  draft.planted.beforeWait?.(draft);
   const endMs = draft.state.nowMs + durationMs;
   // What waited before may be able to go on now, so the first round is never skipped.
   let mayGoOn = true;

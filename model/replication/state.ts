@@ -114,6 +114,10 @@ export interface BackendFaults {
   readonly publishStalls: boolean;
   /** It reports every finished clone a second time. */
   readonly reportsTwice: boolean;
+  /** Its tablet reports are out of date when they arrive. The reference lets no such report change anything. */
+  readonly reportsLate?: boolean;
+  /** The FE does not hear that it has published a load or ended a clone. */
+  readonly answersLost?: boolean;
 }
 
 export interface Backend {

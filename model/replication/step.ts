@@ -16,6 +16,7 @@ import {
   heal,
   joinBackend,
   loseReplica,
+  loseVersion,
   restartBackend,
   setReplicaStatus,
   switchFault,
@@ -25,6 +26,7 @@ import { advance } from './clock.ts';
 import { configOf, setConfig } from './config.ts';
 import { failDisk, fillDisk, replaceDisk } from './disks.ts';
 import { type Choose, type Draft, open } from './draft.ts';
+import { dropBackendWithoutForce, recycle } from './dropsWithoutForce.ts';
 import { cancelRepair, repairTable } from './hints.ts';
 import { changeLeader } from './leader.ts';
 import { SCENARIO_DATABASE } from './names.ts';
@@ -142,6 +144,12 @@ function apply(draft: Draft, command: Command): Outcome {
       return decommissionBackend(draft, command.backend);
     case 'loseReplica':
       return loseReplica(draft, command);
+    case 'loseVersion':
+      return loseVersion(draft, command);
+    case 'dropBackendWithoutForce':
+      return dropBackendWithoutForce(draft, command.backend);
+    case 'recycle':
+      return recycle(draft, command);
     case 'compact':
       return compact(draft, command);
     case 'setReplicaStatus':

@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
+import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
 import { describeMove, endsOf, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 
@@ -31,6 +31,7 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   const neighbours = Cluster.tabletsIn(step.before, tablet.table, [tablet.partition]) ?? [];
   if (hasChangedBefore(step, move, neighbours))
     return void say.skipped?.('replicas came or went before the move was picked');
+  if (Faults.mayLackFirstReport(step)) return void say.skipped?.('a new leader may still wait for a tablet report');
   say.exercised();
   const isWrong = (task: TaskRow): boolean => isUphill(step, task, neighbours);
   if (isWrong(move))

@@ -126,7 +126,10 @@ export const hasUnknownLoad = excuses<[Step, TaskRow]>({
 });
 
 /** Why nobody knows where the replicas were when the moves of the step were picked. */
-export const hasUnknownPlacement = excuses<[Step]>({ 'other tasks ran meanwhile': (step) => !hasOnlyNewMoves(step) });
+export const hasUnknownPlacement = excuses<[Step]>({
+  'other tasks ran meanwhile': (step) => !hasOnlyNewMoves(step),
+  'a new leader may still wait for a tablet report': Faults.mayLackFirstReport,
+});
 
 /** The two ends of a move in the load statistics of its medium. */
 export interface Ends {

@@ -51,7 +51,7 @@ export function walkOptionsOf({
     capabilities,
     ...(refusalOf && { refusalOf }),
     ...(topology && { topology }),
-    ...(adapter.stepping && { isDense: true }),
+    ...((adapter.stepping || adapter.isDense) && { isDense: true }),
   };
   const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
   return { profile, suite: suites.join(','), length, ...target, ...played };

@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { type GeneralCommand, generalized } from '../../model/denseCommands.ts';
 import type { AnyTabletCommand } from '../../model/editions.ts';
 import { unreachable } from '../../model/exhaustive.ts';
 import { type FaultSwitch, isSwitch } from '../../model/faults.ts';
@@ -23,7 +24,8 @@ import * as Tablets from './tablets.ts';
  * @param after what a client saw once it had ended.
  * @param profile gives the lifetime of hints.
  */
-export function enter(ledger: Ledger, command: Command, outcome: Outcome, after: Observation, profile: Profile): void {
+export function enter(ledger: Ledger, issued: Command, outcome: Outcome, after: Observation, profile: Profile): void {
+  const command = generalized(issued, outcome);
   if (ledger.inFlight.size > 0 && !Faults.isQuiet(command))
     for (const load of ledger.inFlight.values()) load.disturbed = true;
   enterClones(ledger, after);
@@ -73,7 +75,7 @@ function enterUncertainty(ledger: Ledger, command: Command): void {
 
 function enterSuccess(
   ledger: Ledger,
-  command: Exclude<AnyTabletCommand, { do: FaultSwitch }>,
+  command: Exclude<Extract<GeneralCommand, AnyTabletCommand>, { do: FaultSwitch }>,
   outcome: Outcome,
   after: Observation,
   profile: Profile,
@@ -206,6 +208,7 @@ function toggle(set: Set<string>, member: string, on: boolean): void {
 
 function enterTable(ledger: Ledger, command: CreateTable, after: Observation): void {
   if (Cluster.table(after, command.table) === undefined) return;
+  ledger.createdWith?.set(command.table, command.replicationNum);
   if (command.rowBytes !== undefined) ledger.rowBytes.set(command.table, command.rowBytes);
   for (const partition of command.partitions) {
     ledger.replicationNums.set(Cluster.partitionKey(command.table, partition), command.replicationNum);

@@ -1,4 +1,4 @@
-import type { BackendView, DiskView, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, DiskView, Observation, Sighting, TabletView } from '../../adapters/adapter.ts';
 import type { FaultSwitch } from '../../model/faults.ts';
 import { memoizedLatest } from '../../model/memo.ts';
 import { pairKey } from '../../model/pairKey.ts';
@@ -40,6 +40,8 @@ const switchEntries = {
   stallClones: 'clonesStall',
   stallPublish: 'publishStalls',
   repeatReports: 'repeatReports',
+  delayReports: 'reportsLate',
+  loseAnswers: 'answersLost',
 } as const satisfies Record<FaultSwitch, keyof Ledger>;
 const lastingEntries = ['crashed', ...Object.values(switchEntries)] as const;
 
@@ -63,6 +65,25 @@ export function takesWrites(ledger: Ledger, backend: string): boolean {
   return !ledger.crashed.has(backend) && !ledger.dropped.has(backend) && !ledger.writesFail.has(backend);
 }
 
+/** Whether the kit keeps the frontend from hearing at once that this backend has published a load. */
+export function mayNotPublish({ publishStalls, answersLost }: Ledger, backend: string): boolean {
+  return publishStalls.has(backend) || answersLost?.has(backend) === true;
+}
+
+/** Whether any tablet report may be late. A leader asks its backends in turn, so a slow one holds up the reports of all. */
+export function areReportsLate({ reportsLate }: Ledger): boolean {
+  return reportsLate !== undefined && reportsLate.size > 0;
+}
+
+/** Time for a heartbeat, a late report that is under way, and the next one. */
+const FIRST_REPORT_MS = 10_000;
+
+/** Whether late reports may keep a new leader from knowing on which disks replicas lie (clones.md#tablet-reports). */
+export function mayLackFirstReport({ ledger, before }: Step): boolean {
+  const isRecent = (ms: number | undefined): boolean => ms !== undefined && before.nowMs - ms <= FIRST_REPORT_MS;
+  return isRecent(ledger.residue?.electedMs) && (areReportsLate(ledger) || isRecent(ledger.residue?.delayedMs));
+}
+
 /** Whether clones to this backend may fail by the kit's doing. A real backend gives up a download that hangs, and a played one does not. */
 export function mayFailClones({ ledger, isRunning, after }: Step, backend: string): boolean {
   const mayGiveUp = isRunning === true && after.witnessed === undefined;
@@ -80,6 +101,17 @@ export function mayBeLost(ledger: Ledger, tablet: TabletView, backend: string): 
 /** The same for any moment of a step, at whose end the replica or its backend may be gone. */
 export function mayBeLostDuring({ ledger, before }: Step, tablet: TabletView, backendId: string): boolean {
   return mayBeLost(ledger, tabletWithId(before, tablet.tabletId) ?? tablet, backendName(before, backendId));
+}
+
+/** What a simulated backend tells of the version that this step has destroyed. */
+export function versionLostIn({ issued, outcome, after }: Step): Extract<Sighting, { saw: 'lostVersion' }> | undefined {
+  const isLost = issued?.do === 'loseVersion' && outcome.kind === 'done';
+  return isLost ? after.witnessed?.find((sighting) => sighting.saw === 'lostVersion') : undefined;
+}
+
+/** Notes that one of these replicas has lost a version which this leader never had in a report (clones.md#lost-versions). */
+export function factsOfLoss({ residue }: Ledger, replicaIds: readonly string[]): Facts {
+  return replicaIds.some((id) => residue?.lostVersions.get(id) === false) ? { versionUnreported: true } : {};
 }
 
 /** Whether a replica that the kit has destroyed has left the tablet in this step. A release removes it by a report, without any task. */

@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { generalized } from '../../model/denseCommands.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { enter } from './bookkeeping.ts';
@@ -76,7 +77,16 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
     if (before.sharedData === undefined || after.sharedData === undefined) {
       const isReal = isRunning || after.witnessed !== undefined;
       const known = isReal ? openIfLost(ledger, command, outcome, before) : outcome;
-      const step = { index, command, outcome: known, before, after, ledger, profile };
+      const step = {
+        index,
+        command: generalized(command, known),
+        issued: command,
+        outcome: known,
+        before,
+        after,
+        ledger,
+        profile,
+      };
       tablets ??= tabletPlan(properties, sayOf, profile);
       tablets[how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
       if (isReal) enterResidue({ ...step, isReal });

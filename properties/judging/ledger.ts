@@ -40,6 +40,10 @@ export interface Residue {
   abandonedTablets: number;
   /** When a crashed backend was last started again. */
   restartedMs?: number;
+  /** When the leader last changed. */
+  electedMs?: number;
+  /** When tablet reports were last being delayed. */
+  delayedMs?: number;
   /** When a backend was last seen to have left. */
   leftMs?: number;
   /** The replicas that were set bad while a clone to them ran. */
@@ -48,6 +52,8 @@ export interface Residue {
   readonly unmarked: Set<string>;
   /** The replicas that have lagged, and have last gained on the others without a clone. The journal need not say so. */
   readonly caughtUp: Set<string>;
+  /** The replicas that have lost a version, and whether this leader had that version in a tablet report. */
+  readonly lostVersions: Map<string, boolean>;
   /** The paths that have had clones ever since their slots were not listed. */
   unlistedPaths: readonly string[];
 }
@@ -65,6 +71,10 @@ export interface Ledger {
   readonly publishStalls: Set<string>;
   /** Backends that report every finished clone twice. */
   readonly repeatReports: Set<string>;
+  /** Backends whose tablet reports come late. */
+  readonly reportsLate?: Set<string>;
+  /** Backends whose answers to publications and clones are lost. */
+  readonly answersLost?: Set<string>;
   /** Replicas whose data the kit has destroyed, or may have with a disk, as `table/partition/bucket/backend`. */
   readonly lost: Set<string>;
   /** The ids that those replicas had. One that is made later in the same place has lost nothing. */
@@ -93,6 +103,8 @@ export interface Ledger {
   readonly altering: Set<string>;
   /** Partitions as `table/partition` with the replicas that the client has asked for. */
   readonly replicationNums: Map<string, number>;
+  /** The replication number that each table was created with. */
+  readonly createdWith?: Map<string, number>;
   /** What a row of a load weighs, by table, as far as the client has said so. */
   readonly rowBytes: Map<string, number>;
   /** Repair hints that were given and neither withdrawn nor lost with the leader, by `table/partition`. */
@@ -123,6 +135,8 @@ export function newLedger(): Ledger {
     clonesStall: new Set(),
     publishStalls: new Set(),
     repeatReports: new Set(),
+    reportsLate: new Set(),
+    answersLost: new Set(),
     lost: new Set(),
     lostIds: new Set(),
     compacted: new Set(),
@@ -138,6 +152,7 @@ export function newLedger(): Ledger {
     labels: new Set(),
     altering: new Set(),
     replicationNums: new Map(),
+    createdWith: new Map(),
     rowBytes: new Map(),
     hints: new Map(),
     listedHints: new Map(),

@@ -18,6 +18,8 @@ export type Suite = (typeof suites)[number];
 export interface Step {
   readonly index: number;
   readonly command: Command;
+  /** The command as the scenario has it. It differs where it is a special case of `command`, as a drop without FORCE is of a drop. */
+  readonly issued?: Command;
   readonly outcome: Outcome;
   readonly before: Observation;
   readonly after: Observation;

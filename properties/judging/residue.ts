@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import * as Cluster from './cluster.ts';
+import { areReportsLate, versionLostIn } from './faults.ts';
 import type { Residue } from './ledger.ts';
 import * as Limits from './limits.ts';
 import type { Step } from './property.ts';
@@ -17,6 +18,7 @@ export function enterResidue(step: Step): void {
     markedInClone: new Set(),
     unmarked: new Set(),
     caughtUp: new Set(),
+    lostVersions: new Map(),
     unlistedPaths: [],
   };
   const { residue, crashed } = ledger;
@@ -24,8 +26,10 @@ export function enterResidue(step: Step): void {
   residue.abandonedTablets = abandonedTablets(step);
   residue.unlistedPaths = unlistedIn(after, residue.unlistedPaths);
   enterVersions(residue, step);
+  enterLostVersion(residue, step);
   if (crashed.size > 0 && (command.do === 'restartBackend' || command.do === 'heal')) residue.restartedMs = after.nowMs;
   if (after.backends.length < step.before.backends.length) residue.leftMs = after.nowMs;
+  if (areReportsLate(ledger)) residue.delayedMs = after.nowMs;
   if (command.do === 'setReplicaStatus') enterMarks(residue, step);
   if (command.do === 'changeLeader') enterLeader(residue, step);
 }
@@ -48,6 +52,12 @@ function enterVersions({ caughtUp }: Residue, { before, after }: Step): void {
   }
 }
 
+function enterLostVersion({ lostVersions }: Residue, step: Step): void {
+  const lost = versionLostIn(step);
+  const row = lost && Tablets.rowOn(Cluster.tabletWithId(step.after, lost.tabletId), lost.backendId);
+  if (lost !== undefined && row !== undefined) lostVersions.set(row.ReplicaId, lost.reported > lost.version);
+}
+
 function enterMarks({ markedInClone }: Residue, { after }: Step): void {
   for (const { TabletId, DestBe } of after.running) {
     const row = Tablets.rowOn(Cluster.tabletWithId(after, TabletId), DestBe);
@@ -56,6 +66,8 @@ function enterMarks({ markedInClone }: Residue, { after }: Step): void {
 }
 
 function enterLeader(residue: Residue, { before, after }: Step): void {
+  residue.electedMs = after.nowMs;
+  for (const id of residue.lostVersions.keys()) residue.lostVersions.set(id, false);
   residue.abandonedTablets = 0;
   for (const { TabletId, ReplicaId } of Tablets.rowsOf(Cluster.allTablets(before)).filter(Tablets.isBad)) {
     const row = Tablets.rowWithId(Cluster.tabletWithId(after, TabletId), ReplicaId);

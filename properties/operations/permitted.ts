@@ -256,8 +256,13 @@ function canDrop(step: Step): boolean {
     (tablet) =>
       tablet.replicationNum <= others &&
       isIntact(step, tablet) &&
-      (tablet.replicationNum > 1 || Tablets.rowOn(tablet, backend.id) === undefined),
+      (isReplicated(step, tablet) || Tablets.rowOn(tablet, backend.id) === undefined),
   );
+}
+
+/** Without FORCE a release goes by the number that the table was created with (statements.md#drops-without-force). */
+function isReplicated({ issued, ledger }: Step, { table, replicationNum }: TabletView): boolean {
+  return replicationNum > 1 && (issued?.do !== 'dropBackendWithoutForce' || ledger.createdWith?.get(table) !== 1);
 }
 
 function canBegin(step: Step): boolean {

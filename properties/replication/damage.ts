@@ -20,7 +20,7 @@ import {
 import { recoveries } from './recoveries.ts';
 
 /** What is done to a backend without touching its data. */
-const harmless: readonly CommandKind[] = ['addBackend', 'stallClones', 'repeatReports'];
+const harmless: readonly CommandKind[] = ['addBackend', 'stallClones', 'repeatReports', 'delayReports', 'loseAnswers'];
 
 /** Properties of damage that nobody has caused (R06). */
 export const damageProperties: readonly Property[] = [

@@ -2,6 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { Command, CreateTable } from '../../model/scenario.ts';
 import { Cluster, implied, type Property, type Say, type Step, stated } from '../judging/index.ts';
 import { basisOfRefusals, judgePermitted } from '../operations/index.ts';
+import { basisOfSafeDrops, judgeSafeDrop } from './dropsWithoutForce.ts';
 
 /** Everything else in this suite is judged on tables and backends as they are shown, so these must be as the client asked (R01, R04). */
 export const effectProperties: readonly Property[] = [
@@ -15,6 +16,7 @@ export const effectProperties: readonly Property[] = [
     ),
     basisOfKinds: {
       ...basisOfRefusals,
+      ...basisOfSafeDrops,
       'createTable without effect': stated(
         'Overview',
         'a table has the number of replicas and the write quorum that it was created with',
@@ -40,8 +42,13 @@ export const effectProperties: readonly Property[] = [
       'addBackend',
       'dropBackend',
       'decommissionBackend',
+      // A stay in the recycle bin is a wait.
+      'advance',
     ],
     judge: (step: Step, say: Say) => {
+      judgeSafeDrop(step, say);
+      if (step.command.do === 'advance') return;
+      say.endCase?.();
       judgePermitted(step, say);
       say.endCase?.();
       judgeEffect(step, say);

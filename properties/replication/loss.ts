@@ -42,13 +42,14 @@ function watchLosses(): Watcher {
   return (step, say) => {
     const { command, after } = step;
     if (!Faults.areAbsent(step)) quietSinceMs = after.nowMs;
-    for (const loss of lossesBy(step)) losses.set(loss.replicaId, loss);
+    for (const loss of lossesBy(step)) if (isRecorded(step, loss)) losses.set(loss.replicaId, loss);
     if (losses.size === 0) return;
+    for (const [id, loss] of losses) if (isBack(step, loss)) losses.delete(id);
     const isOverdue = after.nowMs - quietSinceMs >= settleBoundMs(step);
     for (const [id, loss] of losses) {
       const isNoticed = !isUnnoticed(after, loss);
       if (isNoticed) say.exercised();
-      else if (isOverdue) tell(say, after, loss);
+      else if (isOverdue) tell(step, say, loss);
       if (isNoticed || isOverdue) losses.delete(id);
     }
     if (losses.size > 0 && command.do === 'advance' && !Faults.areNone(step.ledger))
@@ -69,6 +70,19 @@ function lossesBy({ command, outcome, before }: Step): readonly Loss[] {
     : [];
 }
 
+/** A version that is lost before the frontend has recorded it leaves nothing to notice. */
+function isRecorded(step: Step, { tabletId, replicaId }: Loss): boolean {
+  const lost = Faults.versionLostIn(step);
+  const row = Tablets.rowWithId(Cluster.tabletWithId(step.after, tabletId), replicaId);
+  return lost === undefined || (row?.Version ?? 0) > lost.version;
+}
+
+/** Whether an unusable copy is whole again. The frontend need not have taken in any report of it meanwhile. */
+function isBack({ before, after }: Step, { tabletId, backend }: Loss): boolean {
+  const news = after.witnessed === before.witnessed ? [] : (after.witnessed ?? []);
+  return news.some((seen) => seen.saw === 'recovered' && seen.tabletId === tabletId && seen.backendId === backend);
+}
+
 function destroyedOn(before: Observation, tablet: TabletView, name: string): readonly Loss[] {
   const backend = Cluster.backendNamed(before, name)?.id ?? '';
   const row = Tablets.rowOn(tablet, backend);
@@ -82,11 +96,12 @@ function isUnnoticed(after: Observation, { tabletId, backend, replicaId }: Loss)
   return row?.Status === 'OK' && !Tablets.isBad(row) && !isRepaired;
 }
 
-function tell(say: Say, after: Observation, { tabletId, backend }: Loss): void {
+function tell({ after, ledger }: Step, say: Say, { tabletId, backend, replicaId }: Loss): void {
   say.exercised();
   const name = Cluster.backendName(after, backend);
   say.violated(
     'loss never noticed',
-    `the data of tablet ${tabletId} on ${name} is gone, but its replica is still shown as OK`,
+    `${ledger.residue?.lostVersions.has(replicaId) ? 'the newest version' : 'the data'} of tablet ${tabletId} on ${name} is gone, but its replica is still shown as OK`,
+    Faults.factsOfLoss(ledger, [replicaId]),
   );
 }

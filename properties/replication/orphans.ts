@@ -48,5 +48,5 @@ function mayStay({ command, after, ledger }: Step, { tabletId, backendId }: Orph
   if (tablet === undefined || backend?.alive !== true || Tablets.rowOn(tablet, backendId) !== undefined) return true;
   const isHindered = [ledger.crashed, ledger.clonesStall].some((faults) => faults.has(backend.name));
   const isDisturbed = command.do === 'changeLeader' || ('backend' in command && command.backend === backend.name);
-  return isHindered || isDisturbed || backend.disks.some(({ online }) => !online);
+  return isHindered || Faults.areReportsLate(ledger) || isDisturbed || backend.disks.some(({ online }) => !online);
 }

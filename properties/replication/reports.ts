@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  Faults,
   implied,
   mayHaveSuccessor,
   type Property,
@@ -45,8 +46,8 @@ function watchReports(): Watcher {
       if (earlier !== undefined && !twins.excuse(say, task) && !mayHaveSuccessor(say, earlier))
         say.violated('ended twice', `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`);
     }
-    const mayRepeatReports = ledger.repeatReports.size > 0 && command.do === 'advance';
-    if (!mayRepeatReports) return;
+    const mayBeStale = ledger.repeatReports.size > 0 || Faults.areReportsLate(ledger);
+    if (!mayBeStale || command.do !== 'advance') return;
     if (after.ended.some((task) => task.State === 'FINISHED')) say.exercised();
     for (const index of after.touched) judgeTablet(step, say, index);
   };
@@ -64,6 +65,7 @@ function judgeTablet(step: Step, say: Say, index: number): void {
     const was = Tablets.rowWithId(before, row.ReplicaId);
     return was !== undefined && Tablets.isComplete(was, before.visibleVersion) && row.Version < was.Version;
   });
+  if (Faults.areReportsLate(step.ledger)) say.exercised();
   if (fallen !== undefined)
     say.violated(
       'version fell',

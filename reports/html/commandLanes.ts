@@ -18,6 +18,8 @@ const switches = {
   stallClones: 'clones stall',
   stallPublish: 'publish stalls',
   repeatReports: 'reports twice',
+  delayReports: 'reports late',
+  loseAnswers: 'answers lost',
   breakStore: 'store broken',
   holdPublish: 'publish held',
 } as const;
@@ -78,6 +80,8 @@ function faultEffect(command: Command): Effect | undefined {
       return fault('crashed', command.do === 'crashBackend');
     case 'loseReplica':
       return fault('data lost', true, false);
+    case 'loseVersion':
+      return fault('version lost', true, false);
     case 'failDisk':
       return fault(`disk ${command.disk} fails`, true, false);
     case 'failStore':

@@ -1,7 +1,7 @@
 import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
 import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
 import { snapshotCommands } from './snapshotCommands.ts';
-import { tabletCommands } from './tabletCommands.ts';
+import { denseCommands, tabletCommands } from './tabletCommands.ts';
 import {
   type Cases,
   closed,
@@ -72,6 +72,7 @@ const commands: Cases<Command, 'do'> = {
   alterSnapshotInterval,
   showSnapshotStatus,
   addNode,
+  ...denseCommands,
 };
 
 const command = named(

@@ -1,4 +1,4 @@
-import type { OwnCommand, TabletCommand } from '../../model/scenario.ts';
+import type { DenseCommand, OwnCommand, TabletCommand } from '../../model/scenario.ts';
 import { between, type Cases, closed, count, described, flag, listOf, oneOf, open, optional, text } from './typed.ts';
 import { medium, name, names, tableName, word } from './words.ts';
 
@@ -122,4 +122,19 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     },
   ],
   heal: ['Ends every fault.', {}],
+};
+
+/** The form of each command that only dense scenarios hold. */
+export const denseCommands: Cases<DenseCommand, 'do'> = {
+  delayReports: ['Makes the tablet reports of a backend come late, or ends that.', { backend: name, on: flag }],
+  loseAnswers: [
+    'Loses the answers of a backend to publications and clones, or ends that.',
+    { backend: name, on: flag },
+  ],
+  loseVersion: ['Destroys the newest version of a replica while its backend is stopped.', onReplica],
+  dropBackendWithoutForce: ['Removes a backend, unless it has a tablet with one replica.', { backend: name }],
+  recycle: [
+    'Drops a table or a partition without FORCE, lets time pass, and recovers it.',
+    { table: tableName, partition: optional(name), seconds: between(0, 3_600) },
+  ],
 };

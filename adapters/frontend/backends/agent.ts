@@ -13,6 +13,8 @@ export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonl
 
 /** So often a backend tries to tell of a task, with this pause (agent/finish_task.cpp). */
 const telling = { tries: 3, pauseMs: 1_000 };
+/** The tasks whose answers `loseAnswers` hits. */
+const losable: readonly number[] = [taskTypes.publish, taskTypes.clone];
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
 const MOST = 100_000;
 
@@ -73,11 +75,16 @@ export class Agent {
       surroundings.witness.note(machine, finished.signature, { saw: 'cloned' });
     for (let tried = 0; tried < telling.tries && !this.#life.signal.aborted; tried += 1) {
       try {
-        return void (await this.#tell(finished));
+        return void (await this.#tellOnce(finished));
       } catch {
         await wait(surroundings.clock, telling.pauseMs);
       }
     }
+  }
+
+  #tellOnce(finished: Finished): Promise<unknown> {
+    const isLost = losable.includes(finished.type) && this.#life.machine.switches.has('loseAnswers');
+    return isLost ? Promise.reject(new Error('the call is lost')) : this.#tell(finished);
   }
 
   #failure({ type, signature }: Task, refusal: Refusal): Status {

@@ -7,7 +7,7 @@ import { ok } from '../messages/common.ts';
 import { type BrpcHandler, serveBrpc } from '../wire/brpc.ts';
 import { grpcServer } from '../wire/grpc.ts';
 import type { Address } from '../wire/network.ts';
-import { handler, serveThrift, type ThriftHandler } from '../wire/thriftCalls.ts';
+import { handler, serveThrift, type ThriftHandler, whenReady } from '../wire/thriftCalls.ts';
 import { Agent } from './agent.ts';
 import { every } from './clock.ts';
 import type { ById, Exchange } from './exchange.ts';
@@ -15,6 +15,8 @@ import { Fragments } from './fragments.ts';
 import { callOn, type Life, type Machine, type Surroundings } from './machine.ts';
 import type { Storage } from './storage.ts';
 import { Switches } from './switches.ts';
+import type { Tablet } from './tablet.ts';
+import { type TabletReport, TabletReports } from './tabletReports.ts';
 
 /** What a backend listens for, in the order in which it begins to. */
 const services = ['agent', 'brpc', 'http', 'heartbeat'] as const;
@@ -29,6 +31,7 @@ const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30 
 export class Backend implements Machine {
   readonly host: string;
   readonly switches = new Switches();
+  readonly reports = new TabletReports();
   readonly worker: Worker | undefined;
   storage: Storage;
   id: number | undefined;
@@ -70,7 +73,7 @@ export class Backend implements Machine {
     );
     this.#process = { life, agent, end };
     every(clock, reportMs, end.signal, () => this.report(this.#leader?.pullsTablets !== true));
-    const servers = this.#servers(agent, new Fragments(life, this.#exchanges));
+    const servers = this.#servers(life, agent, new Fragments(life, this.#exchanges));
     for (const service of services)
       this.ports[service] = await this.#listen(service, this.ports[service], servers[service], end.signal);
     const { worker } = this;
@@ -91,10 +94,19 @@ export class Backend implements Machine {
     if (this.#process === undefined || this.#leader === undefined || this.worker !== undefined) return;
     const { life, agent } = this.#process;
     const disks = new Map(this.storage.diskInfos().map((disk) => [disk.path, disk]));
-    for (const report of [{ disks }, agent.report(), ...(withTablets ? [this.#tablets(agent)] : [])]) {
-      // The next report makes up for one that is lost.
-      life.call(Messages.report, { backend: this.#identity, ...report }).catch(() => undefined);
-    }
+    const send = async (report: Messages.Report | Promise<Messages.Report>) =>
+      life.call(Messages.report, { backend: this.#identity, ...(report instanceof Promise ? await report : report) });
+    // The next report makes up for one that is lost.
+    for (const report of [{ disks }, agent.report(), ...(withTablets ? [this.#tablets(life, agent)] : [])])
+      send(report).catch(() => undefined);
+  }
+
+  /** One of its tablets loses its newest version. */
+  loseVersion(tablet: Tablet): void {
+    tablet.loseVersion();
+    const [{ tabletId }, { version }] = [tablet.identity, tablet.copy];
+    const reported = this.reports.versionOf(tabletId);
+    this.#surroundings.witness.note(this, tabletId, { saw: 'lostVersion', version, reported });
   }
 
   get #identity() {
@@ -120,12 +132,12 @@ export class Backend implements Machine {
     return this.#surroundings.network.listen(at, (connection) => serve(connection.on('error', tell)), signal);
   }
 
-  #servers(agent: Agent, fragments: Fragments): Record<Service, (connection: Duplex) => void> {
+  #servers(life: Life, agent: Agent, fragments: Fragments): Record<Service, (connection: Duplex) => void> {
     const thrift = (handlers: readonly ThriftHandler[]) => (connection: Duplex) =>
       serveThrift(connection, handlers, (name) => this.#surroundings.onNotOffered(`the method ${name.slice(0, 64)}`));
     return {
       heartbeat: thrift([handler(Messages.heartbeat, ({ argument }) => this.#heartbeat(argument))]),
-      agent: thrift(this.#agentHandlers(agent)),
+      agent: thrift(this.#agentHandlers(life, agent)),
       brpc: (connection) => serveBrpc(connection, this.#brpcHandler(fragments)),
       // A blocklisted backend is forgiven only when this port takes a connection, too (HostBlacklist.java).
       http: (connection) => void connection.resume().end(),
@@ -141,13 +153,15 @@ export class Backend implements Machine {
   }
 
   /** service/service_be/backend_service.cpp */
-  #agentHandlers(agent: Agent): readonly ThriftHandler[] {
+  #agentHandlers(life: Life, agent: Agent): readonly ThriftHandler[] {
     return [
       handler(Messages.submitTasks, ({ argument: tasks }) => {
         for (const task of tasks) agent.submit(task);
         return { status: ok };
       }),
-      handler(Messages.getTabletsInfo, () => ({ status: ok, ...this.#tablets(agent) })),
+      handler(Messages.getTabletsInfo, () =>
+        whenReady(this.#tablets(life, agent), (report) => ({ status: ok, ...report })),
+      ),
       handler(Messages.getTabletStat, () => ({
         sizes: new Map([...this.storage.tablets].map(([id, tablet]) => [id, tablet.info()])),
       })),
@@ -165,11 +179,11 @@ export class Backend implements Machine {
     return { status: ok, machine };
   }
 
-  #tablets({ reportVersion }: Agent) {
-    return {
-      reportVersion,
+  #tablets(life: Life, agent: Agent): TabletReport | Promise<TabletReport> {
+    return this.reports.send(life, () => ({
+      reportVersion: agent.reportVersion,
       tablets: new Map(this.storage.tabletInfos().map((info) => [info.tabletId, { infos: [info] }])),
-    };
+    }));
   }
 }
 

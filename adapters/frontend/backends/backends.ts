@@ -89,6 +89,11 @@ export class Backends {
     for (const backend of this.#all.values()) backend.report(true);
   }
 
+  /** A new leader has had no report yet. */
+  forgetReports(): void {
+    for (const { reports } of this.#all.values()) reports.forget();
+  }
+
   /** Says what a row of these tablets takes on a disk. */
   weigh(tabletIds: readonly number[], rowBytes: number): void {
     for (const { storage } of this.#all.values())

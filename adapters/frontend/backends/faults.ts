@@ -19,7 +19,7 @@ export interface Aim {
 export async function injectInto(backend: Backend, command: Command, { tabletId, onlyTablets }: Aim): Promise<void> {
   if (!isFault(command)) throw new Refusal(`${command.do} is no fault of a backend`);
   if (isSwitch(command)) return backend.switches.turn(command.do, command.on, onlyTablets);
-  if (backend.isUp === (command.do === 'restartBackend'))
+  if (backend.isUp === (command.do === 'restartBackend' || command.do === 'loseVersion'))
     throw new Refusal(backend.isUp ? 'the backend is not stopped' : 'the backend does not run');
   switch (command.do) {
     case 'crashBackend':
@@ -28,6 +28,8 @@ export async function injectInto(backend: Backend, command: Command, { tabletId,
       return backend.start();
     case 'loseReplica':
       return backend.storage.lose(tabletOn(backend, tabletId), command.leavesRuin === true);
+    case 'loseVersion':
+      return backend.loseVersion(tabletOn(backend, tabletId));
     case 'compact':
       return tabletOn(backend, tabletId).compact();
     case 'failDisk':

@@ -4,7 +4,14 @@ import { EventEmitter, once } from 'node:events';
 const ALL = -1;
 
 /** The switches that some part of a backend obeys. Name a new one here once it does: until then `faults.ts` does not compile. */
-type Obeyed = 'failWrites' | 'failClones' | 'stallClones' | 'stallPublish' | 'repeatReports';
+type Obeyed =
+  | 'failWrites'
+  | 'failClones'
+  | 'stallClones'
+  | 'stallPublish'
+  | 'repeatReports'
+  | 'delayReports'
+  | 'loseAnswers';
 
 /** The faults of a backend that last until they are switched off. They outlast a crash. */
 export class Switches {

@@ -78,6 +78,21 @@ export class Tablet {
   }
 
   /**
+   * The newest rowset below the first gap is gone with all later ones, as on a disk that comes back in an older state (storage/data_dir.cpp, load).
+   * @throws Refusal when that is its only one
+   */
+  loseVersion(): void {
+    const lost = this.copy.rowsets.find(({ first, last }) => first > 1 && last === this.copy.version);
+    if (lost === undefined) throw new Refusal('the replica has no version to lose');
+    this.copy = {
+      ...this.copy,
+      version: lost.first - 1,
+      rowsets: this.copy.rowsets.filter(({ last }) => last < lost.first),
+    };
+    this.#stale.length = 0;
+  }
+
+  /**
    * The rows of exactly this version (storage/tablet.cpp, capture_consistent_versions).
    * @throws Refusal when a version up to it is missing, or merged with a later one
    */

@@ -1,3 +1,4 @@
+import { denseKinds } from '../../../model/denseCommands.ts';
 import { faultKinds } from '../../../model/faults.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
@@ -31,6 +32,7 @@ const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...ownTableKinds,
   ...ownerKinds,
   ...faultKinds,
+  ...denseKinds,
   ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'exclusive', 'virtualTime'] as const),
 ]);
 

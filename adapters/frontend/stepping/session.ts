@@ -1,7 +1,7 @@
 import { isFault } from '../../../model/faults.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
-import type { Command, DiskSpec, Outcome, Topology } from '../../../model/scenario.ts';
+import type { Command, DiskSpec, Outcome, Recycle, Topology } from '../../../model/scenario.ts';
 import { mayStayOpen, type Observation, startsFromImage } from '../../adapter.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
@@ -10,6 +10,7 @@ import { openIfBlocked } from '../../starrocks/live/blocklist.ts';
 import { OwnedCommands } from '../../starrocks/live/ownedCommands.ts';
 import { Names } from '../../starrocks/names.ts';
 import { carryOut } from '../../starrocks/outcomes/carryOut.ts';
+import { recycleStatements } from '../../starrocks/statements/tables.ts';
 import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
 import { Reader } from '../../starrocks/views/reader.ts';
@@ -138,7 +139,8 @@ export class SteppedSession {
   }
 
   async #read({ do: kind }: Command): Promise<void> {
-    if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader'].includes(kind)) this.#reader.forgetProperties();
+    if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader', 'recycle'].includes(kind))
+      this.#reader.forgetProperties();
     if (kind === 'dropTable') this.#reader.forgetDatabase();
     this.#reader.forgetDisks();
     await this.#views?.refresh();
@@ -152,6 +154,8 @@ export class SteppedSession {
       case 'advance':
         this.#nowMs += Math.round(1000 * command.seconds);
         return this.#jvm.simulation.advanceTo(START_MS + this.#nowMs).then(() => done);
+      case 'recycle':
+        return this.#recycle(command);
       case 'heal':
         return this.#backends.heal().then(() => done);
       case 'changeLeader':
@@ -173,6 +177,16 @@ export class SteppedSession {
       : outcome;
   }
 
+  /** If the recovery is refused, the views lack the table, and DDL-1 says so. */
+  async #recycle(command: Recycle): Promise<Outcome> {
+    const { drop, recover } = recycleStatements(command, SCENARIO_DATABASE);
+    const dropped = await this.#jvm.wire.ask(drop);
+    if (dropped.kind === 'error') return { kind: 'refused', message: dropped.message };
+    await this.#act({ do: 'advance', seconds: command.seconds });
+    await this.#jvm.wire.ask(recover);
+    return done;
+  }
+
   async #inject(command: Command): Promise<Outcome> {
     const name = 'backend' in command ? (command.backend ?? '') : '';
     if (!this.#names.hasBackend(name)) return { kind: 'refused', message: `there is no backend ${name}` };
@@ -191,6 +205,7 @@ export class SteppedSession {
   async #changeLeader(): Promise<void> {
     const { simulation, wire } = this.#jvm;
     await simulation.order('changeLeader', startsFromImage(this.#nowMs) ? 'image' : 'journal');
+    this.#backends.forgetReports();
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
     for (const each of this.#commands) if (each.do === 'setConfig') await carryOut(wire, each, this.#names);
   }

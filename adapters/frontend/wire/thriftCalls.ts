@@ -14,8 +14,8 @@ export interface ThriftMethod<Arguments, Result> {
 /** A method with what carries it out. */
 export interface ThriftHandler {
   readonly name: string;
-  /** Reads the arguments, and gives the bytes of the result. */
-  answer(cursor: Cursor): Buffer;
+  /** Reads the arguments, and gives the bytes of the result. If it rejects, the connection ends. */
+  answer(cursor: Cursor): Buffer | Promise<Buffer>;
 }
 
 const kinds = { call: 1, reply: 2, exception: 3 } as const;
@@ -43,9 +43,20 @@ export function plainMethod<Result>(name: string, result: ThriftType<Result>): T
 /** Lets a function carry out a method. */
 export function handler<Arguments, Result>(
   { name, arguments: given, result }: ThriftMethod<Arguments, Result>,
-  carryOut: (given: Arguments) => Result,
+  carryOut: (given: Arguments) => NoInfer<Result> | Promise<NoInfer<Result>>,
 ): ThriftHandler {
-  return { name, answer: (cursor) => encode(result, { result: carryOut(given.read(cursor)) }) };
+  return {
+    name,
+    answer: (cursor) => whenReady(carryOut(given.read(cursor)), (value) => encode(result, { result: value })),
+  };
+}
+
+/** Uses a value at once, or when its promise is kept. */
+export function whenReady<Value, Next>(
+  value: Value | Promise<Value>,
+  use: (value: Value) => Next,
+): Next | Promise<Next> {
+  return value instanceof Promise ? value.then(use) : use(value);
 }
 
 /**
@@ -60,7 +71,9 @@ export function serveThrift(
   onMessages(connection, (cursor) => {
     const { name, sequence } = readHead(cursor);
     const known = handlers.find((each) => each.name === name);
-    if (known !== undefined) return void connection.write(message(kinds.reply, name, sequence, known.answer(cursor)));
+    const reply = (body: Buffer): boolean => connection.write(message(kinds.reply, name, sequence, body));
+    if (known !== undefined)
+      return void Promise.resolve(whenReady(known.answer(cursor), reply)).catch(() => connection.destroy());
     nothing.read(cursor);
     onUnknown(name);
     const refusal = encode(exception, { message: `Invalid method name: '${name}'`, type: UNKNOWN_METHOD });

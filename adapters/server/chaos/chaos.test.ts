@@ -102,7 +102,8 @@ describe('procedures', () => {
   test('tell what they can do', async () => {
     const { columns, rows } = await client.query('CALL chaos.capabilities()');
     expect(columns).toEqual(['Capability']);
-    expect(rows.map((row) => row[0])).toEqual([...allCapabilities]);
+    const withoutForce = ['dropBackendWithoutForce', 'recycle'];
+    expect(rows.map((row) => row[0])).toEqual(allCapabilities.filter((name) => !withoutForce.includes(name)));
   });
 
   test('decide what is left open, for the next statement alone', async () => {

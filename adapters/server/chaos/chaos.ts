@@ -14,6 +14,9 @@ import { faults } from './faults.ts';
 
 type Call = Extract<SessionStatement, { kind: 'call' }>;
 
+/** Without FORCE, the server's statements follow recordings of a release, and not the model. */
+const capabilities = allCapabilities.filter((name) => name !== 'recycle' && name !== 'dropBackendWithoutForce');
+
 /** The stored procedures of the schema `chaos`: faults, virtual time and private clusters. */
 const procedures: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
   [
@@ -23,7 +26,7 @@ const procedures: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
       run: () =>
         textRows(
           ['Capability'],
-          allCapabilities.map((name) => [name]),
+          capabilities.map((name) => [name]),
         ),
     },
   ],

@@ -25,6 +25,9 @@ const backendFaults: Readonly<Record<FaultKind, readonly [name: string, Procedur
       usedBytes: countOf(bytes, 'number of bytes'),
     })),
   ],
+  delayReports: ['delay_reports', faultSwitch('delayReports')],
+  loseAnswers: ['lose_answers', faultSwitch('loseAnswers')],
+  loseVersion: ['lose_version', onReplica('loseVersion')],
 };
 
 /** What can befall a cluster from outside, by name: procedures of the schema `chaos`, and paths of the control port. */
@@ -48,7 +51,7 @@ function onBackend(kind: 'crashBackend' | 'restartBackend'): Procedure {
   return command(['backend_id'], (session, [id = '']) => ({ do: kind, backend: backendOfId(session, id) }));
 }
 
-function onReplica(kind: 'loseReplica' | 'compact'): Procedure {
+function onReplica(kind: 'loseReplica' | 'loseVersion' | 'compact'): Procedure {
   return command(['tablet_id', 'backend_id'], (session, [tablet = '', backend = '']) => ({
     do: kind,
     ...tabletRefOf(session, tablet),

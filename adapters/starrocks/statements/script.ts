@@ -5,7 +5,7 @@ import type { Command, OnReplica, TabletRef } from '../../../model/scenario.ts';
 import { chaosCall, doubleQuoted, quoted, quotedText, switchText, tableOf, tableText } from './quoting.ts';
 import { type SharedPlaces, sharedDataStatement } from './sharedData.ts';
 import { replicaStatusStatement, tableAndPartitions, tabletsStatement } from './shows.ts';
-import { alterReplicationNumStatement, createTableStatement, insertStatement } from './tables.ts';
+import { alterReplicationNumStatement, createTableStatement, insertStatement, recycleStatements } from './tables.ts';
 
 /** What the symbolic names of a scenario stand for in a target. */
 export interface Places {
@@ -81,6 +81,8 @@ function beforeOf(command: Command): readonly string[] {
 }
 
 function afterOf(command: Command, { home }: Places): readonly string[] {
+  if (command.do === 'recycle')
+    return [chaosCall('advance', command.seconds), recycleStatements(command, home).recover];
   if (command.do === 'dropTable' && command.withDatabase === true) return [`CREATE DATABASE ${quoted(home)}`];
   if (command.do !== 'createTable' || command.rowBytes === undefined) return [];
   return [`CALL chaos.set_row_bytes(${tableText(command.table)}, ${command.rowBytes})`];
@@ -123,11 +125,16 @@ function statementOf(command: Command, places: Places): string {
       return `ALTER SYSTEM ADD BACKEND ${doubleQuoted(places.backendAddress(command.backend))}`;
     case 'dropBackend':
       return `ALTER SYSTEM DROP BACKEND ${doubleQuoted(places.backendAddress(command.backend))} FORCE`;
+    case 'dropBackendWithoutForce':
+      return `ALTER SYSTEM DROP BACKEND ${doubleQuoted(places.backendAddress(command.backend))}`;
+    case 'recycle':
+      return recycleStatements(command, places.home).drop;
     case 'decommissionBackend':
       return `ALTER SYSTEM DECOMMISSION BACKEND ${doubleQuoted(places.backendAddress(command.backend))}`;
     case 'cancelDecommission':
       return `CANCEL DECOMMISSION BACKEND ${doubleQuoted(places.backendAddress(command.backend))}`;
     case 'loseReplica':
+    case 'loseVersion':
     case 'compact':
       return chaosCall(command.do, places.tabletId(command), places.backendId(command.backend));
     case 'setReplicaStatus':

@@ -1,4 +1,4 @@
-import type { AlterReplicationNum, CreateTable } from '../../../model/scenario.ts';
+import type { AlterReplicationNum, CreateTable, Recycle } from '../../../model/scenario.ts';
 import { doubleQuoted, partitionList, quoted, tableOf } from './quoting.ts';
 
 /**
@@ -31,6 +31,16 @@ export function alterReplicationNumStatement(
 ): string {
   const which = partition === undefined ? '(*)' : quoted(partition);
   return `ALTER TABLE ${tableOf(table, home)} MODIFY PARTITION ${which} SET ("replication_num" = "${replicationNum}")`;
+}
+
+/** What puts a table or a partition into the recycle bin, and what brings it back. */
+export function recycleStatements({ table, partition }: Recycle, home: string): Record<'drop' | 'recover', string> {
+  const name = tableOf(table, home);
+  if (partition === undefined) return { drop: `DROP TABLE ${name}`, recover: `RECOVER TABLE ${name}` };
+  return {
+    drop: `ALTER TABLE ${name} DROP PARTITION ${quoted(partition)}`,
+    recover: `RECOVER PARTITION ${quoted(partition)} FROM ${name}`,
+  };
 }
 
 /** What a load is about, whether it goes through at once or is begun. */

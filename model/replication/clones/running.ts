@@ -57,7 +57,7 @@ function progress(draft: Draft, task: Task): void {
 
 function reports(draft: Draft, task: Task): boolean {
   const backend = destinationOf(draft, task);
-  return backend?.running === true && !backend.faults.clonesStall && !task.forgotten;
+  return backend?.running === true && !backend.faults.clonesStall && !backend.faults.answersLost && !task.forgotten;
 }
 
 function giveUp(draft: Draft, task: Task): void {

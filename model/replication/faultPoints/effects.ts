@@ -22,6 +22,8 @@ import type {
 export interface Effects<Step> {
   /** The answer to a command that is not carried out. */
   answerInstead?(draft: Step, command: Command): Outcome | undefined;
+  /** Time is about to pass, in which tablet reports arrive. */
+  beforeWait?(draft: Step): void;
   afterDrop?(draft: Step, former: State): void;
   afterRestart?(draft: Step, backend: Backend): void;
   afterLeaderChange?(draft: Step, former: State): void;

@@ -31,6 +31,16 @@ export interface Guards {
   freesTablet(ended: TaskState, type?: Task['type']): boolean;
   /** Whether the FE learns that the data of a replica has vanished from its disk. */
   noticesLoss(backend?: Backend, tablet?: Tablet): boolean;
+  /** Whether the FE learns that a replica has lost its newest version. */
+  noticesLostVersion(): boolean;
+  /** Whether a tablet report makes up for the lost answer to a publication. */
+  learnsFromReports(): boolean;
+  /** Whether DROP BACKEND without FORCE looks for tablets that have one replica. */
+  keepsOnlyReplica(): boolean;
+  /** Whether a drop without FORCE looks for committed loads. */
+  sparesCommitted(): boolean;
+  /** Whether what was dropped without FORCE can be recovered. */
+  keepsRecycled(): boolean;
   /** Which ends of a clone occupy a slot. */
   occupiesSlot(end: 'source' | 'destination'): boolean;
   /** Whether a clone that ends like this gives its slots back. */
@@ -62,6 +72,11 @@ export const referenceGuards: Cited<Guards> = {
   reads: cited(['R12'], () => true),
   freesTablet: cited(['R09', 'R14'], () => true),
   noticesLoss: cited(['R06', 'R14'], () => true),
+  noticesLostVersion: cited(['R06', 'R14'], () => true),
+  learnsFromReports: cited(['R02'], () => true),
+  keepsOnlyReplica: cited(['R01'], () => true),
+  sparesCommitted: cited(['R02'], () => true),
+  keepsRecycled: cited(['R01'], () => true),
   occupiesSlot: cited(['R29'], () => true),
   releasesSlots: cited(['R29'], () => true),
   updatesSlotsFirst: cited(['R30'], () => true),

@@ -29,6 +29,8 @@ export interface Switches {
   lateReportEffect(): 'none' | 'finishes' | 'finishesElsewhere' | 'freesSlots' | 'freesTablet';
   /** Whether a clone that is reported a second time changes anything. */
   takesRepeatedReport(): boolean;
+  /** What a tablet report that was made before a clone or a load does to a replica after it. */
+  staleReportEffect(): 'none' | 'dropsReplica' | 'lowersVersion';
   /** Whether destinations are chosen by what the load statistics knew of a backend, rather than by what holds now. */
   trustsStatistics(): boolean;
   /** Whether the repaired replica is still the same replica. */
@@ -92,6 +94,7 @@ export const referenceSwitches: Cited<Switches> = {
   revivesTask: cited(['R09', 'R11'], () => false),
   lateReportEffect: cited(['R10', 'R11'], () => 'none'),
   takesRepeatedReport: cited(['R10', 'R11'], () => false),
+  staleReportEffect: cited(['R10', 'R11'], () => 'none'),
   trustsStatistics: cited(['R08', 'R25'], () => false),
   keepsReplica: cited(['R07'], () => true),
   copiedLoads: cited(['R10'], (rowset) => rowset.loads),

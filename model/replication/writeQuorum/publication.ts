@@ -54,9 +54,11 @@ export function publishOnBackends(draft: Draft, load: LoadTransaction, { ordinal
     putTablet(draft, tabletWith(tablet, { replicas, copies }));
 }
 
-function canPublish({ state }: Draft, { backendId }: Replica): boolean {
+function canPublish({ state, planted }: Draft, { backendId }: Replica): boolean {
   const backend = backendById(state, backendId);
-  return backend?.running === true && !backend.faults.publishStalls;
+  if (backend?.running !== true || backend.faults.publishStalls) return false;
+  // A tablet report makes up for a lost answer, and takes no time here.
+  return !backend.faults.answersLost || planted.learnsFromReports();
 }
 
 /** A replica that stands right before this version lacks nothing so far, even if it has missed a later load. */

@@ -1,9 +1,11 @@
+import type { DenseKind } from '../../../model/denseCommands.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Emphasis, Letter } from './alphabet.ts';
-import { always } from './draws/places.ts';
+import { faultSwitch, onBackend } from './draws/backends.ts';
+import { always, drawTablet, hasTable, stoppedReplicas } from './draws/places.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
 
 /** In seconds. The longest outlasts the timeout of a clone, and the time between two load statistics. */
@@ -17,6 +19,36 @@ const advance: Letter = {
   draw: (state, random) => ({ do: 'advance', seconds: drawSeconds(state, random) }),
 };
 
+const loseVersion: Letter = {
+  kind: 'loseVersion',
+  isEnabled: (state) => stoppedReplicas(state).length > 0,
+  draw: (state, random) => ({ do: 'loseVersion', ...oneOf(random, stoppedReplicas(state)) }),
+};
+
+const recycle: Letter = {
+  kind: 'recycle',
+  isEnabled: hasTable,
+  draw: (state, random) => {
+    const { table, partition } = drawTablet(state, random).ref;
+    // Some releases repair no partition in the recycle bin, and no document says that they must.
+    return {
+      do: 'recycle',
+      table,
+      ...(oneIn(random, 3) ? { partition, seconds: 0 } : { seconds: oneOf(random, waits) }),
+    };
+  },
+};
+
+/** How the commands of dense scenarios are drawn, with weights on the scale of `weights.ts`. */
+const draws: Readonly<Record<DenseKind, readonly [letter: Letter, weight: number]>> = {
+  delayReports: [faultSwitch('delayReports'), 3],
+  loseAnswers: [faultSwitch('loseAnswers'), 3],
+  loseVersion: [loseVersion, 4],
+  dropBackendWithoutForce: [onBackend('dropBackendWithoutForce', (_, { backends }) => backends.length > 2), 1],
+  recycle: [recycle, 2],
+};
+const denseLetters = Object.values(draws).flatMap(([letter, weight]) => Array.from({ length: weight }, () => letter));
+
 /**
  * The emphasis for a stepped system, which has work to do in every second. Waits are short, and many end where the model has just begun a
  * clone, so that the next commands meet it.
@@ -26,7 +58,11 @@ export function dense(emphasis: Emphasis): Emphasis {
     letter.kind === 'advance'
       ? advance
       : { ...letter, draw: (state, random, serial) => varied(letter.draw(state, random, serial), random) };
-  return { ...emphasis, letters: emphasis.letters.map(adapted), calmLetters: emphasis.calmLetters.map(adapted) };
+  return {
+    ...emphasis,
+    letters: [...emphasis.letters.map(adapted), ...denseLetters],
+    calmLetters: emphasis.calmLetters.map(adapted),
+  };
 }
 
 /** Simulated backends know more forms of these faults than the model does. */

@@ -3,6 +3,7 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Start } from './alphabet.ts';
+import { denseEpisodes } from './denseEpisodes.ts';
 import type { TabletSuite } from './emphasis.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
 import {
@@ -50,8 +51,10 @@ export function drawEpisode(
   profile: Profile,
   capabilities: ReadonlySet<Capability>,
   random: Random,
+  isDense = false,
 ): Start | undefined {
-  const commands = oneOf(random, episodes[suite])(random, profile);
+  const more = isDense && suite !== 'balancing' ? denseEpisodes : [];
+  const commands = oneOf<Episode>(random, [...episodes[suite], ...more])(random, profile);
   if (!commands.every((command) => capabilities.has(command.do))) return undefined;
   return { topology: plainCluster(backends.length), opening: commands.map(letterOf) };
 }

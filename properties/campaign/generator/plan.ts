@@ -83,7 +83,7 @@ function inVirtualTime(
   const emphasis = isShown ? withShows(own) : own;
   if (topology !== undefined) return emphasis;
   const start = (random: Random): Start =>
-    (oneIn(random, EPISODE_ONE_IN) ? drawEpisode(suite, profile, capabilities, random) : undefined) ??
+    (oneIn(random, EPISODE_ONE_IN) ? drawEpisode(suite, profile, capabilities, random, isDense) : undefined) ??
     emphasis.start(random);
   return { ...emphasis, start };
 }

@@ -1,3 +1,4 @@
+import { generalized } from '../../../model/denseCommands.ts';
 import type {
   AlterReplicationNum,
   Command,
@@ -29,6 +30,10 @@ export function simplerCommands(command: Command): readonly Command[] {
   switch (command.do) {
     case 'advance':
       return lower(durations, command.seconds).map((seconds) => ({ ...command, seconds }));
+    case 'recycle':
+      return [generalized(command), ...lower(durations, command.seconds).map((seconds) => ({ ...command, seconds }))];
+    case 'dropBackendWithoutForce':
+      return [generalized(command)];
     case 'createTable':
       return simplerTables(command);
     case 'alterReplicationNum':
@@ -47,6 +52,7 @@ export function simplerCommands(command: Command): readonly Command[] {
     case 'showTablets':
       return [...simplerListing(command), ...withFewerPartitions(command)];
     case 'loseReplica':
+    case 'loseVersion':
     case 'compact':
     case 'setReplicaStatus':
     case 'readReplica':

@@ -17,7 +17,11 @@ const values = list(exact);
 const numbers = map(exact);
 const ordinals = whole<OrdinalSet>({});
 const backends = list(
-  whole<Model.Backend>({ location: exact, disks: list(whole<Model.Disk>({})), faults: whole<Model.BackendFaults>({}) }),
+  whole<Model.Backend>({
+    location: exact,
+    disks: list(whole<Model.Disk>({})),
+    faults: whole<Model.BackendFaults>({ reportsLate: exact, answersLost: exact }),
+  }),
 );
 const copy = whole<Model.Copy>({ rowsets: list(whole<Model.Rowset>({ loads: values })) });
 const writes = list(whole<Model.TabletWrite>({ written: values }));

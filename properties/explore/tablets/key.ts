@@ -71,7 +71,7 @@ const backend = allBut<Model.Backend>({
   // A crash sets it anew, so it means nothing while all is well.
   lastHeartbeatMs: (ms, out, { alive, running }) => (alive ? age(running ? -1 : ms, out) : downtime(ms, out)),
   disks: list(allBut<Model.Disk>({ pathHash: ownId })),
-  faults: allBut<Model.BackendFaults>({}),
+  faults: allBut<Model.BackendFaults>({ reportsLate: exact, answersLost: exact }),
 });
 
 const replicas = onBackends(
@@ -265,6 +265,9 @@ const bookkeeping = allBut<Ledger>({
   clonesStall: backendNames,
   publishStalls: backendNames,
   repeatReports: backendNames,
+  reportsLate: { omit: 'it repeats the faults of the backends of the state' },
+  answersLost: { omit: 'it repeats the faults of the backends of the state' },
+  createdWith: { omit: 'no scope drops a backend without FORCE' },
   disturbedBackends: backendNames,
   spoiledBytes: { omit: 'it repeats what the disks of the state say' },
   // Each is `table/partition/bucket/backend`.

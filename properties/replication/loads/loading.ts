@@ -153,7 +153,7 @@ function isSure(step: Step, backend: BackendView): boolean {
     hasRoomOnEveryDisk(step, backend) &&
     couldStore(step, name) &&
     Faults.takesWrites(step.ledger, name) &&
-    !step.ledger.publishStalls.has(name)
+    !Faults.mayNotPublish(step.ledger, name)
   );
 }
 

@@ -226,9 +226,9 @@ function watchStalls(): Watcher {
     if (!Faults.isQuiet(command)) {
       sinceMs = after.nowMs;
       if (!['load', 'stallPublish', 'stallClones'].includes(command.do)) waiting.clear();
-      if (ledger.publishStalls.size > 0 && ledger.crashed.size + ledger.writesFail.size === 0) note(step, waiting);
+      if (hasSilentBackend(step) && ledger.crashed.size + ledger.writesFail.size === 0) note(step, waiting);
     }
-    if (waiting.size === 0 || ledger.publishStalls.size === 0) return;
+    if (waiting.size === 0 || !hasSilentBackend(step)) return;
     dropEnded(step, say, waiting, firstVersion ?? 1);
     const configuredMs = Number(Limits.configured(ledger, ['quorum_publish_wait_time_ms']) ?? 0);
     if (after.nowMs - sinceMs < Math.max(STALL_MS.usual, configuredMs) + STALL_MS.beyond) return;
@@ -239,6 +239,11 @@ function watchStalls(): Watcher {
           `${label} is committed and a write quorum can publish it, but ${table} does not show it after ${(after.nowMs - sinceMs) / 1000} s`,
         );
   };
+}
+
+/** Whether some backend does not answer publications. Where it is the answer that is lost, its next tablet report counts instead. */
+function hasSilentBackend({ ledger }: Step): boolean {
+  return ledger.answersLost?.size ? !Faults.areReportsLate(ledger) : ledger.publishStalls.size > 0;
 }
 
 /** The loads with only those of their holders that can publish now. */
@@ -306,8 +311,17 @@ function judgeWaiting(step: Step, say: Say, waiting: ReadonlyMap<string, Committ
     say.violated(
       'never visible',
       `${label} was answered as committed, enough of the replicas that stored it live, but ${load.table} does not show it`,
+      Faults.factsOfLoss(step.ledger, soundLookingIn(step, load.table)),
     );
   }
+}
+
+/** The ids of the replicas of a table that are recorded as having missed nothing. */
+function soundLookingIn({ after }: Step, table: string): readonly string[] {
+  const tablets = Cluster.allTablets(after).filter((tablet) => tablet.table === table);
+  return Tablets.rowsOf(tablets)
+    .filter(hasMissedNothing)
+    .map(({ ReplicaId }) => ReplicaId);
 }
 
 function isPublishable(step: Step, { table, partitions, holders }: Committed, canPublish: CanPublish): boolean {

@@ -69,8 +69,9 @@ function drawDecommissioned(state: State, random: Random): string {
   return oneOf(random, suiting).name;
 }
 
-function onBackend(
-  kind: 'crashBackend' | 'restartBackend' | 'dropBackend' | 'decommissionBackend',
+/** A command on any backend that suits it. */
+export function onBackend(
+  kind: 'crashBackend' | 'restartBackend' | 'dropBackend' | 'dropBackendWithoutForce' | 'decommissionBackend',
   suits: (backend: Backend, state: State) => boolean,
 ): Letter {
   return {
@@ -83,7 +84,8 @@ function onBackend(
   };
 }
 
-function faultSwitch(kind: FaultSwitch): Letter {
+/** Turns a switch of any backend. */
+export function faultSwitch(kind: FaultSwitch): Letter {
   return {
     kind,
     isEnabled: always,

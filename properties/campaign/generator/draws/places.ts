@@ -1,4 +1,4 @@
-import { ordinalsIn } from '../../../../model/ordinals.ts';
+import { noOrdinals, ordinalsIn } from '../../../../model/ordinals.ts';
 import { nameOf } from '../../../../model/replication/names.ts';
 import type { Backend, State, Table, Tablet, Task } from '../../../../model/replication/state.ts';
 import type { OnReplica, TabletRef } from '../../../../model/scenario.ts';
@@ -99,6 +99,20 @@ export function drawNeededReplica(state: State, random: Random): Omit<OnReplica<
   const ref = ordinal === undefined ? undefined : placeOf(state, { ordinal });
   if (ordinal === undefined || ref === undefined) return drawReplica(state, random);
   return replicaOf(ref, drawHolder(state, at(state.tablets, ordinal), random));
+}
+
+/** The places of the replicas on stopped backends that hold a load. */
+export function stoppedReplicas(state: State): readonly Omit<OnReplica<string>, 'do'>[] {
+  return state.backends
+    .filter(({ running }) => !running)
+    .flatMap((backend) =>
+      ordinalsIn(state.holdings.get(backend.id) ?? noOrdinals)
+        .filter((ordinal) =>
+          at(state.tablets, ordinal)?.copies.some((copy) => copy.backendId === backend.id && copy.version > 1),
+        )
+        .flatMap((ordinal) => placeOf(state, { ordinal }) ?? [])
+        .map((ref) => replicaOf(ref, backend)),
+    );
 }
 
 function placeOf(state: State, { ordinal }: Pick<Task, 'ordinal'>): TabletRef | undefined {

@@ -1,0 +1,86 @@
+import { setImmediate as otherWork } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { taskTypes } from '../messages/agent.ts';
+import { VirtualClock } from '../stepping/virtualClock.ts';
+import { holding, threeMachines } from '../testing/machines.ts';
+import { Agent, type Finished } from './agent.ts';
+import { TabletReports } from './tabletReports.ts';
+
+/** A backend on a virtual clock, with the versions up to 3 of tablet 7. */
+function setting() {
+  const {
+    machines: [machine],
+    lifeOf,
+    surroundings,
+  } = threeMachines();
+  const [clock, crash, reports] = [new VirtualClock(), new AbortController(), new TabletReports()];
+  const life = { ...lifeOf(machine), surroundings: { ...surroundings, clock }, signal: crash.signal };
+  const tablet = holding(machine, 2, 3);
+  tablet.pending.set(5, { rows: ['v4'], ageMs: () => 0 });
+  const report = async () =>
+    reports.send(life, () => ({ reportVersion: 0, tablets: new Map([[7, { infos: [tablet.info()] }]]) }));
+  const pass = async (seconds: number): Promise<void> => {
+    await otherWork();
+    if (seconds === 0) return;
+    clock.nowMs += 1_000;
+    clock.fire();
+    await pass(seconds - 1);
+  };
+  return { life, switches: machine.switches, tablet, crash, reports, report, pass };
+}
+
+test('a late report shows the past, and the next one does not overtake it', async () => {
+  const { switches, tablet, report, pass } = setting();
+  const versions: unknown[] = [];
+  const send = () => void report().then(({ tablets }) => versions.push(tablets.get(7)?.infos[0]?.version));
+  switches.turn('delayReports', true);
+  send();
+  tablet.publish(5, 4);
+  switches.heal();
+  send();
+  await pass(3);
+  expect(versions).toEqual([]);
+  await pass(1);
+  expect(versions).toEqual([3]);
+  await pass(1);
+  expect(versions).toEqual([3, 4]);
+});
+
+test('a late report is lost in a crash', async () => {
+  const { switches, tablet, crash, reports, report, pass } = setting();
+  await report();
+  tablet.publish(5, 4);
+  switches.turn('delayReports', true);
+  const late = report();
+  crash.abort();
+  await Promise.all([expect(late).rejects.toThrow(), pass(4)]);
+  expect(reports.versionOf(7)).toBe(3);
+});
+
+test.each([
+  [1, 1],
+  [2, 0],
+])('answers that are lost for %i s: the load is published, and %i arrive', async (seconds, answers) => {
+  const { life, switches, tablet, pass } = setting();
+  const told: Finished[] = [];
+  const agent = new Agent(life, 1, async (finished) => told.push(finished));
+  switches.turn('loseAnswers', true);
+  agent.submit({
+    type: taskTypes.publish,
+    signature: 5,
+    publish: { transactionId: 5, partitions: [{ partitionId: 70, version: 4 }] },
+  });
+  await pass(seconds);
+  switches.heal();
+  await pass(3);
+  expect([tablet.copy.version, told.length, agent.report().tasks?.size]).toEqual([4, answers, 0]);
+});
+
+test('a lost version is neither reported nor read, and the first one cannot be lost', () => {
+  const { tablet } = setting();
+  tablet.loseVersion();
+  expect(tablet.info()).toMatchObject({ version: 2, rows: 1 });
+  expect(() => tablet.rowsAt(3)).toThrow('version not found');
+  tablet.loseVersion();
+  expect(() => tablet.loseVersion()).toThrow('no version to lose');
+});

@@ -1,0 +1,86 @@
+import type { Profile } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { oneOf, type Random } from './random.ts';
+import {
+  addSpare,
+  crash,
+  fault,
+  heal,
+  load,
+  markBad,
+  query,
+  replicaOn,
+  SPARE,
+  table,
+  untilRepair,
+  untilSettled,
+  wait,
+} from './scripted.ts';
+
+/** Openings of dense scenarios. What is promised about their faults shows only in sequences that chance rarely draws. */
+export const denseEpisodes = [
+  cloneUnderLateReports,
+  tableUnderLateReports,
+  unansweredPublication,
+  lostVersion,
+  dropUnderLoad,
+];
+
+/** Within this time a stepped frontend has had a tablet report of each backend. */
+const REPORTED_MS = 8_000;
+
+/** A report that lacks a replica arrives after its clone. */
+function cloneUnderLateReports(random: Random, profile: Profile): readonly Command[] {
+  return [
+    table(),
+    load(),
+    addSpare,
+    fault('delayReports', SPARE),
+    wait(profile.statisticsIntervalMs + 1 + random.below(REPORTED_MS)),
+    markBad('b1'),
+    untilRepair(profile),
+    wait(profile.cloneDurationMs),
+    wait(REPORTED_MS),
+    heal,
+  ];
+}
+
+/** A report that lacks a tablet, or its newest version, arrives after both were made. */
+function tableUnderLateReports(random: Random): readonly Command[] {
+  const pause = (): Command => wait(1 + random.below(REPORTED_MS));
+  return [
+    ...['b1', 'b2', 'b3'].map((backend) => fault('delayReports', backend)),
+    pause(),
+    table({ replicationNum: oneOf(random, [1, 1, 3]), buckets: 3 }),
+    pause(),
+    load(),
+    pause(),
+    query,
+    heal,
+  ];
+}
+
+/** A load needs a backend whose answer is lost. */
+function unansweredPublication(): readonly Command[] {
+  return [table({ writeQuorum: 'ALL' }), fault('loseAnswers', 'b1'), load(), wait(2 * REPORTED_MS), query, heal];
+}
+
+/** A backend comes back without a version that it has reported. */
+function lostVersion(_: Random, profile: Profile): readonly Command[] {
+  return [
+    table(),
+    load(),
+    wait(REPORTED_MS),
+    crash('b1'),
+    { do: 'loseVersion', ...replicaOn('b1') },
+    heal,
+    untilSettled(profile),
+    query,
+  ];
+}
+
+/** A drop without FORCE meets a load that is committed and not visible. */
+function dropUnderLoad(random: Random): readonly Command[] {
+  const recycle: Command = { do: 'recycle', table: 't1', ...oneOf(random, [{}, { partition: 'p1' }]), seconds: 0 };
+  return [table({ writeQuorum: 'ALL' }), fault('stallPublish', 'b1'), load(), recycle, heal];
+}
