@@ -69,6 +69,8 @@ function listed(command: Command, { columns, rows }: ResultSet, names: Aliases):
     const isOrdered = !isId && orderBy[0]?.column.toLowerCase() === column.toLowerCase();
     if (!isOrdered && limit !== undefined) return [];
     if (!isId && INCIDENTAL.test(column)) return [];
+    // That of tasks is compared in their own rows.
+    if (column === 'Status' && columns.includes('OrigPrio')) return [];
     const values = rows.map((row) => canonical(column, row[place] ?? 'NULL', names));
     return [[column, `[${(isOrdered ? values : values.sort()).join(', ')}]`]];
   });

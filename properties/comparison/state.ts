@@ -52,7 +52,9 @@ function taskDetails(tasks: readonly TaskRow[], names: Aliases): [string, Cells]
     const disk = names.of('path', `${task.DestBe}/${task.DestPath}`);
     counts.set(tablet, (counts.get(tablet) ?? 0) + 1);
     const columns = ['OrigPrio', 'FailedSched', 'FailedRunning', 'VisibleVer', 'CmtVer'] as const;
-    const cells = Object.fromEntries(columns.map((column) => [column, String(task[column])]));
+    // The status of a move is a name for its reason, and so wording.
+    const Status = task.Type === 'BALANCE' ? 'a move' : task.Status;
+    const cells = { Status, ...Object.fromEntries(columns.map((column) => [column, String(task[column])])) };
     return [`task ${counts.get(tablet)} of ${tablet}`, disk.startsWith('disk') ? { Disk: disk, ...cells } : cells];
   });
 }
