@@ -94,8 +94,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         Substitute substitute = substituteFor(owner, name, descriptor);
-        // The substitute for a call to `super` would call the overriding method again.
-        if (substitute != null && !(opcode == INVOKESPECIAL && owner.startsWith("java/util/"))) {
+        if (substitute != null && !isSuperOfCollection(opcode, owner)) {
             String all = opcode == INVOKESTATIC ? descriptor : "(Ljava/lang/Object;" + descriptor.substring(1);
             String taken = substitute.takesSite ? pushSite(all) : all;
             mv.visitMethodInsn(INVOKESTATIC, substitute.owner, substitute.name, taken, false);
@@ -106,6 +105,11 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
             boolean isParallel = name.equals("parallelStream") && type.startsWith(Hooks.OWN);
             mv.visitMethodInsn(opcode, owner, isParallel ? "stream" : name, descriptor, isInterface);
         }
+    }
+
+    /** The substitute for such a call would call the overriding method again. */
+    private static boolean isSuperOfCollection(int opcode, String owner) {
+        return opcode == INVOKESPECIAL && owner.startsWith("java/util/");
     }
 
     private Substitute substituteFor(String owner, String name, String descriptor) {

@@ -3,7 +3,7 @@ package tabletproof;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
-/** One of the ways to decide what Java leaves open: random numbers, the order of hash tables, and of timers that are due together. */
+/** A way to decide what Java leaves open: random numbers, and the order of hash tables and of simultaneous timers. */
 final class Schedule {
     /** Every scenario begins with this one. */
     static final long USUAL = 0;
