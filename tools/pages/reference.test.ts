@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandKinds, lawNames } from '../../adapters/adapter.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { soundVariants } from '../../adapters/variants/catalog.ts';
 import { commands } from '../../cli/commands.ts';
 import { exits } from '../../cli/exits.ts';
 import { profileNamed } from '../../model/profile.ts';
@@ -58,7 +59,8 @@ test('docs/sqlTargets.md names every command of a scenario', () => {
 test('pages plant faults that exist', () => {
   const planted = found(pages.map(({ text }) => text).join('\n'), /(?:memory:|--mutant )([a-z][a-z0-9.-]+)/g);
   expect(planted.length).toBeGreaterThan(3);
-  for (const name of planted) expect(mutantNamed(name) ?? profileNamed(name), name).toBeDefined();
+  const variantNamed = (name: string) => soundVariants.find((variant) => variant.name === name);
+  for (const name of planted) expect(mutantNamed(name) ?? variantNamed(name) ?? profileNamed(name), name).toBeDefined();
 });
 
 test('pages name scripts that exist', () => {
