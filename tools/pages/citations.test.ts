@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, '..', '..');
 /** Comments name a page by its name alone: `loads.md#commit` is a section of `docs/starrocks/loads.md`. */
 const shelves = ['', 'docs', 'docs/starrocks', 'docs/internals'];
 /** Files of a report, which no page is. */
-const written = ['report.md', 'trace.md', 'summary.md', 'bug-report.md'];
+const written = ['report.md', 'trace.md', 'summary.md', 'bug-report.md', 'comparison.md'];
 
 /** Every text file of the repository but recorded data, and what earlier versions wrote, which cites the pages of its day. */
 const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
