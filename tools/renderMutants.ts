@@ -18,7 +18,7 @@ A sound variant is the opposite: the reference with something done in another wa
 No property may object to any of them, alone or together. \`npx tabletproof mutants --sound\` judges them all, and random combinations.
 
 With \`--list\` it says what each does. One that departs from a convention of StarRocks may get notes, but only from the properties that \`--format json\` names under \`differs\`.
-A variant may tell its numbers to the kit, [as a program can](../programs.md#numbers-of-your-own). Of all else the kit knows nothing.`;
+A variant may tell its numbers to the kit, [as a program can](../protocol.md#numbers-of-your-own). Of all else the kit knows nothing.`;
 
 /** `docs/internals/mutants.md`: what planted faults and sound variants are, and the faults that real systems had. */
 export function renderMutants(): string {

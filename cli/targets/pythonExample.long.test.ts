@@ -188,8 +188,10 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     },
   );
 
-  it('answers what docs/programs.md shows', () => {
-    const page = readFileSync(fileURLToPath(new URL('../../docs/programs.md', import.meta.url)), 'utf8');
+  it('answers what docs/programs.md and docs/protocol.md show', () => {
+    const page = ['programs.md', 'protocol.md']
+      .map((name) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8'))
+      .join('\n');
     const [, conversation = ''] = /```text\n(> {"id":1,"ask":"hello".*?)```/s.exec(page) ?? [];
     const linesOf = (who: string): string[] =>
       conversation.split('\n').flatMap((line) => (line.startsWith(`${who} `) ? [line.slice(2)] : []));

@@ -32,8 +32,8 @@ test('docs/commands.md lists every command, exit code, verdict and suite, and no
   expect([...verdicts, ...suites].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 
-test('every law is in the table of docs/programs.md, and in the schema of laws', () => {
-  const [table = ''] = /^## Laws\n.*?^#/ms.exec(fileText('docs/programs.md')) ?? [];
+test('every law is in the table of docs/protocol.md, and in the schema of laws', () => {
+  const [table = ''] = /^## Laws\n.*?^#/ms.exec(fileText('docs/protocol.md')) ?? [];
   const schema = JSON.parse(fileText('fixtures/schemas/law-types.schema.json'));
   expect(found(table, /^\| `(\w+)`/gm)).toEqual(lawNames.toSorted());
   expect(Object.keys(schema.properties).sort()).toEqual(lawNames.toSorted());
