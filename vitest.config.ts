@@ -32,6 +32,8 @@ export default defineConfig({
     setupFiles: ['tools/testSetup.ts'],
     execArgv: [...compilerFlags],
     retry: 0,
+    // Translating the sources anew would take most of the time of a single test file.
+    experimental: { fsModuleCache: true },
     // Tests share no state but the modules, which hold none; loading these anew for each file took a fifth of the time.
     isolate: false,
     // Some tests wait for real time to pass, during which others can work.

@@ -1,6 +1,34 @@
+import { join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build as bundle } from 'rolldown';
+import { builtReference } from '../cli/targets/testing/builtReference.ts';
+import { writeFileAtomically } from '../fixtures/files.ts';
 import { build } from './build.js';
+
+const root = join(import.meta.dirname, '..');
 
 /** Tests start the program as users do, which takes a fraction of the time that it takes from the sources. */
 export default async function setup(): Promise<void> {
   if ((await build()) !== 0) throw new Error('the program cannot be built: see above');
+  await buildReference();
+}
+
+/** It imports from `dist`, but lies elsewhere, because `dist` is packed. */
+async function buildReference(): Promise<void> {
+  const resolveId = (name: string, importer: string | undefined) =>
+    importer !== undefined && name.startsWith('.')
+      ? { id: builtUrlOf(resolve(importer, '..', name)), external: true }
+      : null;
+  const { output } = await bundle({
+    input: join(root, 'cli/targets/testing/referenceProgram.ts'),
+    platform: 'node',
+    plugins: [{ name: 'import from dist', resolveId }],
+    write: false,
+  });
+  // Another run of the tests may be starting it just now.
+  writeFileAtomically(builtReference, output[0].code);
+}
+
+function builtUrlOf(source: string): string {
+  return pathToFileURL(join(root, 'dist', relative(root, source).replace(/\.ts$/, '.js'))).href;
 }

@@ -12,18 +12,12 @@ import { indexFile, indexText } from '../../fixtures/expected/pack.ts';
 import { caseText } from '../../fixtures/expected/text.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { profiles } from '../../model/profile.ts';
+import { builtReference } from '../targets/testing/builtReference.ts';
 import { tabletproof } from '../testing/judging.ts';
 
 const root = join(import.meta.dirname, '../..');
 const python = ['python3', join(root, 'examples/python/main.py')];
-const reference = (mutant: string) => [
-  process.execPath,
-  '--import',
-  'tsx',
-  join(root, 'cli/targets/testing/referenceProgram.ts'),
-  mutant,
-  'apart',
-];
+const reference = (mutant: string) => [process.execPath, builtReference, mutant, 'apart'];
 const hasGo = spawnSync('go', ['version']).status === 0;
 const selection = [
   '--clause',

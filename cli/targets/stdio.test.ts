@@ -18,9 +18,9 @@ import type { SharedDataView } from '../../model/views/sharedData.ts';
 import { exits } from '../exits.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { certify, tabletproof } from '../testing/judging.ts';
+import { builtReference } from './testing/builtReference.ts';
 
 const profile = profiles['documented-3.4'];
-const reference = ['--import', 'tsx', fileURLToPath(new URL('./testing/referenceProgram.ts', import.meta.url))];
 
 /** A target that answers each request by what a piece of JavaScript makes of it. */
 function answering(body: string): string {
@@ -32,7 +32,7 @@ function answering(body: string): string {
   return `stdio:node --input-type=module -e '${code.replaceAll("'", '"')}'`;
 }
 
-/** A program that is run from its sources may take long to start on a busy machine. */
+/** A program may take long to start on a busy machine. */
 const patient = 50_000;
 
 const replication = ['--suite', 'replication', '--runs', '2', '--shrink', '0'];
@@ -41,7 +41,7 @@ describe('the reference as a program', { tags: 'long' }, () => {
   it.each(['together', 'apart'])(
     'shows through the protocol what it shows in memory (observations %s)',
     async (manner) => {
-      const program = await connectProgram([process.execPath, ...reference, '', manner], {
+      const program = await connectProgram([process.execPath, builtReference, '', manner], {
         profile,
         target: 'stdio:',
         timeoutMs: patient,
@@ -56,7 +56,7 @@ describe('the reference as a program', { tags: 'long' }, () => {
   );
 
   it('shows clusters with shared data as well', async () => {
-    const program = await connectProgram([process.execPath, ...reference], {
+    const program = await connectProgram([process.execPath, builtReference], {
       profile,
       target: 'stdio:',
       timeoutMs: patient,
@@ -70,7 +70,7 @@ describe('the reference as a program', { tags: 'long' }, () => {
 
   it('with a planted fault is found by the case that is recorded of it', async () => {
     const fixture = fileURLToPath(new URL('../../fixtures/corpus/slot-kept-on-timeout.json', import.meta.url));
-    const program = `stdio:node ${reference.join(' ')}`;
+    const program = `stdio:node ${builtReference}`;
     const replayed = async (target: string): Promise<number> =>
       (await tabletproof(['replay', fixture, '--target', target], { TABLETPROOF_STDIO_TIMEOUT_MS: String(patient) }))
         .code;
