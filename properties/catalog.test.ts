@@ -40,7 +40,7 @@ test('safety is judged with every suite of its kind of cluster, and no more than
   expect(idsOf(propertiesWithSafety(['restore']))).not.toContain('WQ-3');
 });
 
-test('a result lists the safety of another suite when it fails, and only then', async () => {
+test('a result lists the safety of another suite when it fails, and only then', { tags: 'long' }, async () => {
   const profile = profiles['documented-3.4'];
   const strangers = async (behaviour?: Behaviour): Promise<string[]> => {
     const result = await runCampaign({

@@ -39,7 +39,9 @@ test('the log is read for the step that failed, not for the end of its scenario'
   expect(exceptionsBetween.mock.calls).toEqual([[80_000, 101_000]]);
 });
 
-test('the last exceptions before a finding, the log and the remarks are in every report', async () => {
+test('the last exceptions before a finding, the log and the remarks are in every report', {
+  tags: 'long',
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tabletproof-sightings-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const profile = profiles['documented-3.4'];

@@ -27,7 +27,7 @@ describe('certify', () => {
     expect(err).toBe('');
   });
 
-  test('of a mutant fails, and the line that it prints shows the failure again', async () => {
+  test('of a mutant fails, and the line that it prints shows the failure again', { tags: 'long' }, async () => {
     const out = join(folder, 'with a blank');
     const drawn = ['--suite', 'replication', '--runs', '30', '--length', '40', '--shrink', '100'];
     const mutant = ['--target', 'memory:checker-skips-tablets', ...drawn];

@@ -90,7 +90,7 @@ describe('validate', () => {
     );
   });
 
-  test('tells what each file is, and ends with what is wrong', async () => {
+  test('tells what each file is, and ends with what is wrong', { tags: 'long' }, async () => {
     const report = join(folder, 'valid');
     await tabletproof(['certify', '--target', faulty, ...short, '--out', report]);
     const good = join(report, 'report.json');

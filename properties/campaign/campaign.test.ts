@@ -42,7 +42,7 @@ describe('campaign', () => {
     expect(JSON.stringify(twice)).toBe(JSON.stringify(once));
   });
 
-  it('finds the canary and shrinks it', async () => {
+  it('finds the canary and shrinks it', { tags: 'long' }, async () => {
     const properties = propertiesOf(['replication']).filter(({ id }) => id === 'SC-15');
     const adapter = mutantAdapter('clean-up-removes-all');
     const result = await runCampaign(options({ adapter, properties, runs: 15 }));

@@ -71,7 +71,7 @@ test('a thread kept for the laws changes no byte, also when the run is resumed',
   expect(JSON.stringify(await runCampaign({ ...options, pool, resumed: resumed ?? expect.unreachable() }))).toBe(alone);
 });
 
-test('a failure keeps the most harmful of all runs, in whatever order they are added', async () => {
+test('a failure keeps the most harmful of all runs, in whatever order they are added', { tags: 'long' }, async () => {
   const runs = Array.from({ length: 30 }, (_, nth) => 21 + nth);
   const tallies = await Promise.all(
     runs.map((run) => runJob({ ...options, length: 40 }, { do: 'scenarios', first: run, last: run })),

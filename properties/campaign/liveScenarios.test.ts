@@ -57,7 +57,9 @@ test('a campaign of few runs gives each of them the whole cluster', async () => 
   expect(await sharedIn(10)).toEqual([]);
 });
 
-test('a finding does not end the search: what shrinking leaves of the time goes to more scenarios', async () => {
+test('a finding does not end the search: what shrinking leaves of the time goes to more scenarios', {
+  tags: 'long',
+}, async () => {
   // Each command takes a second of a clock that nothing else moves.
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);

@@ -80,7 +80,7 @@ test('a build does not differ from itself, even if it breaks promises', async ()
   });
 });
 
-test('a broken promise is one short entry, and a fix the other way round', async () => {
+test('a broken promise is one short entry, and a fix the other way round', { tags: 'long' }, async () => {
   const result = await compare(forgetful(reference));
   expect(result).toMatchObject({ verdict: 'violates', changes: [{ severity: 'violation' }] });
   expect(symptomsOf(result)[0]?.example?.scenario.commands).toHaveLength(3);
@@ -110,7 +110,9 @@ describe('harmless differences', () => {
     expect((await compare(reference, { base: wider, suites: ['operations'], bail: true })).verdict).toBe('changed');
   });
 
-  test('other choices among equals are free, also without schedules, and hide no violation', async () => {
+  test('other choices among equals are free, also without schedules, and hide no violation', {
+    tags: 'long',
+  }, async () => {
     const [base, target] = [choosing(reference, () => 0), choosing(reference, () => 1)];
     const { verdict, freeChoices } = await compare(target, { base });
     expect([verdict, freeChoices > 0]).toEqual(['unchanged', true]);
@@ -168,12 +170,12 @@ test('an accepted change hides no other, and lapses when it grows or is merged',
   expect((await compare(variant('eight-slots'), { accepted, base: variant('eight-slots') })).accepted).toEqual([]);
 });
 
-test('a violation cannot be accepted', async () => {
+test('a violation cannot be accepted', { tags: 'long' }, async () => {
   const accepted = symptomsOf(await compare(forgetful(reference))).map(acceptanceOf);
   expect((await compare(forgetful(reference), { accepted })).verdict).toBe('violates');
 });
 
-test('a recorded base gives the same verdicts', async () => {
+test('a recorded base gives the same verdicts', { tags: 'long' }, async () => {
   const base = JSON.parse(JSON.stringify(await recordBase(reference, search)));
   const targets = [reference, variant('refusals-in-other-words'), variant('eight-slots'), forgetful(reference)];
   const results = await Promise.all(targets.map((target) => compare(target, { base })));

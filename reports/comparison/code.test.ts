@@ -40,7 +40,7 @@ function build(code: Code, played: (readonly Command[])[] = []): AsyncAdapter {
   };
 }
 
-test('"no change" says which changed lines have not run, also against a recorded base', async () => {
+test('"no change" says which changed lines have not run, also against a recorded base', { tags: 'long' }, async () => {
   const running = build(codeOf(1, 2, 3, 4, 5));
   // Line 2 is edited, and a line before line 4 is deleted.
   const edited = { ...codeOf(1, 7, 3, 5), others: { 'a/B.java': 1 } };

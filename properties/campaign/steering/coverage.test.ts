@@ -49,7 +49,9 @@ async function campaign(jobs: number, more: Partial<CampaignOptions> = {}, hasPr
   return { result, checkpoints, reached, played: played.map((each) => JSON.stringify(each)).sort() };
 }
 
-test('coverage decides scenarios, and they are the same for any jobs and after a checkpoint', async () => {
+test('coverage decides scenarios, and they are the same for any jobs and after a checkpoint', {
+  tags: 'long',
+}, async () => {
   const [alone, together, unsteered] = [await campaign(1), await campaign(3), await campaign(1, {}, false)];
   expect(alone.result.branches).toEqual({ reached: alone.reached.size, total: kinds.length });
   expect(unsteered.result.branches).toBeUndefined();
