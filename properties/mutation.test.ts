@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { mutants } from '../adapters/mutants/catalog.ts';
+import { sampled } from '../adapters/testing/effort.ts';
 import { profiles } from '../model/profile.ts';
 import { properties } from './catalog.ts';
 import { runMutant } from './mutation.ts';
@@ -21,23 +22,20 @@ describe('every mutant', () => {
 
   // All of them fail in their recorded cases; that they are found without those is shown for a sample here, and for all
   // by `tabletproof mutants`.
-  it.each(mutants.filter((_, nth) => nth % 12 === 0))(
-    '$name is caught by scenarios drawn at random',
-    { tags: 'long' },
-    async (mutant) => {
-      const report = await runMutant(
-        {
-          properties: properties.filter(({ id }) => mutant.expected.includes(id)),
-          profile,
-          seed: 1,
-          runs: 300,
-          length: 150,
-          shrinkExecutions: 0,
-          shortestKnown: new Map(),
-        },
-        mutant,
-      );
-      expect(report.caught).toBe(true);
-    },
-  );
+  const searched = mutants.filter((_, nth) => nth % 12 === 0);
+  it.each(sampled(searched, 8))('$name is caught by scenarios drawn at random', { tags: 'long' }, async (mutant) => {
+    const report = await runMutant(
+      {
+        properties: properties.filter(({ id }) => mutant.expected.includes(id)),
+        profile,
+        seed: 1,
+        runs: 300,
+        length: 150,
+        shrinkExecutions: 0,
+        shortestKnown: new Map(),
+      },
+      mutant,
+    );
+    expect(report.caught).toBe(true);
+  });
 });

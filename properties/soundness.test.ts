@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isWhole, sampled } from '../adapters/testing/effort.ts';
 import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.ts';
 import { editionVariants } from '../adapters/variants/edition.ts';
 import { profiles } from '../model/profile.ts';
@@ -35,13 +36,13 @@ test('no property objects to several variants at once', { tags: 'long' }, async 
 });
 
 test('no property objects to any variant', { tags: 'long' }, async () => {
-  expect(await accusations(soundVariants, 4, 12)).toEqual([]);
+  expect(await accusations(sampled(soundVariants, 8), 4, isWhole ? 12 : 2)).toEqual([]);
 });
 
 test('no property of the edition 4.0 objects to its variants, or to several others at once', {
   tags: 'long',
 }, async () => {
-  const later = { ...common, profile: profiles['documented-4.0'], runs: 10 };
+  const later = { ...common, profile: profiles['documented-4.0'], runs: isWhole ? 10 : 3 };
   const groups = [...groupsOf(editionVariants, 0, common.seed), ...groupsOf(soundVariants, 3, common.seed).slice(-3)];
   const results = await Promise.all(groups.map((group) => judgeGroup(later, group)));
   expect(

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { isWhole } from '../adapters/testing/effort.ts';
 import { builtProgram } from '../cli/testing/builtProgram.ts';
 import { certified } from './certified.ts';
 import { bucketKeys, startProgram } from './released/startProgram.ts';
@@ -14,11 +15,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const conforms = { code: 0, verdict: expect.stringMatching(/^conforms: /) };
 
-test('memory:', async () => {
+// `.ci/run` gets this one from `npm run certify`.
+test.runIf(isWhole)('memory:', async () => {
   expect(await certified(folder, [])).toEqual(conforms);
 });
 
-test('mysql:, and recording: of that run', { timeout: 3_600_000 }, async () => {
+test.runIf(isWhole)('mysql:, and recording: of that run', { timeout: 3_600_000 }, async () => {
   const { url, s3, end } = await startProgram(builtProgram, ['--s3-port', '0']);
   onTestFinished(end);
   const bucket = { ...bucketKeys, TABLETPROOF_S3_ENDPOINT: s3?.endpoint };

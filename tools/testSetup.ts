@@ -1,4 +1,4 @@
 import * as fc from 'fast-check';
+import { testSeed } from '../adapters/testing/effort.ts';
 
-/** Tests draw the same samples in every run, so that a pipeline never fails by chance; another seed draws others. */
-fc.configureGlobal({ seed: Number(process.env.TABLETPROOF_TEST_SEED ?? 20_240_101) });
+fc.configureGlobal({ seed: testSeed });

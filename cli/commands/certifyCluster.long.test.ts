@@ -6,6 +6,7 @@ import { parse, stringify } from 'yaml';
 import { starrocks } from '../../adapters/containers/starrocks.ts';
 import type { RunningServer, ServeOptions } from '../../adapters/server/serve.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { openClient, startServer } from '../../adapters/testing/servers.ts';
 import { withoutWaiting } from '../../adapters/testing/skippingClock.ts';
 import { profiles } from '../../model/profile.ts';
@@ -65,7 +66,7 @@ async function settingsOf(server: RunningServer): Promise<unknown> {
   return Promise.all(shown.map(client.query)).finally(client.close);
 }
 
-test('the command of the manual certifies it in half an hour', { timeout: 3_600_000 }, () =>
+test.runIf(isWhole)('the command of the manual certifies it in half an hour', { timeout: 3_600_000 }, () =>
   onRelease((server, url) =>
     expectCertified(server, documented('mysql:', { '--target': url, '--faults': faultsOf(server), '--time': '30m' })),
   ),

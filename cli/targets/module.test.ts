@@ -9,6 +9,7 @@ import { withUserCode } from '../../adapters/module/userCode.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
 import { wireObservation, wireShown } from '../../adapters/stdio/wireObservation.ts';
 import type { WireSharedData, WireShown, WireTask } from '../../adapters/stdio/wireTypes.ts';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
@@ -166,22 +167,26 @@ function sparingSystem(memory: SyncAdapter): PlainSystem<WireShown> {
   };
 }
 
-it('a complete module gets the default certificate, though it leaves out all that it may', {
-  tags: 'long',
-}, async () => {
-  const profile = profiles['documented-3.4'];
-  const folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
-  onTestFinished(() => {
-    vi.unstubAllGlobals();
-    rmSync(folder, { recursive: true });
-  });
-  // A file that imported the model would have all of it compiled once more.
-  vi.stubGlobal('completeSystem', plainAdapter(sparingSystem(memoryAdapter(profile)), profile));
-  writeFileSync(join(folder, 'complete.mjs'), 'export default globalThis.completeSystem;');
-  const { code, out } = await certify(`module:${join(folder, 'complete.mjs')}`);
-  expect(out).toMatch(/^conforms/m);
-  expect(code).toBe(exits.conforms);
-});
+it.runIf(isWhole)(
+  'a complete module gets the default certificate, though it leaves out all that it may',
+  {
+    tags: 'long',
+  },
+  async () => {
+    const profile = profiles['documented-3.4'];
+    const folder = mkdtempSync(join(tmpdir(), 'tabletproof-module-'));
+    onTestFinished(() => {
+      vi.unstubAllGlobals();
+      rmSync(folder, { recursive: true });
+    });
+    // A file that imported the model would have all of it compiled once more.
+    vi.stubGlobal('completeSystem', plainAdapter(sparingSystem(memoryAdapter(profile)), profile));
+    writeFileSync(join(folder, 'complete.mjs'), 'export default globalThis.completeSystem;');
+    const { code, out } = await certify(`module:${join(folder, 'complete.mjs')}`);
+    expect(out).toMatch(/^conforms/m);
+    expect(code).toBe(exits.conforms);
+  },
+);
 
 describe('a system that lists no hints', { tags: 'long' }, () => {
   const profile = profiles['documented-3.4'];

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import { checkRequestForm } from '../../fixtures/schemas.ts';
 import { exits } from '../exits.ts';
 import { certify } from '../testing/judging.ts';
@@ -149,7 +150,7 @@ async function failuresWith(fault: Fault, args: readonly string[]): Promise<read
 }
 
 describe.skipIf(!isPythonThere)('the example in Python', () => {
-  it('gets the default certificate', { timeout: 1_800_000 }, async () => {
+  it.runIf(isWhole)('gets the default certificate', { timeout: 1_800_000 }, async () => {
     const { code, out, err } = await certify(`stdio:python3 ${example}/main.py`, ['--verbose']);
     expect(out).toMatch(/^conforms/m);
     expect(out).toMatch(/^SC-5 \(never rises\) differs from StarRocks, where the priority of a waiting task rises/m);
@@ -174,7 +175,7 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect(await certifyWith([...planted, answersInFull], args)).toEqual(withChanges);
   });
 
-  it.each(['nowMs', 'backends', 'tables', 'running', 'slots'])(
+  it.each(sampled(['nowMs', 'backends', 'tables', 'running', 'slots'], 2))(
     'is told when it leaves out the changes of %s, and is accused of nothing else',
     async (field) => {
       const forgets = {

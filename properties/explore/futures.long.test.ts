@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../adapters/testing/effort.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { properties } from '../catalog.ts';
@@ -66,7 +67,7 @@ function worldFor(scope: Scope, behaviour: Profile): AnyWorld {
 }
 
 describe.each([profile, profiles['starrocks-main']])('states with one key under $name', (behaviour) => {
-  it.each([...scopes, ...sharedDataScopes])('have the same future in $name', (scope) => {
+  it.each([...sampled(scopes, 2), ...sampled(sharedDataScopes, 1)])('have the same future in $name', (scope) => {
     const { merged, different } = compareFutures(worldFor(scope, behaviour), scope);
     expect(different).toEqual([]);
     expect(merged).toBeGreaterThan(10);

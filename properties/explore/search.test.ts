@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import type { Mutant } from '../../adapters/mutants/mutant.ts';
-import { effort } from '../../adapters/testing/effort.ts';
+import { effort, sampled } from '../../adapters/testing/effort.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import { runSync } from '../campaign/index.ts';
@@ -71,16 +71,20 @@ describe('search of a mutant', () => {
     { name: 'cancelled-clone-leaves-replica', commands: 4 },
     { name: 'slots-of-gone-paths-stay', commands: 2 },
   ];
-  it.each(known)('finds $commands commands for $name, which replay', { tags: 'long' }, ({ name, commands }) => {
-    const mutant = planted(name);
-    const found = shortestOf(mutant, { properties, profile, mostCommands: 5, maxStates: 20_000 });
-    const { violation } = found ?? expect.fail('nothing found');
-    expect(violation.scenario.commands).toHaveLength(commands);
-    const judge = newJudge(properties, profile);
-    runSync(memoryAdapter(profile, mutant), violation.scenario, judge);
-    const { property, kind, message } = violation;
-    expect(judge.failures).toContainEqual({ property, kind, message, index: commands - 1 });
-  });
+  it.each(sampled(known, 3))(
+    'finds $commands commands for $name, which replay',
+    { tags: 'long' },
+    ({ name, commands }) => {
+      const mutant = planted(name);
+      const found = shortestOf(mutant, { properties, profile, mostCommands: 5, maxStates: 20_000 });
+      const { violation } = found ?? expect.fail('nothing found');
+      expect(violation.scenario.commands).toHaveLength(commands);
+      const judge = newJudge(properties, profile);
+      runSync(memoryAdapter(profile, mutant), violation.scenario, judge);
+      const { property, kind, message } = violation;
+      expect(judge.failures).toContainEqual({ property, kind, message, index: commands - 1 });
+    },
+  );
 
   it('finds nothing when only a watcher of whole runs can notice', () => {
     const mutant = planted('fresh-copy-removed');

@@ -6,6 +6,7 @@ import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { idsIn, neglectedAfter } from '../../adapters/observing/neglect.ts';
 import { streaksAfter } from '../../adapters/observing/progress.ts';
 import { unlistedAfter } from '../../adapters/observing/unlisted.ts';
+import { sampled } from '../../adapters/testing/effort.ts';
 import { unseenSharedData, withoutTablets } from '../../adapters/withoutTablets.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
@@ -198,7 +199,7 @@ const faults: readonly (readonly [property: string, mutant: string])[] = [
   ['SQL-9', 'total-counts-one-database'],
 ];
 
-test.each(faults)('%s finds %s from a bystander’s seat', (property, mutant) => {
+test.each(sampled(faults, 6))('%s finds %s from a bystander’s seat', (property, mutant) => {
   const behaviour = mutantNamed(mutant) ?? expect.fail(`no mutant ${mutant}`);
   const isSnapshot = /^S[NJP]-/.test(property);
   const { failures } = watch(

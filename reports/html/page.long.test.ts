@@ -3,6 +3,7 @@ import { delimiter, join } from 'node:path';
 import axe from 'axe-core';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import type { Findings } from '../findings.ts';
 import { hostile, planted, recordedCase, told } from '../testing/planted.ts';
 import { reportPage } from './page.ts';
@@ -69,17 +70,18 @@ describe.skipIf(executablePath === '')('report.html in Chromium', () => {
     await last.getByRole('button', { name: /Copied|Selected/ }).waitFor();
   });
 
-  // So many steps take minutes to judge, and twenty on a crowded machine.
-  test('of 100,000 commands the end is shown', { timeout: 3_000_000 }, async () => {
+  // 100,000 steps take minutes to judge, and twenty on a crowded machine.
+  const steps = isWhole ? 100_000 : 5_000;
+  test(`of ${steps} commands the end is shown`, { timeout: 3_000_000 }, async () => {
     const short = recordedCase('lagging-replica-read');
-    const idle = Array.from({ length: 100_000 - short.commands.length }, () => ({ do: 'heal' }) as const);
+    const idle = Array.from({ length: steps - short.commands.length }, () => ({ do: 'heal' }) as const);
     const long = {
       ...short,
       commands: [...idle, ...short.commands],
       choices: [...idle.map(() => []), ...short.choices],
     };
     const page = await open(told(await planted('lagging-replica-read', long)));
-    expect(await page.locator('#DU-1-step-100000 > summary').innerText()).toContain('violation');
+    expect(await page.locator(`#DU-1-step-${steps} > summary`).innerText()).toContain('violation');
     expect(await page.locator('*').count()).toBeLessThan(40_000);
   });
 });

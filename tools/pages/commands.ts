@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { sampled } from '../../adapters/testing/effort.ts';
 import type { Fence } from './markdown.ts';
 import { firstDifference } from './output.ts';
 import { type Page, pages } from './pages.ts';
@@ -18,6 +19,21 @@ function commandsOf({ fences }: Page): readonly Shown[] {
   });
 }
 
+function isSlow({ remark }: Fence): boolean {
+  return remark === 'slow';
+}
+
+/** The slow blocks of only a sample of pages are run. The other pages end before their first, as later blocks may need its files. */
+function sampleOfCommands(wanted: readonly Page[]): readonly { path: string; commands: readonly Shown[] }[] {
+  const slow = wanted.filter((page) => commandsOf(page).some(isSlow)).map(({ path }) => path);
+  const chosen = sampled(slow, 3);
+  return wanted.map((page) => {
+    const commands = commandsOf(page);
+    const isCut = slow.includes(page.path) && !chosen.includes(page.path);
+    return { path: page.path, commands: isCut ? commands.slice(0, commands.findIndex(isSlow)) : commands };
+  });
+}
+
 /**
  * Declares a test for each block of commands: it must end with the exit code that it names, or else with 0, and say what the page shows.
  *
@@ -25,7 +41,7 @@ function commandsOf({ fences }: Page): readonly Shown[] {
  */
 export function testCommands(isWanted: (path: string) => boolean): void {
   const wanted = pages.filter(({ path }) => isWanted(path));
-  const shown = wanted.map((page) => ({ path: page.path, commands: commandsOf(page) }));
+  const shown = sampleOfCommands(wanted);
   let sandbox: Sandbox;
   beforeAll(async () => {
     sandbox = await openSandbox();

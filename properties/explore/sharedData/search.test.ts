@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
-import { effort } from '../../../adapters/testing/effort.ts';
+import { effort, isWhole, sampled } from '../../../adapters/testing/effort.ts';
 import { profileNamed } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../../../model/snapshot/rules.ts';
@@ -46,7 +46,7 @@ describe('search of the reference', () => {
     expect({ states, transitions, depth }).toEqual(pins.get(name));
   });
 
-  it.each(sharedDataScopes)("finds nothing wrong when runs end in '$name'", { tags: 'long' }, (scope) => {
+  it.each(sampled(sharedDataScopes, 2))("finds nothing wrong when runs end in '$name'", { tags: 'long' }, (scope) => {
     const exercised = new Map<string, number>();
     const result = search({ scope: { ...scope, depth: 3 }, profile, properties, maxStates: 1000 });
     expect(result).toMatchObject({ violations: [], complete: true, depth: 3 });
@@ -90,7 +90,7 @@ function between({ commands }: Scenario, { prologue = [], epilogue = [] }: Scope
 
 describe('search of the main branch, judged by the documents', () => {
   const toTheFullFolder = Array.from({ length: 9 }, () => 'advance');
-  it.each([
+  const ways = [
     // snapshots.md#hand-over: the old snapshot goes before the new one is recorded.
     { id: 'SN-3', name: 'retention', isWatched: true, way: [...toTheFullFolder, 'advance'] },
     { id: 'SJ-10', name: 'retention', isWatched: true, way: [...toTheFullFolder, 'advance'] },
@@ -105,7 +105,10 @@ describe('search of the main branch, judged by the documents', () => {
     { id: 'SN-14', name: 'off-race', way: ['disableSnapshots', 'enableSnapshots', 'dropVolume'] },
     // 7.9: a folder that lacks something is restored all the same.
     { id: 'RS-6', name: 'restore', way: ['advance', 'advance', 'advance', 'advance', 'restore'] },
-  ])('finds the shortest way to break $id', { tags: 'long' }, ({ id, name, isWatched = false, way }) => {
+  ];
+  // The search for SN-9 takes longer than all others together.
+  const searched = ways.filter(({ id }) => isWhole || id !== 'SN-9');
+  it.each(searched)('finds the shortest way to break $id', { tags: 'long' }, ({ id, name, isWatched = false, way }) => {
     const scope = isWatched ? withoutEnd(scopeNamed(name)) : scopeNamed(name);
     const { scenario, property, kind, message } = found(scope, propertyNamed(id));
     expect(between(scenario, scope)).toEqual(way);

@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../adapters/testing/effort.ts';
 import { profileNamed } from '../../../model/profile.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { initialState, step } from '../../../model/replication/step.ts';
@@ -12,7 +13,7 @@ import { scopes } from './scopes.ts';
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 
 describe('histories', () => {
-  for (const scope of scopes) {
+  for (const scope of sampled(scopes, 2)) {
     it(`tell in '${scope.name}' what a ledger tells, and are never changed`, { tags: 'long' }, () => {
       const letters = scope.alphabet.flatMap(({ commands }) => commands);
       const histories = new Histories();

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../adapters/adapter.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { sampled } from '../../../adapters/testing/effort.ts';
 import { profileNamed } from '../../../model/profile.ts';
 import { type Rules, referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
@@ -82,17 +83,21 @@ describe('what a client sees', () => {
     );
   });
 
-  it.each(scopes)("does not depend on the state that was looked at before in '$name'", { tags: 'long' }, (scope) => {
-    const start = initialState(profile, scope.topology);
-    let [shown, look] = [start, firstLook(start)];
-    const onState = (state: State): void => {
-      [shown, look] = [state, lookAt(state, shown, look)];
-      expect(look).toEqual(lookAt(state, start, firstLook(start)));
-    };
-    search({ scope, profile, properties: [], maxStates: 5 * maxStates, onState });
-  });
+  it.each(sampled(scopes, 2))(
+    "does not depend on the state that was looked at before in '$name'",
+    { tags: 'long' },
+    (scope) => {
+      const start = initialState(profile, scope.topology);
+      let [shown, look] = [start, firstLook(start)];
+      const onState = (state: State): void => {
+        [shown, look] = [state, lookAt(state, shown, look)];
+        expect(look).toEqual(lookAt(state, start, firstLook(start)));
+      };
+      search({ scope, profile, properties: [], maxStates: 5 * maxStates, onState });
+    },
+  );
 
-  it.each(scopes)("is the same where its numbers are in '$name'", { tags: 'long' }, (scope) => {
+  it.each(sampled(scopes, 2))("is the same where its numbers are in '$name'", { tags: 'long' }, (scope) => {
     const start = initialState(profile, scope.topology);
     const shown = firstLook(start);
     const known = new Map<string, string>();

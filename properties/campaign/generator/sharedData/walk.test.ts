@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allCapabilities, commandKinds } from '../../../../adapters/adapter.ts';
+import { sampled } from '../../../../adapters/testing/effort.ts';
 import { type ProfileName, profileNamed, profiles } from '../../../../model/profile.ts';
 import type { CommandKind, Outcome, Scenario } from '../../../../model/scenario.ts';
 import { isSnapshotCommand } from '../../../../model/snapshot/commands.ts';
@@ -33,7 +34,7 @@ function replay(
   return state;
 }
 
-describe.each(profileNames)('scenarios of shared-data clusters under %s', { tags: 'long' }, (name) => {
+describe.each(sampled(profileNames, 2))('scenarios of shared-data clusters under %s', { tags: 'long' }, (name) => {
   it('draw every kind of command, both answered and refused', () => {
     const done = new Set<CommandKind>();
     const refused = new Set<CommandKind>();

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answerRestoreFile } from '../../../../adapters/clusterSnapshotFile/read.ts';
 import { restoreFileMutants } from '../../../../adapters/mutants/clusterSnapshotFile.ts';
+import { sampled } from '../../../../adapters/testing/effort.ts';
 import { type Profile, profiles } from '../../../../model/profile.ts';
 import type { RestoreFileAnswer } from '../../../../model/snapshot/restoreFile/file.ts';
 import { type RestoreFileRules, referenceRestoreFileRules } from '../../../../model/snapshot/restoreFile/rules.ts';
@@ -35,7 +36,9 @@ function noticedBy(rules: RestoreFileRules, asked: readonly string[], samples: n
 
 const all = restoreFileLaws.map(({ id }) => id);
 
-describe.each(Object.values(profiles).map((profile) => [profile.name, profile] as const))(
+const others = Object.values(profiles).filter((profile) => profile !== documented);
+
+describe.each([documented, ...sampled(others, 1)].map((profile) => [profile.name, profile] as const))(
   'in the profile %s',
   (_, profile) => {
     const tags = profile === documented ? [] : ['long'];
