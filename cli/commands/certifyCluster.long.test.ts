@@ -72,24 +72,28 @@ test.runIf(isWhole)('the command of the manual certifies it in half an hour', { 
   ),
 );
 
-test('the command for containers certifies it, with their configuration and their faults', {
-  timeout: 3_600_000,
-}, () => {
-  const settings = starrocks.frontend.command.flatMap((line) => {
-    const [, name, value] = /^(\w+) = (\w+)$/.exec(line) ?? [];
-    return name === undefined || value === undefined ? [] : [{ name, value }];
-  });
-  return onRelease((server, url) => {
-    const faults = ['--allow-destructive', '--faults', faultsOf(server, ['failWrites', 'stallPublish'])];
-    // The plan and a few scenarios more. The rest of the time would go to crowds, which compute for minutes.
-    return expectCertified(server, [
-      ...documented('containers:./output', { '--target': url }),
-      ...faults,
-      '--runs',
-      '45',
-    ]);
-  }, settings);
-});
+test.runIf(isWhole)(
+  'the command for containers certifies it, with their configuration and their faults',
+  {
+    timeout: 3_600_000,
+  },
+  () => {
+    const settings = starrocks.frontend.command.flatMap((line) => {
+      const [, name, value] = /^(\w+) = (\w+)$/.exec(line) ?? [];
+      return name === undefined || value === undefined ? [] : [{ name, value }];
+    });
+    return onRelease((server, url) => {
+      const faults = ['--allow-destructive', '--faults', faultsOf(server, ['failWrites', 'stallPublish'])];
+      // The plan and a few scenarios more. The rest of the time would go to crowds, which compute for minutes.
+      return expectCertified(server, [
+        ...documented('containers:./output', { '--target': url }),
+        ...faults,
+        '--runs',
+        '45',
+      ]);
+    }, settings);
+  },
+);
 
 test('loads and queries that meet a lost replica fail, and nobody is accused of it', () =>
   onRelease(async (_server, url) => {
