@@ -95,7 +95,7 @@ export function exceptionsIn(log: string, fromMs: number, toMs: number): readonl
 }
 
 const expected =
-  /\.(?:Connect|Socket|TTransport|Rpc|Semantic|Analysis|Ddl|Alter|AlterJob|Parsing|MetaNotFound|InvalidConf)Exception:|: BE:\d+/;
+  /\.(?:Connect|Socket|TTransport|Rpc|Semantic|Analysis|Ddl|Alter|AlterJob|Parsing|MetaNotFound|InvalidConf)Exception:|: BE:\d+|Invalid port (?:0|-1)\b/;
 
 /** The cause of a frontend's end, in a sentence, and the lines that show it. */
 export function causeOfEnd(how: string, log: string): string {

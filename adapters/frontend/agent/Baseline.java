@@ -10,6 +10,7 @@ final class Baseline {
     private static final long MINUTE_MS = 60_000;
     /** Work that is under way gets 1 ms to end, then 4 ms, and so on up to this. */
     private static final long LONGEST_DRAIN_MS = 300_000;
+    private static final long LONGEST_PAUSE_MS = 100;
     private static final Map<Timer, Long> SPANS = new LinkedHashMap<>();
 
     private static boolean isBooted;
@@ -25,6 +26,13 @@ final class Baseline {
         if (isBooted && !isSaved) {
             actor.idleSites.add(actor.site);
         }
+    }
+
+    /** A daemon that pauses briefly within its round would go on from there in the next scenario. */
+    private static boolean pausesInRound(Actor actor) {
+        return !Scheduler.isBetweenRounds(actor.site) && actor.spanMs <= LONGEST_PAUSE_MS
+            && Timers.all().contains(actor)
+            && actor.idleSites.stream().anyMatch(Scheduler::isBetweenRounds);
     }
 
     /** However long the boot took, all timers begin anew at this moment. The frontend idles for a minute and is saved. */
@@ -89,7 +97,7 @@ final class Baseline {
     private static String busyActors() {
         TreeSet<String> busy = new TreeSet<>();
         for (Actor actor : Scheduler.ACTORS.values()) {
-            if (actor.site != null && !actor.idleSites.contains(actor.site)) {
+            if (actor.site != null && (!actor.idleSites.contains(actor.site) || pausesInRound(actor))) {
                 busy.add(actor.name + " in " + actor.site);
             }
         }

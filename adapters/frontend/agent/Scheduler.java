@@ -71,10 +71,14 @@ final class Scheduler {
         synchronized (LOCK) {
             actor.site = site;
             if (ms != FOREVER) {
-                Timers.arm(actor, ms, site.endsWith("Daemon"));
+                Timers.arm(actor, ms, isBetweenRounds(site));
             }
             Baseline.noteWait(actor);
         }
+    }
+
+    static boolean isBetweenRounds(String site) {
+        return site != null && site.endsWith("Daemon");
     }
 
     /** Lets the others run until this actor is woken and has its turn again. */

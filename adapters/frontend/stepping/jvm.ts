@@ -52,6 +52,7 @@ export function agentOptions(jar: string, socket: string, bootMs: number, hangSe
     ...['-XX:ActiveProcessorCount=2', '-Djava.util.concurrent.ForkJoinPool.common.parallelism=2'],
     ...['-Duser.timezone=Asia/Shanghai', '-XX:-OmitStackTraceInFastThrow'],
     ...['-XX:-UseG1GC', '-XX:+UseSerialGC', '-Xms500m', '-Xmn200m', '-XX:ReservedCodeCacheSize=200m'],
+    ...(process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : []),
   ];
 }
 

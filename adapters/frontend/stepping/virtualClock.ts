@@ -1,5 +1,8 @@
 import type { Clock } from '../backends/clock.ts';
 
+/** Commands run in the first milliseconds of a second. Long timers count from a multiple of this, so that they fire during waits. */
+const GRID_MS = 500;
+
 /** The frontend's time, with the timers of the backends. */
 export class VirtualClock implements Clock {
   nowMs = 0;
@@ -11,7 +14,7 @@ export class VirtualClock implements Clock {
   }
 
   after(ms: number, act: () => void): () => void {
-    const timer = { dueMs: this.nowMs + ms, act };
+    const timer = { dueMs: this.nowMs + ms - (ms < 1000 ? 0 : this.nowMs % GRID_MS), act };
     this.#timers.splice(this.#timers.findLastIndex(({ dueMs }) => dueMs <= timer.dueMs) + 1, 0, timer);
     return () => {
       this.#timers = this.#timers.filter((each) => each !== timer);
