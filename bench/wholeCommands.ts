@@ -36,8 +36,6 @@ interface Invocation {
   readonly options?: readonly string[];
   /** Those that the process may use, as `taskset` names them. */
   readonly cores?: string;
-  /** A stepped frontend often does, and then has less time for commands. */
-  readonly mayViolate?: boolean;
 }
 
 /**
@@ -56,10 +54,7 @@ export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
   if (effort.frontend === undefined) return medians;
   const gates = ['virtual', 'real'].map((clock) => {
     const options = ['--target', `frontend:${effort.frontend}?clock=${clock}`, '--time', '5m'];
-    return timed(
-      { name: `frontend, ${clock} clock`, clone: thisClone, options, mayViolate: clock === 'virtual' },
-      { onPhase: effort.onPhase },
-    );
+    return timed({ name: `frontend, ${clock} clock`, clone: thisClone, options }, { onPhase: effort.onPhase });
   });
   return [...medians, ...gates];
 }
@@ -87,7 +82,7 @@ function invocationsOf({ against, program }: CommandEffort): readonly Invocation
 }
 
 function timed(
-  { name, clone, options = [], cores, mayViolate = false }: Invocation,
+  { name, clone, options = [], cores }: Invocation,
   { runs, onPhase }: Pick<CommandEffort, 'runs' | 'onPhase'>,
 ): CommandTime {
   onPhase(name);
@@ -98,7 +93,7 @@ function timed(
   rmSync(out, { recursive: true, force: true });
   const commands = /runs?, (\d+) commands/.exec(stdout ?? '')?.[1];
   // Few runs leave something vacuous. But the time of a violation is mostly that of shrinking.
-  if (commands === undefined || (status === 1 && !mayViolate))
+  if (commands === undefined || status === 1)
     throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
-  return { name: status === 1 ? `${name}, with a finding` : name, wallS, processorS, commands: Number(commands) };
+  return { name, wallS, processorS, commands: Number(commands) };
 }

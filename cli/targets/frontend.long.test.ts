@@ -9,23 +9,32 @@ const root = mkdtempSync(join(tmpdir(), 'gate-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {
-  test('the gate is green, in ten lines at most, and keeps the log', async () => {
-    const out = join(root, 'green');
-    const said = await tabletproof(['certify', '--target', `frontend:${folder}`, '--time', '5m', '--out', out]);
+  test.each(['virtual', 'real'])('the gate is green on the %s clock, in ten lines at most', async (clock) => {
+    const out = join(root, clock);
+    const said = await tabletproof([
+      'certify',
+      '--target',
+      `frontend:${folder}?clock=${clock}`,
+      '--time',
+      '5m',
+      '--out',
+      out,
+    ]);
     expect(said).toMatchObject({ code: 0, out: expect.stringContaining('conforms') });
     expect(`${said.err}${said.out}`.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
-    expect(readFileSync(join(out, 'frontend.log'), 'utf8')).toContain('TabletScheduler');
+    if (clock === 'real') expect(readFileSync(join(out, 'frontend.log'), 'utf8')).toContain('TabletScheduler');
   });
 
   test('on a virtual clock it gives the same report with one JVM and with two', async () => {
     const reportWith = async (jobs: string) => {
-      const size = ['--runs', '30', '--length', '30', '--jobs', jobs, '--format', 'json'];
+      // Coverage steers from run 61 on.
+      const size = ['--runs', '80', '--length', '20', '--jobs', jobs, '--format', 'json'];
       const out = join(root, `jobs-${jobs}`);
       await tabletproof(['certify', '--target', `frontend:${folder}?clock=virtual`, ...size, '--out', out]);
       return readFileSync(join(out, 'report.json'), 'utf8');
     };
     const report = await reportWith('1');
-    expect(JSON.parse(report)).toMatchObject({ runs: 30 });
+    expect(JSON.parse(report)).toMatchObject({ runs: 80 });
     expect(await reportWith('2')).toBe(report);
   });
 

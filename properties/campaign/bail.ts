@@ -5,7 +5,7 @@ import { type EndMs, endAfter } from './timeLimit.ts';
 import type { CampaignOptions, Counterexample } from './types.ts';
 
 /** So long the findings that have ended a search may be run again and shortened, all together. */
-const SHRINKING_MS = 30_000;
+const SHRINKING_MS = { usual: 30_000, stepped: 300_000 };
 
 /** Whether a counterexample is held against the target, and no known deviation excuses it. */
 export function isUnexcused(options: CampaignOptions, counterexample: Counterexample): boolean {
@@ -25,6 +25,6 @@ export function bailing(options: CampaignOptions, gathered: Gathered): CampaignO
 }
 
 /** When shrinking that begins now must end. */
-export function briefIfBailed({ bailed }: Gathered, endMs: EndMs): EndMs {
-  return bailed ? Math.min(endMs, endAfter(SHRINKING_MS)) : endMs;
+export function briefIfBailed({ adapter }: CampaignOptions, { bailed }: Gathered, endMs: EndMs): EndMs {
+  return bailed ? Math.min(endMs, endAfter(SHRINKING_MS[adapter.stepping ? 'stepped' : 'usual'])) : endMs;
 }

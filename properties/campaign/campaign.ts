@@ -50,7 +50,7 @@ async function followUp(underway: Underway, tried: Set<string>): Promise<void> {
     gathered.interrupted ??= await interruption(() => repeatDoubts(underway));
     known = new Set(gathered.found.keys());
     putInOrder(gathered);
-    await shrinkFindings(options, judged, gathered, briefIfBailed(gathered, shrinkingEnd(underway)), tried);
+    await shrinkFindings(options, judged, gathered, briefIfBailed(options, gathered, shrinkingEnd(underway)), tried);
   } while ([...gathered.found].some(([key, found]) => !known.has(key) && isInDoubt(found)));
 }
 

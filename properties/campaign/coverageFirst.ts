@@ -8,8 +8,10 @@ import { oneByWeight, oneIn, type Random } from './generator/random.ts';
 import { chanceOfRun } from './generator/seeded.ts';
 import { walkSharedDataDrill } from './generator/sharedData/walk.ts';
 import { drawableSuites, drawSuite } from './generator/suites.ts';
+import { settledSwarm } from './generator/swarm/settled.ts';
 import { type WalkOptions, walk, walkDrill, walkOn } from './generator/walk.ts';
 import { OPENING_RUNS } from './jobs.ts';
+import { scriptedScenario } from './plan/episodes.ts';
 import type { Prefix } from './steering/corpus.ts';
 
 /** So many candidates are compared for a run; more are drawn while none of them shows anything new. */
@@ -33,6 +35,9 @@ const CONTINUED_ONE_IN = 2;
 
 /** A prefix may take up this share of a scenario: repeating it shows nothing new. */
 const LONGEST_PREFIX = 2 / 3;
+
+/** A scenario with a larger table is not continued, since each step would cost as much as ten others. */
+const MOST_TABLETS = 100;
 
 /** Chooses the scenarios of successive runs. */
 export interface Chooser {
@@ -82,7 +87,10 @@ export function coverageFirst(
       return bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
     const drawn =
       run > OPENING_RUNS
-        ? (drillIn(run, drawing, random) ?? continued(prefixes, drawing, random) ?? chosen(random))
+        ? (drillIn(run, drawing, random) ??
+          denseIn(run, drawing, random) ??
+          continued(prefixes, drawing, random) ??
+          chosen(random))
         : walk(drawing, random);
     return { ...drawn, profile: options.profile.name };
   };
@@ -96,10 +104,16 @@ export function coverageFirst(
 }
 
 function continued(prefixes: readonly Prefix[], options: WalkOptions, random: Random): Scenario | undefined {
-  const short = prefixes.filter(({ length }) => length <= LONGEST_PREFIX * options.length);
+  const short = prefixes.filter(
+    ({ scenario, length }) => length <= LONGEST_PREFIX * options.length && !isHuge(scenario),
+  );
   if (short.length === 0 || !oneIn(random, CONTINUED_ONE_IN)) return undefined;
   const { scenario, length } = oneByWeight(random, short);
   return walkOn(scenario, length, options, random);
+}
+
+function isHuge({ commands }: Scenario): boolean {
+  return commands.some((each) => each.do === 'createTable' && each.buckets * each.partitions.length > MOST_TABLETS);
 }
 
 function drillIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {
@@ -108,6 +122,15 @@ function drillIn(run: number, options: WalkOptions, random: Random): Scenario | 
   const sharedTurn = (run - OPENING_RUNS - 2) / SHARED_DATA_DRILL_EVERY;
   const drawn = Number.isInteger(sharedTurn) ? walkSharedDataDrill(options, random, sharedTurn) : undefined;
   return drawn && { profile: options.profile.name, suite: options.suite, ...drawn };
+}
+
+/** After each drill a stepped target gets two scripted scenarios and a swarm scenario; once all scripts have run, two swarm scenarios. */
+function denseIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {
+  const since = run - OPENING_RUNS - 2;
+  const [turn, place] = [Math.floor(since / DRILL_EVERY), since % DRILL_EVERY];
+  if (options.isDense !== true || place > 2) return undefined;
+  const scripted = place < 2 ? scriptedScenario(2 * turn + place, options, random) : undefined;
+  return scripted ?? (place === 1 ? undefined : settledSwarm(options, random, turn + place));
 }
 
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */

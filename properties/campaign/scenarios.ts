@@ -16,7 +16,7 @@ import { type EndMs, endAfter, isOver } from './timeLimit.ts';
 import type { CampaignOptions, Found } from './types.ts';
 
 /** So much of a limited time is kept for running failures again and shortening them, once there are any; but not hours of a night. */
-const SHARE_FOR_SHRINKING = { virtualTime: 1 / 3, realTime: 1 / 5 };
+const SHARE_FOR_SHRINKING = { virtualTime: 1 / 3, realTime: 1 / 5, stepped: 2 / 3 };
 const MOST_FOR_SHRINKING_MS = { sync: 120_000, async: 1_200_000 };
 
 /** In real time so much is always kept, so that a failure of the last scenario can be tried again. */
@@ -82,7 +82,8 @@ function endByTime(underway: Underway): EndMs {
   const isWaiting = (found: Found): boolean =>
     isWorthShrinking(options, found) && tried?.has(findingKey(found.failure)) !== true;
   if ([...gathered.found.values()].some(isWaiting)) {
-    const share = SHARE_FOR_SHRINKING[reference === undefined ? 'virtualTime' : 'realTime'];
+    const clock = reference === undefined ? 'virtualTime' : 'realTime';
+    const share = SHARE_FOR_SHRINKING[adapter.stepping ? 'stepped' : clock];
     return endMs - Math.min(MOST_FOR_SHRINKING_MS[adapter.mode], share * timeLimitMs);
   }
   const { share, mostMs } = FOR_LAST_DOUBTS;

@@ -128,7 +128,9 @@ async function shrinkOne(
   if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
   const waiting = all.slice(done).filter((other) => isWorthShrinking(options, other));
   // Shared among several, the little time after a search that was cut short would not do to run any of them again.
-  const untilMs = gathered.bailed ? endMs : fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
+  // On a stepped target one minimal finding is worth more than several that are half shrunk.
+  const takesAll = gathered.bailed || options.adapter.stepping !== undefined;
+  const untilMs = takesAll ? endMs : fairEnd(endMs, Math.ceil(waiting.length / (pool?.size ?? 1)));
   if (pool !== undefined && gathered.interrupted === undefined) return pool.run({ do: 'shrink', found }, untilMs);
   return { counterexamples: [await shrunk(options, judged, gathered, found, untilMs)], found: [] };
 }

@@ -27,7 +27,13 @@ export function isBalancingOff(ledger: Ledger): boolean {
 
 /** Whether a silent backend is tolerated for longer than at the start. */
 export function isToleranceRaised(ledger: Ledger, profile: Profile): boolean {
-  return 1000 * (numberOf(ledger, ['tablet_sched_be_down_tolerate_time_s']) ?? 0) > profile.backendDownToleranceMs;
+  return toleranceMs(ledger, profile) > profile.backendDownToleranceMs;
+}
+
+/** How long a silent backend is tolerated, as it was configured last. */
+export function toleranceMs(ledger: Ledger, profile: Profile): number {
+  const seconds = numberOf(ledger, ['tablet_sched_be_down_tolerate_time_s']);
+  return seconds === undefined ? profile.backendDownToleranceMs : 1000 * seconds;
 }
 
 /** How many tasks may wait or run before the checker holds back, as it was configured last. */

@@ -83,8 +83,9 @@ function silenceOf({ before, ledger }: Step, backend: string): Silence {
 
 /** Why a repair after this crash could be right. */
 const mayReplaceSooner = excuses<[step: Step, lastDownMs: number]>({
-  'the tolerance is no longer than it takes to notice a crash': ({ profile }) => surelyToleratedMs(profile) <= 0,
-  'the tolerance was changed': ({ ledger }) => ledger.config.has('tablet_sched_be_down_tolerate_time_s'),
+  'the tolerance is no longer than it takes to notice a crash': (step) => surelyToleratedMs(step) <= 0,
+  'a new leader may not have heard of the backend': ({ ledger, before, profile }) =>
+    before.nowMs - (ledger.residue?.electedMs ?? Number.NEGATIVE_INFINITY) <= profile.heartbeatIntervalMs,
   'a fault is in force': ({ ledger }) => !Faults.areNone(ledger),
   'a load is unfinished': Loads.areUnfinished,
   'a backend may not have been heard since its restart': (step, lastDownMs) =>
@@ -92,8 +93,8 @@ const mayReplaceSooner = excuses<[step: Step, lastDownMs: number]>({
 });
 
 /** The tolerance counts from the last heartbeat, which came before the crash. */
-function surelyToleratedMs({ backendDownToleranceMs, heartbeatIntervalMs }: Step['profile']): number {
-  return backendDownToleranceMs - HEARTBEATS * heartbeatIntervalMs;
+function surelyToleratedMs({ ledger, profile }: Step): number {
+  return Limits.toleranceMs(ledger, profile) - HEARTBEATS * profile.heartbeatIntervalMs;
 }
 
 function judgeSilence(step: Step, say: Say, { backend, sinceMs, tabletIds }: Silence): void {
@@ -110,10 +111,10 @@ function judgeSilence(step: Step, say: Say, { backend, sinceMs, tabletIds }: Sil
   if (after.nowMs - sinceMs > HEARTBEATS * profile.heartbeatIntervalMs + profile.checkerIntervalMs) say.exercised();
   const silentMs = ({ Create }: TaskRow): number => (Create ?? Number.POSITIVE_INFINITY) + PRECISION_MS - sinceMs;
   const early = tasks.find(
-    (task) => tabletIds.has(task.TabletId) && Tasks.addsReplica(task) && silentMs(task) <= surelyToleratedMs(profile),
+    (task) => tabletIds.has(task.TabletId) && Tasks.addsReplica(task) && silentMs(task) <= surelyToleratedMs(step),
   );
   if (early === undefined) return;
-  const tolerated = `${profile.backendDownToleranceMs / 1000} s are tolerated`;
+  const tolerated = `${Limits.toleranceMs(step.ledger, profile) / 1000} s are tolerated`;
   say.violated(
     'replaced too soon',
     `tablet ${early.TabletId} was queued for a new replica within ${Math.ceil(silentMs(early) / 1000)} s of the crash of ${backend}, but ${tolerated}`,

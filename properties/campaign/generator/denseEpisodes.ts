@@ -24,6 +24,7 @@ export const denseEpisodes = [
   unansweredPublication,
   lostVersion,
   dropUnderLoad,
+  toleratedOutage,
 ];
 
 /** Within this time a stepped frontend has had a tablet report of each backend. */
@@ -83,4 +84,15 @@ function lostVersion(_: Random, profile: Profile): readonly Command[] {
 function dropUnderLoad(random: Random): readonly Command[] {
   const recycle: Command = { do: 'recycle', table: 't1', ...oneOf(random, [{}, { partition: 'p1' }]), seconds: 0 };
   return [table({ writeQuorum: 'ALL' }), fault('stallPublish', 'b1'), load(), recycle, heal];
+}
+
+/** The usual tolerance of a stepped frontend is hardly longer than it takes to notice a crash. */
+function toleratedOutage(_: Random, { heartbeatIntervalMs, backendDownToleranceMs }: Profile): readonly Command[] {
+  const tolerate = (ms: number): Command => ({
+    do: 'setConfig',
+    name: 'tablet_sched_be_down_tolerate_time_s',
+    value: String(ms / 1000),
+  });
+  const outage = [crash('b1'), wait(6 * heartbeatIntervalMs), heal];
+  return [tolerate(10 * heartbeatIntervalMs), table(), addSpare, ...outage, tolerate(backendDownToleranceMs)];
 }

@@ -1,4 +1,5 @@
 import { type Capability, carriesOut, showKinds } from '../../../adapters/adapter.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, CommandKind, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import type { Random } from '../generator/random.ts';
@@ -129,6 +130,17 @@ export function episodeOf(
     stages,
     obstacle: obstacleTo(commands, options, topology),
   };
+}
+
+const scriptsForTablets = [...forTablets.flat(), ...lastForTablets.flat(), ...backlogs.map(([author]) => author)];
+
+/** The nth script about tablets, from 0, on a cluster of its own. Undefined after the last, and where the target cannot run it. */
+export function scriptedScenario(nth: number, options: WalkOptions, random: Random): Scenario | undefined {
+  const author = scriptsForTablets[nth];
+  if (author === undefined) return undefined;
+  const simulated = { ...options, sharesFaults: true };
+  const { scenario, obstacle } = episodeOf(author, simulated, plainCluster(FEWEST_BACKENDS + 1), random);
+  return obstacle === undefined && scenario.commands.length <= options.length ? scenario : undefined;
 }
 
 /** Reading changes nothing, so the rest of an episode is as good on a target that cannot or must not read. */

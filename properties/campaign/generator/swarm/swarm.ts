@@ -47,8 +47,7 @@ const MOST_COMMANDS = 45;
 const MOST_AT_ONCE = 3;
 
 /**
- * Swarm testing: a few kinds of disturbances overlap on one table, and each is followed at once by a load or a read. A walk of the model
- * must give properties time to object. Two builds differ at once, so this can be much denser.
+ * Swarm testing: a few kinds of disturbances overlap on one table, and each is followed at once by a load or a read.
  *
  * @param turn counts these scenarios, whose themes come in turn.
  */
