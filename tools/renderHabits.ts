@@ -24,22 +24,25 @@ export function renderHabits(): string {
     'Releases: habits and profiles',
     intro,
     '## Seen on a real frontend',
-    '[found.md](found.md) has scenarios that show most of these.',
+    'Each counterexample is shrunk, and can be [replayed on your frontend](found.md#trying-one-on-your-frontend).',
     tableOf('seen'),
     '## Suspected from the source',
-    'No run against a real frontend has shown these.',
+    'No run against a real frontend has shown these, but snapshots have had little search. They are tolerated.',
     tableOf('suspected'),
+    '## Not reproduced',
+    'The search on stepped frontends has never needed these. They excuse nothing on a real system, only on a model that answers laws, such as `memory:starrocks-main`.',
+    tableOf('unreproduced'),
     ...profilesSection,
   );
 }
 
 function row(habit: Habit): readonly string[] {
-  const { name, link, reason, shows, by, facts = {} } = habit;
+  const { name, link, reason, shows, by, counterexample, facts = {} } = habit;
   const having = releases.filter((release) => habitsOf(release).includes(habit));
   return [
     `[${name}](starrocks/${link})`,
     having.length === releases.length ? 'all' : having.map((each) => each.name.replace('starrocks-', '')).join(', '),
-    markdown(reason),
+    markdown(reason) + (counterexample ? ` ([counterexample](../examples/found/${counterexample}.json))` : ''),
     Object.keys(shows).join(', '),
     [...(by === 'facts' ? [] : [by]), ...Object.entries(facts).map(([fact, is]) => `\`${fact}: ${is}\``)].join(', '),
   ];

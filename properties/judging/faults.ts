@@ -167,3 +167,8 @@ export function factsOfCall(step: Step): Facts {
 export function unnoticedCrashes({ before, ledger }: Step): readonly BackendView[] {
   return before.backends.filter(({ name, alive }) => alive && ledger.crashed.has(name));
 }
+
+/** Notes that a partition of the table was dropped under a committed load (statements.md#drops-without-force). */
+export function factsOfDrop({ residue }: Ledger, table: string): Facts {
+  return residue?.droppedUnderLoad.has(table) ? { droppedUnderLoad: true } : {};
+}

@@ -5,6 +5,7 @@ import type { Command, Outcome } from '../../model/scenario.ts';
 import { enter } from './bookkeeping.ts';
 import { openIfLost } from './faults.ts';
 import { newLedger } from './ledger.ts';
+import { isOverlapped } from './loads.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 import type { Facts, Property, Say, SharedDataStep, Step } from './property.ts';
 import { enterResidue } from './residue.ts';
@@ -88,7 +89,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
         profile,
       };
       tablets ??= tabletPlan(properties, sayOf, profile);
-      tablets[how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
+      const isBlurred = isReal && !isRunning && isOverlapped(step);
+      tablets[isBlurred ? 'judgeSeen' : how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
       if (isReal) enterResidue({ ...step, isReal });
       enter(ledger, command, known, after, profile);
       return;

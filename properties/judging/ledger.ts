@@ -54,6 +54,8 @@ export interface Residue {
   readonly caughtUp: Set<string>;
   /** The replicas that have lost a version, and whether this leader had that version in a tablet report. */
   readonly lostVersions: Map<string, boolean>;
+  /** The tables of which a partition went to the recycle bin while a load may have been committed and not visible. */
+  readonly droppedUnderLoad: Set<string>;
   /** The paths that have had clones ever since their slots were not listed. */
   unlistedPaths: readonly string[];
 }

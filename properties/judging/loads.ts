@@ -1,4 +1,4 @@
-import type { Observation } from '../../adapters/adapter.ts';
+import type { Observation, TableView } from '../../adapters/adapter.ts';
 import * as Cluster from './cluster.ts';
 import type { Ledger } from './ledger.ts';
 import type { Step } from './property.ts';
@@ -36,4 +36,13 @@ export function waitingIn({ waiting }: Ledger, table: string): readonly string[]
 /** The visible version of a partition; 0 when it is not there. */
 export function shownVersion(seen: Observation, table: string, partition: string): number {
   return Cluster.partition(Cluster.table(seen, table), partition)?.visibleVersion ?? 0;
+}
+
+/** Whether an earlier load became visible during a statement. On a real system these take milliseconds, in which its daemons go on. */
+export function isOverlapped(step: Pick<Step, 'ledger' | 'before' | 'after' | 'command' | 'outcome'>): boolean {
+  const { command, outcome, before, after } = step;
+  if (before.tables === after.tables || ['advance', 'changeLeader'].includes(command.do)) return false;
+  const hasRisen = ({ name, partitions }: TableView): boolean =>
+    partitions.some((was) => shownVersion(after, name, was.name) > was.visibleVersion);
+  return outcome.kind !== 'loaded' && before.tables.some((each) => mayBecomeVisible(step, each.name) && hasRisen(each));
 }

@@ -4,6 +4,7 @@ import type { Profile } from '../../model/profile.ts';
 import { at } from '../../model/vector.ts';
 import { ByCommand } from './byCommand.ts';
 import { CaseCounter } from './cases.ts';
+import { isOverlapped } from './loads.ts';
 import type { Property, Say, SharedDataProperty, SharedDataStep, Step, Watcher } from './property.ts';
 import { areNamesShared } from './sharedData/sharedNames.ts';
 import { isUndisturbedLoad } from './undisturbed.ts';
@@ -70,7 +71,7 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
     },
     judgeOutcome,
     judgeSeen: (step) => {
-      const isClear = isUndisturbedLoad(step);
+      const isClear = isUndisturbedLoad(step) && !isOverlapped(step);
       if (!isClear) declineBlurred(outcomes.of(step.command.do));
       judgeEach((isClear ? outcomes : lenient).of(step.command.do), step);
       judgeDuties(seen, step);

@@ -4,6 +4,7 @@ import * as Cluster from './cluster.ts';
 import { areReportsLate, versionLostIn } from './faults.ts';
 import type { Residue } from './ledger.ts';
 import * as Limits from './limits.ts';
+import * as Loads from './loads.ts';
 import type { Step } from './property.ts';
 import { hasRoomOnEveryDisk } from './settling.ts';
 import * as Tablets from './tablets.ts';
@@ -19,6 +20,7 @@ export function enterResidue(step: Step): void {
     unmarked: new Set(),
     caughtUp: new Set(),
     lostVersions: new Map(),
+    droppedUnderLoad: new Set(),
     unlistedPaths: [],
   };
   const { residue, crashed } = ledger;
@@ -27,6 +29,7 @@ export function enterResidue(step: Step): void {
   residue.unlistedPaths = unlistedIn(after, residue.unlistedPaths);
   enterVersions(residue, step);
   enterLostVersion(residue, step);
+  enterDrop(residue, step);
   if (crashed.size > 0 && (command.do === 'restartBackend' || command.do === 'heal')) residue.restartedMs = after.nowMs;
   if (after.backends.length < step.before.backends.length) residue.leftMs = after.nowMs;
   if (areReportsLate(ledger)) residue.delayedMs = after.nowMs;
@@ -56,6 +59,14 @@ function enterLostVersion({ lostVersions }: Residue, step: Step): void {
   const lost = versionLostIn(step);
   const row = lost && Tablets.rowOn(Cluster.tabletWithId(step.after, lost.tabletId), lost.backendId);
   if (lost !== undefined && row !== undefined) lostVersions.set(row.ReplicaId, lost.reported > lost.version);
+}
+
+function enterDrop({ droppedUnderLoad }: Residue, step: Step): void {
+  const { issued, outcome } = step;
+  if (outcome.kind !== 'done') return;
+  if (issued?.do === 'dropTable') droppedUnderLoad.delete(issued.table);
+  if (issued?.do === 'recycle' && issued.partition !== undefined && Loads.mayBecomeVisible(step, issued.table))
+    droppedUnderLoad.add(issued.table);
 }
 
 function enterMarks({ markedInClone }: Residue, { after }: Step): void {

@@ -9,8 +9,10 @@ import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
 import * as Limits from './limits.ts';
+import * as Loads from './loads.ts';
 import type { Facts, Say, Step, Watcher } from './property.ts';
 import * as Tablets from './tablets.ts';
+import * as Tasks from './tasks.ts';
 
 /**
  * How long a cluster without faults may take until every tablet is healthy: what hangs runs into its timeout first, then
@@ -28,17 +30,25 @@ export function settleMs(profile: Profile, timeoutMs: number): number {
 
 /**
  * How much longer than in the reference the repairs took that finished in this step, since faults ended. Nothing promises a speed, so this
- * is added to the bound. So is all of a step in which a clone was held back on purpose.
+ * is added to the bound. So is all of a step in which a clone was held back on purpose, or a real system worked off a backlog.
  */
-export function overtimeMs({ before, after, profile }: Step, sinceMs: number): number {
+export function overtimeMs({ before, after, profile, isReal }: Step, sinceMs: number): number {
   if (before.pending.some(isHeldBack) || after.pending.some(isHeldBack)) return after.nowMs - before.nowMs;
   if (after.ended.length === 0) return 0;
+  if (isReal === true && [before, after].some(hasBacklog) && after.ended.some(Tasks.isFinishedRepair))
+    return after.nowMs - before.nowMs;
   let sum = 0;
   for (const { Type, State, LstSched, Finished } of after.ended) {
     if (Type === 'REPAIR' && State === 'FINISHED' && LstSched !== null && Finished !== null)
       sum += Math.max(0, Finished - Math.max(LstSched, sinceMs) - profile.cloneDurationMs);
   }
   return sum;
+}
+
+/** More repairs wait for slots than the bound has rounds for. */
+function hasBacklog({ pending, slots }: Observation): boolean {
+  const waiting = pending.filter(({ Type }) => Type === 'REPAIR').length;
+  return slots.some(({ TotalSlots }) => TotalSlots > 0 && waiting > 3 * TotalSlots);
 }
 
 /** A release lets time pass between two full clones of a tablet, and says so (scheduler.md#repeated-full-clones). */
@@ -139,20 +149,42 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves, first }: Quiet
   say.violated(
     kind,
     `${Tablets.describe(tablet)} should be healthy by now, but has ${tablet.missing} replicas missing and these: ${replicas}`,
-    factsOfUnrepaired(tablet),
+    factsOfUnrepaired(step, tablet),
   );
 }
 
 /** What tells apart why a tablet is not repaired. */
-export function factsOfUnrepaired(tablet: TabletView): Facts {
+export function factsOfUnrepaired(step: Step, tablet: TabletView): Facts {
   const complete = Tablets.completeRows(tablet);
-  const living = complete.filter(({ Status }) => Status === 'OK');
+  // A replica on a decommissioned backend is shown as DEAD too.
+  const living = complete.filter(({ BackendId }) => Cluster.backendWithId(step.after, BackendId)?.alive === true);
   const sources = living.length > 0 ? living : complete;
   return {
     onlySourceLeaves: sources.length > 0 && sources.every(({ State }) => State === 'DECOMMISSION'),
     anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
     tooFewReplicas: tablet.replicas.filter((row) => row.Status === 'OK').length < tablet.replicationNum,
+    ...(tablet.replicas.some((row) => lagsOnFullDisk(step, tablet, row)) && { lagsOnFullDisk: true }),
+    ...(isStarved(step, tablet) && { behindEndlessRepairs: true }),
   };
+}
+
+/** Whether its task waits for a slot while a committed load has other tablets repaired in vain (scheduler.md#endless-repairs). */
+function isStarved(step: Step, { tabletId }: TabletView): boolean {
+  const { pending, ended } = step.after;
+  const isInVain = (task: TaskRow): boolean => {
+    const table = Cluster.tabletWithId(step.after, task.TabletId)?.table;
+    return Tasks.isFinishedRepair(task) && table !== undefined && Loads.mayBecomeVisible(step, table);
+  };
+  return (
+    pending.some((task) => task.TabletId === tabletId && task.ErrMsg.startsWith('path busy')) && ended.some(isInVain)
+  );
+}
+
+/** A release repairs such a replica in place, and fails each time (scheduler.md#repair-in-place). */
+function lagsOnFullDisk(step: Step, { visibleVersion }: TabletView, row: ReplicaStatusRow): boolean {
+  const home = Cluster.backendWithId(step.after, row.BackendId);
+  const lags = row.State !== 'CLONE' && !Tablets.isBad(row) && !Tablets.isComplete(row, visibleVersion);
+  return step.isReal === true && lags && home?.alive === true && !hasRoomOnEveryDisk(step, home);
 }
 
 const isKeptUnhealthy = excuses<[step: Step, tablet: TabletView, first: Step]>({
@@ -237,12 +269,16 @@ function obstacleOf({ first: step, busyTables: busy }: Quiet, tablet: TabletView
 
 /**
  * Where lost replicas make room (interpretation 8), any backend with room will do. A release that only counts finds a
- * place for certain when enough backends have no record of the tablet.
+ * place for certain when enough backends have no record of the tablet. A stepped one is also held to repairs in place, and to its counts
+ * where these are right because every backend has room.
  */
 function findsPlace(step: Step, tablet: TabletView, rooms: readonly BackendView[]): boolean {
   if (step.profile.forceRedundantBy === 'backend') return true;
+  const isStepped = step.isReal === true && step.isRunning !== true;
+  if (isStepped && tablet.replicationNum > 1 && rooms.length === step.before.backends.length) return true;
   const spare = rooms.filter((room) => Tablets.rowOn(tablet, room.id) === undefined).length;
-  const sound = Tablets.completeRows(tablet).filter((row) => {
+  const kept = isStepped ? tablet.replicas.filter((row) => !Tablets.isBad(row)) : Tablets.completeRows(tablet);
+  const sound = kept.filter((row) => {
     const room = rooms.find((candidate) => candidate.id === row.BackendId);
     return room !== undefined && !Faults.mayBeLost(step.ledger, tablet, room.name);
   }).length;

@@ -82,6 +82,7 @@ function judgeBalance(seen: Observation, say: Say, row: Shown): void {
     say.violated(
       'balanced while moving',
       `${name} is called balanced, but tablet ${move.TabletId} is being moved for it`,
+      { amongDisks: status === 'INTRA_NODE_TABLET_DISTRIBUTION' },
     );
 }
 

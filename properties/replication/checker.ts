@@ -141,7 +141,7 @@ function judgeWaiting(step: Step, say: Say, tablet: TabletView, sinceMs: number)
     say.violated(
       'never queued',
       `${Tablets.describe(tablet)} has been unhealthy for ${waitedMs / 1000} s and has no task`,
-      factsOfUnrepaired(tablet),
+      factsOfUnrepaired(step, tablet),
     );
   return !hasTask;
 }

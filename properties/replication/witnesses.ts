@@ -49,11 +49,15 @@ function excessOf(
 
 /** Some backend has held each version that is visible, and a write quorum of them had when it became so. */
 export function visibleVersions(): Watcher {
+  /** By tablet, the version that a lost replica may have made visible. It stays so when that replica is gone. */
+  const inVain = new Map<string, number>();
   return witnessing({
     look: (soFar, step, say) => {
       for (const tablet of touchedIn(step.after).filter(({ visibleVersion }) => visibleVersion > 1)) {
         const was = at(step.before.tablets, tablet.index) ?? tablet;
-        if ([was, tablet].some((seen) => mayPublishInVain(step, seen))) continue;
+        if ([was, tablet].some((seen) => mayPublishInVain(step, seen)))
+          inVain.set(tablet.tabletId, tablet.visibleVersion);
+        if (inVain.get(tablet.tabletId) === tablet.visibleVersion) continue;
         const holders = soFar.holders(tablet.tabletId, tablet.visibleVersion);
         const shown = `version ${tablet.visibleVersion} of ${Tablets.describe(tablet)} is visible`;
         const needed = Math.min(quorumIn(step.before, was), quorumIn(step.after, tablet));

@@ -4,7 +4,7 @@ import { type Facts, type Failure, type Judge, newJudge, type Property } from '.
 import { excuses, type KnownDeviation, names } from './deviation.ts';
 import { joined } from './occurrences.ts';
 import { asRelease, releaseOf } from './release.ts';
-import { watchSituation } from './situation.ts';
+import { type Situation, watchSituation } from './situation.ts';
 
 /** By what a run is judged. */
 export interface Judging {
@@ -65,6 +65,16 @@ export function neededFor(id: string, known: readonly KnownDeviation[] = []): Re
   return new Set([id, ...siblings.map(({ property }) => property)]);
 }
 
+function keyOf({ failure, facts }: Occurrence): string {
+  return JSON.stringify([failure.property, failure.kind, facts]);
+}
+
+/** The first of those that are alike. A long wait can have hundreds, and each is compared with all of the other judge. */
+function distinct(occurrences: readonly Occurrence[]): readonly Occurrence[] {
+  const seen = new Set<string>();
+  return occurrences.filter((each) => seen.size < seen.add(keyOf(each)).size);
+}
+
 /** Lays what the two judges say of a step side by side. */
 class Hearing {
   readonly failures: Failure[] = [];
@@ -84,13 +94,15 @@ class Hearing {
     this.#release = release;
   }
 
-  /** @param situation facts of the run that hold for all failures of the step. */
-  endStep(situation: Facts): void {
+  endStep(situation: Situation): void {
     if (this.byPromise.length + this.byRelease.length === 0) return;
     const taken = (said: Occurrence[]): readonly Occurrence[] =>
-      said
-        .splice(0)
-        .map(({ failure, facts }) => ({ failure, facts: { ...facts, ...this.#askedOf(failure, situation) } }));
+      distinct(
+        said.splice(0).map(({ failure, facts }) => ({
+          failure,
+          facts: { ...facts, ...this.#askedOf(failure, situation(failure)) },
+        })),
+      );
     const [byPromise, byRelease] = [taken(this.byPromise), taken(this.byRelease)];
     for (const each of byPromise) this.#weigh(each, byRelease);
     for (const each of byRelease) this.#hold(each);
@@ -104,8 +116,8 @@ class Hearing {
 
   /** Only what an entry asks for is noted, so that a failure has few circumstances. */
   #askedOf({ property }: Failure, situation: Facts): Facts {
-    const isAsked = (fact: string): boolean =>
-      this.#known.some((each) => each.property === property && each.when?.[fact] !== undefined);
+    const entries = this.#known.filter((each) => each.property === property);
+    const isAsked = (fact: string): boolean => entries.some(({ when }) => when?.[fact] !== undefined);
     return Object.fromEntries(Object.entries(situation).filter(([fact]) => isAsked(fact)));
   }
 
@@ -123,9 +135,8 @@ class Hearing {
   }
 
   #hold(occurrence: Occurrence): void {
-    const { failure, facts } = occurrence;
-    const key = JSON.stringify([failure.property, failure.kind, facts]);
-    if (!this.#held.has(key) && this.#habitsOf(failure).length > 0) this.#held.set(key, occurrence);
+    const key = keyOf(occurrence);
+    if (!this.#held.has(key) && this.#habitsOf(occurrence.failure).length > 0) this.#held.set(key, occurrence);
   }
 
   #habitsOf({ property, kind }: Failure): readonly KnownDeviation[] {

@@ -1,11 +1,11 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { type Facts, Folders } from '../../judging/index.ts';
+import { type Facts, type Failure, Folders } from '../../judging/index.ts';
 import { watchMiscounted } from './miscounted.ts';
-import { watchReplaced } from './replaced.ts';
+import { mayConcern, watchReplaced } from './replaced.ts';
 import { watchRevived } from './revived.ts';
 
-/** Facts about a run, which hold for all of its failures while they last. The others are noted by the property that fails. */
+/** Facts about a run, which hold for its failures while they last. The others are noted by the property that fails. */
 export const situations: readonly string[] = [
   'revivedReplica',
   'replacedUnderLoad',
@@ -14,25 +14,29 @@ export const situations: readonly string[] = [
   'pathWithoutSlots',
 ];
 
-/** Told of each step; gives the facts about the run that hold in it. A step without a command is time that has passed by itself. */
-export type SituationWatcher = (before: Observation, after: Observation, command?: Command) => Facts;
+/** The facts about a run that hold for a failure of one step. */
+export type Situation = (failure: Failure) => Facts;
+
+/** Told of each step. A step without a command is time that has passed by itself. */
+export type SituationWatcher = (before: Observation, after: Observation, command?: Command) => Situation;
 
 /** Follows one run. */
 export function watchSituation(): SituationWatcher {
   const hasRevived = watchRevived();
-  const isReplaced = watchReplaced();
+  const replacedIn = watchReplaced();
   const miscountedIn = watchMiscounted();
   let wasDamaged = false;
   let afterDoubtfulRestore = false;
   return (before, after, command) => {
     wasDamaged ||= command !== undefined && mayDamageSnapshots(command);
     afterDoubtfulRestore ||= command?.do === 'restore' && (wasDamaged || isDoubtful(command, before));
-    return {
+    const replaced = replacedIn(before, after, command);
+    const facts = {
       revivedReplica: hasRevived(before, after),
-      replacedUnderLoad: isReplaced(before, after, command),
       afterDoubtfulRestore,
       ...miscountedIn(before, after, command),
     };
+    return ({ message }) => ({ ...facts, replacedUnderLoad: mayConcern(message, replaced) });
   };
 }
 

@@ -1,5 +1,5 @@
 import type { TabletView, TableView } from '../../../adapters/adapter.ts';
-import { Cluster, Limits, Loads, type Step, Tablets, type Watcher } from '../../judging/index.ts';
+import { Cluster, Faults, Limits, Loads, type Step, Tablets, type Watcher } from '../../judging/index.ts';
 import { quorumOf } from './quorum.ts';
 
 /** A release waits five seconds for a silent backend, unless it is told otherwise. The rest is for a busy machine. */
@@ -15,15 +15,17 @@ export function watchPublished(): Watcher {
   return (step, say) => {
     const { command, after, ledger } = step;
     const earlier = command.do === 'changeLeader' ? undefined : sinceMs;
-    const ready = after.tables.filter((table) => isReady(step, table)).map(withVersions);
-    sinceMs = new Map(ready.map((table) => [table, earlier?.get(table) ?? after.nowMs]));
+    const ready = after.tables.filter((table) => isReady(step, table));
+    sinceMs = new Map(ready.map(withVersions).map((table) => [table, earlier?.get(table) ?? after.nowMs]));
     const configuredMs = Number(Limits.configured(ledger, ['quorum_publish_wait_time_ms']) ?? 0);
-    for (const [table, ms] of sinceMs) {
+    for (const table of ready) {
+      const ms = sinceMs.get(withVersions(table)) ?? after.nowMs;
       if (after.nowMs - ms <= Math.max(WAIT_MS.usual, configuredMs) + WAIT_MS.beyond) continue;
       const waited = `${Math.floor((after.nowMs - ms) / 1000)} s`;
       say.violated(
         'published but not visible',
-        `${table} for ${waited}, though a write quorum of every tablet has the next version`,
+        `${withVersions(table)} for ${waited}, though a write quorum of every tablet has the next version`,
+        Faults.factsOfDrop(ledger, table.name),
       );
     }
   };

@@ -237,6 +237,7 @@ function watchStalls(): Watcher {
         say.violated(
           'held up by a minority',
           `${label} is committed and a write quorum can publish it, but ${table} does not show it after ${(after.nowMs - sinceMs) / 1000} s`,
+          Faults.factsOfDrop(ledger, table),
         );
   };
 }
@@ -311,7 +312,10 @@ function judgeWaiting(step: Step, say: Say, waiting: ReadonlyMap<string, Committ
     say.violated(
       'never visible',
       `${label} was answered as committed, enough of the replicas that stored it live, but ${load.table} does not show it`,
-      Faults.factsOfLoss(step.ledger, soundLookingIn(step, load.table)),
+      {
+        ...Faults.factsOfLoss(step.ledger, soundLookingIn(step, load.table)),
+        ...Faults.factsOfDrop(step.ledger, load.table),
+      },
     );
   }
 }
