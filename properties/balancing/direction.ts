@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
-import { describeMove, endsOf, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
+import { describeMove, endsOf, goesToLoss, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 
 /** The direction of moves, whatever a balancer takes for load (R23). */
@@ -32,6 +32,7 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   if (hasChangedBefore(step, move, neighbours))
     return void say.skipped?.('replicas came or went before the move was picked');
   if (Faults.mayLackFirstReport(step)) return void say.skipped?.('a new leader may still wait for a tablet report');
+  if (goesToLoss(step, move)) return void say.skipped?.('the destination has lost a replica');
   say.exercised();
   const isWrong = (task: TaskRow): boolean => isUphill(step, task, neighbours);
   if (isWrong(move))

@@ -129,7 +129,16 @@ export const hasUnknownLoad = excuses<[Step, TaskRow]>({
 export const hasUnknownPlacement = excuses<[Step]>({
   'other tasks ran meanwhile': (step) => !hasOnlyNewMoves(step),
   'a new leader may still wait for a tablet report': Faults.mayLackFirstReport,
+  'a destination has lost a replica': (step) => newMoves(step).some((move) => goesToLoss(step, move)),
 });
+
+/** A real balancer does not count a replica on a failed disk, or one that a report has taken away since the last observation. */
+export function goesToLoss({ isReal, before, ledger }: Step, { DestBe }: TaskRow): boolean {
+  const isLost = (tablet: TabletView): boolean =>
+    Tablets.rowOn(tablet, DestBe) !== undefined &&
+    Faults.mayBeLost(ledger, tablet, Cluster.backendName(before, DestBe));
+  return isReal === true && Cluster.allTablets(before).some(isLost);
+}
 
 /** The two ends of a move in the load statistics of its medium. */
 export interface Ends {

@@ -1,6 +1,17 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, cases, excuses, Faults, roomsIn, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import {
+  adoptedReplicas,
+  Cluster,
+  cases,
+  excuses,
+  Faults,
+  roomsIn,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+} from '../judging/index.ts';
 
 /**
  * Removals by force are for tablets that have a replica on every backend (R08). Profiles of releases say that they compare numbers instead
@@ -23,10 +34,11 @@ export function judgeRoom(step: Step, say: Say): void {
 const mayIgnoreRoom = excuses({ 'this release goes by the number of live backends': isForcedByCounts });
 
 /** A release makes room as soon as a tablet has as many replicas as there are live backends. */
-function isForcedByCounts({ before, after, profile }: Step, { replicas }: TabletView): boolean {
+function isForcedByCounts({ before, after, profile }: Step, tablet: TabletView): boolean {
   if (profile.forceRedundantBy !== 'count') return false;
   const living = before.backends.filter(({ id, alive }) => alive && Cluster.backendWithId(after, id)?.alive === true);
-  return replicas.length >= living.length;
+  const adopted = adoptedReplicas(tablet, Cluster.tabletWithId(after, tablet.tabletId), after);
+  return tablet.replicas.length + adopted.length >= living.length;
 }
 
 /**

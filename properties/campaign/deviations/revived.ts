@@ -1,5 +1,5 @@
-import type { Observation, TabletView } from '../../../adapters/adapter.ts';
-import { Cluster, Tablets, Tasks } from '../../judging/index.ts';
+import type { Observation } from '../../../adapters/adapter.ts';
+import { adoptedReplicas, Cluster, Tablets, Tasks } from '../../judging/index.ts';
 
 /**
  * Follows the replicas that appear without a clone after a removal, as a stale tablet report revives them
@@ -17,19 +17,8 @@ export function watchRevived(): (before: Observation, after: Observation) => boo
       if (Tasks.removesReplica(task) && task.State === 'FINISHED') trimmed.add(task.TabletId);
     for (const tabletId of trimmed) {
       const [was, is] = [Cluster.tabletWithId(before, tabletId), Cluster.tabletWithId(after, tabletId)];
-      if (was !== is) for (const id of withoutClone(was, is, after)) revived.set(id, tabletId);
+      if (was !== is) for (const id of adoptedReplicas(was, is, after)) revived.set(id, tabletId);
     }
     return wasThere;
   };
-}
-
-/** The finished replicas that are new, although no clone has gone to their backends. */
-function withoutClone(was: TabletView | undefined, is: TabletView | undefined, after: Observation): readonly string[] {
-  const isCloned = (backendId: string): boolean =>
-    Tasks.allIn(after).some(
-      ({ TabletId, DestBe, State }) => TabletId === is?.tabletId && DestBe === backendId && State !== 'CANCELLED',
-    );
-  return (is?.replicas ?? [])
-    .filter((row) => row.State !== 'CLONE' && !Tablets.has(was, row.ReplicaId) && !isCloned(row.BackendId))
-    .map(({ ReplicaId }) => ReplicaId);
 }
