@@ -102,7 +102,7 @@ export async function judge(
     recorder?.end();
     const repeated = target.adapter.stepping?.repeated() ?? 0;
     if (repeated > 0 && !options.quiet)
-      stderr.write(`${counted(repeated, 'scenario')} ran twice, with the same result\n`);
+      stderr.write(`at least ${counted(repeated, 'scenario')} ran twice, with the same result\n`);
     const shown = showable(result);
     writeFound(shown, options, io, drafting);
     return knowledge.judge(withNewNotes(shown, last), !division.isPart);

@@ -9,6 +9,7 @@ import {
   type Shard,
   tallyOf,
 } from '../../properties/campaign/index.ts';
+import { profileNamed } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import type { Custom, CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
@@ -64,11 +65,10 @@ function threadsFor({ copies }: TargetSpec, target: OpenTarget, options: Options
   const { jobs = 1 } = options;
   if (copies === 'freely') return threadCount(options, worthwhileThreads(options));
   if (copies === 'onRequest' && isDivisible(target)) return jobs;
-  // Stepped frontends are processes of their own, and need no threads.
   const processes = target.adapter.stepping?.jobs ?? 1;
   if (jobs > processes && processes > 1) stderr.write(`--jobs: at most ${processes} frontends run at a time\n`);
   else if (jobs > processes) stderr.write('--jobs has no effect: there is only one of this target\n');
-  return 1;
+  return processes;
 }
 
 function divided(spec: TargetSpec, target: OpenTarget, threads: number, options: Options, io: Io): Division {
@@ -81,6 +81,7 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
     customProperties: options.customProperties,
     without,
     env: { ...io.env },
+    ...(target.adapter.stepping && { stepped: { release: profileNamed(target.release ?? '')?.name } }),
   };
   const resumed = checkpointToResume(out, owner, options.resume === true, io);
   const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);

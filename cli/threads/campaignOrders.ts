@@ -15,7 +15,7 @@ import type { Io } from '../context.ts';
 import { type CustomOptions, customPropertiesFor } from '../customProperties.ts';
 import { campaignOn } from '../fleet/manifest.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
-import type { OpenTarget } from '../targets/target.ts';
+import type { OpenTarget, TargetWishes } from '../targets/target.ts';
 import { profileValue } from '../values.ts';
 
 /** A job of a campaign, with all that a thread needs to open a target of its own. */
@@ -26,6 +26,8 @@ export interface JobOrder extends CustomOptions {
   readonly without: readonly CommandKind[];
   readonly env: Io['env'];
   readonly known?: readonly KnownDeviation[] | undefined;
+  /** The target is a stepped frontend of this release. */
+  readonly stepped?: Pick<TargetWishes, 'release'>;
   readonly job: Job;
   /** When it must end, as `Date.now()` counts, on which all threads agree. */
   readonly endsAtMs: number;
@@ -44,9 +46,13 @@ export function workAsOrdered(order: JobOrder): Promise<Tally | { readonly broke
 }
 
 async function work(order: JobOrder): Promise<Tally> {
-  const { manifest, target, without, env, known, job, endsAtMs } = order;
+  const { manifest, target, without, env, known, stepped, job, endsAtMs } = order;
+  const wishes = {
+    without,
+    ...(stepped && { ...stepped, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } }),
+  };
   const interrupted = await interruption(async () => {
-    opened ??= await openTarget(parseTarget(target, env), profileValue(manifest.profile), false, { without });
+    opened ??= await openTarget(parseTarget(target, env), profileValue(manifest.profile), false, wishes);
   });
   if (opened === undefined) return tallyOf({ ...nothingGathered(), interrupted });
   custom ??= await customPropertiesFor(manifest, order);

@@ -31,6 +31,9 @@ export function runInThreads(campaign: CampaignOptions, size: number, order: Ord
   if (commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN) tuneForShortRun();
   if (size === 1) return runCampaign(campaign);
   const runOn = (threads: Threads): Pool['run'] => running(threads, { ...order, known: campaign.known });
+  // A frontend and its backends take turns, so a thread that drove two would keep both waiting.
+  if (campaign.adapter.stepping !== undefined)
+    return withThreads(size - 1, (others) => runCampaign({ ...campaign, runElsewhere: runOn(others) }));
   // Behind a wire most of the time is the target's, and so every copy of it is worth having.
   const isShort = campaign.adapter.mode === 'sync' && worthwhileThreads(campaign) <= size;
   if (!isShort) return withThreads(size, (all) => runCampaign({ ...campaign, pool: { size, run: runOn(all) } }));

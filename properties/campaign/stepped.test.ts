@@ -1,9 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Property } from '../judging/index.ts';
 import { runCampaign } from './campaign.ts';
+import type { CampaignOptions, Pool } from './types.ts';
+import { runJob } from './work.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
@@ -31,7 +33,7 @@ function opening(crashes: boolean): AsyncAdapter['open'] {
 }
 
 /** A campaign on a stepped target whose queries crash, perhaps only once it has been reset. */
-function campaign(jobs: number, crashesAfresh: boolean) {
+function campaign(jobs: number, crashesAfresh: boolean, onJobElsewhere?: () => void) {
   const adapter: AsyncAdapter = {
     ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities: reference.capabilities },
     open: opening(true),
@@ -43,7 +45,9 @@ function campaign(jobs: number, crashesAfresh: boolean) {
     },
   };
   const size = { seed: 1, runs: 30, length: 12, shrinkExecutions: 50, timeLimitMs: undefined };
-  return runCampaign({ adapter, profile, suites: ['replication'], properties: [noCrash], ...size });
+  const options: CampaignOptions = { adapter, profile, suites: ['replication'], properties: [noCrash], ...size };
+  const runElsewhere: Pool['run'] = (job) => runJob(options, job).finally(onJobElsewhere);
+  return runCampaign({ ...options, ...(onJobElsewhere && { runElsewhere }) });
 }
 
 test('a finding that a fresh process shows counts, has the exceptions of that run, and is the same for any jobs', async () => {
@@ -64,4 +68,10 @@ test('a finding that only a reset process shows accuses nobody, and leaves no ve
     counterexamples: [],
     interrupted: { message: expect.stringContaining('does not show on a fresh process') },
   });
+});
+
+test('jobs that another thread takes give the same result', async () => {
+  const onJobElsewhere = vi.fn();
+  expect(await campaign(2, true, onJobElsewhere)).toEqual(await campaign(1, true));
+  expect(onJobElsewhere).toHaveBeenCalled();
 });

@@ -19,7 +19,7 @@ const MOST_EXCEPTIONS = 3;
 /** A job does not learn from so many runs before it. Other processes then have work while one does the long job of the opening runs. */
 const LAG_RUNS = 2 * OPENING_RUNS;
 
-/** The same campaign, whose jobs run side by side if the target is stepped. The target does most of the work, so one thread drives them all. */
+/** The same campaign, whose jobs run side by side if the target is stepped. */
 export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
   const size = options.adapter.stepping?.jobs;
   if (size === undefined || options.pool !== undefined) return options;
@@ -30,7 +30,20 @@ export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): C
     await work({ options: { ...ofJob, timeLimitMs: undefined }, judged: judgedOf(options), gathered, endMs }, job);
     return tallyOf(gathered);
   };
-  return { ...options, pool: { size, run: steered(run, options, campaign) } };
+  return { ...options, pool: { size, run: steered(overflowing(run, options.runElsewhere), options, campaign) } };
+}
+
+/** Scenarios go elsewhere while some run here. */
+function overflowing(here: Pool['run'], elsewhere = here): Pool['run'] {
+  let isBusy = false;
+  return (job, endMs) => {
+    if (job.do !== 'scenarios') return here(job, endMs);
+    if (isBusy) return elsewhere(job, endMs);
+    isBusy = true;
+    return here(job, endMs).finally(() => {
+      isBusy = false;
+    });
+  };
 }
 
 /** Gives each job the prefixes by which earlier runs have reached rare branches. A shard knows only its own runs. */

@@ -61,6 +61,8 @@ export interface CampaignOptions {
   readonly ownCommands?: fc.Arbitrary<OwnCommand> | undefined;
   /** Who does the jobs; this thread when absent. The result is the same. */
   readonly pool?: Pool;
+  /** For a stepped target: does a job of scenarios on a copy in another thread, while this one is busy. The result is the same. */
+  readonly runElsewhere?: Pool['run'];
   /** The part of the jobs to do; all of them when absent. */
   readonly shard?: Shard;
   /** How far an earlier process has come with the same campaign. */
