@@ -27,7 +27,6 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
 
   test('on a virtual clock it gives the same report with one JVM and with two', async () => {
     const reportWith = async (jobs: string) => {
-      // Coverage steers from run 61 on.
       const size = ['--runs', '80', '--length', '20', '--jobs', jobs, '--format', 'json'];
       const out = join(root, `jobs-${jobs}`);
       await tabletproof(['certify', '--target', `frontend:${folder}?clock=virtual`, ...size, '--out', out]);

@@ -19,6 +19,9 @@ const MOST_EXCEPTIONS = 3;
 /** A job does not learn from so many runs before it. Other processes then have work while one does the long job of the opening runs. */
 const LAG_RUNS = 2 * OPENING_RUNS;
 
+/** More than a gate runs. Any edit changes the coverage, and steering would then lead to old bugs that the edit is not to blame for. */
+const UNSTEERED_RUNS = 1_000;
+
 /** The same campaign, whose jobs run side by side if the target is stepped. */
 export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
   const size = options.adapter.stepping?.jobs;
@@ -47,13 +50,16 @@ function overflowing(here: Pool['run'], elsewhere = here): Pool['run'] {
 }
 
 /** Gives each job the prefixes by which earlier runs have reached rare branches. A shard knows only its own runs. */
-function steered(run: Pool['run'], { shard }: CampaignOptions, campaign: Gathered): Pool['run'] {
+function steered(
+  run: Pool['run'],
+  { shard, unsteeredRuns = UNSTEERED_RUNS }: CampaignOptions,
+  campaign: Gathered,
+): Pool['run'] {
   const feedback = new Feedback(LAG_RUNS * (shard?.count ?? 1));
   return (job, endMs) => {
     if (job.do !== 'scenarios') return run(job, endMs);
     return feedback.run(job.first, async (lastRun) => {
-      // After a few runs every branch still looks rare.
-      const corpus = lastRun < OPENING_RUNS ? undefined : campaign.coverage?.corpus;
+      const corpus = job.first <= unsteeredRuns ? undefined : campaign.coverage?.corpus;
       const tally = await run({ ...job, prefixes: corpus?.prefixes(lastRun) ?? [] }, endMs);
       // Jobs that wait for this one go on before the campaign has its tally.
       addCoverage(campaign, tally);

@@ -63,6 +63,8 @@ export interface CampaignOptions {
   readonly pool?: Pool;
   /** For a stepped target: does a job of scenarios on a copy in another thread, while this one is busy. The result is the same. */
   readonly runElsewhere?: Pool['run'];
+  /** On a stepped target, coverage steers only after so many runs; 1,000 when absent. */
+  readonly unsteeredRuns?: number;
   /** The part of the jobs to do; all of them when absent. */
   readonly shard?: Shard;
   /** How far an earlier process has come with the same campaign. */

@@ -42,7 +42,7 @@ async function campaign(jobs: number, more: Partial<CampaignOptions> = {}, hasPr
   };
   const result = await runCampaign({
     ...{ adapter, profile, suites: ['replication'], properties: [], seed: 1, runs: 110, length: 8 },
-    ...{ shrinkExecutions: 0, timeLimitMs: undefined, ...more },
+    ...{ shrinkExecutions: 0, timeLimitMs: undefined, unsteeredRuns: 60, ...more },
     onCheckpoint: (checkpoint) => checkpoints.push(JSON.parse(JSON.stringify(checkpoint))),
   });
   const reached = new Set(played.flat().map((each) => each.do));
@@ -56,6 +56,7 @@ test('coverage decides scenarios, and they are the same for any jobs and after a
   expect(alone.result.branches).toEqual({ reached: alone.reached.size, total: kinds.length });
   expect(unsteered.result.branches).toBeUndefined();
   expect(unsteered.played).not.toEqual(alone.played);
+  expect((await campaign(1, { unsteeredRuns: 110 })).played).toEqual(unsteered.played);
   expect([together.result, together.played]).toEqual([alone.result, alone.played]);
   for (const resumed of together.checkpoints.filter((_, nth) => nth === 4 || nth === 12)) {
     const rest = await campaign(2, { resumed });
