@@ -164,8 +164,19 @@ export function factsOfUnrepaired(step: Step, tablet: TabletView): Facts {
     anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
     tooFewReplicas: tablet.replicas.filter((row) => row.Status === 'OK').length < tablet.replicationNum,
     ...(tablet.replicas.some((row) => lagsOnFullDisk(step, tablet, row)) && { lagsOnFullDisk: true }),
+    ...(isCopiedToFullDisk(step, tablet) && { copiedToFullDisk: true }),
     ...(isStarved(step, tablet) && { behindEndlessRepairs: true }),
   };
+}
+
+/** Other files do not count toward the limit of a destination (scheduler.md#choosing-a-destination). */
+function isCopiedToFullDisk({ before, after, profile, isReal }: Step, { tabletId }: TabletView): boolean {
+  const isFull = ({ DestBe, DestPath }: TaskRow): boolean => {
+    const disk = Cluster.backendWithId(after, DestBe)?.disks.find(({ pathHash }) => pathHash === DestPath);
+    return disk !== undefined && disk.freeBytes <= keptFree(profile, disk.totalBytes);
+  };
+  const own = [...before.running, ...Tasks.allIn(after)].filter((task) => task.TabletId === tabletId);
+  return isReal === true && own.filter(Tasks.addsReplica).some(isFull);
 }
 
 /** Whether its task waits for a slot while a committed load has other tablets repaired in vain (scheduler.md#endless-repairs). */
