@@ -34,9 +34,10 @@ function quotaOfV1(folder: string): number {
   return Number(textOf(folder, 'cpu.cfs_quota_us')) / Number(textOf(folder, 'cpu.cfs_period_us'));
 }
 
-function textOf(folder: string, name: string): string {
+/** A file of the kernel; empty where there is none. */
+export function textOf(...path: readonly string[]): string {
   try {
-    return readFileSync(join(folder, name), 'utf8');
+    return readFileSync(join(...path), 'utf8');
   } catch {
     return '';
   }

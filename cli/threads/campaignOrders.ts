@@ -17,6 +17,7 @@ import { campaignOn } from '../fleet/manifest.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetWishes } from '../targets/target.ts';
 import { profileValue } from '../values.ts';
+import { pinTo } from './affinity.ts';
 
 /** A job of a campaign, with all that a thread needs to open a target of its own. */
 export interface JobOrder extends CustomOptions {
@@ -28,6 +29,8 @@ export interface JobOrder extends CustomOptions {
   readonly known?: readonly KnownDeviation[] | undefined;
   /** The target is a stepped frontend of this release. */
   readonly stepped?: Pick<TargetWishes, 'release'>;
+  /** Those that the thread and its target keep to; any when there are none. */
+  readonly cores?: readonly number[];
   readonly job: Job;
   /** When it must end, as `Date.now()` counts, on which all threads agree. */
   readonly endsAtMs: number;
@@ -51,6 +54,7 @@ async function work(order: JobOrder): Promise<Tally> {
     without,
     ...(stepped && { ...stepped, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } }),
   };
+  if (opened === undefined) pinTo(order.cores ?? []);
   const interrupted = await interruption(async () => {
     opened ??= await openTarget(parseTarget(target, env), profileValue(manifest.profile), false, wishes);
   });

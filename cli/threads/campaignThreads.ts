@@ -1,6 +1,7 @@
 import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../properties/campaign/index.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
+import { allowedCores, pinTo } from './affinity.ts';
 import type { JobOrder } from './campaignOrders.ts';
 import { type Threads, withThreads } from './threads.ts';
 
@@ -30,10 +31,8 @@ export function worthwhileThreads(size: Size): number {
 export function runInThreads(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
   if (commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN) tuneForShortRun();
   if (size === 1) return runCampaign(campaign);
+  if (campaign.adapter.stepping !== undefined) return runStepped(campaign, size, order);
   const runOn = (threads: Threads): Pool['run'] => running(threads, { ...order, known: campaign.known });
-  // A frontend and its backends take turns, so a thread that drove two would keep both waiting.
-  if (campaign.adapter.stepping !== undefined)
-    return withThreads(size - 1, (others) => runCampaign({ ...campaign, runElsewhere: runOn(others) }));
   // Behind a wire most of the time is the target's, and so every copy of it is worth having.
   const isShort = campaign.adapter.mode === 'sync' && worthwhileThreads(campaign) <= size;
   if (!isShort) return withThreads(size, (all) => runCampaign({ ...campaign, pool: { size, run: runOn(all) } }));
@@ -42,6 +41,24 @@ export function runInThreads(campaign: CampaignOptions, size: number, order: Ord
       runCampaign({ ...campaign, pool: { size, keepsOneForLaws: true, run: dividing(runOn(one), runOn(others)) } }),
     ),
   );
+}
+
+/**
+ * A frontend and its backends take turns, so a thread that drove two would keep both waiting. A turn costs less within one core. On a
+ * larger machine, other runs might choose the same cores.
+ */
+function runStepped(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
+  const cores = size === 2 && allowedCores().length === 2 ? [...allowedCores()] : [];
+  const elsewhere = { ...order, known: campaign.known, cores: cores.slice(1) };
+  const unpin = (): void => pinTo(cores.splice(0));
+  const onProgress: CampaignOptions['onProgress'] = (progress) => {
+    if (progress.phase === 'shrinking') unpin();
+    campaign.onProgress?.(progress);
+  };
+  return withThreads(size - 1, (others) => {
+    pinTo(cores.slice(0, 1));
+    return runCampaign({ ...campaign, onProgress, runElsewhere: running(others, elsewhere) }).finally(unpin);
+  });
 }
 
 function running(threads: Threads, order: Order): Pool['run'] {

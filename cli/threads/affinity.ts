@@ -1,0 +1,24 @@
+import { spawnSync } from 'node:child_process';
+import { textOf } from '../../adapters/cores.ts';
+
+/** The cores that this thread may run on; none where Linux does not tell. */
+export function allowedCores(status = textOf('/proc/thread-self/status')): readonly number[] {
+  const ranges = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1]?.split(',') ?? [];
+  return ranges.flatMap((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last - first + 1 }, (_, nth) => first + nth);
+  });
+}
+
+/** Keeps this thread on these cores, with the processes that it has started or will start. That only saves time, so it may fail. */
+export function pinTo(cores: readonly number[]): void {
+  if (cores.length === 0) return;
+  const [thread = ''] = textOf('/proc/thread-self/stat').split(' ');
+  for (const id of descendantsOf('/proc/thread-self')) spawnSync('taskset', ['-apc', cores.join(), id]);
+  spawnSync('taskset', ['-pc', cores.join(), thread]);
+}
+
+function descendantsOf(task: string): readonly string[] {
+  const children = textOf(`${task}/children`).match(/\d+/g) ?? [];
+  return children.flatMap((id) => [id, ...descendantsOf(`/proc/${id}/task/${id}`)]);
+}
