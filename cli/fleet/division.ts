@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Terms } from '../../fixtures/parts/format.ts';
+import { profileNamed } from '../../model/profile.ts';
 import {
   type CampaignOptions,
   type CampaignResult,
@@ -9,7 +10,6 @@ import {
   type Shard,
   tallyOf,
 } from '../../properties/campaign/index.ts';
-import { profileNamed } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import type { Custom, CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
