@@ -18,6 +18,7 @@ export { enter } from './bookkeeping.ts';
 export { CaseCounter, cases } from './cases.ts';
 export * as Cluster from './cluster.ts';
 export { conventionsBind } from './conventions.ts';
+export { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
 export { declines, type Excuses, excuses } from './excuses.ts';
 export * as Faults from './faults.ts';
 export { type Failure, type Judge, newJudge } from './judge.ts';
@@ -51,12 +52,9 @@ export { abandonedTablets, mayFailToCreate } from './residue.ts';
 export { isSafety } from './safety.ts';
 export {
   canBeWhole,
-  factsOfUnrepaired,
-  hasRoomOnEveryDisk,
   hindersRepairs,
   isHeldBack,
   isPublished,
-  keptFree,
   overtimeMs,
   repairWatcher,
   roomsIn,
@@ -78,4 +76,5 @@ export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';
 export { mayHaveSuccessor, Twins } from './twins.ts';
 export { LONGEST_MOMENT_MS } from './undisturbed.ts';
+export { factsOfUnrepaired } from './unrepaired.ts';
 export { type Witnessed, witnessing } from './witnessed.ts';

@@ -1,12 +1,12 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import * as Cluster from './cluster.ts';
+import { hasRoomOnEveryDisk } from './diskRoom.ts';
 import { areReportsLate, versionLostIn } from './faults.ts';
 import type { Residue } from './ledger.ts';
 import * as Limits from './limits.ts';
 import * as Loads from './loads.ts';
 import type { Step } from './property.ts';
-import { hasRoomOnEveryDisk } from './settling.ts';
 import * as Tablets from './tablets.ts';
 import * as Tasks from './tasks.ts';
 

@@ -5,14 +5,15 @@ import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import { cases } from './cases.ts';
 import * as Cluster from './cluster.ts';
+import { hasRoomOnSomeDisk } from './diskRoom.ts';
 import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
 import type { Ledger } from './ledger.ts';
 import * as Limits from './limits.ts';
-import * as Loads from './loads.ts';
-import type { Facts, Say, Step, Watcher } from './property.ts';
+import type { Say, Step, Watcher } from './property.ts';
 import * as Tablets from './tablets.ts';
 import * as Tasks from './tasks.ts';
+import { factsOfUnrepaired } from './unrepaired.ts';
 
 /**
  * How long a cluster without faults may take until every tablet is healthy: what hangs runs into its timeout first, then
@@ -153,51 +154,6 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves, first }: Quiet
   );
 }
 
-/** What tells apart why a tablet is not repaired. */
-export function factsOfUnrepaired(step: Step, tablet: TabletView): Facts {
-  const complete = Tablets.completeRows(tablet);
-  // A replica on a decommissioned backend is shown as DEAD too.
-  const living = complete.filter(({ BackendId }) => Cluster.backendWithId(step.after, BackendId)?.alive === true);
-  const sources = living.length > 0 ? living : complete;
-  return {
-    onlySourceLeaves: sources.length > 0 && sources.every(({ State }) => State === 'DECOMMISSION'),
-    anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
-    tooFewReplicas: tablet.replicas.filter((row) => row.Status === 'OK').length < tablet.replicationNum,
-    ...(tablet.replicas.some((row) => lagsOnFullDisk(step, tablet, row)) && { lagsOnFullDisk: true }),
-    ...(isCopiedToFullDisk(step, tablet) && { copiedToFullDisk: true }),
-    ...(isStarved(step, tablet) && { behindEndlessRepairs: true }),
-  };
-}
-
-/** Other files do not count toward the limit of a destination (scheduler.md#choosing-a-destination). */
-function isCopiedToFullDisk({ before, after, profile, isReal }: Step, { tabletId }: TabletView): boolean {
-  const isFull = ({ DestBe, DestPath }: TaskRow): boolean => {
-    const disk = Cluster.backendWithId(after, DestBe)?.disks.find(({ pathHash }) => pathHash === DestPath);
-    return disk !== undefined && disk.freeBytes <= keptFree(profile, disk.totalBytes);
-  };
-  const own = [...before.running, ...Tasks.allIn(after)].filter((task) => task.TabletId === tabletId);
-  return isReal === true && own.filter(Tasks.addsReplica).some(isFull);
-}
-
-/** Whether its task waits for a slot while a committed load has other tablets repaired in vain (scheduler.md#endless-repairs). */
-function isStarved(step: Step, { tabletId }: TabletView): boolean {
-  const { pending, ended } = step.after;
-  const isInVain = (task: TaskRow): boolean => {
-    const table = Cluster.tabletWithId(step.after, task.TabletId)?.table;
-    return Tasks.isFinishedRepair(task) && table !== undefined && Loads.mayBecomeVisible(step, table);
-  };
-  return (
-    pending.some((task) => task.TabletId === tabletId && task.ErrMsg.startsWith('path busy')) && ended.some(isInVain)
-  );
-}
-
-/** A release repairs such a replica in place, and fails each time (scheduler.md#repair-in-place). */
-function lagsOnFullDisk(step: Step, { visibleVersion }: TabletView, row: ReplicaStatusRow): boolean {
-  const home = Cluster.backendWithId(step.after, row.BackendId);
-  const lags = row.State !== 'CLONE' && !Tablets.isBad(row) && !Tablets.isComplete(row, visibleVersion);
-  return step.isReal === true && lags && home?.alive === true && !hasRoomOnEveryDisk(step, home);
-}
-
 const isKeptUnhealthy = excuses<[step: Step, tablet: TabletView, first: Step]>({
   'the last copy was removed': (_, tablet, first) => hasGivenUpTheLast(first, tablet),
   'no load score tells which replica is to go': keepsSurplus,
@@ -307,31 +263,6 @@ function mayLoseTheLast({ before, ledger }: Step, tablet: TabletView): boolean {
 /** Whether no clone may have the time to finish, or the queue may be full of tasks that wait for what never comes. */
 export function hindersRepairs({ ledger, profile, after }: Step): boolean {
   return Limits.cutsClonesShort(ledger, profile) || Limits.mayBeFull({ ledger, profile, after });
-}
-
-/** Whether no disk of the backend is so full that it may refuse data, on whichever of them a replica lies. */
-export function hasRoomOnEveryDisk({ ledger, before, profile }: Step, backend: BackendView): boolean {
-  const needed = Limits.mostBytes(ledger, before);
-  return Faults.disksOf(ledger, backend).every(
-    ({ freeBytes, totalBytes }) => freeBytes - needed > keptFree(profile, totalBytes),
-  );
-}
-
-/** Whether some disk of the backend would take any tablet under every reading of the limits. */
-function hasRoomOnSomeDisk({ ledger, before, profile }: Step, backend: BackendView): boolean {
-  const needed = Limits.mostBytes(ledger, before);
-  return Faults.disksOf(ledger, backend).some(
-    ({ online, freeBytes, totalBytes }) => online && freeBytes - needed > keptFree(profile, totalBytes),
-  );
-}
-
-/** The documents name no limit, so any system may take a disk for full at the share at which StarRocks does. */
-const FULL_SHARE = 0.9;
-
-/** How many bytes of a disk a system may keep free. A lower share counts where it is stated, up to the reserve if there is one. */
-export function keptFree({ diskLimit: { share, reserveBytes } }: Profile, totalBytes: number): number {
-  const byShare = totalBytes * (1 - Math.min(share, FULL_SHARE));
-  return reserveBytes > 0 ? Math.min(reserveBytes, byShare) : byShare;
 }
 
 /** The tables with a load that is being written, or that may still become visible. */

@@ -1,0 +1,53 @@
+import type { TabletView } from '../../adapters/adapter.ts';
+import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
+import * as Cluster from './cluster.ts';
+import { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
+import * as Loads from './loads.ts';
+import type { Facts, Step } from './property.ts';
+import * as Tablets from './tablets.ts';
+import * as Tasks from './tasks.ts';
+
+/** What tells apart why a tablet is not repaired. */
+export function factsOfUnrepaired(step: Step, tablet: TabletView): Facts {
+  const complete = Tablets.completeRows(tablet);
+  // A replica on a decommissioned backend is shown as DEAD too.
+  const living = complete.filter(({ BackendId }) => Cluster.backendWithId(step.after, BackendId)?.alive === true);
+  const sources = living.length > 0 ? living : complete;
+  return {
+    onlySourceLeaves: sources.length > 0 && sources.every(({ State }) => State === 'DECOMMISSION'),
+    anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
+    tooFewReplicas: tablet.replicas.filter((row) => row.Status === 'OK').length < tablet.replicationNum,
+    ...(tablet.replicas.some((row) => lagsOnFullDisk(step, tablet, row)) && { lagsOnFullDisk: true }),
+    ...(isCopiedToFullDisk(step, tablet) && { copiedToFullDisk: true }),
+    ...(isStarved(step, tablet) && { behindEndlessRepairs: true }),
+  };
+}
+
+/** Other files do not count toward the limit of a destination (scheduler.md#choosing-a-destination). */
+function isCopiedToFullDisk({ before, after, profile, isReal }: Step, { tabletId }: TabletView): boolean {
+  const isFull = ({ DestBe, DestPath }: TaskRow): boolean => {
+    const disk = Cluster.backendWithId(after, DestBe)?.disks.find(({ pathHash }) => pathHash === DestPath);
+    return disk !== undefined && disk.freeBytes <= keptFree(profile, disk.totalBytes);
+  };
+  const own = [...before.running, ...Tasks.allIn(after)].filter((task) => task.TabletId === tabletId);
+  return isReal === true && own.filter(Tasks.addsReplica).some(isFull);
+}
+
+/** Whether its task waits for a slot while a committed load has other tablets repaired in vain (scheduler.md#endless-repairs). */
+function isStarved(step: Step, { tabletId }: TabletView): boolean {
+  const { pending, ended } = step.after;
+  const isInVain = (task: TaskRow): boolean => {
+    const table = Cluster.tabletWithId(step.after, task.TabletId)?.table;
+    return Tasks.isFinishedRepair(task) && table !== undefined && Loads.mayBecomeVisible(step, table);
+  };
+  return (
+    pending.some((task) => task.TabletId === tabletId && task.ErrMsg.startsWith('path busy')) && ended.some(isInVain)
+  );
+}
+
+/** A release repairs such a replica in place, and fails each time (scheduler.md#repair-in-place). */
+function lagsOnFullDisk(step: Step, { visibleVersion }: TabletView, row: ReplicaStatusRow): boolean {
+  const home = Cluster.backendWithId(step.after, row.BackendId);
+  const lags = row.State !== 'CLONE' && !Tablets.isBad(row) && !Tablets.isComplete(row, visibleVersion);
+  return step.isReal === true && lags && home?.alive === true && !hasRoomOnEveryDisk(step, home);
+}
