@@ -3,7 +3,6 @@ export { checked, failsOnSoundSystem } from './accusations.ts';
 export { isUnexcused } from './bail.ts';
 export { runCampaign } from './campaign.ts';
 export { changesBetween } from './changes/changes.ts';
-export { coverageFirst } from './coverageFirst.ts';
 export { campaignDefaults } from './defaults.ts';
 export {
   type Deviations,
@@ -46,6 +45,7 @@ export { shrinking } from './shrinker/shrink.ts';
 export { shrinkingInSteps } from './shrinker/stepped.ts';
 export { Corpus, type Prefix } from './steering/corpus.ts';
 export { probed } from './steering/coverage.ts';
+export { coverageFirst } from './steering/coverageFirst.ts';
 export { sampleFor } from './steering/sample.ts';
 export { addSkipped, byStep, findingKey, putInOrder, sumOf, tallyOf } from './tally.ts';
 export { endAfter, isOver } from './timeLimit.ts';

@@ -1,7 +1,6 @@
 import { profileNamed } from '../../model/profile.ts';
 import { essenceOf } from '../judging/index.ts';
 import { checked } from './accusations.ts';
-import { coverageFirst } from './coverageFirst.ts';
 import { releaseOf } from './deviations/release.ts';
 import { interruption } from './execute.ts';
 import { judgedOf, lawsOf } from './jobs.ts';
@@ -12,6 +11,7 @@ import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './sce
 import { shrunk } from './shrinkFindings.ts';
 import { naming } from './steering/circumstances.ts';
 import { branchesOf, probed } from './steering/coverage.ts';
+import { coverageFirst } from './steering/coverageFirst.ts';
 import { sampleFor } from './steering/sample.ts';
 import { addReach, corpusOf, tallyOf } from './tally.ts';
 import { type EndMs, isOver, never } from './timeLimit.ts';

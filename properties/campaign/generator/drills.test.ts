@@ -7,9 +7,9 @@ import { type Showing, type SoundVariant, variedAdapter } from '../../../adapter
 import { profiles } from '../../../model/profile.ts';
 import { properties } from '../../catalog.ts';
 import { newJudge, suites } from '../../judging/index.ts';
-import { coverageFirst } from '../coverageFirst.ts';
 import { campaignDefaults } from '../defaults.ts';
 import { runSync } from '../execute.ts';
+import { coverageFirst } from '../steering/coverageFirst.ts';
 import { seeded } from './seeded.ts';
 import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { walkDrill } from './walk.ts';

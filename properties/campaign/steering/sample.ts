@@ -6,8 +6,8 @@ import { seeded } from '../generator/seeded.ts';
 import { drawableSuites } from '../generator/suites.ts';
 import { type WalkOptions, walk } from '../generator/walk.ts';
 import type { Reach } from '../types.ts';
+import { ranked } from './candidates.ts';
 import { metBy } from './circumstances.ts';
-import { Steering } from './steering.ts';
 
 /** Twice as many show only one combination in twenty more, and choose no better. */
 const SCENARIOS_OF_A_SUITE = 10;
@@ -34,12 +34,19 @@ export class Sample {
 
   /** Of some scenarios, the one that meets most of what is rare. */
   choose(draw: () => Scenario): Scenario {
-    return new Steering(this.#reference, this.#counts).bestAtOnce(CANDIDATES, draw);
+    // Each is tried as soon as it is drawn, while the model still recalls its steps.
+    const candidates = Array.from({ length: CANDIDATES }, () => this.#previewed(draw()));
+    return ranked(candidates, ({ gain }) => gain)[0].scenario;
   }
 
   /** How much of the sample a target has met. */
   reachOf(met: ReadonlySet<string>): Reach {
     return { known: this.#counts.size, missed: [...this.#counts.keys()].filter((name) => !met.has(name)).sort() };
+  }
+
+  #previewed(scenario: Scenario) {
+    const names = [...metBy(this.#reference, scenario)];
+    return { scenario, gain: names.reduce((sum, name) => sum + 1 / (1 + (this.#counts.get(name) ?? 0)), 0) };
   }
 
   #count(scenario: Scenario): void {

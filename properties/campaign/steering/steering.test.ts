@@ -6,13 +6,13 @@ import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../catalog.ts';
 import { runCampaign } from '../campaign.ts';
-import { coverageFirst } from '../coverageFirst.ts';
 import { seeded } from '../generator/seeded.ts';
 import { walk } from '../generator/walk.ts';
 import { sumOf } from '../tally.ts';
 import type { CampaignOptions, Checkpoint } from '../types.ts';
 import { runJob } from '../work.ts';
 import { metBy } from './circumstances.ts';
+import { coverageFirst } from './coverageFirst.ts';
 import { Sample } from './sample.ts';
 
 const profile = profiles['documented-3.4'];

@@ -1,28 +1,20 @@
-import { setImmediate as turn } from 'node:timers/promises';
 import type { SyncAdapter } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Follow } from '../plan/progress.ts';
 import type { Reach } from '../types.ts';
+import { drawInTurns, ranked } from './candidates.ts';
 import { metBy, naming } from './circumstances.ts';
-
-interface Previewed<T> {
-  readonly candidate: T;
-  readonly names: ReadonlySet<string>;
-  readonly gain: number;
-}
 
 /** Chooses scenarios by what they meet on the reference, and the target has met least. */
 export class Steering {
   readonly #reference: SyncAdapter;
   /** What the reference has met in any candidate, and in how many scenarios that were chosen. */
-  readonly #foreseen: Map<string, number>;
+  readonly #foreseen = new Map<string, number>();
   /** In how many scenarios the target has met each. */
   readonly #met = new Map<string, number>();
 
-  /** @param usual in how many scenarios each combination counts as chosen from the start. */
-  constructor(reference: SyncAdapter, usual: ReadonlyMap<string, number> = new Map()) {
+  constructor(reference: SyncAdapter) {
     this.#reference = reference;
-    this.#foreseen = new Map(usual);
   }
 
   /** How much of what the reference has shown to exist the target has met; undefined before anything was chosen. */
@@ -31,19 +23,11 @@ export class Steering {
     return this.#foreseen.size === 0 ? undefined : { known: this.#foreseen.size, missed };
   }
 
-  /** The best of so many candidates. Between two of them others get their turn, since scenarios may be under way. */
+  /** The best of so many candidates. */
   async best<T extends { readonly scenario: Scenario }>(count: number, draw: () => T): Promise<T> {
-    const previews = [this.#previewed(draw())];
-    while (previews.length < count) {
-      await turn();
-      previews.push(this.#previewed(draw()));
-    }
-    return this.#chosenOf(previews);
-  }
-
-  /** The same where nothing else is under way. */
-  bestAtOnce(count: number, draw: () => Scenario): Scenario {
-    return this.#chosenOf(Array.from({ length: count }, () => this.#previewed({ scenario: draw() }))).scenario;
+    const [best] = ranked(await drawInTurns(count, () => this.#previewed(draw())), ({ gain }) => gain);
+    for (const name of best.names) this.#foreseen.set(name, (this.#foreseen.get(name) ?? 0) + 1);
+    return best.candidate;
   }
 
   /** Follows one scenario on the target. */
@@ -52,16 +36,10 @@ export class Steering {
     return (_, before, after, command) => step(command, before, after);
   }
 
-  #previewed<T extends { readonly scenario: Scenario }>(candidate: T): Previewed<T> {
+  #previewed<T extends { readonly scenario: Scenario }>(candidate: T) {
     const names = metBy(this.#reference, candidate.scenario);
     for (const name of names) this.#foreseen.set(name, this.#foreseen.get(name) ?? 0);
     return { candidate, names, gain: [...names].reduce((sum, name) => sum + this.#worthOf(name), 0) };
-  }
-
-  #chosenOf<T>(previews: readonly Previewed<T>[]): T {
-    const best = previews.reduce((one, other) => (other.gain > one.gain ? other : one));
-    for (const name of best.names) this.#foreseen.set(name, (this.#foreseen.get(name) ?? 0) + 1);
-    return best.candidate;
   }
 
   /** A bug seldom shows at the first occasion, so each further one is worth half. What was hoped for in vain loses less. */

@@ -1,18 +1,19 @@
-import { memoryAdapter } from '../../adapters/memory.ts';
-import type { Profile } from '../../model/profile.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import { isRelease, type Judge, newJudge, type Property, type Suite, suites } from '../judging/index.ts';
-import { runSync } from './execute.ts';
-import { ScenarioArbitrary, type ScenarioOptions } from './generator/arbitrary.ts';
-import { oneByWeight, oneIn, type Random } from './generator/random.ts';
-import { chanceOfRun } from './generator/seeded.ts';
-import { walkSharedDataDrill } from './generator/sharedData/walk.ts';
-import { drawableSuites, drawSuite } from './generator/suites.ts';
-import { settledSwarm } from './generator/swarm/settled.ts';
-import { type WalkOptions, walk, walkDrill, walkOn } from './generator/walk.ts';
-import { OPENING_RUNS } from './jobs.ts';
-import { scriptedScenario } from './plan/episodes.ts';
-import type { Prefix } from './steering/corpus.ts';
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import type { Profile } from '../../../model/profile.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { isRelease, type Judge, newJudge, type Property, type Suite, suites } from '../../judging/index.ts';
+import { runSync } from '../execute.ts';
+import { ScenarioArbitrary, type ScenarioOptions } from '../generator/arbitrary.ts';
+import { oneByWeight, oneIn, type Random } from '../generator/random.ts';
+import { chanceOfRun } from '../generator/seeded.ts';
+import { walkSharedDataDrill } from '../generator/sharedData/walk.ts';
+import { drawableSuites, drawSuite } from '../generator/suites.ts';
+import { settledSwarm } from '../generator/swarm/settled.ts';
+import { type WalkOptions, walk, walkDrill, walkOn } from '../generator/walk.ts';
+import { OPENING_RUNS } from '../jobs.ts';
+import { scriptedScenario } from '../plan/episodes.ts';
+import { ranked } from './candidates.ts';
+import type { Prefix } from './corpus.ts';
 
 /** So many candidates are compared for a run; more are drawn while none of them shows anything new. */
 const candidates = { fewest: 3, most: 30 };
@@ -157,9 +158,7 @@ function bestCandidate(
     previewed(walk({ ...options, profile: behaviour }, random, suite), wanted, options.profile, behaviour);
   for (const suite of stock.size === 0 ? new Set(wanted.map((each) => each.suite)) : [neediest])
     for (let nth = 0; nth < fewest; nth += 1) stock.add(draw(suite));
-  const better = (one: Candidate, other: Candidate): Candidate =>
-    gainOf(other, sought) > gainOf(one, sought) ? other : one;
-  let best = [...stock].reduce(better);
+  let [best] = ranked(stock, (each) => gainOf(each, sought));
   let drawn = fewest;
   for (; drawn < candidates.most && gainOf(best, sought) === 0; drawn += 1) best = draw(neediest);
   losePatience(sought, neediest, drawn);
@@ -188,7 +187,7 @@ function neediestSuite(sought: Sought): Suite {
       (sum, [property, left]) => sum + (property.suite === suite ? worth[property.level] * left : 0),
       0,
     );
-  return suites.reduce((one, other) => (needOf(other) > needOf(one) ? other : one));
+  return ranked(suites, needOf)[0];
 }
 
 function losePatience(sought: Sought, suite: Suite, drawn: number): void {

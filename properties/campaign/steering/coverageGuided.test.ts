@@ -7,9 +7,9 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../catalog.ts';
 import { missingFor, newJudge } from '../../judging/index.ts';
 import { runSync } from '../execute.ts';
+import type { Random } from '../generator/random.ts';
+import { walk } from '../generator/walk.ts';
 import { coverageGuided, type Seek } from './coverageGuided.ts';
-import type { Random } from './random.ts';
-import { walk } from './walk.ts';
 
 const profile = profiles['documented-3.4'];
 const topology = plainCluster(4);

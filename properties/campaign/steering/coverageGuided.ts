@@ -3,10 +3,11 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { Cluster, newJudge, type Property } from '../../judging/index.ts';
 import { runSync } from '../execute.ts';
-import type { Random } from './random.ts';
-import { offDuringJob } from './sharedData/episodes.ts';
-import { walkEpisode } from './sharedData/walk.ts';
-import { type WalkOptions, walk } from './walk.ts';
+import type { Random } from '../generator/random.ts';
+import { offDuringJob } from '../generator/sharedData/episodes.ts';
+import { walkEpisode } from '../generator/sharedData/walk.ts';
+import { type WalkOptions, walk } from '../generator/walk.ts';
+import { drawInTurns, ranked } from './candidates.ts';
 
 /**
  * Of so many drawn scenarios one is run. Drawing them takes seconds: so many of them are new each time, and the first one is chosen of
@@ -68,16 +69,9 @@ export function coverageGuided(
     return Math.min(SLOWEST, 2 ** Math.max(0, (foreseen[nth] ?? 0) - MISSES + 1));
   };
   // It is unknown how slow the target and the connection are, so every other candidate is foreseen as on a slow one.
-  const drawCandidates = async (random: Random): Promise<readonly Preview[]> => {
-    const drawn: Preview[] = [];
-    const count = serial === 1 ? FIRST_CANDIDATES : Math.max(FRESH_CANDIDATES, CANDIDATES - candidates.length);
-    for (let nth = 0; nth < count; nth += 1) {
-      const scenario = walk(options, random);
-      const taken = nth % 2 === 0 ? scenario : slowly(scenario);
-      drawn.push(previewOf(taken, scenario, reference, properties, options.profile));
-      await turn();
-    }
-    return drawn;
+  const draw = (random: Random, nth: number): Preview => {
+    const scenario = walk(options, random);
+    return previewOf(nth % 2 === 0 ? scenario : slowly(scenario), scenario, reference, properties, options.profile);
   };
   return async (random) => {
     serial += 1;
@@ -85,24 +79,16 @@ export function coverageGuided(
     if (cluster !== undefined) return drawOffDuringJob(cluster, options, random);
     const worth = worths();
     if (!worth.some((each) => each > 0)) return walk(options, random);
-    const previews = [...candidates, ...(await drawCandidates(random))];
-    const ranked = previews
-      .map((preview) => ({ preview, choice: cutOf(preview, worth) }))
-      .sort((one, other) => other.choice.gain - one.choice.gain);
-    const [{ choice } = { choice: { scenario: walk(options, random), exercised: [], gain: 0 } }, ...others] = ranked;
-    candidates = others.slice(0, CANDIDATES - FRESH_CANDIDATES).map(({ preview }) => preview);
+    const count = serial === 1 ? FIRST_CANDIDATES : Math.max(FRESH_CANDIDATES, CANDIDATES - candidates.length);
+    const previews = [...candidates, ...(await drawInTurns(count, (nth) => draw(random, nth)))];
+    const [best, ...others] = ranked(previews, (each) => cutOf(each, worth).gain);
+    const choice = cutOf(best, worth);
+    candidates = others.slice(0, CANDIDATES - FRESH_CANDIDATES);
     const isShared = choice.scenario.topology.sharedData !== undefined;
     const slowness = isShared ? Math.max(1, ...choice.exercised.map(slownessFor)) : 1;
     for (const nth of choice.exercised) foreseen[nth] = (foreseen[nth] ?? 0) + 1;
     return slowed(choice.scenario, slowness);
   };
-}
-
-/** Lets the event loop turn: the scenario before may be under way. */
-function turn(): Promise<void> {
-  return new Promise((resolve) => {
-    setImmediate(resolve);
-  });
 }
 
 /** What the reference says of a scenario. */
