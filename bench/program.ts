@@ -67,8 +67,8 @@ function commandFor(io: Io): Command {
     .option('--paste-kb <n>', 'size of the large pastes', integerValue('--paste-kb', 1, 60_000), 10_000)
     .option('--runs <n>', 'scenarios of each whole command', integerValue('--runs', 1, 1_000_000))
     .option('--against <clone>', 'a built clone of an earlier commit, whose commands are timed beside these')
-    .option('--program <command>', 'what is judged over stdio: (default: the example in Python)')
-    .option('--frontend <folder>', 'a StarRocks frontend, which is then judged for five minutes on each clock')
+    .option('--program <command>', 'what is checked over stdio: (default: the example in Python)')
+    .option('--frontend <folder>', 'a StarRocks frontend, which is then checked for five minutes on each clock')
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
   return withProfile(withFormat(command));

@@ -54,7 +54,7 @@ test('a certificate says what the system is and leaves it as it was', async () =
   const { code, err } = await runOn(0, 'certify', '--tune', '--out', out, ...drawn);
   // Pure decisions stay unknown on a system that runs.
   expect(code).toBe(exits.unknown);
-  expect(err).toContain('with 2 backends; judged by documented-3.4 as configured');
+  expect(err).toContain('with 2 backends; checked against documented-3.4 as configured');
   expect(err).toContain('nobody else has tables there');
   expect(await stateOf()).toEqual(before);
   await client.close();

@@ -58,7 +58,7 @@ export function withProfile(command: Command): Command {
 
 /** Adds `--conventions`. */
 export function withConventions(command: Command): Command {
-  return command.option('--conventions', 'also demand what StarRocks does where its documentation leaves a choice');
+  return command.option('--conventions', 'also require what StarRocks does where its documentation leaves a choice');
 }
 
 /** Adds `--target` and how it may be treated. */
@@ -101,7 +101,7 @@ export function withDrawing(command: Command, runs: number = campaignDefaults.ru
     )
     .option(
       '--shrink <n>',
-      'how many times a failing scenario may be run again to shorten it; 250 by default for a remote target',
+      'most executions spent on shrinking one failure; remote targets default to 250',
       integerValue('--shrink', 0, MOST),
       campaignDefaults.shrinkExecutions,
     );
@@ -114,7 +114,7 @@ function runsValue(text: string): number {
 /** Adds `--time`; `text` says what it ends. */
 export function withTime(
   command: Command,
-  text = 'longest time for the whole run, with the shortening of failures: 30, 30s, 5m or 1h',
+  text = 'longest time for the whole run, including shrinking: 30, 30s, 5m or 1h',
 ): Command {
   return command.option('--time <time>', text, timeValue);
 }

@@ -57,7 +57,7 @@ export async function plant(chosen: readonly Mutant[], options: PlantOptions, { 
     threadCount(options, chosen.length / FAULTS_OF_A_THREAD),
     ['plantAsOrdered', plantAsOrdered],
     chosen.map(({ name }) => ({ ...planting, ...search, stopsAtShortestKnown, mutant: name })),
-    (done) => progress.show(`${done}/${chosen.length} faults planted`),
+    (done) => progress.show(`${done}/${chosen.length} mutants run`),
   ).finally(() => progress.clear());
   return { total: results.length, caught: results.filter(({ caught }) => caught).length, mutants: results };
 }

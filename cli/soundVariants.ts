@@ -31,7 +31,7 @@ export async function judgeVariants(
     threadCount(options, groups.length),
     ['judgeAsOrdered', judgeAsOrdered],
     groups.map((group) => ({ names: group, suites, profile, seed, runs, length, shrinkExecutions })),
-    (done) => progress.show(`${done}/${groups.length} variants judged`),
+    (done) => progress.show(`${done}/${groups.length} variants checked`),
   ).finally(() => progress.clear());
   print(context, options.format, { variants: results.map(shown) }, () => accusationsText(results));
   return results.every(({ accusations }) => accusations.length === 0) ? exits.conforms : exits.violates;
@@ -69,8 +69,8 @@ function accusationsText(results: readonly SoundnessResult[]): string {
     ...accusations.map(({ property, kind, message }) => plain(`  ${property} (${kind}): ${message}`)),
   ]);
   const single = results.filter(({ names }) => names.length === 1).length;
-  const total = `${single} sound variants and ${results.length - single} combinations of them`;
-  return [...lines, `${total} were judged, ${accused.length === 0 ? 'none' : accused.length} of them accused`].join(
+  const total = `${single} conforming implementations and ${results.length - single} combinations of them`;
+  return [...lines, `${total} were checked, ${accused.length === 0 ? 'none' : accused.length} of them rejected`].join(
     '\n',
   );
 }

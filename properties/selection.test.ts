@@ -12,6 +12,6 @@ test('properties of a later edition are selected only by its profile', () => {
   );
   expect(selectedAmong(properties, { clauses: ['S19'] }, later)).toMatchObject([{ id: 'SN-22' }]);
   expect(() => selectedAmong(properties, { clauses: ['S19'] }, earlier)).toThrow(
-    'S19 is judged only by the profile documented-4.0',
+    'S19 is checked only by the profile documented-4.0',
   );
 });

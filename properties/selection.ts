@@ -43,8 +43,8 @@ export function selectedAmong(all: readonly Property[], selection: Selection, pr
   const isMeant = (property: Property, id: string): boolean => property.id === id || property.clauses.includes(id);
   const idle = wanted.find((id) => !among.some((property) => isMeant(property, id)));
   const { edition } = all.find((property) => idle !== undefined && isMeant(property, idle)) ?? {};
-  if (edition !== undefined) throw new RangeError(`${idle} is judged only by the profile documented-${edition}`);
-  if (idle !== undefined) throw new RangeError(`${idle} is not judged by the suites that were chosen`);
+  if (edition !== undefined) throw new RangeError(`${idle} is checked only by the profile documented-${edition}`);
+  if (idle !== undefined) throw new RangeError(`${idle} is not checked by the suites that were chosen`);
   return among.filter((property) => wanted.some((id) => isMeant(property, id)));
 }
 

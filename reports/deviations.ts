@@ -49,5 +49,5 @@ function notJudgedMarkdown({ notJudged }: JudgedDeviations): readonly string[] {
     markdown(unable.join(', ')),
     markdown(reason),
   ]);
-  return ['## Not judged', markdownTable(['property', 'the target cannot do', 'why'], rows)];
+  return ['## Not checked', markdownTable(['property', 'the target cannot do', 'why'], rows)];
 }

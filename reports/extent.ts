@@ -11,7 +11,7 @@ export function extentPhrases(result: Extent): readonly string[] {
     ...(bailed ? ['ended early by --bail'] : []),
     ...reachedText(result),
     ...(branches === undefined ? [] : [`reached ${branches.reached} of ${branches.total} branches`]),
-    ...(leftOut === undefined ? [] : [`not judged: ${leftOut.suites.join(', ')}`]),
+    ...(leftOut === undefined ? [] : [`not checked: ${leftOut.suites.join(', ')}`]),
     ...(remarks.length === 0 ? [] : [counted(remarks.length, 'remark')]),
   ];
 }
@@ -25,7 +25,7 @@ export function extentLines(result: Extent): readonly string[] {
 /** Why suites were left out, and what the kit's own side of the target could not do. */
 export function remarkLines({ leftOut, remarks = [] }: Extent): readonly string[] {
   return [
-    ...(leftOut === undefined ? [] : [`not judged: ${leftOut.suites.join(', ')}; ${leftOut.reason}`]),
+    ...(leftOut === undefined ? [] : [`not checked: ${leftOut.suites.join(', ')}; ${leftOut.reason}`]),
     ...remarks.map((remark) => `remark: ${plain(remark)}`),
   ];
 }

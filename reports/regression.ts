@@ -50,7 +50,7 @@ import { expect, test } from 'vitest';
 
 // The system that showed the bug has no name that this file could use: import its adapter and return it here.
 async function adapter(): Promise<Adapter> {
-  throw new Error('regression.test.ts does not say yet which adapter to judge');
+  throw new Error('regression.test.ts does not say yet which adapter to check');
 }
 
 test(${literal(name)}, async () => {

@@ -20,7 +20,7 @@ function lacking(target: string, unable: readonly Capability[], more: Partial<Pr
 
 test('a certificate that is withheld for what the target cannot do says what to change', () => {
   expect(remediesOf(lacking('containers:starrocks@3.4', ['stallPublish', 'setConfig']))).toEqual([
-    'to judge more, use: programs for stallPublish in --faults; --tune',
+    'to check more, use: programs for stallPublish in --faults; --tune',
     'to certify the rest, add --without stallPublish,setConfig',
   ]);
   expect(remediesOf(lacking('mysql://root@fe:9030/', ['laws']))).toEqual([

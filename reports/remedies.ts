@@ -20,7 +20,7 @@ export function remediesOf({ verdict, properties, target }: CampaignResult): rea
   const isCluster = /^(mysql|containers):/.test(target);
   const enabling = isCluster ? meansFor(lacking) : [];
   return [
-    ...(enabling.length === 0 ? [] : [`to judge more, use: ${enabling.join('; ')}`]),
+    ...(enabling.length === 0 ? [] : [`to check more, use: ${enabling.join('; ')}`]),
     ...(lacking.length === 0 ? [] : [`to certify the rest, ${excuseFor(lacking, isCluster)}`]),
   ];
 }

@@ -10,9 +10,9 @@ export function sessionLines({ session }: Pick<CampaignResult, 'session'>, tells
   const told = (what: string, groups: readonly LinesWithReason[]): readonly string[] =>
     groups.map(({ reason, lines }) => `${what}, ${placesText(lines, tellsAll)}: ${reason}`);
   return [
-    `read ${counted(session.answers, 'answer')} in ${counted(session.lines, 'line')}, judged ${session.judged}`,
-    ...told('warning: judged in part', session.judgedInPart),
-    ...told('warning: not judged', session.notJudged),
+    `read ${counted(session.answers, 'answer')} in ${counted(session.lines, 'line')}, checked ${session.judged}`,
+    ...told('warning: checked in part', session.judgedInPart),
+    ...told('warning: not checked', session.notJudged),
     ...told('not read', session.notRead),
   ];
 }

@@ -12,8 +12,8 @@ const situations: readonly SituationResult[] = [
 
 test('the certificate counts what was put to the test, and names the rest with its reason', () => {
   expect(situationLines({ situations })).toEqual([
-    'put to the test in 2 of 4 situations: write quorum (2)',
-    'not put to the test, as the target cannot do stallClones: clone slots (a busy source; a busy destination)',
+    'covered 2 of 4 scripted goals: write quorum (2)',
+    'not covered, as the target cannot do stallClones: clone slots (a busy source; a busy destination)',
   ]);
 });
 
@@ -29,6 +29,6 @@ test('a target without a plan gets no word about it', () => {
 
 test('a program has no plan, and gets its share of the combinations', () => {
   const reach = { known: 3, missed: ['load on dead'] };
-  expect(reachedText({ reach })).toEqual(['put to the test in 66 % of 3 combinations']);
+  expect(reachedText({ reach })).toEqual(['covered 66 % of 3 combinations']);
   expect(situationLines({ reach })).toEqual([expect.stringMatching(/^met 66 % .* among the others: load on dead$/)]);
 });

@@ -6,11 +6,11 @@ export function reachedText({
   situations = [],
   reach,
 }: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
-  if (situations.length === 0) return reach === undefined ? [] : [`put to the test in ${shareText(reach)}`];
+  if (situations.length === 0) return reach === undefined ? [] : [`covered ${shareText(reach)}`];
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const part = reached === situations.length ? 'all' : `only ${reached} of`;
   return [
-    `put to the test in ${part} ${counted(situations.length, 'situation')} that the kit sets up${reach === undefined ? '' : `, and in ${shareText(reach)}`}`,
+    `covered ${part} ${counted(situations.length, 'scripted goal')}${reach === undefined ? '' : ` and ${shareText(reach)}`}`,
   ];
 }
 
@@ -25,10 +25,8 @@ export function situationLines({
   const tested = groups(reached, ({ subject }) => subject).map(([subject, each]) => `${subject} (${each.length})`);
   const missed = situations.filter(({ reason }) => reason !== undefined);
   return [
-    `put to the test in ${reached.length} of ${situations.length} situations${tested.length === 0 ? '' : ': '}${tested.join(', ')}`,
-    ...groups(missed, ({ reason = '' }) => reason).map(
-      ([reason, each]) => `not put to the test, as ${reason}: ${named(each)}`,
-    ),
+    `covered ${reached.length} of ${situations.length} scripted goals${tested.length === 0 ? '' : ': '}${tested.join(', ')}`,
+    ...groups(missed, ({ reason = '' }) => reason).map(([reason, each]) => `not covered, as ${reason}: ${named(each)}`),
     ...combinations,
   ];
 }
@@ -58,7 +56,7 @@ export function situationsMarkdown({ situations = [] }: Pick<CampaignResult, 'si
     markdown(properties.join(', ')),
     reason === undefined ? 'yes' : `**no**: ${markdown(reason)}`,
   ]);
-  return ['## Core promises', markdownTable(['promise', 'situation', 'judged by', 'put to the test'], rows)];
+  return ['## Core promises', markdownTable(['promise', 'coverage goal', 'checked by', 'covered'], rows)];
 }
 
 function named(situations: readonly SituationResult[]): string {

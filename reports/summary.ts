@@ -31,14 +31,14 @@ export function verdictLine(
 }
 
 /**
- * A verdict as it is told: a tolerated failure is `known`, what cannot be judged by its nature is `not judged`, a pass with a failure that
+ * A verdict as it is told: a tolerated failure is `known`, what cannot be judged by its nature is `not checked`, a pass with a failure that
  * did not come again is `unconfirmed`, and one with notes `differs`.
  */
 export function toldVerdict({ verdict, tolerated, notes, unconfirmed }: PropertyResult): string {
   if (verdict === 'pass' && unconfirmed === true) return 'unconfirmed';
   if (verdict === 'pass' && notes !== undefined) return 'differs';
   if (tolerated !== true) return verdict;
-  return verdict === 'fail' ? 'known' : 'not judged';
+  return verdict === 'fail' ? 'known' : 'not checked';
 }
 
 /** The name of a target, so that nobody takes the reference for a system of their own. */
@@ -46,10 +46,10 @@ export function targetText(target: string): string {
   return target === 'memory' ? 'memory, the built-in reference' : target;
 }
 
-/** Who has judged what, and on which day in UTC, for example `2026-01-31: tabletproof 1.2.0 judged my scheduler`. */
+/** Who has judged what, and on which day in UTC, for example `2026-01-31: tabletproof 1.2.0 checked my scheduler`. */
 export function issueLine({ result, date }: Pick<Findings, 'result' | 'date'>): string {
   const day = date === undefined ? '' : `${date.toISOString().slice(0, 'YYYY-MM-DD'.length)}: `;
-  return `${day}tabletproof ${version} judged ${targetText(result.target)}`;
+  return `${day}tabletproof ${version} checked ${targetText(result.target)}`;
 }
 
 /** What was judged in one sentence: target, profile, seed and how much was run. */
@@ -69,11 +69,11 @@ export function effortLine({
 
 function tally(properties: readonly PropertyResult[]): string {
   const told = properties.map(toldVerdict);
-  const parts = [...verdicts, 'unconfirmed', 'differs', 'known', 'not judged']
+  const parts = [...verdicts, 'unconfirmed', 'differs', 'known', 'not checked']
     .map((verdict) => ({ verdict, count: told.filter((each) => each === verdict).length }))
     .filter(({ count }) => count > 0);
   return parts.length === 0
-    ? 'nothing was judged'
+    ? 'nothing was checked'
     : parts
         .map(({ verdict, count }) => `${count} ${verdict === 'differs' && count > 1 ? 'differ' : verdict}`)
         .join(', ');
@@ -93,7 +93,7 @@ export function warningsOf(
     ...(lacking === 0
       ? []
       : [
-          `too little was put to the test: a certificate takes ${counted(lacking, 'more situation')}; give it more --time or --runs`,
+          `too little was covered: a certificate needs ${counted(lacking, 'more coverage goal')}; give it more --time or --runs`,
         ]),
     ...(deviations?.outdated ?? []).map((sentence) => `known deviations out of date: ${sentence}`),
     ...unconfirmedLines(result),

@@ -55,7 +55,5 @@ test('vitest fails for one that could not be tried again, as the command does', 
   const setAside = [{ ...once, repetition: { runs: 0, failures: 0 } }];
 
   expect(whyNoVerdict(result, false)).toBeUndefined();
-  expect(whyNoVerdict({ ...result, verdict: 'unknown', setAside }, false)).toContain(
-    'could not be put to the test again',
-  );
+  expect(whyNoVerdict({ ...result, verdict: 'unknown', setAside }, false)).toContain('could not be retried');
 });

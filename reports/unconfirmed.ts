@@ -16,6 +16,6 @@ export function unconfirmedPath({ property, kind }: Counterexample): string {
 
 function fateOf({ foundRun, repetition }: Counterexample): string {
   const runs = repetition?.runs ?? 0;
-  const later = runs === 0 ? 'could not be put to the test again' : `not again in ${counted(runs, 'repetition')}`;
+  const later = runs === 0 ? 'could not be retried' : `not again in ${counted(runs, 'repetition')}`;
   return `seen in run ${foundRun} and ${later}`;
 }

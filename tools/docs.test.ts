@@ -14,7 +14,7 @@ describe('generated pages say what the code says', () => {
 
 describe('generated pages', () => {
   test.each([
-    ['docs/internals/mutants.md', ['Sound variants', 'https://github.com/']],
+    ['docs/internals/mutants.md', ['Conforming implementations', 'https://github.com/']],
     ['docs/habits.md', ['hint-lasts-seconds', 'starrocks-3.4']],
     ['docs/internals/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
     ['docs/properties.md', ['WQ-1', 'SL-4', 'in part convention', '#write-quorum', 'R03', 'S16']],

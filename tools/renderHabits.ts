@@ -6,14 +6,14 @@ import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { profilesSection } from './renderProfiles.ts';
 
-const intro = `A **habit** is a known way in which a release of StarRocks departs from its documentation. The [lists of known deviations](deviations.md) that come
-with the kit tolerate these, and each only where its cause is in the evidence. The column "recognised by" says what that takes:
+const intro = `These are the known ways in which StarRocks releases depart from their documentation. The kit's [deviation lists](deviations.md) name them under the key \`habits\`,
+and tolerate a failure only if the run shows its cause. The column "recognised by" says how:
 
-- **profile**: judged by the [profile](#profiles) of the release, the same step has no such failure.
+- **profile**: checked against the [profile](#profiles) of the release, the same step has no such failure.
 - **kind**: the property has a kind of failure for this cause alone.
 - Anything else is a fact that must hold of the failure, or of its run.`;
 
-const head = ['habit', 'releases', 'what happens', 'shows in', 'recognised by'];
+const head = ['deviation', 'releases', 'what happens', 'shows in', 'recognised by'];
 const releases = Object.values(profiles).filter(isRelease);
 
 /** `docs/habits.md`: every habit of a release, and the profiles. */
@@ -21,7 +21,7 @@ export function renderHabits(): string {
   const tableOf = (wanted: Habit['evidence']): string =>
     markdownTable(head, habits.filter(({ evidence }) => evidence === wanted).map(row));
   return page(
-    'Releases: habits and profiles',
+    'Known deviations and profiles of releases',
     intro,
     '## Seen on a real frontend',
     'Each counterexample is shrunk, and can be [replayed on your frontend](found.md#trying-one-on-your-frontend).',
@@ -30,7 +30,7 @@ export function renderHabits(): string {
     'No run against a real frontend has shown these, but snapshots have had little search. They are tolerated.',
     tableOf('suspected'),
     '## Not reproduced',
-    'The search on stepped frontends has never needed these. They excuse nothing on a real system, only on a model that answers laws, such as `memory:starrocks-main`.',
+    'No deterministic simulation of a frontend has shown these. They are tolerated only on a model with the capability `laws`, such as `memory:starrocks-main`.',
     tableOf('unreproduced'),
     ...profilesSection,
   );

@@ -6,7 +6,7 @@ import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { coverageSection } from './renderCoverage.ts';
 
-const intro = `A property is one thing that must hold of a target. A failure of any is a violation. A MUST also has to be judged for a
+const intro = `A property is one thing that must hold of a target. A failure of any is a violation. A MUST also has to be exercised for a
 certificate, and a SHOULD does not. What a target cannot be asked is **unknown**, never a pass.
 
 Each property has a basis:
@@ -17,7 +17,7 @@ Each property has a basis:
 | implied | no system can keep the promises of the documentation without it | violates |
 | convention | StarRocks does it so, by its source or by another page | gets a note, "differs from StarRocks" |
 
-Conventions bind like the rest with \`--conventions\`, and where StarRocks itself is judged: as it runs, in a recording of that, by the
+Conventions are enforced with \`--conventions\`, and where StarRocks itself is checked: as it runs, in a recording of that, by the
 profile of a release, or with the list of one. Elsewhere a MUST that is only a convention counts as a SHOULD. "In part" means that some kinds of
 failure have that basis.
 
@@ -34,8 +34,8 @@ export function renderProperties(): string {
       markdownTable(head, properties.filter((each) => each.suite === suite).map(row)),
     ]),
     ...coverageSection(),
-    '## Not judged',
-    'What systems could get wrong, too, but what no target can be judged by.',
+    '## Not checked',
+    'What systems could get wrong, too, but what cannot be checked on any target.',
     markdownTable(
       ['id', 'clauses', 'why not'],
       unchecked.map(({ id, clauses: own, reason }) => [id, own.join(', ') || '-', markdown(reason)]),

@@ -183,7 +183,7 @@ const lines: Readonly<Record<string, Schema>> = {
   capabilities: record(
     { capabilities: arrayOf({ enum: allCapabilities }), inForce: { type: 'object' } },
     {},
-    'What the target can do, and the numbers that it was judged by.',
+    'What the target can do, and the numbers that it was checked against.',
   ),
   law: record(
     { law: { enum: lawNames }, args: arrayOf(true) },
@@ -200,7 +200,7 @@ const lines: Readonly<Record<string, Schema>> = {
     {},
     'A command of a scenario, and how it ended.',
   ),
-  seen: record({ seen, run }, {}, 'What a client saw: what has changed since it looked last.'),
+  seen: record({ seen, run }, {}, 'What a client saw: what has changed since the last observation.'),
   broke: record({ broke, run }, {}, 'The conversation broke off.'),
   sql: record(
     { sql: text },

@@ -28,7 +28,7 @@ export async function expectVacant(target: Target): Promise<void> {
     if (own !== undefined)
       throw new TargetError(
         'unable',
-        `this frontend has ${own}. The kit plays all backends: start it with an empty folder meta`,
+        `this frontend has ${own}. The kit simulates all backends: start it with an empty folder meta`,
       );
     for (const row of await rows(wire, 'SHOW DATABASES'))
       if (runOf(cell(row, 'Database')) !== undefined) await wire.ask(`DROP DATABASE ${cell(row, 'Database')} FORCE`);

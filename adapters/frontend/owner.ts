@@ -57,7 +57,7 @@ export function vouchBy(notOffered: ReadonlyMap<string, number>): () => void {
     const [what] = [...notOffered].find(([each, count]) => before.get(each) !== count) ?? [];
     if (what === undefined) return;
     throw new UnreliableError(
-      `the frontend has sent ${what}, which the kit's backends do not know, so what followed is not judged`,
+      `the frontend has sent ${what}, which the kit's backends do not know, so what followed is not checked`,
     );
   };
 }

@@ -76,7 +76,7 @@ export async function connect(url: string, options: ConnectOptions): Promise<Asy
 
 function bucketOf({ bucket }: ConnectOptions): TargetBucket {
   if (bucket !== undefined) return bucket;
-  throw new TargetError('unable', "a cluster with shared data is judged by the target's bucket; tell where it is");
+  throw new TargetError('unable', "checking a cluster with shared data needs the target's bucket; tell where it is");
 }
 
 /** What is about shared data cannot be judged without the bucket. */
@@ -102,7 +102,7 @@ function runNameFrom({ allowDestructive, runName }: ConnectOptions): string {
   if (!allowDestructive) {
     throw new TargetError(
       'unable',
-      'judging a target makes, breaks and drops clusters and tables of its own on it; allow that (--allow-destructive)',
+      'checking a target makes, breaks and drops clusters and tables of its own on it; allow that (--allow-destructive)',
     );
   }
   const name = runName ?? `run-${randomUUID().slice(0, 8)}`;

@@ -58,7 +58,7 @@ test('a green certificate has at most seven lines, and counts what --verbose lis
   expect(lines.length).toBeLessThanOrEqual(7);
   expect(lines.filter(({ length }) => length > 100)).toEqual([]);
   expect(lines.join(' ')).toMatch(
-    /^conforms with 1 known deviation and 2 notes: .* only 1 of 2 situations that the kit sets up; not judged:\s+snapshot, restore; 1\s+remark; 12/,
+    /^conforms with 1 known deviation and 2 notes: .* only 1 of 2 scripted goals; not checked:\s+snapshot,\s+restore;\s+1\s+remark;\s+12/,
   );
   for (const detail of ['IDLE-20 are', 'a habit', 'it runs', 'NOTE-2 (other)', 'too late', 'no bucket', 'a plan was'])
     expect([printed(green).includes(detail), printed(green, { verbose: true }).includes(detail)]).toEqual([

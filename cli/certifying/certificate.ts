@@ -138,7 +138,7 @@ function knownLines({ deviations, runs }: CampaignResult): readonly string[] {
     ...byReason(
       deviations.notJudged.map(({ property: id, unable, reason }) => ({
         id,
-        why: plain(`not judged, the target cannot do ${unable.join(', ')}: ${reason}`),
+        why: plain(`not checked, the target cannot do ${unable.join(', ')}: ${reason}`),
       })),
     ),
   ];

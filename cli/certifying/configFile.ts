@@ -33,7 +33,7 @@ export const ofItsTarget: ReadonlySet<string> = new Set([
 const blankTarget: Flaw = {
   pointer: '/target',
   found: 'the target is empty',
-  expected: 'the system to judge, or "memory" for the built-in reference',
+  expected: 'the system to check, or "memory" for the built-in reference',
 };
 
 /** Values by the names of their options. */

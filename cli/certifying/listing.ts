@@ -40,10 +40,10 @@ export function printListing(
   print(io, format, { target: name, judged, notJudged }, () =>
     [
       ...judged.map(({ id, title }) => `${id} `.padEnd(8) + wrapped(title, 8)),
-      ...byReason(notJudged.map(({ id, reason }) => ({ id, why: `not judged: ${reason}` }))).map(
+      ...byReason(notJudged.map(({ id, reason }) => ({ id, why: `not checked: ${reason}` }))).map(
         (line) => `\n${wrapped(line)}`,
       ),
-      `\n${wrapped(plain(`${judged.length} of ${all.length} properties would be judged on ${name}`))}`,
+      `\n${wrapped(plain(`${judged.length} of ${all.length} properties would be checked on ${name}`))}`,
     ].join('\n'),
   );
 }

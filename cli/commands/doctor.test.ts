@@ -6,7 +6,7 @@ const doctor = (...args: readonly string[]) => tabletproof(['doctor', ...args], 
 
 test('the reference can do everything that it declares', async () => {
   const { code, out, err } = await doctor();
-  expect(out).toMatch(/^result {2}check +found\nok {6}connection +memory, judged by documented-3\.4\n/);
+  expect(out).toMatch(/^result {2}check +found\nok {6}connection +memory, checked against documented-3\.4\n/);
   expect(out).toMatch(/\nok +crashBackend +works\n/);
   expect(out).not.toMatch(/\n(warning|failure)/);
   expect([code, err]).toEqual([0, '']);

@@ -47,7 +47,7 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
   try {
     const { adapter } = target;
     const profile = adapter.inForce ?? options.profile;
-    const found = `${adapter.target}, judged by ${profile.name}`;
+    const found = `${adapter.target}, checked against ${profile.name}`;
     const checks = [...(target.checks ?? []), ...capabilityChecks(adapter, profile)];
     return [{ check: CONNECTION, level: 'ok', found }, ...(await runAll(checks, target, context))];
   } finally {

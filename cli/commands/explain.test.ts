@@ -245,7 +245,7 @@ describe('a cluster that has lost one backend of four and decommissions another'
   test('is called stuck by watch, with the cause', async () => {
     const { code, out } = await tabletproof(['watch', '--target', url(), '--once']);
     expect(out).toMatch(
-      /Z pass, but stuck: 3 of 3 backends alive, 44 of 44 tablets unhealthy.*\n.*Z too-few-backends: Backend \d+ cannot leave.*\npass, but stuck: 1 look/,
+      /Z pass, but stuck: 3 of 3 backends alive, 44 of 44 tablets unhealthy.*\n.*Z too-few-backends: Backend \d+ cannot leave.*\npass, but stuck: 1 poll/,
     );
     expect(code).toBe(0);
     const [look] = (await tabletproof(['watch', '--target', url(), '--once', '--format', 'json'])).out

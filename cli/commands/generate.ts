@@ -113,7 +113,9 @@ async function capabilitiesFor(
   if (target === undefined) return allowed(allCapabilities);
   const spec = parseTarget(target, env);
   if (spec.harm !== undefined)
-    throw new UsageError(`a pack is for programs that answer lines of JSON. For ${spec.name}, choose with --without`);
+    throw new UsageError(
+      `test vectors are for programs that answer lines of JSON. For ${spec.name}, choose with --without`,
+    );
   const opened = await openTarget(spec, profile, false);
   await opened.close();
   return allowed(opened.adapter.capabilities);
@@ -167,12 +169,12 @@ function printCases(
     each.mutant,
     each.property,
     String(each.commands),
-    each.needsJudge ? 'judge' : 'expectations',
+    each.needsJudge ? 'replay' : 'expectations',
     each.path,
   ]);
   const summary = [
     `${counted(cases.length, 'case')}, listed in ${join(out, indexFile)}`,
-    `${counted(practised.length, 'exercise')}, and ${fixtures.length} for planted faults, of which ${fixtures.filter(({ needsJudge }) => needsJudge).length} need the judge`,
+    `${counted(practised.length, 'exercise')}, and ${fixtures.length} for mutants, of which ${fixtures.filter(({ needsJudge }) => needsJudge).length} need tabletproof replay`,
     `a runner that does not know ${fullRunner} skips ${cases.filter(({ document }) => document.needs.includes(fullRunner)).length} of them, and checks less in the others`,
   ];
   print(

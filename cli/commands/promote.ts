@@ -107,7 +107,7 @@ function regressionOf(file: string, chosen: string | undefined): Regression {
 function notesOn(named: NamedTarget | undefined): readonly string[] {
   if (named === undefined)
     return [
-      'the test fails until it knows what to judge: return your adapter in regression.test.ts, or promote with --target',
+      'the test fails until it knows what to check: return your adapter in regression.test.ts, or promote with --target',
     ];
   return needsPermission(named) ? [`the test injects faults: run it with ${PERMISSION_VARIABLE}=${named.target}`] : [];
 }

@@ -68,8 +68,8 @@ function tellAll(
 const looksAt: Readonly<Record<Property['form'], string>> = {
   law: 'a pure decision that the target answers',
   outcome: 'how one command ended, given what was seen before and after it',
-  always: 'every single look at the target',
-  step: 'two looks in a row',
+  always: 'each observation of the target',
+  step: 'two consecutive observations',
   eventually: 'a whole run: something must have happened within a certain time',
 };
 
@@ -78,7 +78,7 @@ function propertyText({ id, level, suite, title, form, needs, basis, basisOfKind
     `${id} (${level}, ${suite}): ${title}`,
     ...(basis === undefined ? [] : [`this is ${basisText(basis)}`]),
     ...Object.entries(basisOfKinds).map(([kind, each]) => `"${kind}" is ${basisText(each)}`),
-    `looks at: ${looksAt[form]}`,
+    `checks: ${looksAt[form]}`,
     `needs: ${listOf(needs)}`,
   ].join('\n');
 }
@@ -89,9 +89,9 @@ function clauseText({ id, suite, promise, rules, mutants, fixtures, wire }: Clau
     `${id} (${suite}): ${promise}`,
     alignedTable(heads('property', 'level', 'promise'), own),
     `rules: ${listOf(rules)}`,
-    `planted faults: ${listOf(mutants)}`,
+    `mutants: ${listOf(mutants)}`,
     `fixtures: ${listOf(fixtures)}`,
-    `judged over the wire: ${wire ? 'yes' : 'no'}`,
+    `checked over MySQL: ${wire ? 'yes' : 'no'}`,
   ].join('\n');
 }
 

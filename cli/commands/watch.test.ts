@@ -103,7 +103,7 @@ describe('beside a sound cluster', () => {
     const { code, out } = await watch(server.port, '--once');
     expect(code).toBe(exits.conforms);
     expect(out).toMatch(
-      /Z pass: 4 of 4 backends alive, 0 of 0 tablets unhealthy, no task\npass: 1 look, \d+ statements\n$/,
+      /Z pass: 4 of 4 backends alive, 0 of 0 tablets unhealthy, no task\npass: 1 poll, \d+ statements\n$/,
     );
   });
 

@@ -35,7 +35,7 @@ export function notesOn(evidence: Evidence, told: Told, isHealthy: boolean): rea
       `The kit does not know release ${version}, and has used the rules of 3.4.`,
     !isHealthy &&
       hasLabels(evidence) &&
-      'Backends have location labels, for which the kit has no rules. They can make a tablet with sound replicas unhealthy, and keep replicas from a backend.',
+      'Backends have location labels, for which the kit has no rules. They can make a tablet with intact replicas unhealthy, and keep replicas from a backend.',
     isHealthy &&
       statistic.tablets !== undefined &&
       catalog.unpublished === undefined &&

@@ -63,7 +63,7 @@ export function stepOf(
         statements: [`ALTER SYSTEM DROP BACKEND ${addressesOf(evidence, backends)}`],
       };
     default:
-      return { ...step, text: `look for the error in be.WARNING of ${them}, and mend it or restart the backend` };
+      return { ...step, text: `look for the error in be.WARNING of ${them}, and fix it or restart the backend` };
   }
 }
 
@@ -111,7 +111,7 @@ export const restartLeader: Step = {
 export function diskReturn(disks: Evidence['disks']): Step {
   const backends = distinct(disks.flatMap(({ backendId }) => backendId ?? []));
   const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
-  const text = `bring the disk${of} back with its data: check its mount and its permissions, and restart the backend, whose next report clears the mark of replicas that are sound`;
+  const text = `bring the disk${of} back with its data: check its mount and its permissions, and restart the backend, whose next report clears the mark of replicas that are intact`;
   return { act: 'free disks', backends, text };
 }
 

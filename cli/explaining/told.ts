@@ -35,7 +35,7 @@ async function sessionIn(path: string, bytes: Buffer): Promise<Session> {
     return (/^\s*[[{]/.test(start) ? exportedSession(textLinesOf(bytes)) : undefined) ?? copiedIn(path, bytes);
   const recording = (await import('../../fixtures/runs/read.ts')).recordingIn(path, bytes);
   if (recording.form === 'session') return recording;
-  throw new UsageError(`${path} is a run of the kit; certify --target recording:${path} judges it`);
+  throw new UsageError(`${path} is a run of the kit; certify --target recording:${path} checks it`);
 }
 
 class ParserNeeded extends Error {}

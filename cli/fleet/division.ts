@@ -56,7 +56,7 @@ export function divisionOf(spec: TargetSpec, target: OpenTarget, options: Option
   const threads = threadsFor(spec, target, options, io);
   if (target.recording === undefined) return divided(spec, target, threads, options, io);
   if (options.resume === true)
-    throw new UsageError('--resume has no use with a recording, which is always judged as a whole');
+    throw new UsageError('--resume has no use with a recording, which is always checked as a whole');
   return { isPart: false, run: runCampaign, finish: (code) => code };
 }
 

@@ -163,7 +163,7 @@ async function started(
   const { startFrontend } = await import('../../adapters/frontend/frontend.ts');
   const adapter = await withTestcontainers(() => startFrontend(source, options)).finally(progress.clear);
   tell(
-    `judging the frontend of StarRocks ${versionText(adapter.version, own.release)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit plays its ${hasSharedData ? 'compute nodes' : 'backends'}`,
+    `checking the frontend of StarRocks ${versionText(adapter.version, own.release)}${adapter.stepping === undefined ? '' : ' on a virtual clock'}; the kit simulates its ${hasSharedData ? 'compute nodes' : 'backends'}`,
   );
   return adapter;
 }
@@ -179,7 +179,7 @@ async function opened(
     adapter: { ...adapter, target: adapter.stepping === undefined ? name : withVirtualClock(name) },
     redact: redactor([access.password, ...secretsOf(store)]),
     leftOut:
-      'they need a frontend with shared data, which is judged in a run of its own: add --suite snapshot,restore --time 10m',
+      'they need a frontend with shared data, which is checked in a run of its own: add --suite snapshot,restore --time 10m',
     release: profileOfRelease(version, release).name,
     replayName: nameWithRelease(name, version, release),
     checks: adapter.stepping === undefined ? liveChecks(access) : [],

@@ -38,13 +38,13 @@ it.each(['module', 'commonjs'])('TypeScript in a package of the type %s is read 
   writeFileSync(join(project, 'kinds.ts'), 'export type Command = string;\n');
   writeFileSync(join(project, 'adapter.ts'), scheduler);
   const { code, said } = certify(join(project, 'adapter.ts'));
-  expect(said).toMatch(/\nprofile documented-3\.4, .*\n.* judged mine\n/);
+  expect(said).toMatch(/\nprofile documented-3\.4, .*\n.* checked mine\n/);
   expect(code).toBe(exits.unknown);
 });
 
 it('the decisions of examples/typescript are judged, and nothing is wrong with them', { tags: 'long' }, () => {
   const example = join(import.meta.dirname, '../../examples/typescript/adapter.ts');
   const { code, said } = certify(example, ['--suite', 'replication', '--runs', '2']);
-  expect(said).toMatch(/\n(conforms|unknown): \d+ pass(, \d+ vacuous)?\nprofile .*\n.* judged my decisions\n/);
+  expect(said).toMatch(/\n(conforms|unknown): \d+ pass(, \d+ vacuous)?\nprofile .*\n.* checked my decisions\n/);
   expect(code).not.toBe(exits.violates);
 });

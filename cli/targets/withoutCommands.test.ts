@@ -49,6 +49,6 @@ test('what is left out forbids no certificate, and is named in it', { tags: 'lon
   rmSync(out, { recursive: true });
   expect([code, said]).toEqual([
     exits.conforms,
-    expect.stringMatching(/not judged, .*left\sout\sby\s+--without\squery,readReplica/s),
+    expect.stringMatching(/not checked, .*left\sout\sby\s+--without\squery,readReplica/s),
   ]);
 });

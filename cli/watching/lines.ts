@@ -62,5 +62,5 @@ function healthText(health: Health): string {
 
 function endLine({ verdict, looks, blindLooks, statements }: EndEvent, problems: readonly NamedCause[]): string {
   const blind = blindLooks === 0 ? '' : `, ${blindLooks} of them saw nothing`;
-  return `${verdictText(verdict, problems)}: ${counted(looks, 'look')}${blind}, ${counted(statements, 'statement')}`;
+  return `${verdictText(verdict, problems)}: ${counted(looks, 'poll')}${blind}, ${counted(statements, 'statement')}`;
 }

@@ -38,18 +38,18 @@ export async function serveMetrics(host: string, port: number): Promise<Metrics>
   registry.setContentType(Registry.OPENMETRICS_CONTENT_TYPE);
   const registers = [registry];
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers });
-  const up = gauge('tabletproof_target_up', 'Whether the latest look has seen the target');
-  const lastLook = gauge('tabletproof_last_look_timestamp_seconds', 'When the target was looked at last');
+  const up = gauge('tabletproof_target_up', 'Whether the latest poll reached the target');
+  const lastLook = gauge('tabletproof_last_look_timestamp_seconds', 'When the target was last polled');
   const stuck = gauge('tabletproof_stuck_problems', 'Problems that do not end by themselves');
   const looks = new Counter({
     name: 'tabletproof_looks_total',
-    help: 'Looks at the target by their verdict',
+    help: 'Polls of the target by their verdict',
     labelNames: ['verdict'],
     registers,
   });
   const violations = new Counter({
     name: 'tabletproof_violations_total',
-    help: 'Looks at which a property was violated',
+    help: 'Polls at which a property was violated',
     labelNames: ['property'],
     registers,
   });

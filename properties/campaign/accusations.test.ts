@@ -38,7 +38,9 @@ function judged(adapter: SyncAdapter, by: Property, more: Partial<CampaignOption
 test('what the reference does too is no accusation, and the kit takes the blame', async () => {
   const { verdict, counterexamples, properties } = await judged(stranger, property(toTables, { basis: aSentence }));
   expect([verdict, counterexamples]).toEqual(['unknown', []]);
-  expect(properties[0]?.reason).toMatch(/^the kit is at fault, not the target: the sound system memory fails alike/);
+  expect(properties[0]?.reason).toMatch(
+    /^the kit is at fault, not the target: the conforming implementation memory fails alike/,
+  );
 });
 
 test('nor is what only a sound variant does', async () => {
@@ -130,6 +132,6 @@ test.each<[string, Partial<CampaignOptions>]>([
 test('a vacuous property names the reason for which it declined most often', async () => {
   const declining = property(({ index }, say) => say.skipped?.(index === 0 ? 'it is early' : 'it is late'));
   const [result] = (await judged(stranger, declining)).properties;
-  expect(result?.reason).toBe('it always declined to judge; its most frequent reason: it is late');
+  expect(result?.reason).toBe('its preconditions never held; the most frequent reason: it is late');
   expect(result?.skipped).toMatchObject({ 'it is early': 3 });
 });

@@ -134,7 +134,7 @@ function mostFrequentFirst({ skipped }: Gathered, id: string): readonly (readonl
 }
 
 function apologyFor({ soundSystem, kind, message, foundRun }: Counterexample): string {
-  return `the kit is at fault, not the target: the sound system ${soundSystem} fails alike (run ${foundRun}, ${kind}: ${message})`;
+  return `the kit is at fault, not the target: the conforming implementation ${soundSystem} fails alike (run ${foundRun}, ${kind}: ${message})`;
 }
 
 function verdictOf(
@@ -155,11 +155,11 @@ function verdictOf(
     return { verdict: 'unknown', reason: `the target can do none of: ${occasions.join(', ')}`, unable: occasions };
   }
   if (exercised > 0) return { verdict: 'pass' };
-  if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to judge' };
+  if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
   const [usual] = mostFrequentFirst(gathered, property.id);
   const reason =
     usual === undefined
-      ? 'no scenario brought about what it judges; give it more --runs or --time'
-      : `it always declined to judge; its most frequent reason: ${usual[0]}`;
+      ? 'no scenario exercised it; give it more --runs or --time'
+      : `its preconditions never held; the most frequent reason: ${usual[0]}`;
   return { verdict: 'vacuous', reason };
 }

@@ -14,7 +14,7 @@ const tones: Readonly<Record<string, string>> = {
   unknown: 'warn',
   unconfirmed: 'warn',
   vacuous: 'idle',
-  'not judged': 'idle',
+  'not checked': 'idle',
   differs: 'idle',
   pass: 'good',
 };

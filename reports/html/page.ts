@@ -41,7 +41,7 @@ export function reportPage(findings: Findings): string {
     html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
-    ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Situations', situationLines(result))}
+    ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
     ${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,
   );

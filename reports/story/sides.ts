@@ -12,7 +12,7 @@ export type Side = readonly [head: string, cells: (row: Proof) => Cells | undefi
 export function sidesOf(proof: readonly Proof[], isCompared: boolean): readonly Side[] {
   const reference: Side = ['On the reference', ({ expected }) => expected];
   const earlier: Side = [
-    'On the target, one look earlier',
+    'On the target, one observation earlier',
     ({ subject, before, seen }) => (subject === 'answer' ? {} : before === undefined ? seen : before.cells),
   ];
   return [

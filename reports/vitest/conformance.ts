@@ -82,7 +82,7 @@ function declareSafety(watched: readonly Property[], judged: () => Findings): vo
 
 /** Skipped tests are green, so one test fails when nothing else was judged. Its name says whether that is the reference. */
 function declareJudged({ adapter, shard }: ConformanceSettings, judged: () => Findings): void {
-  test(`${adapter === undefined ? 'the built-in reference' : 'the system'} was judged`, { retry: 0 }, () => {
+  test(`${adapter === undefined ? 'the built-in reference' : 'the system'} was checked`, { retry: 0 }, () => {
     const why = whyNoVerdict(judged().result, shard !== undefined);
     if (why !== undefined) throw new Violation(why);
   });

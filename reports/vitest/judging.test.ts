@@ -26,7 +26,7 @@ function little(profile: Profile): Adapter {
 
 test('what a system cannot do is skipped, and what had too few runs fails', { tags: 'long' }, async () => {
   const findings = await judged({ adapter: little, runs: 1, length: 1, properties: ['WQ-1', 'WQ-20', 'DU-1'] });
-  expect(endingOf('WQ-1', findings)).toEqual({ kind: 'skip', why: 'not judged: the target cannot do: laws' });
+  expect(endingOf('WQ-1', findings)).toEqual({ kind: 'skip', why: 'not checked: the target cannot do: laws' });
   expect(endingOf('WQ-20', findings)).toMatchObject({
     kind: 'skip',
     why: expect.stringContaining('can only do createTable'),
@@ -97,5 +97,5 @@ test('properties are selected by their ids and clauses, and an id that means not
   expect(ids).toEqual(expect.arrayContaining(['DU-1', 'WQ-14']));
   expect(ids).not.toContain('SL-4');
   expect(() => selectedAmong(properties, { clauses: ['R99'] })).toThrow(/unknown clause 'R99'/);
-  expect(() => selectedAmong([], { properties: ['DU-1'] })).toThrow(/not judged by the suites/);
+  expect(() => selectedAmong([], { properties: ['DU-1'] })).toThrow(/not checked by the suites/);
 });

@@ -71,7 +71,7 @@ export function expectNoOtherTarget(options: ConformanceSettings): void {
   );
   if (key === undefined) return;
   throw new RangeError(
-    `conformance() got ${key === 'adapter' ? 'an adapter that is undefined' : `the unknown option ${key}`}: give your system as adapter, or leave that out to judge the built-in reference`,
+    `conformance() got ${key === 'adapter' ? 'an adapter that is undefined' : `the unknown option ${key}`}: give your system as adapter, or leave that out to check the built-in reference`,
   );
 }
 

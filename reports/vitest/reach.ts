@@ -50,7 +50,7 @@ export async function withOutOfReach(result: CampaignResult, campaign: CampaignO
 function reasonFor(capabilities: ReadonlySet<Capability>, unable: readonly Capability[]): string {
   const able = commandKinds.filter((kind) => capabilities.has(kind));
   const limit = able.length <= unable.length ? `can only do ${able.join(', ')}` : `cannot do ${unable.join(', ')}`;
-  return `it has nothing to judge on a system that ${limit}`;
+  return `it has nothing to check on a system that ${limit}`;
 }
 
 /** A reference in which only commands make anything happen. Moves and full disks are no capabilities, and a small system has neither. */

@@ -27,7 +27,7 @@ test('what could not be judged fails a MUST and skips a SHOULD', () => {
   const open = { verdict: 'unknown', reason: 'it broke\noff' } as const;
   expect(endingOf('SL-4', judged(open))).toEqual({ kind: 'fail', why: 'unknown: it broke off' });
   expect(endingOf('SL-4', judged({ ...open, level: 'should' }))).toMatchObject({ kind: 'skip' });
-  expect(endingOf('SN-1', judged({}))).toMatchObject({ kind: 'skip', why: expect.stringContaining('not judged') });
+  expect(endingOf('SN-1', judged({}))).toMatchObject({ kind: 'skip', why: expect.stringContaining('not checked') });
 });
 
 test('shards have every property once', () => {

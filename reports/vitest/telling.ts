@@ -18,15 +18,15 @@ export type Ending = { readonly kind: 'pass' } | { readonly kind: 'skip' | 'fail
  */
 export function endingOf(id: string, judged: Findings): Ending {
   const property = judged.result.properties.find((each) => each.id === id);
-  if (property === undefined) return { kind: 'skip', why: 'not judged: the system has no clusters of this kind' };
+  if (property === undefined) return { kind: 'skip', why: 'not checked: the system has no clusters of this kind' };
   if (property.tolerated === true) return { kind: 'skip', why: `known: ${whyKnown(property, judged)}` };
-  if (property.unable !== undefined) return { kind: 'skip', why: `not judged: ${plain(property.reason ?? '')}` };
+  if (property.unable !== undefined) return { kind: 'skip', why: `not checked: ${plain(property.reason ?? '')}` };
   if (
     property.verdict === 'unknown' &&
     property.reason === judged.result.interrupted?.message &&
     property.reason !== undefined
   )
-    return { kind: 'skip', why: 'not judged: the system broke off, for which the first test fails' };
+    return { kind: 'skip', why: 'not checked: the system broke off, for which the first test fails' };
   switch (property.verdict) {
     case 'pass':
       if (property.unconfirmed === true) return { kind: 'skip', why: `unconfirmed: ${plain(property.reason ?? '')}` };
@@ -55,7 +55,7 @@ export function whyNoVerdict(result: CampaignResult, isPart: boolean): string | 
   if (interrupted !== undefined) return plain(`the system broke off: ${interrupted.message}`);
   if (result.verdict === 'unknown' && isUnfinished(result)) return plain(warningsOf(result).join('; '));
   const isJudged = judged.some(({ verdict }) => verdict === 'pass' || verdict === 'fail');
-  return isJudged || isPart ? undefined : 'none of the properties had anything to judge';
+  return isJudged || isPart ? undefined : 'none of the properties had anything to check';
 }
 
 /** A system need not have the habit that such a property is about. */

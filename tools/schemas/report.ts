@@ -73,14 +73,14 @@ const propertyResult = named(
       level: oneOf(['must', 'should']),
       suite: word,
       verdict: oneOf(['pass', 'vacuous', 'unknown', 'fail']),
-      exercised: described('How often it had something to judge.', count),
+      exercised: described('How often it had something to check.', count),
       unconfirmed: optional(
         described('It has shown a failure that did not come again, so it is no plain pass.', exactly(true)),
       ),
       reason: optional(message),
       skipped: optional(
         described(
-          'How often it declined to judge, by the reason, the most frequent first.',
+          'How often a precondition did not hold, by the reason, the most frequent first.',
           mapOf(integer({ minimum: 1 })),
         ),
       ),
@@ -136,7 +136,7 @@ const unconfirmed = closed<UnconfirmedFailure>({
   kind,
   message,
   foundRun: count,
-  repetitions: described('How often its scenario was played again; with 0 the verdict is not conforms.', count),
+  repetitions: described('How often its scenario was retried; with 0 the verdict is not conforms.', count),
 });
 
 const situation = closed<SituationResult>({
@@ -153,7 +153,7 @@ const linesWithReasons = named(
 );
 
 const session = described(
-  'How much of a recorded session was read and judged. An answer is named by the line at which it begins.',
+  'How much of a recorded session was read and checked. An answer is named by the line at which it begins.',
   closed<SessionAccount>({
     lines: tally,
     answers: tally,
@@ -187,7 +187,7 @@ const deviation = named(
         ),
       ),
       suspected: optional(described('It was read in the source, and no run of the real system has shown it.', flag)),
-      habit: optional(described('The habit of a release that shows in this way.', word)),
+      habit: optional(described('The known deviation of a release that shows in this way.', word)),
       onlyThere: optional(described('Whether it is tolerated only on targets that have what it needs.', flag)),
       withinRuns: optional(
         described('It shows at least once in so many runs; in every campaign when absent.', between(1, 1_000_000_000)),
@@ -219,11 +219,11 @@ const notJudged = named(
 );
 
 const deviations = described(
-  'What became of the known deviations that the target was judged with.',
+  'What became of the known deviations that the target was checked with.',
   closed<JudgedDeviations>({
-    known: described('The entries of the list that this run could judge.', listOf(deviation, 10_000)),
+    known: described('The entries of the list that this run could check.', listOf(deviation, 10_000)),
     notJudged: described(
-      'Properties that are not judged because of what the target cannot do by its nature.',
+      'Properties that are not checked because of what the target cannot do by its nature.',
       listOf(notJudged, 10_000),
     ),
     outdated: described(
@@ -241,7 +241,7 @@ const report = described(
     version: exactly(1),
     verdict: oneOf(['conforms', 'violates', 'unknown']),
     complete: described('False while the run goes on, and for ever when it was killed.', flag),
-    target: described('The judged system, without secrets.', text(2_048)),
+    target: described('The checked system, without secrets.', text(2_048)),
     profile: word,
     seed: integer(),
     runs: count,
@@ -250,7 +250,7 @@ const report = described(
     counterexamples: listOf(counterexample, 10_000),
     situations: optional(
       described(
-        'What became of the plan of core promises on a running cluster. A situation with a reason was not put to the test.',
+        'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
         listOf(situation),
       ),
     ),

@@ -46,9 +46,7 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     'Destroys the data of a replica on its disk.',
     {
       ...onReplica,
-      leavesRuin: optional(
-        described('A backend that the kit plays reports it as unusable, and has it again after heal.', flag),
-      ),
+      leavesRuin: optional(described('A simulated backend reports it as unusable, and has it again after heal.', flag)),
     },
   ],
   compact: ['Merges the versions of a replica, so that single ones can no longer be copied from it.', onReplica],
@@ -74,9 +72,7 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     {
       ...onDisk,
       usedBytes: count,
-      isData: optional(
-        described('A backend that the kit plays reports these bytes as the data of other tables.', flag),
-      ),
+      isData: optional(described('A simulated backend reports these bytes as the data of other tables.', flag)),
     },
   ],
   changeLeader: ['Makes another FE the leader (R22).', {}],

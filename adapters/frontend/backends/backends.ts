@@ -125,7 +125,7 @@ export class Backends {
 
   #at(host: string): Backend {
     const backend = this.#all.get(host);
-    if (backend === undefined) throw new Refusal(`no backend is played at ${host}`);
+    if (backend === undefined) throw new Refusal(`no backend is simulated at ${host}`);
     return backend;
   }
 }

@@ -56,7 +56,7 @@ async function leave(): Promise<void> {
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => kit.destroy());
 process.on('uncaughtException', (error) => {
-  log(`the keeper has failed: ${error.stack}`);
+  log(`the supervisor process has failed: ${error.stack}`);
   kit.destroy();
 });
 kit.on('close', () => void leave().finally(() => process.exit()));

@@ -61,7 +61,7 @@ export class Onlooker {
       const look = await this.reader.look(await leader.wire());
       if (isDeepStrictEqual(before, await this.jobs())) return look;
     }
-    throw new UnrestError(`the jobs changed during each of ${MOST_LOOKS} looks`);
+    throw new UnrestError(`the jobs changed during each of ${MOST_LOOKS} observations`);
   }
 
   /** The jobs alone. */

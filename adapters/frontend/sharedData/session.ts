@@ -201,7 +201,7 @@ export class SharedSession implements AsyncSession {
 
   #stock(): Stock {
     const { ground, locations } = this.#cluster;
-    if (this.#view === undefined) throw new TargetError('unable', 'the cluster was never looked at');
+    if (this.#view === undefined) throw new TargetError('unable', 'the cluster was never observed');
     return { objects: ground.store.objects, locations, view: this.#view };
   }
 

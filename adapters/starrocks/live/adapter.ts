@@ -183,7 +183,7 @@ async function expectSnapshotsFree(
   if (missing.length === 0) return expectNoSnapshots(wire);
   throw new TargetError(
     'unable',
-    `the target keeps its data in an object store; to judge its snapshots takes ${missing.join(', and ')}`,
+    `the target keeps its data in an object store; to check its snapshots takes ${missing.join(', and ')}`,
   );
 }
 

@@ -85,7 +85,7 @@ async function backendsOf(wire: Wire): Promise<readonly BackendSpec[]> {
     const state = Alive ? 'is being decommissioned' : 'is not alive';
     throw new TargetError(
       'unable',
-      `backend ${BackendId} (${IP}:${HeartbeatPort}) ${state}; a cluster is judged from health on`,
+      `backend ${BackendId} (${IP}:${HeartbeatPort}) ${state}; a cluster must be healthy at the start`,
     );
   }
   if (rows.length === 0) throw new TargetError('unable', 'the target has no backends that could keep tablets');

@@ -69,7 +69,7 @@ export function newLeftovers(slotsPerPath: number, tell: (line: string) => void)
 
 function slotsText({ PathHash, BeId, AvailSlots, TotalSlots }: SlotsRow, configured: number): string {
   const slots = `${AvailSlots} of ${TotalSlots} slots free while nothing is copied, and ${configured} are configured`;
-  return `left over from an earlier scenario: path ${PathHash} of backend ${BeId} has ${slots}; scenarios that begin like this are not judged by it`;
+  return `left over from an earlier scenario: path ${PathHash} of backend ${BeId} has ${slots}; this does not fail scenarios that begin with it`;
 }
 
 function keyOfPath({ BeId, PathHash }: SlotsRow): string {

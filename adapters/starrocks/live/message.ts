@@ -24,7 +24,7 @@ export function placeText(
   const others = strangers.map(({ database, tablets }) => `${database} (${tablets} tablets)`).join(', ');
   const isKilled = strangers.some(({ database }) => runOf(database) !== undefined);
   return [
-    `${target} is StarRocks ${versionText(version, behaviour.name)} with ${nodes}; judged by ${profile.name} as configured (${intervals})`,
+    `${target} is StarRocks ${versionText(version, behaviour.name)} with ${nodes}; checked against ${profile.name} as configured (${intervals})`,
     others === '' ? 'nobody else has tables there' : `others have tables there, which are left alone: ${others}`,
     ...(isKilled ? ['what a killed run has left is removed ten minutes after its last sign'] : []),
     ...fullDisksText(topology, profile),
@@ -40,7 +40,7 @@ function fullDisksText({ backends }: Topology, { diskLimit: { share, reserveByte
   const full = backends.filter(({ disks }) => disks.some(isFull)).map(({ name }) => name);
   if (full.length === 0) return [];
   return [
-    `disks of ${full.join(', ')} are over ${Math.round(100 * share)} % full, so loads and repairs there are not judged: free some space`,
+    `disks of ${full.join(', ')} are over ${Math.round(100 * share)} % full, so loads and repairs there are not checked: free some space`,
   ];
 }
 

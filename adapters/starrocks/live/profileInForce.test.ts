@@ -82,7 +82,7 @@ test('releases before 3.4 are refused in one sentence', () => {
     expect(() => expectKnownRelease(version)).not.toThrow();
   }
   expect(() => expectKnownRelease('3.3.11-abcdef')).toThrow(
-    'the target is StarRocks 3.3.11-abcdef; releases before 3.4 are not judged',
+    'the target is StarRocks 3.3.11-abcdef; releases before 3.4 are not supported',
   );
   expect(() => expectKnownRelease('branch-3.3-abcdef')).toThrow('before 3.4');
   expect(() => expectKnownRelease('2.5.22')).toThrow('before 3.4');

@@ -80,7 +80,7 @@ export function expectKnownRelease(version: string): void {
   const [, major, minor] = /^(?:branch-)?(\d+)\.(\d+)/.exec(version) ?? [];
   const isOlder = major !== undefined && (Number(major) < 3 || (Number(major) === 3 && Number(minor) < 4));
   if (!isOlder) return;
-  throw new TargetError('unable', `the target is StarRocks ${version}; releases before 3.4 are not judged`);
+  throw new TargetError('unable', `the target is StarRocks ${version}; releases before 3.4 are not supported`);
 }
 
 function known(name: ProfileName): Profile {

@@ -88,7 +88,7 @@ describe('a bucket', () => {
     };
     const { session, target } = await sessionOn(/nothing/, 'pass', { ...store, list });
     isMoving = true;
-    expect(await faultOf(() => session.observe())).toMatch(/^unable: the bucket changed during each of 5 looks/);
+    expect(await faultOf(() => session.observe())).toMatch(/^unable: the bucket changed during each of 5 observations/);
     await target.close();
   });
 

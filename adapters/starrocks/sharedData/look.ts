@@ -85,7 +85,7 @@ export class SharedReader {
     }
     throw new TargetError(
       'unable',
-      `the bucket changed during each of ${mostBrackets} looks; let the target come to rest`,
+      `the bucket changed during each of ${mostBrackets} observations; let the target come to rest`,
     );
   }
 

@@ -61,7 +61,7 @@ const MANY = 10;
 
 const triedAgain: Outlook = {
   ends: 'not by itself',
-  text: 'It is tried again without end, and fails again until the backend is mended.',
+  text: 'It is tried again without end, and fails again until the backend is fixed.',
 };
 
 export function failingProblem(evidence: Evidence, obstacles: Obstacles): Problem {

@@ -63,7 +63,7 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     'unreadable',
     'a backend says that its copy of a tablet is damaged',
     'the files of a backend',
-    'look for the tablet in be.WARNING and check the disk; keep every replica until another one is known to be sound',
+    'look for the tablet in be.WARNING and check the disk; keep every replica until another one is known to be intact',
   ),
   full: {
     harm: 'unwritable',

@@ -85,7 +85,7 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
     failed.length === jobs.length && jobs.length > 1 && jobs[0]?.sheet.isWhole === true
       ? `${failed.length} of ${counted(jobs.length, 'snapshot job')}`
       : last;
-  const text = `mend what the message names${atUpload ? ': the leader FE must be able to write to the storage volume' : '; fe.log of the leader has more'}`;
+  const text = `fix what the message names${atUpload ? ': the leader FE must be able to write to the storage volume' : '; fe.log of the leader has more'}`;
   const every = `A new job starts every ${durationText(intervalMs)}`;
   return {
     cause: 'snapshot-jobs-fail',

@@ -108,7 +108,7 @@ function isSeen(known: KnownDeviation, result: CampaignResult): boolean {
 }
 
 function whyOutdated(known: JudgedDeviation, result: CampaignResult, today: string): string | undefined {
-  const named = `${known.property} (${known.kinds.join(', ')})${known.habit === undefined ? '' : ` of the habit ${known.habit}`}`;
+  const named = `${known.property} (${known.kinds.join(', ')})${known.habit === undefined ? '' : ` of the known deviation ${known.habit}`}`;
   if (isExpired(known, today)) {
     const still = known.seen ? 'it still fails; repair it, or give it a new date' : 'it was not seen; remove it';
     return `${named} was tolerated until ${known.until}: ${still}`;
