@@ -6,7 +6,7 @@ import { type FiledStory, type Findings, knownCauses, newCauses } from './findin
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
 import { situationsMarkdown } from './situations.ts';
-import { type Cause, causeText, representativeOf } from './story/causes.ts';
+import { type Cause, representativeOf } from './story/causes.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
 import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
@@ -92,9 +92,7 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
   const file = `${clearest.folder}/${replayFileOf(clearest.counterexample)}`;
   const head = `## ${clearest.counterexample.tolerated ? 'Known' : 'Failed'}:`;
   return [
-    ...(others.length === 0
-      ? [`${head} ${link(clearest)}`]
-      : [`${head} ${markdown(causeText(cause))}`, `### ${link(clearest)}`]),
+    `${head} ${link(clearest)}`,
     ...storyBlocks(representativeOf(cause)),
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0

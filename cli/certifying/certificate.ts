@@ -8,7 +8,7 @@ import { type FiledStory, type Findings, newCauses } from '../../reports/finding
 import { remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
-import { type Cause, causeText, representativeOf } from '../../reports/story/causes.ts';
+import { type Cause, causeHeading, causeText, representativeOf } from '../../reports/story/causes.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
@@ -186,9 +186,9 @@ export function byReason(
 
 /** @param inFull how many of its findings are told; the others are named. */
 function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): string {
-  // The text of a cause with one finding is what was seen, which follows anyway.
   const isAlone = cause.length === 1 && inFull > 0;
-  const head = wrapped(plain(isAlone ? headingOf(cause[0]) : causeText(cause), 300), 5);
+  const summary = inFull > 0 ? causeHeading(cause) : causeText(cause);
+  const head = wrapped(plain(isAlone ? headingOf(cause[0]) : summary, 300), 5);
   const others = cause
     .slice(inFull)
     .map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);

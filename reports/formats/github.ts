@@ -1,6 +1,6 @@
 import { extentLines } from '../extent.ts';
 import { type Findings, newCauses } from '../findings.ts';
-import { causeText, representativeOf } from '../story/causes.ts';
+import { causeHeading, representativeOf } from '../story/causes.ts';
 import { commandBlocks, headingOf, storyBlocks } from '../story/markdown.ts';
 import { storyText } from '../story/plainText.ts';
 import { scopeLine, verdictLine, warningsOf } from '../summary.ts';
@@ -27,7 +27,7 @@ export function annotations(findings: Findings, root: string): readonly string[]
     const [story] = cause;
     return error(
       { file: locationOf(story, findings, root), title: plain(headingOf(story)) },
-      cause.length === 1 ? storyText(story) : `${plain(causeText(cause))}\n${storyText(story)}`,
+      cause.length === 1 ? storyText(story) : `${causeHeading(cause)}\n${storyText(story)}`,
     );
   });
 }
@@ -46,8 +46,8 @@ export function jobSummary(findings: Findings): string {
   const told = causes
     .slice(0, MOST_CAUSES)
     .flatMap((cause) => [
-      `### ${markdown(cause.length === 1 ? headingOf(cause[0]) : causeText(cause))}`,
-      ...(cause.length === 1 ? [] : [`Violated: ${markdown(cause.map(headingOf).join('; '))}`]),
+      `### ${markdown(headingOf(cause[0]))}`,
+      ...(cause.length === 1 ? [] : [`Probable consequences: ${markdown(cause.slice(1).map(headingOf).join('; '))}`]),
       ...storyBlocks(representativeOf(cause)).filter(({ length }) => length <= BLOCK_LENGTH),
       ...commandBlocks(cause[0]),
     ]);

@@ -5,7 +5,7 @@ import { extentLines, remarkLines } from '../extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
 import { sessionLines } from '../session.ts';
 import { situationLines } from '../situations.ts';
-import { type Cause, causeText } from '../story/causes.ts';
+import { type Cause, causeHeading, causeText } from '../story/causes.ts';
 import { headingOf } from '../story/markdown.ts';
 import { lengthOf } from '../story/story.ts';
 import { issueLine, scopeLine, verdictLine, warningsOf } from '../summary.ts';
@@ -61,11 +61,13 @@ function findingList(title: string, causes: readonly Cause<FiledStory>[], findin
     const body = findingBody(story, findings);
     return html`<details class="finding" id="${anchorOf(story)}" ${open.includes(story) && 'open'}>${summary(story)}${unpacked.has(story) ? body : packed(body, story)}</details>`;
   };
-  return html`<h2>${title}</h2>${causes.map((cause) => html`<section>${heading(cause)}${cause.map(finding)}</section>`)}`;
+  return html`<h2>${title}</h2>${causes.map((cause) => html`<section>${heading(cause, open.includes(cause[0]))}${cause.map(finding)}</section>`)}`;
 }
 
-function heading(cause: Cause): Markup {
-  return html`<h3>${cause[0].counterexample.tolerated && html`<span class="tag warn">known</span> `}${plain(causeText(cause), 260)}</h3>`;
+/** An open finding says itself what happened. */
+function heading(cause: Cause, isOpen: boolean): Markup {
+  const text = isOpen ? `${cause[0].counterexample.property}: ${causeHeading(cause)}` : causeText(cause);
+  return html`<h3>${cause[0].counterexample.tolerated && html`<span class="tag warn">known</span> `}${plain(text, 260)}</h3>`;
 }
 
 function summary(story: FiledStory): Markup {

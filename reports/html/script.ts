@@ -11,7 +11,7 @@ async function unpack(details) {
 function reveal(hash) {
   const target = document.getElementById(hash.slice(1));
   for (let part = target?.closest('details'); part; part = part.parentElement.closest('details')) part.open = true;
-  target?.querySelector('summary')?.focus();
+  target?.closest('details')?.querySelector('summary')?.focus();
 }
 
 async function copy(button) {

@@ -3,6 +3,7 @@ import { narrate, narrateOutcome } from '../narrate.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { timeText } from '../story/events.ts';
 import { relevance, type Topic } from '../story/relevance.ts';
+import { type Span, withJoinedWaits } from '../story/waits.ts';
 import { plainStyle } from '../style.ts';
 import { counted, plain } from '../text.ts';
 import { toldSteps, topologyLine } from '../trace.ts';
@@ -20,22 +21,39 @@ export function stepList(seen: Witness, course: Course | undefined, topic: Topic
     toldSteps(seen),
     course === undefined || !isCompared(course) ? [] : toldSteps(course.expected),
   ];
-  const items = commands.flatMap((command, nth) => {
+  const parting = course?.parting?.step;
+  const shown = withJoinedWaits(commands, parting).filter(
+    ({ last }) => last >= commands.length - MOST_STEPS || last + 1 === parting,
+  );
+  const items = shown.map((span) => {
+    const { command, last: nth } = span;
     const step = nth + 1;
-    const parts = course?.parting?.step === step;
-    if (step <= commands.length - MOST_STEPS && !parts) return [];
     const tags = [
-      parts && html` <span class="tag warn">first difference</span>`,
+      step === parting && html` <span class="tag warn">first difference</span>`,
       step === commands.length && course && html` <span class="tag bad">violation</span>`,
     ];
     return html`<li value="${step}"><details class="step" id="${id}-step-${step}" ${course === undefined && step === commands.length && 'open'}>
-      <summary>${narrate(command)}${ending(target[nth])}${tags}</summary>
-      <div class="pair">${events('On the reference', reference[nth])}${events('On the target', target[nth])}</div>
+      <summary>${narrate(command)}${joinedSteps(span, id)}${ending(target[nth])}${tags}</summary>
+      <div class="pair">${events('On the reference', across(span, reference))}${events('On the target', across(span, target))}</div>
       ${listingTables(target[nth]?.outcome)}${course && rowsAfter(step, course, topic)}</details></li>`;
   });
-  const left = commands.length - items.length;
+  const left = shown.reduce((rest, { first, last }) => rest - (last - first + 1), commands.length);
   return html`<p class="soft" id="${id}-step-0">At the start: ${topologyLine(topology, plainStyle)}.
     ${left > 0 && `${counted(left, 'earlier step')} can be found in trace.md.`}</p><ol class="steps">${items}</ol>`;
+}
+
+/** Names the waits that were joined, with an anchor for each, since the timeline links to single steps. */
+function joinedSteps({ first, last }: Span, id: string): Content {
+  const anchors = Array.from({ length: Math.min(last - first, MOST_STEPS) }, (_, nth) => `${id}-step-${last - nth}`);
+  const marks = anchors.map((anchor) => html`<span id="${anchor}"></span>`);
+  return first < last && html` <span class="soft">(steps ${first + 1}-${last + 1})</span>${marks}`;
+}
+
+/** The last step of a span, with the events of all its steps. */
+function across({ first, last }: Span, trace: readonly TraceStep[]): TraceStep | undefined {
+  const steps = trace.slice(first, last + 1);
+  const end = steps.at(-1);
+  return end && { ...end, changes: steps.flatMap(({ changes }) => changes) };
 }
 
 function ending(step: TraceStep | undefined): Content {

@@ -20,12 +20,15 @@ export function causesOf<Told extends Story>(stories: readonly Told[]): Cause<To
   return [...connected(sorted.filter((story) => !isKnown(story))), ...connected(sorted.filter(isKnown))];
 }
 
-/** For example `one finding with 7 probable consequences: …`. */
+/** The heading of a cause whose clearest finding follows in full, for example `one finding with 7 probable consequences`. */
+export function causeHeading({ length }: Cause): string {
+  return length === 1 ? 'one finding' : `one finding with ${counted(length - 1, 'probable consequence')}`;
+}
+
+/** A cause in one sentence, for where its findings are only named. */
 export function causeText(cause: Cause): string {
   const [clearest] = cause;
-  return cause.length === 1
-    ? clearest.seen
-    : `one finding with ${counted(cause.length - 1, 'probable consequence')}: ${guess(clearest)}`;
+  return cause.length === 1 ? clearest.seen : `${causeHeading(cause)}: ${guess(clearest)}`;
 }
 
 /** The finding that is told for a whole cause. It may have shown late, so it takes the exceptions of those that are only named. */

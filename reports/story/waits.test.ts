@@ -12,3 +12,8 @@ test('consecutive waits are joined, but never across a command', () => {
     { first: 4, last: 5, command: { ...wait(3), own } },
   ]);
 });
+
+test('no wait is joined across the cut', () => {
+  const waits = [1, 2, 4].map((seconds) => ({ do: 'advance', seconds }) as const);
+  expect(withJoinedWaits(waits, 2).map(({ last }) => last)).toEqual([1, 2]);
+});
