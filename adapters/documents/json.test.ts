@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseJson } from './json.ts';
-import { walkJson } from './jsonSyntax.ts';
+import { syntaxFlawIn } from './jsonSyntax.ts';
 
 function flawIn(text: string): string | undefined {
   const parsed = parseJson(text);
@@ -19,7 +19,7 @@ describe('a syntax error has its place', () => {
     ["{'a': 1}", `1:2 "'" stands here; a key in double quotes or }`],
     ['// note\n{}', '1:1 a comment stands here; one JSON document'],
     ['{"a": NaN}', '1:7 "N" stands here; a value'],
-    ['{"a": 01}', '1:7 "0" stands here; a value'],
+    ['{"a": 01}', '1:8 "1" stands here; a comma or }'],
     ['{"a": "b\nc"}', '1:7 a text has a line break, an unknown escape or no closing quote; a value'],
     ['{"a": [1', '1:9 the file ends here; a comma or ]'],
     ['{}\n{}', '2:1 "{" stands here; nothing behind the document'],
@@ -40,7 +40,7 @@ describe('a syntax error has its place', () => {
           fc.array(pieces).map((several) => several.join('')),
         ),
         (text) => {
-          expect(walkJson(text, () => undefined) === undefined).toBe(isJson(text));
+          expect(syntaxFlawIn(text) === undefined).toBe(isJson(text));
         },
       ),
       { numRuns: 3000 },

@@ -1,5 +1,6 @@
+import { type JSONPath, type JSONVisitor, visit } from 'jsonc-parser';
 import { type Parse, parsedText, type TextFlaw, textFlaws } from './document.ts';
-import { walkJson } from './jsonSyntax.ts';
+import { syntaxFlawIn } from './jsonSyntax.ts';
 
 /** Lists and mappings in each other: what walks through the data later does it by recursion. */
 const DEEPEST = 1000;
@@ -12,7 +13,7 @@ export const parseJson: Parse = (text) => {
     return parsedText(text, JSON.parse(text), (steps, key) => offsetOf(text, steps, key));
   } catch {
     const unexplained = { offset: 0, found: 'this is not JSON', expected: 'one JSON document' };
-    return textFlaws(text, [walkJson(text, () => undefined) ?? unexplained]);
+    return textFlaws(text, [syntaxFlawIn(text) ?? unexplained]);
   }
 };
 
@@ -37,11 +38,16 @@ function tooDeep(text: string): TextFlaw | undefined {
 /** Where a value begins, or the key there that is meant itself; what surrounds it when there is none. */
 function offsetOf(text: string, steps: readonly string[], key: string | undefined): number {
   let found = { depth: -1, offset: 0 };
-  walkJson(text, (path, offset, isKey) => {
-    const isWanted = isKey ? path.length === steps.length + 1 && path.at(-1) === key : path.length <= steps.length;
-    if (!isWanted || path.length < found.depth) return;
-    if (steps.every((step, nth) => nth >= path.length || String(path[nth]) === step))
+  const note = (offset: number, path: JSONPath, wanted: readonly (string | undefined)[] = steps): void => {
+    if (path.length >= found.depth && path.every((step, nth) => String(step) === wanted[nth]))
       found = { depth: path.length, offset };
+  };
+  const onValue: JSONVisitor['onArrayBegin'] = (offset, _length, _line, _column, path) => note(offset, path());
+  visit(text, {
+    onArrayBegin: onValue,
+    onObjectBegin: onValue,
+    onLiteralValue: (_value, ...place) => onValue(...place),
+    onObjectProperty: (name, offset, _length, _line, _column, path) => note(offset, [...path(), name], [...steps, key]),
   });
   return found.offset;
 }
