@@ -107,7 +107,7 @@ test.each<[string, Property]>([
 ])('a failure %s counts at once', async (_what, property) => {
   const result = await runCampaign(campaignOn(oddIn(1), { properties: [property], bail: true }));
   expect(result).toMatchObject({ verdict: 'violates', runs: 1 });
-  expect(result.properties[0]?.reason).toBe('seen in 1 of 4 runs: it was odd');
+  expect(result.properties[0]?.reason).toBe('seen in 1 of 6 runs: it was odd');
 });
 
 test('repetitions in which the property has nothing to judge prove nothing, so the run is unknown', async () => {

@@ -5,11 +5,18 @@ import { isOver, never } from './timeLimit.ts';
 import type { Counterexample, Found, MinimizeOptions, Repetition } from './types.ts';
 
 /** Where time passes by itself, one run proves little: so often a failure is given the chance to show again. */
-const REPETITIONS = 3;
+export const RETRIES = 5;
+
+/** So many runs tell how often a shrunk scenario fails. */
+const RUNS_FOR_RATE = 3;
+
+/** Makes an attempt again and again while another is wanted, and there are retries left. */
+export async function retryWhile(isWanted: () => boolean, attempt: () => Promise<void>): Promise<void> {
+  for (let nth = 0; nth < RETRIES && isWanted(); nth += 1) await attempt();
+}
 
 /**
- * Runs a failure again until it shows in the same way, three times at the most, unless it has come again already; only then it is
- * shrunk, and run three times more to tell how often it fails.
+ * Retries a failure unless it has come again already. Only one that has is shrunk, and then run some more to tell how often it fails.
  *
  * @param unshrunk the failure as it was met.
  * @param learn told whenever more is known, so that a target that breaks off leaves what was known of it.
@@ -21,45 +28,35 @@ export async function minimizeIfRepeated(
   learn: (counterexample: Counterexample) => void,
 ): Promise<void> {
   learn({ repetition: { runs: 0, failures: 0 }, ...unshrunk });
-  const first = found.repetition ?? (await repeatedUntilFailure(found, options));
+  const met = cutAfter(found.scenario, found.failure.index);
+  const first = found.repetition ?? (await repeated(met, found, options, ({ failures }) => failures === 0));
   learn({ ...unshrunk, repetition: first });
   if (first.failures === 0 || options.executions === 0) return;
   const shrunk = await minimize(found, options);
   learn({ ...shrunk, repetition: first });
-  const last = await repeated(shrunk, found, options);
+  if (shrunk.evidence.form === 'law') return;
+  const last = await repeated(shrunk.evidence.scenario, found, options, ({ runs }) => runs < RUNS_FOR_RATE);
   if (last.runs === 0) return;
   // A scenario that could not be shortened is the one that was run again at first, so all of its runs count.
   learn({ ...shrunk, repetition: shrunk.shrinkExecutions === 0 ? sumOf(first, last) : last });
 }
 
-function repeatedUntilFailure(found: Found, options: MinimizeOptions): Promise<Repetition> {
-  const scenario = cutAfter(found.scenario, found.failure.index);
-  return repeatUntil(1, scenario, found, options);
-}
-
-async function repeated({ evidence }: Counterexample, found: Found, options: MinimizeOptions): Promise<Repetition> {
-  if (evidence.form === 'law') return { runs: 0, failures: 0 };
-  return repeatUntil(REPETITIONS, evidence.scenario, found, options);
-}
-
-/** Runs a scenario until it has failed so often, three times at the most, and only as long as there is time. */
-async function repeatUntil(
-  enough: number,
+/** Counts the runs and failures of a scenario while more are wanted, and there is time. */
+async function repeated(
   scenario: Scenario,
   found: Found,
   options: MinimizeOptions,
+  isWanted: (soFar: Repetition) => boolean,
 ): Promise<Repetition> {
-  const { endMs = never } = options;
-  let runs = 0;
-  let failures = 0;
-  while (runs < REPETITIONS && failures < enough && !isOver(endMs)) {
+  const hasTime = (): boolean => !isOver(options.endMs ?? never);
+  let soFar = { runs: 0, failures: 0 };
+  const attempt = async (): Promise<void> => {
     const hasFailed = await failsAgain(scenario, found, options);
     // A run that the end of the time has cut short says nothing.
-    if (!hasFailed && isOver(endMs)) break;
-    runs += 1;
-    if (hasFailed) failures += 1;
-  }
-  return { runs, failures };
+    if (hasFailed || hasTime()) soFar = sumOf(soFar, { runs: 1, failures: Number(hasFailed) });
+  };
+  await retryWhile(() => isWanted(soFar) && hasTime(), attempt);
+  return soFar;
 }
 
 function sumOf(one: Repetition, other: Repetition): Repetition {

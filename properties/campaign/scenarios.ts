@@ -9,6 +9,7 @@ import { type Answered, harmOf, notingIn } from './harm.ts';
 import { isSame } from './minimize.ts';
 import { isNote } from './notes.ts';
 import type { Follow } from './plan/progress.ts';
+import { RETRIES, retryWhile } from './repetition.ts';
 import type { Gathered } from './result.ts';
 import { asChecked, isNew, isWorthShrinking, keep, type Weigh, weighing } from './shrinkFindings.ts';
 import { addExercised, addFound, addSkipped, findingKey } from './tally.ts';
@@ -22,8 +23,8 @@ const MOST_FOR_SHRINKING_MS = { sync: 120_000, async: 1_200_000 };
 /** In real time so much is always kept, so that a failure of the last scenario can be tried again. */
 const FOR_LAST_DOUBTS = { share: 1 / 15, mostMs: 120_000 };
 
-/** A scenario with a failure in doubt is played again up to so often, and no repetition begins after this share of a limited time. */
-const FOR_A_DOUBT = { runs: 5, share: 1 / 6 };
+/** No repetition of a failure in doubt begins after this share of a limited time. */
+const SHARE_FOR_A_DOUBT = 1 / 6;
 
 /** For confirming findings on a stepped target, the time of so many starts of a process is kept. */
 const STARTS_FOR_CONFIRMING = 2.5;
@@ -141,7 +142,7 @@ export async function judgeCrowd(
   if (underway.gathered.bailed || isOver(shrinkingEnd(underway))) return;
   const repetitions = members.flatMap(({ scenario, run }) => {
     const doubts = openDoubts(underway, scenario);
-    const length = doubts.length === 0 ? 0 : FOR_A_DOUBT.runs;
+    const length = doubts.length === 0 ? 0 : RETRIES;
     return Array.from({ length }, () => repeat(underway, { scenario, run }, doubts, second));
   });
   await allEnded(repetitions);
@@ -158,7 +159,7 @@ function neverStopping(follow: Follow | undefined) {
 /** The failures of this scenario that wait for a repetition. */
 function openDoubts({ gathered }: Underway, scenario: Scenario): readonly Found[] {
   return [...gathered.found.values()].filter(
-    (found) => found.scenario === scenario && isInDoubt(found) && runsOf(found) < FOR_A_DOUBT.runs,
+    (found) => found.scenario === scenario && isInDoubt(found) && runsOf(found) < RETRIES,
   );
 }
 
@@ -179,12 +180,12 @@ function runsOf({ repetition }: Found): number {
 
 async function repeatWhileInDoubt(underway: Underway, played: Played, place?: Place): Promise<void> {
   const { options, gathered } = underway;
-  const untilMs = endAfter(options.timeLimitMs && options.timeLimitMs * FOR_A_DOUBT.share);
-  for (let nth = 0; nth < FOR_A_DOUBT.runs; nth += 1) {
-    const doubts = openDoubts(underway, played.scenario);
-    if (doubts.length === 0 || gathered.bailed || isOver(Math.min(untilMs, shrinkingEnd(underway)))) return;
-    await repeat(underway, played, doubts, place);
-  }
+  const untilMs = endAfter(options.timeLimitMs && options.timeLimitMs * SHARE_FOR_A_DOUBT);
+  const doubts = () => openDoubts(underway, played.scenario);
+  await retryWhile(
+    () => doubts().length > 0 && !gathered.bailed && !isOver(Math.min(untilMs, shrinkingEnd(underway))),
+    () => repeat(underway, played, doubts(), place),
+  );
 }
 
 /**
