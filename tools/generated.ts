@@ -1,19 +1,25 @@
 import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks.ts';
 import { renderContainers } from './renderContainers.ts';
 import { renderHabits } from './renderHabits.ts';
-import { renderLawSchema } from './renderLawSchema.ts';
 import { renderMutants } from './renderMutants.ts';
-import { renderPartSchema } from './renderPartSchema.ts';
 import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
-import { renderRecordingSchema } from './renderRecordingSchema.ts';
 import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
-import { renderExplanationSchema } from './schemas/explanation.ts';
-import { renderReportSchema } from './schemas/report.ts';
-import { renderScenarioSchema } from './schemas/scenario.ts';
-import { renderStdioAnswerSchema } from './schemas/stdioAnswer.ts';
+import { containersSchema } from './schemas/containers.ts';
+import { deviationsSchema } from './schemas/deviations.ts';
+import { explanationSchema } from './schemas/explanation.ts';
+import { faultsSchema } from './schemas/faults.ts';
+import { fixtureSchema, lawSchema } from './schemas/fixtures.ts';
+import { lawTypesSchema } from './schemas/lawTypes.ts';
+import { partSchema } from './schemas/part.ts';
+import { recordingSchema } from './schemas/recording.ts';
+import { reportSchema } from './schemas/report.ts';
+import { scenarioSchema } from './schemas/scenario.ts';
+import { stdioAnswerSchema } from './schemas/stdioAnswer.ts';
+import { stdioRequestSchema } from './schemas/stdioRequest.ts';
+import { watchSchema } from './schemas/watch.ts';
 
 /** One page of the documentation, or a schema, that is made from the code. */
 export interface GeneratedPage {
@@ -38,14 +44,21 @@ export const generatedPages: readonly GeneratedPage[] = [
     render: () => renderContainers('starrocks-shared-data', starrocksSharedData),
   },
   ...comparisonSchemas,
-  { path: 'fixtures/schemas/explanation.schema.json', render: renderExplanationSchema },
-  { path: 'fixtures/schemas/law-types.schema.json', render: renderLawSchema },
-  { path: 'fixtures/schemas/part.schema.json', render: renderPartSchema },
-  { path: 'fixtures/schemas/recording.schema.json', render: renderRecordingSchema },
-  { path: 'fixtures/schemas/report.schema.json', render: renderReportSchema },
-  { path: 'fixtures/schemas/scenario.schema.json', render: renderScenarioSchema },
-  { path: 'fixtures/schemas/stdio-answer.schema.json', render: renderStdioAnswerSchema },
+  containersSchema,
+  deviationsSchema,
+  explanationSchema,
+  faultsSchema,
+  fixtureSchema,
+  lawSchema,
+  lawTypesSchema,
+  partSchema,
+  recordingSchema,
+  reportSchema,
+  scenarioSchema,
+  stdioAnswerSchema,
+  stdioRequestSchema,
+  watchSchema,
   // Users find it beside the other schemas, from where an adapter may not import.
-  { path: 'adapters/stdio/stdio-answer.schema.json', render: renderStdioAnswerSchema },
+  { path: 'adapters/stdio/stdio-answer.schema.json', render: stdioAnswerSchema.render },
   { path: 'tools/rooms.json', render: renderRooms },
 ];

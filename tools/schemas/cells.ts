@@ -1,5 +1,5 @@
 /** The values and limits that several parts of a program's answer have. */
-import { between, count, described, matching, named, orNull, text } from './typed.ts';
+import { between, count, matching, named, orNull, text } from './typed.ts';
 
 /** The longest list of backends, tables and the like. */
 export const SOME = 4_096;
@@ -11,12 +11,6 @@ export const countOrNone = between(-1, Number.MAX_SAFE_INTEGER);
 
 export const cell = named('text', text(4_096));
 
-export const cellId = named(
-  'cellId',
-  described('A 64-bit id as text; -1 where there is none.', matching('^(-1|[0-9]{1,19})$')),
-);
+export const cellId = named('cellId', 'A 64-bit id as text; -1 where there is none.', matching('^(-1|[0-9]{1,19})$'));
 
-export const time = named(
-  'time',
-  described('Milliseconds on the clock of nowMs; null while it has not come.', orNull(count)),
-);
+export const time = named('time', 'Milliseconds on the clock of nowMs; null while it has not come.', orNull(count));

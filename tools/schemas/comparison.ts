@@ -2,7 +2,6 @@ import type { Code, Method, SourceLine } from '../../adapters/adapter.ts';
 import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
 import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
 import { profileNames } from '../../model/profile.ts';
-import type { Scenario } from '../../model/scenario.ts';
 import {
   type Acceptance,
   type Broken,
@@ -35,13 +34,12 @@ import {
   named,
   oneOf,
   optional,
-  type SchemaOf,
   schemaFile,
   someOf,
+  words,
 } from './typed.ts';
+import { scenario } from './words.ts';
 
-const words: SchemaOf<string> = { json: { type: 'string' } };
-const scenario: SchemaOf<Scenario> = { json: { $ref: 'urn:tabletproof:schema:scenario:1' } };
 const digest = described('Of the state after the last step.', matching('^[0-9a-f]{12}$'));
 const subject = oneOf(comparedSubjects);
 const kind = described('What differs first, without names and numbers.', words);
@@ -50,10 +48,8 @@ const row = closed<CanonicalRow>({ subject, name: words, owners: listOf(words), 
 
 const timeline = named(
   'timeline',
-  described(
-    'The rows at the start, and what each step has changed.',
-    listOf(closed<Delta>({ changed: listOf(row), gone: listOf(words) }), undefined, 1),
-  ),
+  'The rows at the start, and what each step has changed.',
+  listOf(closed<Delta>({ changed: listOf(row), gone: listOf(words) }), undefined, 1),
 );
 
 const promises = named(
@@ -96,7 +92,7 @@ const symptom = closed<Symptom>({
   fixes: described('Promises that only the base breaks.', promises),
   aspects: described('What differs in its first moment and before.', listOf(words)),
   example: optional(example),
-  law: optional(described('The counterexample of a law. Its stable form is the law.json of the symptom.', anything)),
+  law: optional('The counterexample of a law. Its stable form is the law.json of the symptom.', anything),
 });
 
 const change = closed<Change>({
@@ -106,7 +102,7 @@ const change = closed<Change>({
 
 const acceptances = listOf(
   closed<Acceptance>({
-    reason: optional(described('For readers.', words)),
+    reason: optional('For readers.', words),
     kind,
     example: optional(closed<NonNullable<Acceptance['example']>>({ base: digest, target: digest, scenario })),
   }),
@@ -134,7 +130,7 @@ const comparison = closed<ComparisonDocument>({
   kind: exactly('tabletproof-comparison'),
   version: exactly(1),
   verdict: oneOf(comparisonVerdicts),
-  reason: optional(described('Why there is no verdict, or why the search ended early.', words)),
+  reason: optional('Why there is no verdict, or why the search ended early.', words),
   base: words,
   target: words,
   profile: words,
@@ -146,7 +142,7 @@ const comparison = closed<ComparisonDocument>({
   freeChoices: described('Scenarios in which the builds parted by a free choice.', count),
   changes: described('The worst first.', listOf(change)),
   accepted: described('The accepted changes that hold.', acceptances),
-  code: optional(described('Where the code of two frontends differs.', codeChange)),
+  code: optional('Where the code of two frontends differs.', codeChange),
   remarks: listOf(words),
 });
 
@@ -167,19 +163,14 @@ const base = closed<BaseDocument>({
     seed: integer(),
     suites: listOf(oneOf(suites)),
     brokenLaws: optional(promises),
-    code: optional(described('Digests of the methods and lines of a frontend.', code)),
+    code: optional('Digests of the methods and lines of a frontend.', code),
     runs: listOf(closed<RecordedRun>({ scenario, timeline, broken: promises }), undefined, 1),
   }),
 });
 
 /** The schemas of the files of `compare`, for the list of generated pages. */
-export const comparisonSchemas = (
-  [
-    ['comparison', 'Comparison of two builds', comparison],
-    ['accepted', 'Accepted changes', accepted],
-    ['base', 'Recorded base', base],
-  ] as const
-).map(([name, title, schema]) => ({
-  path: `fixtures/schemas/${name}.schema.json`,
-  render: () => schemaFile(`urn:tabletproof:schema:${name}:1`, title, schema),
-}));
+export const comparisonSchemas = [
+  schemaFile('comparison', 'Comparison of two builds', comparison),
+  schemaFile('accepted', 'Accepted changes', accepted),
+  schemaFile('base', 'Recorded base', base),
+];

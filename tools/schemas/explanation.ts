@@ -4,11 +4,11 @@ import { profileNames } from '../../model/profile.ts';
 import {
   closed,
   count,
+  definition,
   described,
   exactly,
   listOf,
   mapOf,
-  named,
   oneOf,
   optional,
   schemaFile,
@@ -18,16 +18,13 @@ import {
 
 const words = text(10_000);
 
-const question = named(
-  'question',
-  described(
-    'The statement whose answer would decide. It only reads.',
-    closed<ShownQuestion>({ statement: words, tells: words }),
-  ),
-);
+const question = definition<ShownQuestion>('question', 'The statement whose answer would decide. It only reads.', {
+  statement: words,
+  tells: words,
+});
 
 const row = closed<ShownRow>({
-  line: optional(described('The line at which its answer begins; absent for a running cluster.', count)),
+  line: optional('The line at which its answer begins; absent for a running cluster.', count),
   statement: optional(words),
   cells: described('The cells that matter, by column.', mapOf(words)),
 });
@@ -36,9 +33,9 @@ const step = closed<Step>({
   act: oneOf(acts),
   text: words,
   backends: optional(listOf(count)),
-  count: optional(described('How many backends are to be added, or how many replicas are to stay.', count)),
-  statements: optional(described('They are shown, and never run.', listOf(words))),
-  risk: optional(described('How the step can lose data.', words)),
+  count: optional('How many backends are to be added, or how many replicas are to stay.', count),
+  statements: optional('They are shown, and never run.', listOf(words)),
+  risk: optional('How the step can lose data.', words),
 });
 
 const problem = closed<ShownProblem>({
@@ -51,7 +48,7 @@ const problem = closed<ShownProblem>({
   links: described('Where the documentation of StarRocks has that rule.', listOf(words)),
   ends: oneOf(['by itself', 'not by itself', 'unknown']),
   outlook: described('The same in words.', words),
-  endsInSeconds: optional(described('About when it ends, where that can be told.', count)),
+  endsInSeconds: optional('About when it ends, where that can be told.', count),
   remedies: described('Any one of them ends it, if all of its steps are taken.', listOf(listOf(step))),
   holdsIf: described('What the text did not show, and was taken for granted.', listOf(words)),
   question: optional(question),
@@ -74,7 +71,4 @@ const explanation = closed<ExplanationDocument>({
   notes: described("Where the kit's knowledge ends.", listOf(words)),
 });
 
-/** `fixtures/schemas/explanation.schema.json`. */
-export function renderExplanationSchema(): string {
-  return schemaFile('urn:tabletproof:schema:explanation:1', 'What `explain --format json` prints', explanation);
-}
+export const explanationSchema = schemaFile('explanation', 'What `explain --format json` prints', explanation);

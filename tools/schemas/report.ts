@@ -8,12 +8,13 @@ import type {
 } from '../../properties/campaign/index.ts';
 import type { Basis } from '../../properties/judging/index.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
+import { conditions } from './deviations.ts';
 import {
   between,
   closed,
   count,
+  definition,
   described,
-  either,
   exactly,
   flag,
   integer,
@@ -21,40 +22,30 @@ import {
   mapOf,
   matching,
   named,
+  natural,
   oneOf,
   optional,
   schemaFile,
   text,
 } from './typed.ts';
+import { clause, property, schemaLink } from './words.ts';
 
 const word = text(64);
 const kind = text(200, 1);
 const message = text(100_000);
-const tally = integer({ minimum: 0 });
 
-const clause = named('clause', described('A clause of the specification.', matching('^[RS][0-9]{2}$')));
 const clauses = listOf(clause, 64);
 
-const property = named('property', described('The id of a property.', matching('^[A-Za-z][A-Za-z0-9_-]{0,31}$')));
-
-const basis = named(
-  'basis',
-  described(
-    'What a demand rests on.',
-    closed<Basis>({
-      is: described(
-        'Whether the documentation states it, implies it, or leaves it to a convention of StarRocks.',
-        oneOf(['stated', 'implied', 'convention']),
-      ),
-      source: described('The section of the documentation, or where StarRocks has the convention.', text(1_000)),
-      text: described('What is stated, in the words of the kit; the argument; or what StarRocks does.', text(2_000)),
-      sentences: optional(described('The clauses whose sentences state it.', listOf(text(200), 100))),
-      declarable: optional(
-        described('The numbers by which it is measured, as a program can declare them.', listOf(text(200), 100)),
-      ),
-    }),
+const basis = definition<Basis>('basis', 'What a demand rests on.', {
+  is: described(
+    'Whether the documentation states it, implies it, or leaves it to a convention of StarRocks.',
+    oneOf(['stated', 'implied', 'convention']),
   ),
-);
+  source: described('The section of the documentation, or where StarRocks has the convention.', text(1_000)),
+  text: described('What is stated, in the words of the kit; the argument; or what StarRocks does.', text(2_000)),
+  sentences: optional('The clauses whose sentences state it.', listOf(text(200), 100)),
+  declarable: optional('The numbers by which it is measured, as a program can declare them.', listOf(text(200), 100)),
+});
 
 const note = closed<Omit<Note, 'isNew'>>({
   kind: described('The kind of divergence.', text(1_000)),
@@ -62,73 +53,55 @@ const note = closed<Omit<Note, 'isNew'>>({
   basis,
 });
 
-const propertyResult = named(
-  'propertyResult',
-  described(
-    'One property and its verdict.',
-    closed<PropertyResult>({
-      id: property,
-      title: text(1_000, 1),
-      clauses,
-      level: oneOf(['must', 'should']),
-      suite: word,
-      verdict: oneOf(['pass', 'vacuous', 'unknown', 'fail']),
-      exercised: described('How often it had something to check.', count),
-      unconfirmed: optional(
-        described('It has shown a failure that did not come again, so it is no plain pass.', exactly(true)),
-      ),
-      reason: optional(message),
-      skipped: optional(
-        described(
-          'How often a precondition did not hold, by the reason, the most frequent first.',
-          mapOf(integer({ minimum: 1 })),
-        ),
-      ),
-      notes: optional(described('Where the target departs from conventions that do not bind it.', listOf(note, 1_000))),
-      unable: optional(described('What the property needs and the target cannot do.', listOf(word, 1_000))),
-      tolerated: optional(
-        described(
-          'It does not count against the certificate: a known deviation, or something that the target cannot do by its nature.',
-          exactly(true),
-        ),
-      ),
-    }),
+const propertyResult = definition<PropertyResult>('propertyResult', 'One property and its verdict.', {
+  id: property,
+  title: text(1_000, 1),
+  clauses,
+  level: oneOf(['must', 'should']),
+  suite: word,
+  verdict: oneOf(['pass', 'vacuous', 'unknown', 'fail']),
+  exercised: described('How often it had something to check.', count),
+  unconfirmed: optional('It has shown a failure that did not come again, so it is no plain pass.', exactly(true)),
+  reason: optional(message),
+  skipped: optional(
+    'How often a precondition did not hold, by the reason, the most frequent first.',
+    mapOf(integer({ minimum: 1 })),
   ),
-);
+  notes: optional('Where the target departs from conventions that do not bind it.', listOf(note, 1_000)),
+  unable: optional('What the property needs and the target cannot do.', listOf(word, 1_000)),
+  tolerated: optional(
+    'It does not count against the certificate: a known deviation, or something that the target cannot do by its nature.',
+    exactly(true),
+  ),
+});
 
-const counterexample = named(
+const counterexample = definition<ReportedCounterexample>(
   'counterexample',
-  described(
-    'What broke, with the shortest case that shows it.',
-    closed<ReportedCounterexample>({
-      property,
-      clauses,
-      kind,
-      message,
-      commands: described('Length of the shrunk scenario; 0 for a law.', count),
-      basis: optional(basis),
-      foundCommands: count,
-      foundRun: count,
-      shrinkExecutions: count,
-      repetition: optional(
-        described(
-          'How often it failed again, on a target whose time passes by itself.',
-          closed({ runs: between(0, 1_000_000), failures: between(0, 1_000_000) }),
-        ),
-      ),
-      exceptions: optional(
-        described(
-          "What the system's log had of exceptions when it first showed, a few lines each.",
-          listOf(message, 100),
-        ),
-      ),
-      path: described(
-        'Where it can be replayed from, within the report.',
-        matching('^counterexamples/[A-Za-z0-9._-]+/(fixture|law)\\.json$'),
-      ),
-      tolerated: optional(described('It is a known deviation.', exactly(true))),
-    }),
-  ),
+  'What broke, with the shortest case that shows it.',
+  {
+    property,
+    clauses,
+    kind,
+    message,
+    commands: described('Length of the shrunk scenario; 0 for a law.', count),
+    basis: optional(basis),
+    foundCommands: count,
+    foundRun: count,
+    shrinkExecutions: count,
+    repetition: optional(
+      'How often it failed again, on a target whose time passes by itself.',
+      closed({ runs: between(0, 1_000_000), failures: between(0, 1_000_000) }),
+    ),
+    exceptions: optional(
+      "What the system's log had of exceptions when it first showed, a few lines each.",
+      listOf(message, 100),
+    ),
+    path: described(
+      'Where it can be replayed from, within the report.',
+      matching('^counterexamples/[A-Za-z0-9._-]+/(fixture|law)\\.json$'),
+    ),
+    tolerated: optional('It is a known deviation.', exactly(true)),
+  },
 );
 
 const unconfirmed = closed<UnconfirmedFailure>({
@@ -144,7 +117,7 @@ const situation = closed<SituationResult>({
   situation: text(200),
   properties: listOf(word),
   reason: optional(text(1_000)),
-  missed: optional(described('The target could have been brought into it, and was not.', exactly(true))),
+  missed: optional('The target could have been brought into it, and was not.', exactly(true)),
 });
 
 const linesWithReasons = named(
@@ -155,9 +128,9 @@ const linesWithReasons = named(
 const session = described(
   'How much of a recorded session was read and checked. An answer is named by the line at which it begins.',
   closed<SessionAccount>({
-    lines: tally,
-    answers: tally,
-    judged: tally,
+    lines: natural,
+    answers: natural,
+    judged: natural,
     judgedInPart: linesWithReasons,
     notJudged: linesWithReasons,
     notRead: linesWithReasons,
@@ -169,45 +142,21 @@ const interrupted = described(
   closed<NonNullable<Report['interrupted']>>({ fault: word, message }),
 );
 
-const deviation = named(
-  'deviation',
-  described(
-    'A known deviation.',
-    closed<JudgedDeviation>({
-      property,
-      clauses: optional(clauses),
-      kinds: listOf(kind, 1_000, 1),
-      reason: text(2_000),
-      link: optional(text(2_048)),
-      until: optional(described('The last day on which it is tolerated.', text(10))),
-      when: optional(
-        described(
-          'The facts that must hold of an occurrence; it is tolerated whatever they are when absent.',
-          mapOf(either(text(200), flag), 64),
-        ),
-      ),
-      suspected: optional(described('It was read in the source, and no run of the real system has shown it.', flag)),
-      habit: optional(described('The known deviation of a release that shows in this way.', word)),
-      onlyThere: optional(described('Whether it is tolerated only on targets that have what it needs.', flag)),
-      withinRuns: optional(
-        described('It shows at least once in so many runs; in every campaign when absent.', between(1, 1_000_000_000)),
-      ),
-      needs: optional(
-        described(
-          'What a target must be able to do for it to show, beside what the property needs; elsewhere it is not expected.',
-          listOf(word, 1_000, 1),
-        ),
-      ),
-      lacking: optional(
-        described(
-          'What of it the target cannot do, so that it cannot show; absent when it can.',
-          listOf(word, 1_000, 1),
-        ),
-      ),
-      seen: described('Whether this run showed it; if not, it was too short to say that it is gone.', flag),
-    }),
+const deviation = definition<JudgedDeviation>('deviation', 'A known deviation.', {
+  property,
+  clauses: optional(clauses),
+  kinds: listOf(kind, 1_000, 1),
+  reason: text(2_000),
+  link: optional(text(2_048)),
+  until: optional('The last day on which it is tolerated.', text(10)),
+  ...conditions,
+  habit: optional('The known deviation of a release that shows in this way.', word),
+  lacking: optional(
+    'What of it the target cannot do, so that it cannot show; absent when it can.',
+    listOf(word, 1_000, 1),
   ),
-);
+  seen: described('Whether this run showed it; if not, it was too short to say that it is gone.', flag),
+});
 
 const notJudged = named(
   'notJudged',
@@ -236,7 +185,7 @@ const deviations = described(
 const report = described(
   'What a certification found. The same seed gives the same bytes: it holds no times and no host names.',
   closed<Report & { readonly $schema?: string }>({
-    $schema: optional(described('Where this schema lies; for editors.', text(1_024))),
+    $schema: schemaLink,
     kind: exactly('tabletproof-report'),
     version: exactly(1),
     verdict: oneOf(['conforms', 'violates', 'unknown']),
@@ -249,44 +198,29 @@ const report = described(
     properties: listOf(propertyResult, 10_000),
     counterexamples: listOf(counterexample, 10_000),
     situations: optional(
-      described(
-        'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
-        listOf(situation),
-      ),
+      'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
+      listOf(situation),
     ),
     reach: optional(
-      described(
-        'How many combinations of commands, conditions and faults the reference has shown to exist, and those that the target has not met.',
-        closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
-      ),
+      'How many combinations of commands, conditions and faults the reference has shown to exist, and those that the target has not met.',
+      closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
     ),
     branches: optional(
-      described(
-        'How many branches the scenarios have reached in those classes of a stepped frontend that the kit is about.',
-        closed<NonNullable<Report['branches']>>({ reached: count, total: count }),
-      ),
+      'How many branches the scenarios have reached in those classes of a stepped frontend that the kit is about.',
+      closed<NonNullable<Report['branches']>>({ reached: count, total: count }),
     ),
     session: optional(session),
-    unconfirmed: optional(
-      described('Failures that may be accidents of timing, and have not come again.', listOf(unconfirmed)),
-    ),
+    unconfirmed: optional('Failures that may be accidents of timing, and have not come again.', listOf(unconfirmed)),
     interrupted: optional(interrupted),
     deviations: optional(deviations),
-    bailed: optional(described('A finding has ended the search, as --bail asks.', exactly(true))),
+    bailed: optional('A finding has ended the search, as --bail asks.', exactly(true)),
     leftOut: optional(
-      described(
-        'The suites that the target cannot have, and why.',
-        closed<NonNullable<Report['leftOut']>>({ suites: listOf(word, 64), reason: message }),
-      ),
+      'The suites that the target cannot have, and why.',
+      closed<NonNullable<Report['leftOut']>>({ suites: listOf(word, 64), reason: message }),
     ),
-    remarks: optional(
-      described("What the kit's own side of the target could not do; never a finding.", listOf(message)),
-    ),
-    log: optional(described('The file beside the report that has the log of the system.', text(255))),
+    remarks: optional("What the kit's own side of the target could not do; never a finding.", listOf(message)),
+    log: optional('The file beside the report that has the log of the system.', text(255)),
   }),
 );
 
-/** `fixtures/schemas/report.schema.json`. */
-export function renderReportSchema(): string {
-  return schemaFile('urn:tabletproof:schema:report:1', 'Report', report);
-}
+export const reportSchema = schemaFile('report', 'Report', report);

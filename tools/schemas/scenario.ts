@@ -6,6 +6,7 @@ import {
   type Cases,
   closed,
   count,
+  definition,
   described,
   flag,
   listOf,
@@ -17,47 +18,34 @@ import {
 } from './typed.ts';
 import { host, location, medium, name, tableName } from './words.ts';
 
-const disk = named(
-  'disk',
-  described(
-    'One storage path of a backend.',
-    closed<DiskSpec>({ medium, usedBytes: optional(count), totalBytes: count }),
-  ),
-);
+const disk = definition<DiskSpec>('disk', 'One storage path of a backend.', {
+  medium,
+  usedBytes: optional(count),
+  totalBytes: count,
+});
 
-const backend = named(
-  'backend',
-  described(
-    'One backend as it is at the start: running, empty.',
-    closed<BackendSpec>({ name, disks: listOf(disk, 64, 1) }),
-  ),
-);
+const backend = definition<BackendSpec>('backend', 'One backend as it is at the start: running, empty.', {
+  name,
+  disks: listOf(disk, 64, 1),
+});
 
-const volume = named(
-  'volume',
-  described('A storage volume as it is at the start.', closed<VolumeSpec>({ name, location })),
-);
+const volume = definition<VolumeSpec>('volume', 'A storage volume as it is at the start.', { name, location });
 
-const sharedData = named(
+const sharedData = definition<SharedDataSpec>(
   'sharedData',
-  described(
-    'A cluster whose data lies in an object store (S01); the first volume is the default one, the first frontend the leader.',
-    closed<SharedDataSpec>({
-      volumes: listOf(volume, 64, 1),
-      frontends: listOf(host, 64, 1),
-      computeNodes: listOf(host, 256),
-      neighbour: optional(described('Another cluster has a snapshot in the location of the first volume.', flag)),
-    }),
-  ),
+  'A cluster whose data lies in an object store (S01); the first volume is the default one, the first frontend the leader.',
+  {
+    volumes: listOf(volume, 64, 1),
+    frontends: listOf(host, 64, 1),
+    computeNodes: listOf(host, 256),
+    neighbour: optional('Another cluster has a snapshot in the location of the first volume.', flag),
+  },
 );
 
-const topology = named(
-  'topology',
-  described(
-    'The cluster in which a scenario starts.',
-    closed<Topology>({ backends: listOf(backend, 256), sharedData: optional(sharedData) }),
-  ),
-);
+const topology = definition<Topology>('topology', 'The cluster in which a scenario starts.', {
+  backends: listOf(backend, 256),
+  sharedData: optional(sharedData),
+});
 
 const { alterSnapshotInterval, showSnapshotStatus, addNode, ...ofFirstEdition } = snapshotCommands;
 
@@ -77,7 +65,8 @@ const commands: Cases<Command, 'do'> = {
 
 const command = named(
   'command',
-  described('One thing that a client, an operator or misfortune does.', tagged<Command, 'do'>('do', commands)),
+  'One thing that a client, an operator or misfortune does.',
+  tagged<Command, 'do'>('do', commands),
 );
 
 const scenario = described(
@@ -94,7 +83,4 @@ const scenario = described(
   }),
 );
 
-/** `fixtures/schemas/scenario.schema.json`. */
-export function renderScenarioSchema(): string {
-  return schemaFile('urn:tabletproof:schema:scenario:1', 'Scenario', scenario);
-}
+export const scenarioSchema = schemaFile('scenario', 'Scenario', scenario);

@@ -8,19 +8,7 @@ import {
   snapshotParts,
 } from '../../model/snapshot/commands.ts';
 import type { SnapshotInterval } from '../../model/snapshot/interval.ts';
-import {
-  between,
-  type Cases,
-  closed,
-  described,
-  flag,
-  listOf,
-  matching,
-  named,
-  oneOf,
-  optional,
-  tagged,
-} from './typed.ts';
+import { between, type Cases, definition, flag, listOf, matching, named, oneOf, optional, tagged } from './typed.ts';
 import { host, location, name, word } from './words.ts';
 
 const ordinal = between(1, 100_000);
@@ -40,41 +28,37 @@ const objects: Cases<ClusterObject, 'kind'> = {
 
 const clusterObject = named(
   'clusterObject',
-  described('An object that a snapshot must hold (S10).', tagged<ClusterObject, 'kind'>('kind', objects)),
+  'An object that a snapshot must hold (S10).',
+  tagged<ClusterObject, 'kind'>('kind', objects),
 );
 
-const interval = named(
+const interval = definition<SnapshotInterval>(
   'interval',
-  described(
-    'The time between two snapshots. A system takes a positive number of SECOND, MINUTE, HOUR, DAY or WEEK (S17).',
-    closed<SnapshotInterval>({ value: between(0, 1_000_000), unit: matching('^[A-Za-z]{1,16}$') }),
-  ),
+  'The time between two snapshots. A system takes a positive number of SECOND, MINUTE, HOUR, DAY or WEEK (S17).',
+  { value: between(0, 1_000_000), unit: matching('^[A-Za-z]{1,16}$') },
 );
 
-const restoreSource = named(
+const restoreSource = definition<RestoreSource>(
   'restoreSource',
-  described(
-    'What is restored: a snapshot, or the newest one in a meta folder.',
-    closed<RestoreSource>({
-      from: oneOf(['snapshot', 'meta']),
-      job: optional(ordinal),
-      volume: optional(name),
-      trailingSlashes: optional(between(0, 64)),
-    }),
-  ),
+  'What is restored: a snapshot, or the newest one in a meta folder.',
+  {
+    from: oneOf(['snapshot', 'meta']),
+    job: optional(ordinal),
+    volume: optional(name),
+    trailingSlashes: optional(between(0, 64)),
+  },
 );
 
-const restoredFrontend = named(
+const restoredFrontend = definition<RestoredFrontend>(
   'restoredFrontend',
-  described(
-    'A frontend as cluster_snapshot.yaml lists it.',
-    closed<RestoredFrontend>({ host, type: optional(oneOf(['follower', 'observer'])) }),
-  ),
+  'A frontend as cluster_snapshot.yaml lists it.',
+  { host, type: optional(oneOf(['follower', 'observer'])) },
 );
 
-const restoredVolume = named(
+const restoredVolume = definition<RestoredVolume>(
   'restoredVolume',
-  described('A storage volume as cluster_snapshot.yaml lists it.', closed<RestoredVolume>({ name, location })),
+  'A storage volume as cluster_snapshot.yaml lists it.',
+  { name, location },
 );
 
 /** The form of each command for a cluster with shared data. */
@@ -95,9 +79,7 @@ export const snapshotCommands: Cases<SnapshotCommand, 'do'> = {
     'Drops an object, and with a database all that lies in it.',
     {
       object: clusterObject,
-      truncatedFirst: optional(
-        described('For a table that is never recovered: a real frontend truncates it first.', flag),
-      ),
+      truncatedFirst: optional('For a table that is never recovered: a real frontend truncates it first.', flag),
     },
   ],
   recoverTable: ['Recovers a table from the recycle bin.', { table: name }],
@@ -130,10 +112,8 @@ export const snapshotCommands: Cases<SnapshotCommand, 'do'> = {
       frontends: optional(listOf(restoredFrontend, 64)),
       computeNodes: optional(listOf(host, 256)),
       volumes: optional(listOf(restoredVolume, 64)),
-      flaw: optional(
-        described('A flaw in the file that must be refused before anything is touched.', oneOf(restoreFlaws)),
-      ),
-      killedAfter: optional(described('The FE is killed after so many steps of the restore.', between(0, 100_000))),
+      flaw: optional('A flaw in the file that must be refused before anything is touched.', oneOf(restoreFlaws)),
+      killedAfter: optional('The FE is killed after so many steps of the restore.', between(0, 100_000)),
     },
   ],
   alterSnapshotInterval: ['Changes the interval of automated snapshots (S18).', { interval }],

@@ -12,6 +12,7 @@ import {
   closed,
   count,
   decimal,
+  definition,
   described,
   exactly,
   listOf,
@@ -27,26 +28,17 @@ import {
   text,
 } from './typed.ts';
 
-const content = named(
-  'content',
-  described(
-    'The loads whose rows were read from one tablet, in any order.',
-    closed<TabletContent>({
-      table: text(4_096),
-      partition: text(4_096),
-      bucket: count,
-      loads: listOf(text(4_096), MANY),
-    }),
-  ),
-);
+const content = definition<TabletContent>('content', 'The loads whose rows were read from one tablet, in any order.', {
+  table: text(4_096),
+  partition: text(4_096),
+  bucket: count,
+  loads: listOf(text(4_096), MANY),
+});
 
-const resultSet = named(
-  'resultSet',
-  described(
-    "Columns and rows as text; null is SQL's NULL.",
-    closed<ResultSet>({ columns: listOf(text(4_096), 256), rows: listOf(listOf(orNull(text(1_048_576)), 256), MANY) }),
-  ),
-);
+const resultSet = definition<ResultSet>('resultSet', "Columns and rows as text; null is SQL's NULL.", {
+  columns: listOf(text(4_096), 256),
+  rows: listOf(listOf(orNull(text(1_048_576)), 256), MANY),
+});
 
 const outcomes: Cases<Outcome, 'kind'> = {
   done: ['It was carried out.', {}],
@@ -68,7 +60,8 @@ const outcomes: Cases<Outcome, 'kind'> = {
 
 const outcome = named(
   'outcome',
-  described('How a command ended.', tagged<Outcome, 'kind'>('kind', outcomes, { done: 'doneOutcome' })),
+  'How a command ended.',
+  tagged<Outcome, 'kind'>('kind', outcomes, { done: 'doneOutcome' }),
 );
 
 const nowMs = described('Milliseconds since the cluster was opened; all times are on this clock.', count);
@@ -76,22 +69,18 @@ const shown = { ...shownTablets, sharedData: optional(sharedData) };
 
 const observation = named<WireShown>(
   'observation',
-  described(
-    'What a client sees of the cluster at one moment. Fields in capitals are columns of the documented statements.',
-    requiredWithout(
-      'sharedData',
-      ['backends', 'tables', 'pending', 'running', 'history', 'scheduled', 'slots'],
-      closed<WireChanges & Pick<WireShown, 'nowMs'>>({ nowMs, ...shown }),
-    ),
+  'What a client sees of the cluster at one moment. Fields in capitals are columns of the documented statements.',
+  requiredWithout(
+    'sharedData',
+    ['backends', 'tables', 'pending', 'running', 'history', 'scheduled', 'slots'],
+    closed<WireChanges & Pick<WireShown, 'nowMs'>>({ nowMs, ...shown }),
   ),
 );
 
-const changes = named(
+const changes = definition<WireChanges>(
   'changes',
-  described(
-    'In place of an observation: those of its fields that differ from the observation before, each as a whole. Needs the capability virtualTime.',
-    closed<WireChanges>({ nowMs: optional(nowMs), ...shown }),
-  ),
+  'In place of an observation: those of its fields that differ from the observation before, each as a whole. Needs the capability virtualTime.',
+  { nowMs: optional(nowMs), ...shown },
 );
 
 type Answer<Name extends keyof Answers> = Answers[Name] & { readonly id: number };
@@ -100,60 +89,46 @@ const id = described('The id of the request that is answered.', between(1, Numbe
 
 const capability = someOf<Capability>(allCapabilities);
 
-const hello = named(
+const hello = definition<Answer<'hello'> & { readonly protocol: typeof PROTOCOL_VERSION }>(
   'hello',
-  described(
-    'The answer to hello: who answers, and what it can do.',
-    closed<Answer<'hello'> & { readonly protocol: typeof PROTOCOL_VERSION }>({
-      id,
-      protocol: described('The version of the protocol that it speaks.', exactly(PROTOCOL_VERSION)),
-      name: described('Its name in reports.', text(200, 1)),
-      config: optional(
-        described(
-          "Numbers in which every new cluster differs from the profile, by the names of StarRocks' configuration.",
-          mapOf(decimal(0)),
-        ),
-      ),
-      capabilities: described(
-        'What it can do: commands that it takes; laws, when it answers pure decisions; choices, when it lets the scenario decide what the specification leaves open; virtualTime, when time passes only by advance; exclusive, when nobody but the kit uses it; localFiles, which follows from createObject.',
-        listOf(capability, 200),
-      ),
-    }),
-  ),
+  'The answer to hello: who answers, and what it can do.',
+  {
+    id,
+    protocol: described('The version of the protocol that it speaks.', exactly(PROTOCOL_VERSION)),
+    name: described('Its name in reports.', text(200, 1)),
+    config: optional(
+      "Numbers in which every new cluster differs from the profile, by the names of StarRocks' configuration.",
+      mapOf(decimal(0)),
+    ),
+    capabilities: described(
+      'What it can do: commands that it takes; laws, when it answers pure decisions; choices, when it lets the scenario decide what the specification leaves open; virtualTime, when time passes only by advance; exclusive, when nobody but the kit uses it; localFiles, which follows from createObject.',
+      listOf(capability, 200),
+    ),
+  },
 );
 
-const done = named(
-  'done',
-  described(
-    'The answer to open and close; open may show the cluster at once.',
-    closed<Answer<'done'>>({ id, observation: optional(observation) }),
-  ),
-);
+const done = definition<Answer<'done'>>('done', 'The answer to open and close; open may show the cluster at once.', {
+  id,
+  observation: optional(observation),
+});
 
-const applied = named(
+const applied = definition<Answer<'applied'>>(
   'applied',
-  described(
-    'The answer to apply: how the command ended; it may show the cluster at once, or what has changed in it.',
-    closed<Answer<'applied'>>({ id, outcome, observation: optional(observation), changes: optional(changes) }),
-  ),
+  'The answer to apply: how the command ended; it may show the cluster at once, or what has changed in it.',
+  { id, outcome, observation: optional(observation), changes: optional(changes) },
 );
 
-const observed = named(
-  'observed',
-  described('The answer to observe.', closed<Answer<'observed'>>({ id, observation })),
-);
+const observed = definition<Answer<'observed'>>('observed', 'The answer to observe.', { id, observation });
 
-const decided = named(
-  'decided',
-  described('The answer to law: what the pure decision comes to.', closed<Answer<'decided'>>({ id, answer: anything })),
-);
+const decided = definition<Answer<'decided'>>('decided', 'The answer to law: what the pure decision comes to.', {
+  id,
+  answer: anything,
+});
 
-const failed = named(
+const failed = definition<Answer<'failed'>>(
   'failed',
-  described(
-    'The answer to any request that cannot be carried out at all. It ends the run: a command that is refused as it should be is an outcome.',
-    closed<Answer<'failed'>>({ id, error: text(65_536, 1) }),
-  ),
+  'The answer to any request that cannot be carried out at all. It ends the run: a command that is refused as it should be is an outcome.',
+  { id, error: text(65_536, 1) },
 );
 
 const answer = described(
@@ -161,7 +136,4 @@ const answer = described(
   anyObjectOf([hello, done, applied, observed, decided, failed]),
 );
 
-/** `stdio-answer.schema.json`. */
-export function renderStdioAnswerSchema(): string {
-  return schemaFile('urn:tabletproof:schema:stdio-answer:1', 'Answer of a program', answer);
-}
+export const stdioAnswerSchema = schemaFile('stdio-answer', 'Answer of a program', answer);

@@ -1,5 +1,5 @@
 import type { DenseCommand, OwnCommand, TabletCommand } from '../../model/scenario.ts';
-import { between, type Cases, closed, count, described, flag, listOf, oneOf, open, optional, text } from './typed.ts';
+import { between, type Cases, closed, count, flag, listOf, oneOf, open, optional, text } from './typed.ts';
 import { medium, name, names, tableName, word } from './words.ts';
 
 const replicationNum = between(-32_768, 32_767);
@@ -19,14 +19,15 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
       partitions: names,
       buckets: between(-65_536, 65_536),
       medium: optional(medium),
-      rowBytes: optional(described('What the row of a load weighs in one tablet, in bytes.', count)),
+      rowBytes: optional('What the row of a load weighs in one tablet, in bytes.', count),
     },
   ],
   dropTable: [
     'Drops a table.',
     {
       withDatabase: optional(
-        described("For a scenario's only table: over SQL its database is dropped instead, and created again.", flag),
+        "For a scenario's only table: over SQL its database is dropped instead, and created again.",
+        flag,
       ),
       table: tableName,
     },
@@ -46,7 +47,7 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     'Destroys the data of a replica on its disk.',
     {
       ...onReplica,
-      leavesRuin: optional(described('A simulated backend reports it as unusable, and has it again after heal.', flag)),
+      leavesRuin: optional('A simulated backend reports it as unusable, and has it again after heal.', flag),
     },
   ],
   compact: ['Merges the versions of a replica, so that single ones can no longer be copied from it.', onReplica],
@@ -72,7 +73,7 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     {
       ...onDisk,
       usedBytes: count,
-      isData: optional(described('A simulated backend reports these bytes as the data of other tables.', flag)),
+      isData: optional('A simulated backend reports these bytes as the data of other tables.', flag),
     },
   ],
   changeLeader: ['Makes another FE the leader (R22).', {}],
@@ -110,10 +111,8 @@ export const tabletCommands: Cases<TabletCommand, 'do'> = {
     {
       seconds: between(0, 31_536_000),
       own: optional(
-        described(
-          "A command of the user's own, which the target carries out first.",
-          open<Pick<OwnCommand, 'do'>>({ do: text(200) }),
-        ),
+        "A command of the user's own, which the target carries out first.",
+        open<Pick<OwnCommand, 'do'>>({ do: text(200) }),
       ),
     },
   ],

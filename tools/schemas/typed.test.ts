@@ -32,7 +32,7 @@ test.each([
   [{ do: 'break' }, false],
 ])('%j fits: %s', (value, fits) => {
   const fault = tagged<Fault, 'do'>('do', { fill, heal: ['Ends it.', {}] });
-  const schema = JSON.parse(schemaFile('urn:test:fault', 'Fault', fault));
+  const schema = JSON.parse(schemaFile('fault', 'Fault', fault).render());
   expect(new Ajv2020({ strict: true, discriminator: true }).validate(schema, value)).toBe(fits);
 });
 

@@ -13,6 +13,8 @@ export interface SchemaOf<T> {
   readonly fits?: (value: T) => void;
 }
 
+type Described<T> = [schema: SchemaOf<T>] | [description: string, schema: SchemaOf<T>];
+
 /** A member that may be absent. */
 interface Optional<T> {
   readonly ifPresent: SchemaOf<T>;
@@ -25,7 +27,7 @@ export type Members<T> = {
     : Optional<Exclude<T[Key], undefined>>;
 };
 
-type AnyMembers = Readonly<Record<string, SchemaOf<never> | Optional<never>>>;
+export type AnyMembers = Readonly<Record<string, SchemaOf<never> | Optional<never>>>;
 
 /** For each value of the tag of a union: what it means, and its other members. */
 export type Cases<Union, Tag extends keyof Union> = {
@@ -33,6 +35,8 @@ export type Cases<Union, Tag extends keyof Union> = {
 };
 
 export const flag: SchemaOf<boolean> = { json: { type: 'boolean' } };
+
+export const nothing: SchemaOf<null> = { json: { type: 'null' } };
 
 export const anything: SchemaOf<unknown> = { json: {} };
 
@@ -51,29 +55,56 @@ export function between(minimum: number, maximum: number): SchemaOf<number> {
 /** A whole number from 0 that JavaScript holds exactly. */
 export const count = between(0, Number.MAX_SAFE_INTEGER);
 
-export function text(maxLength: number, minLength?: number): SchemaOf<string> {
+export function text(maxLength?: number, minLength?: number): SchemaOf<string> {
   return { json: { type: 'string', minLength, maxLength } };
 }
 
-export function matching(pattern: string): SchemaOf<string> {
-  return { json: { type: 'string', pattern } };
+export const words = text();
+
+export const texts = listOf(words);
+
+export const number = decimal();
+
+/** A whole number from 0, however large. */
+export const natural = integer({ minimum: 0 });
+
+export function matching(pattern: string, maxLength?: number): SchemaOf<string> {
+  return { json: { type: 'string', pattern, maxLength } };
 }
 
 export function exactly<const Value>(value: Value): SchemaOf<Value> {
   return { json: { const: value } };
 }
 
-export function oneOf<const Words extends readonly string[]>(words: Words): SchemaOf<Words[number]> {
-  return { json: { enum: words } };
+export function oneOf<const Words extends readonly (string | number)[]>(values: Words): SchemaOf<Words[number]> {
+  return { json: { enum: values } };
 }
 
 /** Fewer words than the type has, where the type serves other targets too. */
-export function someOf<T>(words: readonly NoInfer<T>[]): SchemaOf<T> {
-  return { json: { enum: words } };
+export function someOf<T>(values: readonly NoInfer<T>[]): SchemaOf<T> {
+  return { json: { enum: values } };
 }
 
-export function either<One, Other>(one: SchemaOf<One>, other: SchemaOf<Other>): SchemaOf<One | Other> {
-  return { json: { anyOf: [one.json, other.json] }, defs: defsOf([one, other]) };
+/** What fits at least one of these schemas. */
+export function either<All extends unknown[]>(
+  ...all: { [Nth in keyof All]: SchemaOf<All[Nth]> }
+): SchemaOf<All[number]> {
+  return { json: { anyOf: all.map(({ json }) => json) }, defs: defsOf(all) };
+}
+
+/** What fits both schemas. */
+export function both<One, Other>(one: SchemaOf<One>, other: SchemaOf<Other>): SchemaOf<One & Other> {
+  return { json: { allOf: [one.json, other.json] }, defs: defsOf([one, other]) };
+}
+
+/** A schema that is defined elsewhere, or that contains itself. The compiler takes its type on trust. */
+export function ref<T>($ref: string): SchemaOf<T> {
+  return { json: { $ref } };
+}
+
+/** The same schema with further keywords that say nothing about its type. */
+export function refined<T>(schema: SchemaOf<T>, keywords: object): SchemaOf<T> {
+  return { ...schema, json: { ...schema.json, ...keywords } };
 }
 
 /** An object that fits at least one of these schemas. */
@@ -95,8 +126,8 @@ export function mapOf<T>(value: SchemaOf<T>, maxProperties?: number): SchemaOf<R
   return { json: { type: 'object', additionalProperties: value.json, maxProperties }, defs: defsOf([value]) };
 }
 
-export function optional<T>(schema: SchemaOf<T>): Optional<T> {
-  return { ifPresent: schema };
+export function optional<T>(...schema: Described<T>): Optional<T> {
+  return { ifPresent: described(...schema) };
 }
 
 /** An object with these members and no others. */
@@ -104,9 +135,9 @@ export function closed<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T
   return objectOf(members, false);
 }
 
-/** An object with these members, and any others. */
+/** An object with these members, and any others. Whatever `T` omits of a type passes unchecked. */
 export function open<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T> {
-  return objectOf(members, undefined);
+  return objectOf(members);
 }
 
 /** The same object, whose members `needed` may be absent only where it has the member `instead`. */
@@ -122,13 +153,21 @@ export function requiredWithout<T>(
   return { ...schema, json: { ...schema.json, if: having([instead]), else: having(needed) } };
 }
 
-export function described<T>(description: string, schema: SchemaOf<T>): SchemaOf<T> {
+export function described<T>(...given: Described<T>): SchemaOf<T> {
+  if (given.length === 1) return given[0];
+  const [description, schema] = given;
   return { ...schema, json: { description, ...schema.json } };
 }
 
 /** The same schema, kept once under `$defs`. Other schemas may refer to it there, so a name stays. */
-export function named<T>(name: string, { json, defs }: SchemaOf<T>): SchemaOf<T> {
+export function named<T>(name: string, ...schema: Described<T>): SchemaOf<T> {
+  const { json, defs } = described(...schema);
   return { json: { $ref: `#/$defs/${name}` }, defs: { ...defs, [name]: json } };
+}
+
+/** A closed object under `$defs`. */
+export function definition<T>(name: string, description: string, members: NoInfer<Members<T>> & AnyMembers) {
+  return named<T>(name, description, objectOf(members, false));
 }
 
 /**
@@ -142,23 +181,28 @@ export function tagged<Union, Tag extends keyof Union & string>(
   otherNames: Readonly<Record<string, string>> = {},
 ): SchemaOf<Union> {
   const all = Object.entries<readonly [string, AnyMembers]>(cases).map(([name, [description, members]]) =>
-    named(otherNames[name] ?? name, described(description, objectOf({ [tag]: exactly(name), ...members }, false))),
+    named(otherNames[name] ?? name, description, objectOf({ [tag]: exactly(name), ...members }, false)),
   );
   const json = { type: 'object', discriminator: { propertyName: tag }, oneOf: all.map((each) => each.json) };
   return { json, defs: defsOf(all) };
 }
 
-/** The text of the file of a schema. */
-export function schemaFile(id: string, title: string, { json, defs }: SchemaOf<never>): string {
+/** The file of a schema, as `npm run docs` writes it. */
+export function schemaFile(name: string, title: string, ...schema: Described<never>) {
+  const { json, defs } = described(...schema);
   const head = {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    $id: id,
+    $id: `urn:tabletproof:schema:${name}:1`,
     $comment: 'Made by `npm run docs`.',
   };
-  return jsonText({ ...head, title, ...json, $defs: defs });
+  return {
+    path: `fixtures/schemas/${name}.schema.json`,
+    render: () => jsonText({ ...head, title, ...json, $defs: defs }),
+  };
 }
 
-function objectOf(members: AnyMembers, additionalProperties: false | undefined): SchemaOf<unknown> {
+/** An object whose members are computed, and so have no type. */
+export function objectOf(members: AnyMembers, additionalProperties?: false): SchemaOf<unknown> {
   const all = Object.entries(members).map(([key, member]) =>
     'ifPresent' in member ? { key, ...member.ifPresent, isRequired: false } : { key, ...member, isRequired: true },
   );

@@ -1,0 +1,190 @@
+import { allCapabilities } from '../../adapters/adapter.ts';
+import type { CheckpointFile, Manifest, ShardFile, Terms } from '../../fixtures/parts/format.ts';
+import { profileNames } from '../../model/profile.ts';
+import {
+  type Counterexample,
+  type Deviations,
+  type Found,
+  type Harm,
+  type KnownDeviation,
+  type Repetition,
+  type Row,
+  type Shard,
+  subjects,
+  type Tally,
+  type Timeline,
+  type TraceStep,
+  type Witness,
+} from '../../properties/campaign/index.ts';
+import { suites } from '../../properties/judging/index.ts';
+import {
+  between,
+  both,
+  either,
+  exactly,
+  flag,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  natural,
+  number,
+  oneOf,
+  open,
+  optional,
+  ref,
+  schemaFile,
+  someOf,
+  texts,
+  words,
+} from './typed.ts';
+import { scenario } from './words.ts';
+
+const recorded = <T>(name: string) => ref<T>(`urn:tabletproof:schema:recording:1#/$defs/${name}`);
+const profile = someOf<string>(profileNames);
+
+/** Folders of the report are named after the property. */
+const finding = { property: matching('^[A-Za-z][A-Za-z0-9-]{0,31}$'), kind: words };
+
+const row = open<Row>({ subject: oneOf(subjects), name: words, owners: texts, cells: mapOf(words) });
+const timeline = open<Omit<Timeline, 'isRealTime'>>({
+  moments: listOf(open({ step: natural, atMs: number, changed: listOf(row), gone: texts })),
+  aliases: listOf(open({ noun: words, id: words, name: words })),
+  isFine: flag,
+});
+const step = open<TraceStep>({
+  command: recorded('command/properties/command'),
+  outcome: recorded('command/properties/outcome'),
+  nowMs: number,
+  changes: texts,
+});
+const witness = named('witness', open<Witness>({ scenario, trace: listOf(step), timeline: optional(timeline) }));
+const evidence = either(
+  both(open<{ form: 'scenario' }>({ form: exactly('scenario') }), witness),
+  open<Exclude<Counterexample['evidence'], Witness>>({ form: exactly('law'), calls: listOf(recorded('law')) }),
+);
+const harm = open<Harm>({ lostLoads: natural, outageMs: number });
+const facts = mapOf(either(words, flag));
+const circumstances = listOf(facts, undefined, 1);
+const repetition = open<Repetition>({ runs: natural, failures: natural });
+const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated'>>({
+  ...finding,
+  clauses: texts,
+  message: words,
+  evidence,
+  foundCommands: natural,
+  foundRun: natural,
+  shrinkExecutions: natural,
+  circumstances: optional(circumstances),
+  soundSystem: optional(words),
+  repetition: optional(repetition),
+  unconfirmed: optional(exactly(true)),
+  alsoShows: optional(listOf(open(finding))),
+  worst: optional(both(witness, open<{ harm: Harm }>({ harm }))),
+});
+const found = open<Found>({
+  failure: open({
+    ...finding,
+    message: words,
+    index: integer(),
+    circumstances: optional(circumstances),
+    isKnown: optional(exactly(true)),
+  }),
+  scenario,
+  run: natural,
+  worst: optional(open({ scenario, run: natural, harm })),
+  soundSystem: optional(words),
+  repetition: optional(repetition),
+});
+const corpusEntry = open<NonNullable<Tally['coverage']>['corpus'][number]>({
+  run: natural,
+  scenario,
+  probes: listOf(natural),
+  steps: listOf(natural),
+});
+const capabilities = listOf(oneOf(allCapabilities));
+const knownDeviation = open<KnownDeviation>({
+  property: words,
+  kinds: texts,
+  reason: words,
+  clauses: optional(texts),
+  when: optional(facts),
+  habit: optional(words),
+  suspected: optional(flag),
+  link: optional(words),
+  until: optional(words),
+  withinRuns: optional(natural),
+  needs: optional(capabilities),
+  onlyThere: optional(flag),
+});
+const deviations = open<Deviations>({
+  profile,
+  deviations: listOf(knownDeviation),
+  unable: listOf(open({ capabilities, reason: words })),
+});
+const terms = open<Terms>({ without: capabilities, conventions: flag, deviations: optional(deviations) });
+const ofShards = between(1, 9_999);
+
+const manifest = named(
+  'manifest',
+  open<Manifest>({
+    kit: words,
+    target: words,
+    title: words,
+    capabilities,
+    profile,
+    suites: listOf(oneOf(suites), undefined, 1),
+    seed: integer(),
+    runs: natural,
+    length: between(1, 100_000),
+    shrink: natural,
+    only: optional(texts),
+    customIds: optional(texts),
+    terms: optional(terms),
+    causes: optional(open({ release: optional(profile) })),
+  }),
+);
+
+const tally = named(
+  'tally',
+  open<Tally>({
+    runs: natural,
+    commands: natural,
+    exercised: mapOf(natural),
+    unanswered: mapOf(words),
+    found: listOf(found),
+    counterexamples: listOf(counterexample),
+    skipped: optional(mapOf(mapOf(natural))),
+    interrupted: optional(open({ fault: words, message: words })),
+    reach: optional(open({ known: natural, missed: texts })),
+    coverage: optional(open({ branches: natural, corpus: listOf(corpusEntry) })),
+  }),
+);
+
+const part = { version: exactly(1), manifest, shard: open<Shard>({ index: ofShards, count: ofShards }), tally };
+
+const shardFile = named(
+  'shardFile',
+  'What a shard leaves for merge.',
+  open<ShardFile>({ kind: exactly('tabletproof-shard'), ...part }),
+);
+
+const checkpointFile = named(
+  'checkpointFile',
+  'What a run leaves for --resume: the tally of all jobs below next, except the open ones.',
+  open<CheckpointFile>({
+    kind: exactly('tabletproof-checkpoint'),
+    ...part,
+    elapsedMs: natural,
+    next: natural,
+    open: listOf(natural),
+  }),
+);
+
+export const partSchema = schemaFile(
+  'part',
+  'Part of a campaign',
+  'The work of a shard, or of a run that has not ended.',
+  either(shardFile, checkpointFile),
+);
