@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { compilerFlags } from './cli/compiling.ts';
+import { testOnBuild } from './tools/testOnBuild.ts';
 
 function source(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
@@ -10,6 +11,8 @@ function source(path: string): string {
 const tests = (name: string): string[] => [`{model,properties,adapters,fixtures,reports,cli,bench,tools}/**/${name}`];
 
 export default defineConfig({
+  // Watch mode stays on the sources, since the build is made only once.
+  plugins: process.argv.includes('run') ? [testOnBuild] : [],
   // The examples import the package by its names.
   resolve: {
     alias: [
@@ -31,8 +34,9 @@ export default defineConfig({
     globalSetup: ['tools/testBuild.ts'],
     setupFiles: ['tools/testSetup.ts'],
     execArgv: [...compilerFlags],
+    server: { deps: { external: [/\/dist\/.*\.js$/] } },
     retry: 0,
-    // Translating the sources anew would take most of the time of a single test file.
+    // Translating anew would take most of the time of a single test file.
     experimental: { fsModuleCache: true },
     // Tests share no state but the modules, which hold none; loading these anew for each file took a fifth of the time.
     isolate: false,

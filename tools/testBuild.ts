@@ -1,9 +1,10 @@
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build as bundle } from 'rolldown';
 import { builtReference } from '../cli/targets/testing/builtReference.ts';
 import { writeFileAtomically } from '../fixtures/files.ts';
 import { build } from './build.js';
+import { builtPathOf } from './testOnBuild.ts';
 
 const root = join(import.meta.dirname, '..');
 
@@ -17,7 +18,7 @@ export default async function setup(): Promise<void> {
 async function buildReference(): Promise<void> {
   const resolveId = (name: string, importer: string | undefined) =>
     importer !== undefined && name.startsWith('.')
-      ? { id: builtUrlOf(resolve(importer, '..', name)), external: true }
+      ? { id: pathToFileURL(builtPathOf(resolve(importer, '..', name))).href, external: true }
       : null;
   const { output } = await bundle({
     input: join(root, 'cli/targets/testing/referenceProgram.ts'),
@@ -27,8 +28,4 @@ async function buildReference(): Promise<void> {
   });
   // Another run of the tests may be starting it just now.
   writeFileAtomically(builtReference, output[0].code);
-}
-
-function builtUrlOf(source: string): string {
-  return pathToFileURL(join(root, 'dist', relative(root, source).replace(/\.ts$/, '.js'))).href;
 }
