@@ -1,21 +1,8 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { crash, createTable, fault, heal, markBad, query, replicaOn, setting, wait } from '../../../model/script.ts';
 import { oneOf, type Random } from './random.ts';
-import {
-  addSpare,
-  crash,
-  fault,
-  heal,
-  load,
-  markBad,
-  query,
-  replicaOn,
-  SPARE,
-  table,
-  untilRepair,
-  untilSettled,
-  wait,
-} from './scripted.ts';
+import { addSpare, load, SPARE, untilRepair, untilSettled } from './scripted.ts';
 
 /** Openings of dense scenarios. What is promised about their faults shows only in sequences that chance rarely draws. */
 export const denseEpisodes = [
@@ -33,7 +20,7 @@ const REPORTED_MS = 8_000;
 /** A report that lacks a replica arrives after its clone. */
 function cloneUnderLateReports(random: Random, profile: Profile): readonly Command[] {
   return [
-    table(),
+    createTable(),
     load(),
     addSpare,
     fault('delayReports', SPARE),
@@ -52,7 +39,7 @@ function tableUnderLateReports(random: Random): readonly Command[] {
   return [
     ...['b1', 'b2', 'b3'].map((backend) => fault('delayReports', backend)),
     pause(),
-    table({ replicationNum: oneOf(random, [1, 1, 3]), buckets: 3 }),
+    createTable({ replicationNum: oneOf(random, [1, 1, 3]), buckets: 3 }),
     pause(),
     load(),
     pause(),
@@ -63,13 +50,13 @@ function tableUnderLateReports(random: Random): readonly Command[] {
 
 /** A load needs a backend whose answer is lost. */
 function unansweredPublication(): readonly Command[] {
-  return [table({ writeQuorum: 'ALL' }), fault('loseAnswers', 'b1'), load(), wait(2 * REPORTED_MS), query, heal];
+  return [createTable({ writeQuorum: 'ALL' }), fault('loseAnswers', 'b1'), load(), wait(2 * REPORTED_MS), query, heal];
 }
 
 /** A backend comes back without a version that it has reported. */
 function lostVersion(_: Random, profile: Profile): readonly Command[] {
   return [
-    table(),
+    createTable(),
     load(),
     wait(REPORTED_MS),
     crash('b1'),
@@ -83,16 +70,12 @@ function lostVersion(_: Random, profile: Profile): readonly Command[] {
 /** A drop without FORCE meets a load that is committed and not visible. */
 function dropUnderLoad(random: Random): readonly Command[] {
   const recycle: Command = { do: 'recycle', table: 't1', ...oneOf(random, [{}, { partition: 'p1' }]), seconds: 0 };
-  return [table({ writeQuorum: 'ALL' }), fault('stallPublish', 'b1'), load(), recycle, heal];
+  return [createTable({ writeQuorum: 'ALL' }), fault('stallPublish', 'b1'), load(), recycle, heal];
 }
 
 /** The usual tolerance of a stepped frontend is hardly longer than it takes to notice a crash. */
 function toleratedOutage(_: Random, { heartbeatIntervalMs, backendDownToleranceMs }: Profile): readonly Command[] {
-  const tolerate = (ms: number): Command => ({
-    do: 'setConfig',
-    name: 'tablet_sched_be_down_tolerate_time_s',
-    value: String(ms / 1000),
-  });
+  const tolerate = (ms: number): Command => setting('tablet_sched_be_down_tolerate_time_s', ms / 1000);
   const outage = [crash('b1'), wait(6 * heartbeatIntervalMs), heal];
-  return [tolerate(10 * heartbeatIntervalMs), table(), addSpare, ...outage, tolerate(backendDownToleranceMs)];
+  return [tolerate(10 * heartbeatIntervalMs), createTable(), addSpare, ...outage, tolerate(backendDownToleranceMs)];
 }

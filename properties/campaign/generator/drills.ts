@@ -1,7 +1,26 @@
-import { type Capability, showKinds } from '../../../adapters/adapter.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, DiskSpec, Medium, Topology } from '../../../model/scenario.ts';
+import {
+  addBackend,
+  changeLeader,
+  crash,
+  createTable,
+  decommission,
+  during,
+  fault,
+  heal,
+  markBad,
+  noBalance,
+  query,
+  replicaOn,
+  replicate,
+  resumeBalance,
+  rounds,
+  slotsPerPath,
+  times,
+  wait,
+} from '../../../model/script.ts';
 import { Limits } from '../../judging/index.ts';
 import type { Start } from './alphabet.ts';
 import type { TabletSuite } from './emphasis.ts';
@@ -9,23 +28,13 @@ import type { PlanOptions } from './plan.ts';
 import { oneOf, type Random } from './random.ts';
 import {
   addSpare,
-  changeLeader,
-  crash,
-  fault,
-  heal,
   letterOf,
   load,
-  markBad,
-  noBalancing,
-  query,
-  replicaOn,
-  rounds,
   SPARE,
-  table,
   untilCloned,
   untilRepair,
   untilSettled,
-  wait,
+  withoutLackingReads,
 } from './scripted.ts';
 
 /**
@@ -95,17 +104,21 @@ export function drillOf(options: PlanOptions, random: Random, turn: number): Dri
   if (suite === undefined || drill === undefined) return undefined;
   if (options.topology !== undefined || !capabilities.has('virtualTime')) return undefined;
   const { commands, topology = plainCluster(3), isAll = false } = drill(profile, random);
-  const played = commands.filter((command) => capabilities.has(command.do) || !reads.includes(command.do));
+  const played = withoutLackingReads(commands, capabilities);
   if (!played.every((command) => capabilities.has(command.do))) return undefined;
   return { suite, topology, opening: played.map(letterOf), isAll };
 }
 
-/** A target that lacks one of these plays the rest. */
-const reads: readonly Capability[] = [...showKinds, 'query', 'readReplica'];
-
 /** A replica is a version behind, and a free backend invites a full clone. */
 function laggingBesideSpare(profile: Profile): Script {
-  const damage = [noBalancing, table({ buckets: 2 }), load(), addSpare, untilCounted(profile), ...lag('b1', profile)];
+  const damage = [
+    noBalance,
+    createTable({ buckets: 2 }),
+    load(),
+    addSpare,
+    untilCounted(profile),
+    ...lag('b1', profile),
+  ];
   return { commands: [...damage, untilRepair(profile), untilRepair(profile), query] };
 }
 
@@ -114,13 +127,13 @@ function mergedVersions(profile: Profile): Script {
   const merges = ['b2', 'b3'].map((backend): Command => ({ do: 'compact', ...replicaOn(backend) }));
   const repairs = times(4, [untilRepair(profile), untilCloned(profile)]);
   const read: Command = { do: 'readReplica', ...replicaOn('b1') };
-  return { commands: [table(), load(), ...lag('b1', profile), load(), ...merges, ...repairs, read, query] };
+  return { commands: [createTable(), load(), ...lag('b1', profile), load(), ...merges, ...repairs, read, query] };
 }
 
 /** A backend stays dead while another one lags: without a spare backend, with one that is full, and when that has room again. */
 function longOutage(profile: Profile): Script {
   const lagging = [...lag('b1', profile), untilSettled(profile)];
-  const dead = [noBalancing, table({ writeQuorum: 'ONE' }), load(), crash('b3'), untilDead(profile)];
+  const dead = [noBalance, createTable({ writeQuorum: 'ONE' }), load(), crash('b3'), untilDead(profile)];
   const full = [addSpare, fillSpare(plainDisk.totalBytes)];
   return { commands: [...dead, ...lagging, ...full, ...lagging, fillSpare(0), untilSettled(profile), query, heal] };
 }
@@ -128,7 +141,7 @@ function longOutage(profile: Profile): Script {
 /** The only backend without a replica is full, so a bad replica can be made anew only where it lies. */
 function badBesideFullSpare(profile: Profile): Script {
   const full = [addSpare, fillSpare(plainDisk.totalBytes), untilCounted(profile)];
-  return { commands: [noBalancing, table(), load(), ...full, markBad('b1'), untilSettled(profile), query] };
+  return { commands: [noBalance, createTable(), load(), ...full, markBad('b1'), untilSettled(profile), query] };
 }
 
 function fillSpare(usedBytes: number): Command {
@@ -142,7 +155,7 @@ function unevenDisks(profile: Profile): Script {
   const filling: readonly Command[] = [
     { do: 'failDisk', ...disk },
     untilCounted(profile),
-    table({ buckets: 4 }),
+    createTable({ buckets: 4 }),
     load(),
   ];
   return {
@@ -161,18 +174,20 @@ function loadDuringCatchUp(profile: Profile): Script {
   const held = [fault('stallClones', 'b1'), ...lag('b1', profile), ...times(3, [untilRepair(profile)])];
   const repairs = times(4, [untilRepair(profile), untilCloned(profile)]);
   const reads = ['b1', 'b2', 'b3'].map((backend): Command => ({ do: 'readReplica', ...replicaOn(backend) }));
-  return { commands: [table(), load(), ...held, load(), heal, ...repairs, ...reads] };
+  return { commands: [createTable(), load(), ...held, load(), heal, ...repairs, ...reads] };
 }
 
 /** It does not end with `heal`, which would start a backend that has died. */
 function dropDuringClone(profile: Profile): Script {
   const drop: Command = { do: 'dropTable', table: 't1' };
-  return { commands: [...hangingClone(profile), drop, fault('stallClones', SPARE, false), wait(120_000), table()] };
+  return {
+    commands: [...hangingClone(profile), drop, fault('stallClones', SPARE, false), wait(120_000), createTable()],
+  };
 }
 
 /** A clone times out, and its destination is full by then. The report comes while the next clone hangs on another backend. */
 function reportOfFormerDestination(profile: Profile): Script {
-  const other: readonly Command[] = [{ do: 'addBackend', backend: 'b5' }, fault('stallClones', 'b5')];
+  const other: readonly Command[] = [addBackend('b5'), fault('stallClones', 'b5')];
   const untilNext = wait(2 * profile.cloneTimeoutMinMs - profile.checkerIntervalMs);
   const elsewhere = [...other, fillSpare(plainDisk.totalBytes), untilNext];
   const read: Command = { do: 'readReplica', ...replicaOn('b5') };
@@ -185,11 +200,11 @@ function secondPartitionShort(profile: Profile, random: Random): Script {
   const partitions = ['p1', 'p2'];
   const orders = [partitions, partitions.toReversed()];
   const damage = [...lag('b1', profile, [oneOf(random, partitions)]), fault('failWrites', 'b2')];
-  return { commands: [table({ partitions }), ...damage, ...orders.map((order) => load(order)), query, heal] };
+  return { commands: [createTable({ partitions }), ...damage, ...orders.map((order) => load(order)), query, heal] };
 }
 
 function loadsDuringDecommission(profile: Profile): Script {
-  return loadsAfter([{ do: 'decommissionBackend', backend: 'b1' }], profile);
+  return loadsAfter([decommission('b1')], profile);
 }
 
 function loadsDuringRepair(profile: Profile, random: Random): Script {
@@ -198,32 +213,40 @@ function loadsDuringRepair(profile: Profile, random: Random): Script {
 
 /** Many backends are free, and no clone ends without having missed a load. */
 function loadsAfter(damage: readonly Command[], profile: Profile): Script {
-  const spares = [SPARE, 'b5', 'b6'].map((backend): Command => ({ do: 'addBackend', backend }));
+  const spares = [SPARE, 'b5', 'b6'].map(addBackend);
   const untilDue = wait(Math.max(1_000, 2 * profile.repairDelayMs - profile.checkerIntervalMs));
   return {
-    commands: [noBalancing, table(), load(), ...spares, untilCounted(profile), ...damage, untilDue, ...steadyLoads(45)],
+    commands: [
+      noBalance,
+      createTable(),
+      load(),
+      ...spares,
+      untilCounted(profile),
+      ...damage,
+      untilDue,
+      ...steadyLoads(45),
+    ],
   };
 }
 
 function loadsDuringMoves(profile: Profile): Script {
   const looks = times(6, [wait(profile.checkerIntervalMs / 2)]);
-  return { commands: [table({ buckets: 8 }), load(), addSpare, ...steadyLoads(45), ...looks] };
+  return { commands: [createTable({ buckets: 8 }), load(), addSpare, ...steadyLoads(45), ...looks] };
 }
 
 /** A replica is one too many, and each load begins before the last one has ended. */
 function overlappingLoads({ checkerIntervalMs, repairDelayMs }: Profile): Script {
   const begin: Command = { do: 'beginLoad', load: '', table: 't1', partitions: ['p1'] };
   const commit: Command = { do: 'commitLoad', load: '' };
-  const fewer: Command = { do: 'alterReplicationNum', table: 't1', replicationNum: 2 };
   const turns = 12 + Math.ceil((3 * repairDelayMs) / checkerIntervalMs);
   const loads = times(turns, [wait(checkerIntervalMs), begin, commit]);
-  return { commands: [noBalancing, table(), load(), begin, fewer, ...loads, commit] };
+  return { commands: [noBalance, createTable(), load(), begin, replicate('t1', 2), ...loads, commit] };
 }
 
 /** Each look costs much here, and repairing all of it would take long. So it ends when the checker has been round twice. */
 function hundredsOfTablets(profile: Profile, random: Random): Script {
   const partitions = ['p1', 'p2', 'p3'];
-  const created = table({ partitions, buckets: oneOf(random, [70, 100, 130]) });
+  const created = createTable({ partitions, buckets: oneOf(random, [70, 100, 130]) });
   const looks: readonly Command[] = [
     { do: 'showStatistic' },
     { do: 'showReplicaStatus', table: 't1', partitions: ['p3'] },
@@ -232,7 +255,7 @@ function hundredsOfTablets(profile: Profile, random: Random): Script {
   ];
   const checks = [untilRepair(profile), ...times(2, [wait(profile.checkerIntervalMs)])];
   const damage = lag('b1', profile, ['p2', 'p3']);
-  return { commands: [noBalancing, created, load(partitions), ...damage, ...looks, ...checks, query], isAll: true };
+  return { commands: [noBalance, created, load(partitions), ...damage, ...looks, ...checks, query], isAll: true };
 }
 
 /** The lists of tasks are shown while a large tablet is cloned and afterwards, and the tablet when its size must be known. */
@@ -256,7 +279,7 @@ function cellsOfViews(profile: Profile): Script {
 function quorumUnderNewLeader(_profile: Profile, random: Random): Script {
   const alter: Command = { do: 'alterWriteQuorum', table: 't1', writeQuorum: oneOf(random, ['ALL', 'ONE']) };
   const tries = ['b1', 'b2'].flatMap((backend) => [fault('failWrites', backend), load()]);
-  return { commands: [table(), alter, changeLeader, ...tries, heal] };
+  return { commands: [createTable(), alter, changeLeader, ...tries, heal] };
 }
 
 /** Many repairs wait when the hint comes, and then the leader forgets it. */
@@ -272,9 +295,9 @@ function hintAmongTwo(profile: Profile): Script {
 
 /** Repairs of two tables wait for the slots of one backend. The table that would come last gets a hint. */
 function hintInQueue(firstBuckets: number, secondBuckets: number, profile: Profile): readonly Command[] {
-  const tables = [table({ buckets: firstBuckets }), table({ table: 't2', buckets: secondBuckets })];
+  const tables = [createTable({ buckets: firstBuckets }), createTable({ table: 't2', buckets: secondBuckets })];
   const queue = [fault('stallClones', 'b1'), untilRepair(profile), { do: 'repairTable', table: 't2' } as const];
-  return [slotsPerPath(2), noBalancing, ...tables, ...lagOfTwoTables(profile), ...queue];
+  return [slotsPerPath(2), noBalance, ...tables, ...lagOfTwoTables(profile), ...queue];
 }
 
 function lagOfTwoTables(profile: Profile): readonly Command[] {
@@ -283,39 +306,44 @@ function lagOfTwoTables(profile: Profile): readonly Command[] {
 
 /** Elsewhere moves go to the newest backend, whose copy a new leader would also spare if it went by the order of backends. */
 function leaderAfterMovesToFirst(profile: Profile): Script {
-  const filling = beside(['b1'], [table({ buckets: 8 }), load()], profile);
+  const filling = beside(['b1'], [createTable({ buckets: 8 }), load()], profile);
   const moves = [fault('stallClones', 'b1'), untilCounted(profile), heal, untilCloned(profile)];
   return { topology: plainCluster(4), commands: [...filling, ...moves, changeLeader, ...whileBalancing] };
 }
 
 /** Runners of fixtures remember no tasks, so they can tell which copy a move has dropped only if one wait holds all of it. */
 function movesInOneWait({ statisticsIntervalMs, checkerIntervalMs }: Profile): Script {
-  return { commands: [table({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs + 2 * checkerIntervalMs)] };
+  return {
+    commands: [createTable({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs + 2 * checkerIntervalMs)],
+  };
 }
 
 /** The same where the copy to drop is the old or the new one. Nothing follows, since a case with a fault does not get that invariant. */
 function singleReplicasMove(profile: Profile): Script {
-  return { commands: movesInOneWait(profile).commands.with(0, table({ buckets: 8, replicationNum: 1 })), isAll: true };
+  return {
+    commands: movesInOneWait(profile).commands.with(0, createTable({ buckets: 8, replicationNum: 1 })),
+    isAll: true,
+  };
 }
 
 /** Backends have two media, and the table lies on the second. */
 function movesOn(medium: Medium, other: Medium, profile: Profile): Script {
   const disks = [other, medium].map((each) => ({ ...plainDisk, medium: each }));
-  const commands = [...beside([SPARE], [table({ buckets: 8, medium }), load()], profile), ...whileBalancing];
+  const commands = [...beside([SPARE], [createTable({ buckets: 8, medium }), load()], profile), ...whileBalancing];
   return { topology: clusterOf([disks, disks, disks, disks]), commands };
 }
 
 /** Only the empty backend has a second medium, and more moves go to it than its right disk has slots. */
 function manyMovesToOneDisk(profile: Profile): Script {
   const fast: DiskSpec = { ...plainDisk, medium: 'SSD' };
-  const filling = [table({ buckets: 16, medium: 'SSD' }), load()];
+  const filling = [createTable({ buckets: 16, medium: 'SSD' }), load()];
   const commands = [...beside([SPARE], filling, profile), ...whileBalancing];
   return { topology: clusterOf([[fast], [fast], [fast], [plainDisk, fast]]), commands };
 }
 
 /** Repairs hang in all their slots of a backend that has replicas to give. Each wait is long enough for any scheduler to try a move. */
 function movesBesideRepairs(profile: Profile): Script {
-  const filling = [slotsPerPath(1), table({ buckets: 4 }), table({ table: 't2', buckets: 24 }), load()];
+  const filling = [slotsPerPath(1), createTable({ buckets: 4 }), createTable({ table: 't2', buckets: 24 }), load()];
   const hanging = [fault('stallClones', 'b1'), ...lag('b1', profile), untilRepair(profile)];
   const looks = times(8, [wait(Limits.slowestRoundMs(profile))]);
   return { commands: [...filling, ...hanging, addSpare, ...looks, heal] };
@@ -324,7 +352,7 @@ function movesBesideRepairs(profile: Profile): Script {
 /** Repairs hang between the only two backends that have replicas, so no move can avoid their paths, whether or not it shows its own. */
 function repairsOnEverySource(profile: Profile): Script {
   const pair = { replicationNum: 2, writeQuorum: 'ONE', buckets: 8 } as const;
-  const filling = [slotsPerPath(2), table(pair), table({ ...pair, table: 't2' }), load()];
+  const filling = [slotsPerPath(2), createTable(pair), createTable({ ...pair, table: 't2' }), load()];
   const hanging = [fault('stallClones', 'b1'), ...lag('b1', profile), untilRepair(profile)];
   const looks = times(8, [wait(Limits.slowestRoundMs(profile))]);
   return { topology: plainCluster(2), commands: [...filling, ...hanging, addSpare, ...looks, heal] };
@@ -334,7 +362,7 @@ function repairsOnEverySource(profile: Profile): Script {
 function hopelessRepair(profile: Profile): Script {
   const disks = [plainDisk, plainDisk];
   const filling = [
-    table({ replicationNum: 1, buckets: 24 }),
+    createTable({ replicationNum: 1, buckets: 24 }),
     load(),
     { do: 'failDisk', backend: 'b1', disk: 0 } as const,
   ];
@@ -346,17 +374,21 @@ function hopelessRepair(profile: Profile): Script {
 function emptiestCannotTake(profile: Profile): Script {
   const small = { ...plainDisk, totalBytes: 1_000_000 };
   const used = { ...plainDisk, usedBytes: 1_000_000 };
-  const filling = [table({ buckets: 8, rowBytes: 10_000_000 }), load()];
+  const filling = [createTable({ buckets: 8, rowBytes: 10_000_000 }), load()];
   const commands = [...beside([SPARE, 'b5'], filling, profile), ...whileBalancing];
   return { topology: clusterOf([[plainDisk], [plainDisk], [plainDisk], [small], [used]]), commands };
 }
 
 /** The backend with the least load has tablets that the others lack, so that a move in the wrong direction is possible. */
 function bothCouldGive(profile: Profile): Script {
-  const marks = Array.from({ length: 10 }, (_, bucket) => ({ ...markBad(SPARE), bucket }));
-  const balancing: Command = { do: 'setConfig', name: 'tablet_sched_disable_balance', value: 'false' };
-  const uneven = [table({ replicationNum: 2, buckets: 16 }), load(), ...marks, ...times(4, [untilRepair(profile)])];
-  const commands = [noBalancing, ...uneven, balancing, ...whileBalancing];
+  const marks = Array.from({ length: 10 }, (_, bucket) => markBad(SPARE, { bucket }));
+  const uneven = [
+    createTable({ replicationNum: 2, buckets: 16 }),
+    load(),
+    ...marks,
+    ...times(4, [untilRepair(profile)]),
+  ];
+  const commands = [noBalance, ...uneven, resumeBalance, ...whileBalancing];
   return { topology: plainCluster(4), commands };
 }
 
@@ -367,7 +399,7 @@ function newDisk(profile: Profile): Script {
   return {
     commands: [
       slotsPerPath(3),
-      table(),
+      createTable(),
       { do: 'failDisk', ...disk },
       pause,
       { do: 'replaceDisk', ...disk },
@@ -380,23 +412,19 @@ function newDisk(profile: Profile): Script {
 /** Five minutes, in steps so short that it is known by which statistics each move was picked. */
 const whileBalancing = times(20, [wait(15_000)]);
 
-function slotsPerPath(count: number): Command {
-  return { do: 'setConfig', name: 'tablet_sched_slot_num_per_path', value: String(count) };
-}
-
 function steadyLoads(count: number): readonly Command[] {
   return times(count, [load(), wait(2_000)]);
 }
 
 function hangingClone(profile: Profile, rowBytes?: number): readonly Command[] {
-  const created = table(rowBytes === undefined ? {} : { rowBytes });
+  const created = createTable(rowBytes === undefined ? {} : { rowBytes });
   const spare = [addSpare, fault('stallClones', SPARE), untilCounted(profile)];
-  return [noBalancing, created, load(), ...spare, markBad('b1'), untilRepair(profile), ...rounds(2, profile)];
+  return [noBalance, created, load(), ...spare, markBad('b1'), untilRepair(profile), ...rounds(2, profile)];
 }
 
 /** The replicas on a backend miss a load. */
 function lag(backend: string, profile: Profile, partitions?: readonly string[]): readonly Command[] {
-  return [fault(lagFault(profile), backend), load(partitions), fault(lagFault(profile), backend, false)];
+  return during(lagFault(profile), [backend], load(partitions));
 }
 
 /** In a release a load fails as a whole when its primary replica cannot write. */
@@ -420,8 +448,4 @@ function untilCounted({ statisticsIntervalMs, schedulerIntervalMs }: Profile): C
 
 function clusterOf(disks: readonly (readonly DiskSpec[])[]): Topology {
   return { backends: disks.map((own, nth) => ({ name: `b${nth + 1}`, disks: own })) };
-}
-
-function times(count: number, commands: readonly Command[]): readonly Command[] {
-  return Array.from({ length: count }, () => commands).flat();
 }

@@ -2,33 +2,37 @@ import type { Capability } from '../../../adapters/adapter.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
+import {
+  changeLeader,
+  crash,
+  createTable,
+  decommission,
+  fault,
+  heal,
+  markBad,
+  noBalance,
+  query,
+  replicaOn,
+  rounds,
+  times,
+  wait,
+} from '../../../model/script.ts';
 import type { Start } from './alphabet.ts';
 import { denseEpisodes } from './denseEpisodes.ts';
 import type { TabletSuite } from './emphasis.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
 import {
   addSpare,
-  changeLeader,
-  crash,
-  fault,
-  heal,
   letterOf,
   load,
-  markBad,
   missedLoad,
-  noBalancing,
   perhaps,
-  query,
-  replicaOn,
   restart,
-  rounds,
   SPARE,
-  table,
   untilCloned,
   untilMoves,
   untilRepair,
   untilSettled,
-  wait,
 } from './scripted.ts';
 
 /**
@@ -39,8 +43,8 @@ type Episode = (random: Random, profile: Profile) => readonly Command[];
 
 const episodes: Readonly<Record<TabletSuite, readonly Episode[]>> = {
   replication: [strandedLoad, strandedLoad, overlappingLoads, lateReport, twoLagging, silentLoss],
-  operations: [decommission, decommission, restartDuringRepair],
-  balancing: [disturbedMove, disturbedMove, leaderAfterMove, decommission],
+  operations: [emptiedBackend, emptiedBackend, restartDuringRepair],
+  balancing: [disturbedMove, disturbedMove, leaderAfterMove, emptiedBackend],
 };
 
 const backends = ['b1', 'b2', 'b3'];
@@ -69,7 +73,7 @@ function strandedLoad(random: Random, profile: Profile): readonly Command[] {
     [addSpare, { do: 'dropBackend', backend: 'b1' }],
   ]);
   return [
-    table({ writeQuorum: needsAll ? 'ALL' : 'MAJORITY' }),
+    createTable({ writeQuorum: needsAll ? 'ALL' : 'MAJORITY' }),
     ...(needsAll ? [] : [fault('failWrites', 'b2')]),
     fault('stallPublish', 'b1'),
     load(),
@@ -89,7 +93,7 @@ function overlappingLoads(random: Random, profile: Profile): readonly Command[] 
   const partitions = ['p1', ...others];
   const loads = [load(others), ...others.map((other) => load(['p1', other]))];
   return [
-    table({ replicationNum: oneOf(random, [1, 1, 2]), partitions }),
+    createTable({ replicationNum: oneOf(random, [1, 1, 2]), partitions }),
     fault('stallPublish', oneOf(random, backends)),
     ...loads,
     query,
@@ -104,8 +108,8 @@ function lateReport(random: Random, profile: Profile): readonly Command[] {
   const isFull = oneIn(random, 2);
   const destination = isFull ? SPARE : 'b1';
   return [
-    noBalancing,
-    table(),
+    noBalance,
+    createTable(),
     ...(isFull ? [load(), addSpare, markBad('b1')] : missedLoad('b1')),
     fault('stallClones', destination),
     untilRepair(profile),
@@ -121,18 +125,18 @@ function lateReport(random: Random, profile: Profile): readonly Command[] {
 function twoLagging(random: Random, profile: Profile): readonly Command[] {
   const [failing, other] = oneIn(random, 2) ? ['b1', 'b2'] : ['b2', 'b1'];
   return [
-    table({ writeQuorum: 'ONE' }),
+    createTable({ writeQuorum: 'ONE' }),
     fault('failWrites', failing),
     ...missedLoad(other),
     untilCloned(profile),
-    ...Array.from({ length: 8 }, () => [untilRepair(profile), load()]).flat(),
+    ...times(8, [untilRepair(profile), load()]),
   ];
 }
 
 /** Data vanishes, and no load or query runs into the gap. */
 function silentLoss(random: Random, profile: Profile): readonly Command[] {
   return [
-    table({ replicationNum: oneOf(random, [1, 3, 3]), buckets: 3 }),
+    createTable({ replicationNum: oneOf(random, [1, 3, 3]), buckets: 3 }),
     load(),
     oneIn(random, 2) ? { do: 'loseReplica', ...replicaOn('b1') } : { do: 'failDisk', backend: 'b1', disk: 0 },
     ...oneOf(random, [[], [changeLeader], restart('b1'), restart('b1')]),
@@ -142,17 +146,17 @@ function silentLoss(random: Random, profile: Profile): readonly Command[] {
 }
 
 /** A backend, dead or alive, is emptied to the end. */
-function decommission(random: Random, profile: Profile): readonly Command[] {
-  const leave: Command = { do: 'decommissionBackend', backend: 'b1' };
+function emptiedBackend(random: Random, profile: Profile): readonly Command[] {
+  const leave = decommission('b1');
   const meanwhile = oneOf<readonly Command[]>(random, [
-    [table({ table: 't2', buckets: 4 })],
+    [createTable({ table: 't2', buckets: 4 })],
     [changeLeader],
     [{ do: 'dropTable', table: 't1' }],
     [untilRepair(profile), { do: 'cancelDecommission', backend: 'b1' }, untilRepair(profile), leave],
   ]);
   return [
     { do: 'setConfig', name: 'drop_backend_after_decommission', value: oneOf(random, ['true', 'false']) },
-    table({ replicationNum: 1 + random.below(3), buckets: 3 }),
+    createTable({ replicationNum: 1 + random.below(3), buckets: 3 }),
     load(),
     addSpare,
     ...(oneIn(random, 3) ? [crash('b1'), untilRepair(profile), leave, heal] : [leave]),
@@ -166,7 +170,7 @@ function restartDuringRepair(random: Random, profile: Profile): readonly Command
   const interruption = (): readonly Command[] =>
     oneIn(random, 2) ? [changeLeader] : restart(oneOf(random, ['b1', 'b2', SPARE]));
   return [
-    table({ writeQuorum: 'ONE', buckets: 2 }),
+    createTable({ writeQuorum: 'ONE', buckets: 2 }),
     addSpare,
     ...missedLoad('b2'),
     markBad('b1'),
@@ -185,12 +189,12 @@ function disturbedMove(random: Random, profile: Profile): readonly Command[] {
   const disturbance = oneOf<readonly Command[]>(random, [
     [fault('failClones', SPARE), pause],
     [fault('stallClones', SPARE), wait(profile.cloneTimeoutMinMs), pause],
-    [{ do: 'decommissionBackend', backend: SPARE }, pause, { do: 'cancelDecommission', backend: SPARE }],
+    [decommission(SPARE), pause, { do: 'cancelDecommission', backend: SPARE }],
     [{ do: 'dropBackend', backend: SPARE }, pause, addSpare],
     [...missedLoad('b1'), pause],
     [crash('b1'), pause],
   ]);
-  const minutes = Array.from({ length: 5 }, () => wait(70_000));
+  const minutes = times(5, [wait(70_000)]);
   return [...untilMoves(profile), ...rounds(random.below(2), profile), ...disturbance, heal, ...minutes];
 }
 

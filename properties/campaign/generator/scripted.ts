@@ -1,13 +1,14 @@
-import type { FaultSwitch } from '../../../model/faults.ts';
+import { type Capability, showKinds } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
-import type { Command, CreateTable } from '../../../model/scenario.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { addBackend, crash, createTable, during, wait } from '../../../model/script.ts';
 import { settleMs } from '../../judging/index.ts';
 import type { Letter } from './alphabet.ts';
 import { openLoads } from './draws/loads.ts';
 import { always } from './draws/places.ts';
 import { oneIn, type Random } from './random.ts';
 
-/** The words in which episodes and drills are written. They play on the table t1 and the backends b1 to b3. */
+/** What episodes and drills add to the common commands. They run on the table t1 and the backends b1 to b3. */
 
 export const SPARE = 'b4';
 
@@ -28,15 +29,14 @@ export function letterOf(command: Command): Letter {
   };
 }
 
-export const addSpare: Command = { do: 'addBackend', backend: SPARE };
-export const changeLeader: Command = { do: 'changeLeader' };
-export const heal: Command = { do: 'heal' };
-export const query: Command = { do: 'query', table: 't1' };
-export const noBalancing: Command = { do: 'setConfig', name: 'tablet_sched_disable_balance', value: 'true' };
+const reads: readonly Capability[] = [...showKinds, 'query', 'readReplica'];
 
-export function table(differences: Partial<CreateTable> = {}): Command {
-  return { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1, ...differences };
+/** Reading changes nothing, so the rest of a script is as good on a target that cannot or must not read. */
+export function withoutLackingReads(commands: readonly Command[], able: ReadonlySet<Capability>): readonly Command[] {
+  return commands.filter((command) => able.has(command.do) || !reads.includes(command.do));
 }
+
+export const addSpare = addBackend(SPARE);
 
 /** It gets its label from its place in the scenario. */
 export function load(partitions: readonly string[] = ['p1']): Command {
@@ -44,23 +44,7 @@ export function load(partitions: readonly string[] = ['p1']): Command {
 }
 
 export function missedLoad(backend: string): readonly Command[] {
-  return [fault('failWrites', backend), load(), fault('failWrites', backend, false)];
-}
-
-export function fault(kind: FaultSwitch, backend: string, on = true): Command {
-  return { do: kind, backend, on };
-}
-
-export function replicaOn(backend: string) {
-  return { table: 't1', partition: 'p1', bucket: 0, backend };
-}
-
-export function markBad(backend: string): Command {
-  return { do: 'setReplicaStatus', ...replicaOn(backend), status: 'bad' };
-}
-
-export function crash(backend: string): Command {
-  return { do: 'crashBackend', backend };
+  return during('failWrites', [backend], load());
 }
 
 export function restart(backend: string): readonly Command[] {
@@ -69,14 +53,6 @@ export function restart(backend: string): readonly Command[] {
 
 export function perhaps(random: Random, command: Command): readonly Command[] {
   return oneIn(random, 2) ? [command] : [];
-}
-
-export function wait(ms: number): Command {
-  return { do: 'advance', seconds: Math.ceil(ms / 1000) };
-}
-
-export function rounds(count: number, { schedulerIntervalMs }: Profile): readonly Command[] {
-  return Array.from({ length: count }, () => wait(schedulerIntervalMs));
 }
 
 export function untilCloned({ cloneDurationMs, schedulerIntervalMs }: Profile): Command {
@@ -93,5 +69,5 @@ export function untilSettled(profile: Profile): Command {
 }
 
 export function untilMoves({ statisticsIntervalMs }: Profile): readonly Command[] {
-  return [table({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs)];
+  return [createTable({ buckets: 8 }), load(), addSpare, wait(statisticsIntervalMs)];
 }

@@ -1,20 +1,17 @@
 import type { Command } from '../../../model/scenario.ts';
 import {
-  type Cast,
-  fault,
-  fewSlots,
-  load,
+  heal,
+  markBad,
   noBalance,
-  queueingMs,
   replicate,
+  resumeBalance,
   rounds,
-  STATISTICS_MS,
-  setBad,
   setting,
-  table,
+  switched,
   times,
   wait,
-} from './script.ts';
+} from '../../../model/script.ts';
+import { type Cast, fewSlots, load, queueingMs, STATISTICS_MS, table } from './script.ts';
 
 /** Slow scripts for what a random walk hardly ever builds up. They have shown deviations of releases, and come after the plan. */
 
@@ -42,12 +39,12 @@ export function backlog({ one, other, all, profile }: Cast): readonly Command[] 
     setting('tablet_sched_max_scheduling_tablets', 7 * all.length),
     table('t1', 2, 16 * all.length),
     table('t2', 3, 1),
-    ...fault('stallClones', all, true),
+    ...switched('stallClones', all),
     replicate('t1', 3),
     wait(queueingMs(profile)),
     // The queue must stay full when the first clones time out.
     setting('tablet_sched_max_scheduling_tablets', all.length),
-    ...[one, other].map((backend) => setBad('t2', 0, backend)),
+    ...[one, other].map((backend) => markBad(backend, { table: 't2' })),
     { do: 'repairTable', table: 't2' },
     ...rounds(4, profile),
     wait(profile.cloneTimeoutMinMs),
@@ -63,9 +60,9 @@ export function failingRepairs({ all, profile }: Cast): readonly Command[] {
     fewSlots,
     noBalance,
     table('t1', 2, 2 * all.length),
-    ...fault('failClones', all, true),
+    ...switched('failClones', all),
     replicate('t1', 3),
-    ...times(4, () => [{ do: 'repairTable', table: 't1' }, round]),
+    ...times(4, [{ do: 'repairTable', table: 't1' }, round]),
   ];
 }
 
@@ -73,10 +70,10 @@ export function failingRepairs({ all, profile }: Cast): readonly Command[] {
 export function hangingRepair({ all, profile }: Cast): readonly Command[] {
   return [
     table('t1', 2, 1),
-    ...fault('stallClones', all, true),
+    ...switched('stallClones', all),
     replicate('t1', 3),
     { do: 'repairTable', table: 't1' },
-    ...times(3, () => [wait(profile.checkerIntervalMs)]),
+    ...times(3, [wait(profile.checkerIntervalMs)]),
     { do: 'dropTable', table: 't1', withDatabase: true },
     { do: 'showStatistic' },
   ];
@@ -89,17 +86,17 @@ export function emptiedBackend({ one, other, all, profile }: Cast): readonly Com
     noBalance,
     table('t1', 2, 2 * all.length),
     load('l1', 't1'),
-    ...Array.from({ length: 2 * all.length }, (_, bucket) => setBad('t1', bucket, one)),
+    ...Array.from({ length: 2 * all.length }, (_, bucket) => markBad(one, { bucket })),
     wait(queueingMs(profile) + 10 * profile.schedulerIntervalMs),
-    ...fault('stallClones', all, true),
-    setting('tablet_sched_disable_balance', false),
+    ...switched('stallClones', all),
+    resumeBalance,
     wait(STATISTICS_MS),
     ...rounds(2, profile),
     { do: 'showProc', path: '/cluster_balance/balance_stat' },
-    ...[0, 1, 2, 3].map((bucket) => setBad('t1', bucket, other)),
+    ...[0, 1, 2, 3].map((bucket) => markBad(other, { bucket })),
     wait(profile.checkerIntervalMs),
     ...rounds(2, profile),
-    { do: 'heal' },
+    heal,
     ...rounds(8, profile),
     wait(profile.checkerIntervalMs),
   ];
@@ -120,8 +117,8 @@ export function crowdedTables({ all, profile }: Cast): readonly Command[] {
     noBalance,
     ...crowded('t1', 3 * all.length),
     ...crowded('t2', 6 * all.length),
-    ...fault('stallClones', all, true),
-    setting('tablet_sched_disable_balance', false),
+    ...switched('stallClones', all),
+    resumeBalance,
     wait(STATISTICS_MS),
     ...rounds(2, profile),
   ];
@@ -131,8 +128,8 @@ export function crowdedTables({ all, profile }: Cast): readonly Command[] {
 export function missedCommit({ one, all, profile }: Cast): readonly Command[] {
   return [
     ...times(3, (nth) => [table(`t${nth}`, 3, 1)]),
-    ...fault('failWrites', [one], true),
-    ...fault('stallPublish', all, true),
+    ...switched('failWrites', [one]),
+    ...switched('stallPublish', all),
     ...times(3, (nth) => [load(`l${nth}`, `t${nth}`)]),
     wait(7 * queueingMs(profile)),
   ];

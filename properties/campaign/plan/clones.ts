@@ -1,23 +1,19 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { crash, heal, noBalance, query, replicate, setting, switched, wait } from '../../../model/script.ts';
 import {
   type Cast,
   deathMs,
-  fault,
   ifAble,
   load,
   neglectMs,
-  noBalance,
   queueingMs,
   quickPublication,
   readEverywhere,
-  replicate,
-  setting,
   someTablet,
   startMs,
   table,
   untilRest,
-  wait,
 } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 import { viewsWhile } from './statements.ts';
@@ -25,8 +21,6 @@ import { viewsWhile } from './statements.ts';
 const clone = about('incremental or full clone');
 const reads = about('reads during a repair');
 const views = about('counts of the views');
-
-const query = (name: string): Command => ({ do: 'query', table: name });
 
 /** Whether a look shows a replica that has missed a load. */
 export function lags(seen: Observation): boolean {
@@ -44,9 +38,9 @@ function isCopied(seen: Observation): boolean {
 export function missed(label: string, name: string, backend: string, cast: Cast): Command[] {
   const { capabilities, profile } = cast;
   if (capabilities.has('stallPublish'))
-    return [...ifAble(cast, quickPublication), ...fault('stallPublish', [backend], true), load(label, name)];
+    return [...ifAble(cast, quickPublication), ...switched('stallPublish', [backend]), load(label, name)];
   return tolerating(cast, [
-    { do: 'crashBackend', backend },
+    crash(backend),
     wait(deathMs(profile)),
     load(label, name),
     { do: 'restartBackend', backend },
@@ -68,7 +62,7 @@ function tolerating(cast: Cast, outage: Command[]): Command[] {
 export function laggingReplicas(cast: Cast): Script {
   const { one, all, profile } = cast;
   const asked: Script = [
-    expecting(reads('a query while replicas lag', 'DU-1', lags), query('t1')),
+    expecting(reads('a query while replicas lag', 'DU-1', lags), query),
     ...viewsWhile('replicas lag', 'VERSION_ERROR', lags),
   ];
   const repaired = clone('a replica that has missed one load is repaired in place', 'CL-13');
@@ -76,17 +70,17 @@ export function laggingReplicas(cast: Cast): Script {
     ...ifAble(cast, noBalance),
     table('t1', all.length - 1, 2 * all.length),
     load('l1', 't1'),
-    ...ifAble(cast, ...fault('stallClones', [one], true)),
+    ...ifAble(cast, ...switched('stallClones', [one])),
     ...missed('l2', 't1', one, cast),
     ...asked,
     expecting(repaired, wait(startMs(profile))),
     ...asked,
     expecting(
       [repaired, clone('the repaired replica stays the same one', 'CL-1')],
-      ...ifAble(cast, ...fault('stallClones', [one], false)),
+      ...ifAble(cast, ...switched('stallClones', [one], false)),
       ...untilRest(neglectMs(profile), profile),
     ),
-    query('t1'),
+    query,
   ];
 }
 
@@ -96,15 +90,15 @@ export function compactedVersions({ one, all, profile }: Cast): Script {
   return [
     table('t1', all.length, 1),
     load('l1', 't1'),
-    ...fault('failWrites', [one], true),
+    ...switched('failWrites', [one]),
     ...['l2', 'l3', 'l4'].map((label) => load(label, 't1')),
     ...sources.map((backend): Command => ({ do: 'compact', table: 't1', partition: 'p1', bucket: 0, backend })),
-    { do: 'heal' },
+    heal,
     expecting(
       clone('a replica whose missing versions were compacted is repaired', 'CL-5'),
       ...untilRest(neglectMs(profile), profile),
     ),
-    query('t1'),
+    query,
   ];
 }
 
@@ -115,7 +109,7 @@ export function loadDuringClone(cast: Cast): Script {
     ...ifAble(cast, noBalance),
     table('t1', 1, 1),
     load('l1', 't1'),
-    ...fault('stallClones', all, true),
+    ...switched('stallClones', all),
     replicate('t1', 2),
     { do: 'repairTable', table: 't1' },
     expecting(
@@ -123,8 +117,8 @@ export function loadDuringClone(cast: Cast): Script {
       wait(startMs(profile) + profile.schedulerIntervalMs),
     ),
     expecting(reads('a load while a replica is copied', 'CL-7', isCopied), load('l2', 't1')),
-    expecting(reads('a query while a replica is copied', 'DU-1', isCopied), query('t1')),
-    { do: 'heal' },
+    expecting(reads('a query while a replica is copied', 'DU-1', isCopied), query),
+    heal,
     ...untilRest(neglectMs(profile), profile),
     expecting(reads('the new replica after a load during its clone', 'CL-8'), ...readEverywhere('t1', cast)),
   ];
@@ -147,7 +141,7 @@ export function twoFullClones(cast: Cast): Script {
       clone('replicas that were copied in full read the same', ['CL-3', 'CL-4', 'CL-12']),
       ...readEverywhere('t1', cast),
     ),
-    expecting(about('publication of loads')('the order of two loads', 'WQ-9'), query('t1')),
+    expecting(about('publication of loads')('the order of two loads', 'WQ-9'), query),
   ];
 }
 
@@ -163,6 +157,6 @@ export function missingReplicas({ all, profile }: Cast): Script {
       clone('a missing replica is copied to a backend that has none', ['CL-2', 'SC-11']),
       ...untilRest(neglectMs(profile), profile),
     ),
-    query('t1'),
+    query,
   ];
 }

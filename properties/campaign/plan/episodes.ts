@@ -1,8 +1,9 @@
-import { type Capability, carriesOut, showKinds } from '../../../adapters/adapter.ts';
+import { type Capability, carriesOut } from '../../../adapters/adapter.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
-import type { Command, CommandKind, Scenario, Topology } from '../../../model/scenario.ts';
+import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Suite } from '../../judging/index.ts';
 import type { Random } from '../generator/random.ts';
+import { withoutLackingReads } from '../generator/scripted.ts';
 import type { WalkOptions } from '../generator/walk.ts';
 import * as Backlogs from './backlogs.ts';
 import { compactedVersions, laggingReplicas, loadDuringClone, missingReplicas, twoFullClones } from './clones.ts';
@@ -104,8 +105,6 @@ export interface Episode {
   readonly obstacle: string | undefined;
 }
 
-const readKinds: readonly CommandKind[] = ['query', 'readReplica', ...showKinds];
-
 /** An episode that waits longer than this at a time is left out, as on a cluster that is not tuned. */
 const LONGEST_SECONDS = 120;
 /** Tables of the plan have up to three replicas. */
@@ -123,7 +122,10 @@ export function episodeOf(
   const all = topology.backends.map(({ name }) => name);
   const [one = '', other = ''] = [...all, ...all].slice(random.below(Math.max(1, all.length)));
   const cast = { one, other, all, profile, capabilities, misses, isPlayed: options.sharesFaults === true };
-  const stages = stagesOf(author(cast, topology)).map((stage) => withoutReads(stage, options));
+  const stages = stagesOf(author(cast, topology)).map((stage) => ({
+    ...stage,
+    commands: withoutLackingReads(stage.commands, capabilities),
+  }));
   const commands = stages.flatMap((stage) => stage.commands);
   return {
     scenario: { profile: profile.name, suite, topology, commands, choices: commands.map(() => []) },
@@ -141,12 +143,6 @@ export function scriptedScenario(nth: number, options: WalkOptions, random: Rand
   const simulated = { ...options, sharesFaults: true };
   const { scenario, obstacle } = episodeOf(author, simulated, plainCluster(FEWEST_BACKENDS + 1), random);
   return obstacle === undefined && scenario.commands.length <= options.length ? scenario : undefined;
-}
-
-/** Reading changes nothing, so the rest of an episode is as good on a target that cannot or must not read. */
-function withoutReads({ situations, commands }: Stage, { capabilities }: WalkOptions): Stage {
-  const isLeftOut = ({ do: kind }: Command): boolean => readKinds.includes(kind) && !capabilities.has(kind);
-  return { situations, commands: commands.filter((command) => !isLeftOut(command)) };
 }
 
 function obstacleTo(commands: readonly Command[], options: WalkOptions, topology: Topology): string | undefined {

@@ -1,20 +1,20 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { settleMs } from '../../judging/index.ts';
-import { freeName } from '../generator/freeName.ts';
 import {
-  type Cast,
-  load,
-  neglectMs,
+  addBackend,
+  changeLeader,
+  decommission,
+  heal,
+  markBad,
   noBalance,
+  query,
   replicate,
   rounds,
-  STATISTICS_MS,
-  setBad,
-  table,
-  untilRest,
   wait,
-} from './script.ts';
+} from '../../../model/script.ts';
+import { settleMs } from '../../judging/index.ts';
+import { freeName } from '../generator/freeName.ts';
+import { type Cast, load, neglectMs, STATISTICS_MS, table, untilRest } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const members = about('leaders, backends and disks that go');
@@ -30,15 +30,19 @@ export function newLeader({ all, profile }: Cast): Script {
     load('l1', 't1'),
     { do: 'alterWriteQuorum', table: 't1', writeQuorum: 'ALL' },
     table('t2', 1, 2),
-    ...all.flatMap((backend) => [setBad('t2', 0, backend), setBad('t2', 1, backend), setOk('t2', 1, backend)]),
+    ...all.flatMap((backend) => [
+      markBad(backend, { table: 't2' }),
+      markBad(backend, { table: 't2', bucket: 1 }),
+      setOk('t2', 1, backend),
+    ]),
     { do: 'query', table: 't2' },
     { do: 'repairTable', table: 't2' },
     replicate('t1', 3),
-    expecting(members('the leader goes while it has a hint', ['CK-8', 'CK-13']), { do: 'changeLeader' }),
+    expecting(members('the leader goes while it has a hint', ['CK-8', 'CK-13']), changeLeader),
     { do: 'dropTable', table: 't2' },
     ...untilRest(settleMs(profile, profile.cloneTimeoutMinMs), profile),
     load('l2', 't1'),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -54,7 +58,7 @@ export function decommissions({ one, all, profile }: Cast): Script {
     expecting(members('a backend is decommissioned', 'DC-1'), decommission(one)),
     expecting(members('a table is made meanwhile', 'DC-2'), table('t3', 2, all.length)),
     expecting(members('a decommission is cancelled', 'DC-3'), { do: 'cancelDecommission', backend: one }),
-    { do: 'addBackend', backend: newcomer },
+    addBackend(newcomer),
     expecting(members('an empty backend leaves', 'DC-4'), decommission(newcomer), ...untilLeft(profile)),
   ];
 }
@@ -67,16 +71,12 @@ export function leavingBackend({ one, all, profile }: Cast): Script {
     load('l1', 't1'),
     decommission(one),
     expecting(members('a backend leaves when its replicas have moved', 'DC-4'), ...untilLeft(profile)),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
 function setOk(name: string, bucket: number, backend: string): Command {
   return { do: 'setReplicaStatus', table: name, partition: 'p1', bucket, backend, status: 'ok' };
-}
-
-function decommission(backend: string): Command {
-  return { do: 'decommissionBackend', backend };
 }
 
 /** The reference lets a backend go with its next statistics. */
@@ -91,9 +91,9 @@ export function lostData(cast: Cast): Script {
     ...loadedTable(cast),
     // A backend has no replica of one tablet, and refuses to lose that.
     ...[0, 1].map((bucket): Command => ({ do: 'loseReplica', table: 't1', partition: 'p1', bucket, backend: one })),
-    { do: 'query', table: 't1' },
+    query,
     expecting(members('a replica has lost its data', 'DU-2'), ...untilRepaired(cast)),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -105,9 +105,9 @@ export function passingFault({ all, profile, isPlayed }: Cast): Script {
     load('l1', 't1'),
     ...all.map((backend): Command => ({ do: 'loseReplica', ...first, backend, ...(isPlayed && { leavesRuin: true }) })),
     expecting(members('the only replica is unusable', 'DU-2'), ...rounds(3, profile)),
-    { do: 'heal' },
+    heal,
     ...rounds(7, profile),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -119,7 +119,7 @@ export function brokenDisk(cast: Cast): Script {
     expecting(members('a disk has failed', 'DU-2'), ...untilRepaired(cast)),
     { do: 'replaceDisk', backend: cast.other, disk: 0 },
     wait(STATISTICS_MS / 2),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 

@@ -1,21 +1,17 @@
 import type { Observation } from '../../../adapters/adapter.ts';
-import { Cluster, Tablets, Tasks } from '../../judging/index.ts';
 import {
-  type Cast,
-  fault,
-  ifAble,
-  load,
-  neglectMs,
+  markBad,
   noBalance,
+  query,
+  resumeBalance,
   rounds,
-  STATISTICS_MS,
-  setBad,
-  setting,
-  table,
+  slotsPerPath,
+  switched,
   times,
-  untilRest,
   wait,
-} from './script.ts';
+} from '../../../model/script.ts';
+import { Cluster, Tablets, Tasks } from '../../judging/index.ts';
+import { type Cast, ifAble, load, neglectMs, STATISTICS_MS, table, untilRest } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const balancing = about('balancing');
@@ -32,7 +28,7 @@ function hasMoves(_: Observation, after: Observation): boolean {
 }
 
 /** Tablets of the system may move as well, and must not take all slots while they hang. */
-const manySlots = setting('tablet_sched_slot_num_per_path', 32);
+const manySlots = slotsPerPath(32);
 
 /** LB-19 waits for a move for two minutes, and for fresh statistics before that. */
 const LONGEST_ROUNDS = 10;
@@ -44,7 +40,7 @@ const LONGEST_ROUNDS = 10;
 export function unevenTable(cast: Cast): Script {
   const { one, other, all, profile } = cast;
   const round = wait(STATISTICS_MS + 2 * profile.schedulerIntervalMs);
-  const holding = (on: boolean) => ifAble(cast, ...fault('stallClones', all, on));
+  const holding = (on: boolean) => ifAble(cast, ...switched('stallClones', all, on));
   const counted = score('the statistics after replicas have moved', ['LB-17', 'LB-20']);
   const moving = [
     counted,
@@ -55,21 +51,21 @@ export function unevenTable(cast: Cast): Script {
     ...ifAble(cast, noBalance),
     table('t1', 2, 4 * all.length),
     load('l1', 't1'),
-    ...times(3 * all.length, (nth) => [setBad('t1', nth - 1, one)]),
+    ...times(3 * all.length, (nth) => [markBad(one, { bucket: nth - 1 })]),
     table('t2', 2, 2 * all.length),
-    ...times(2 * all.length, (nth) => [setBad('t2', nth - 1, other)]),
+    ...times(2 * all.length, (nth) => [markBad(other, { table: 't2', bucket: nth - 1 })]),
     ...untilRest(neglectMs(profile), profile),
     expecting([balancing('the load is uneven while balancing is off', 'LB-9', staysUneven), counted], round),
     ...holding(true),
-    ...ifAble(cast, manySlots, setting('tablet_sched_disable_balance', false)),
+    ...ifAble(cast, manySlots, resumeBalance),
     expecting(moving, wait(STATISTICS_MS), ...rounds(1, profile)),
     { do: 'showProc', path: '/cluster_balance/balance_stat' },
     expecting(
       [...moving, balancing('the former copy goes after a move', ['LB-8', 'LB-18'])],
       ...holding(false),
       ...rounds(5, profile),
-      ...times(LONGEST_ROUNDS, () => [round]),
+      ...times(LONGEST_ROUNDS, [round]),
     ),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }

@@ -1,18 +1,6 @@
 import type { Command } from '../../../model/scenario.ts';
-import {
-  type Cast,
-  fault,
-  load,
-  neglectMs,
-  noBalance,
-  readEverywhere,
-  replicate,
-  rounds,
-  startMs,
-  table,
-  untilRest,
-  wait,
-} from './script.ts';
+import { heal, noBalance, query, replicate, rounds, switched, wait } from '../../../model/script.ts';
+import { type Cast, load, neglectMs, readEverywhere, startMs, table, untilRest } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const begin = (label: string, name: string): Command => ({
@@ -35,7 +23,7 @@ export function openLoads(cast: Cast): Script {
     table('t2', 3, 1),
     load('l1', 't1'),
     ...[begin('l2', 't1'), begin('l3', 't2'), begin('l4', 't1')],
-    ...fault('repeatReports', all, true),
+    ...switched('repeatReports', all),
     replicate('t1', 3),
     { do: 'repairTable', table: 't1' },
     // Last, so that the replica is marked while the kit waits. A removal needs no hint.
@@ -47,8 +35,8 @@ export function openLoads(cast: Cast): Script {
     }),
     { do: 'abortLoad', load: 'l4' },
     { do: 'commitLoad', load: 'l3' },
-    { do: 'query', table: 't1' },
-    { do: 'heal' },
+    query,
+    heal,
     ...untilRest(neglectMs(profile), profile),
     ...readEverywhere('t1', cast),
   ];

@@ -1,21 +1,7 @@
+import { crash, heal, markBad, noBalance, query, rounds, switched, times, wait } from '../../../model/script.ts';
 import { settleMs } from '../../judging/index.ts';
 import { hasLeaving } from './removal.ts';
-import {
-  type Cast,
-  deathMs,
-  fault,
-  ifAble,
-  load,
-  noBalance,
-  rounds,
-  setBad,
-  startMs,
-  table,
-  tableEverywhere,
-  times,
-  untilRest,
-  wait,
-} from './script.ts';
+import { type Cast, deathMs, ifAble, load, startMs, table, tableEverywhere, untilRest } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const publication = about('publication of loads');
@@ -27,15 +13,15 @@ const TURNS = 7;
 export function latePublication({ all, profile }: Cast): Script {
   return [
     table('t1', 3, all.length, 'MAJORITY'),
-    ...fault('stallPublish', all, true),
+    ...switched('stallPublish', all),
     load('l1', 't1'),
     ...rounds(1, profile),
     expecting(
       publication('a committed load waits for its publication', ['WQ-16', 'WQ-21']),
-      { do: 'heal' },
+      heal,
       ...rounds(3, profile),
     ),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -50,22 +36,25 @@ export function stalledPublication(cast: Cast): Script {
     ...ifAble(cast, noBalance),
     { do: 'createTable', table: 't1', replicationNum: 2, partitions, buckets },
     { do: 'load', load: 'l1', table: 't1', partitions },
-    ...fault('stallPublish', all, true),
+    ...switched('stallPublish', all),
     { do: 'load', load: 'l2', table: 't1', partitions: ['p2'] },
     { do: 'alterReplicationNum', table: 't1', partition: 'p1', replicationNum: 1 },
     wait(startMs(profile) + profile.schedulerIntervalMs),
     expecting(
       about('removal of the right replica')('the only sound replica is about to go', 'SQL-13', hasLeaving),
       // Nobody knows beforehand which replica of a tablet stays, so every backend gets its turn.
-      ...all.flatMap((backend, nth) => [setBad('t1', 2 * nth, backend), setBad('t1', 2 * nth + 1, backend)]),
+      ...all.flatMap((backend, nth) => [
+        markBad(backend, { bucket: 2 * nth }),
+        markBad(backend, { bucket: 2 * nth + 1 }),
+      ]),
     ),
     ...rounds(2, profile),
-    { do: 'heal' },
+    heal,
     ...rounds(3, profile),
     // The time that repairs may take counts from the last thing that was done, and only if no load was open then.
-    { do: 'heal' },
+    heal,
     ...untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + deathMs(profile), profile),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -75,20 +64,20 @@ export function stalledPublication(cast: Cast): Script {
  */
 export function twoLaggingReplicas(cast: Cast): Script {
   const { one, other, all, profile } = cast;
-  const crash = (backend: string): Script => [{ do: 'crashBackend', backend }, wait(deathMs(profile))];
+  const dying = (backend: string): Script => [crash(backend), wait(deathMs(profile))];
   return [
     ...ifAble(cast, noBalance),
     ...tableEverywhere('t1', all.length, cast),
-    ...crash(one),
+    ...dying(one),
     load('l1', 't1'),
-    ...crash(other),
-    ...fault('stallPublish', all, true),
+    ...dying(other),
+    ...switched('stallPublish', all),
     load('l2', 't1'),
     { do: 'restartBackend', backend: other },
     { do: 'restartBackend', backend: one },
     expecting(
       about('incremental or full clone')('two replicas of a tablet lag', 'SC-26'),
-      ...times(TURNS, () => [wait(startMs(profile))]),
+      ...times(TURNS, [wait(startMs(profile))]),
     ),
   ];
 }

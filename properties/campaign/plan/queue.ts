@@ -1,20 +1,8 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { noBalance, replicate, rounds, switched, wait } from '../../../model/script.ts';
 import { missed } from './clones.ts';
-import {
-  type Cast,
-  fault,
-  fewSlots,
-  load,
-  noBalance,
-  quickPublication,
-  replicate,
-  rounds,
-  startMs,
-  table,
-  tableEverywhere,
-  wait,
-} from './script.ts';
+import { type Cast, fewSlots, load, quickPublication, startMs, table, tableEverywhere } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const slots = about('clone slots');
@@ -51,7 +39,7 @@ export function busyDestination(cast: Cast): Script {
   return [
     ...withFewSlots(cast),
     { do: 'createTable', table: 't1', replicationNum: 3, partitions, buckets: 2 * all.length, writeQuorum: 'ONE' },
-    ...fault('stallClones', [one], true),
+    ...switched('stallClones', [one]),
     ...lagging,
     expecting(
       [
@@ -73,7 +61,7 @@ export function busyDestination(cast: Cast): Script {
       table: 't1',
       partitions: ['p2'],
     }),
-    ...fault('stallClones', [one], false),
+    ...switched('stallClones', [one], false),
     expecting(competing, ...rounds(5, profile)),
   ];
 }
@@ -86,9 +74,9 @@ export function onlySource(cast: Cast): Script {
     noBalance,
     ...tableEverywhere('t1', 2 * all.length, cast),
     fewSlots,
-    ...fault('stallClones', others, true),
+    ...switched('stallClones', others),
     quickPublication,
-    ...fault('stallPublish', others, true),
+    ...switched('stallPublish', others),
     load('l1', 't1'),
     expecting(
       slots('a source has no free slot', ['SL-1', 'SL-3'], isFullAt('SrcBe')),
@@ -105,7 +93,7 @@ export function busySources(cast: Cast): Script {
     ...withFewSlots(cast),
     table('t1', 1, 4 * all.length),
     table('t2', 3, all.length),
-    ...fault('stallClones', all, true),
+    ...switched('stallClones', all),
     replicate('t1', 2),
     repair('t1'),
     ...missed('l1', 't2', one, cast),

@@ -1,6 +1,7 @@
 import type { Observation } from '../../../adapters/adapter.ts';
+import { markBad, replicate, switched, times } from '../../../model/script.ts';
 import { Tablets } from '../../judging/index.ts';
-import { type Cast, fault, load, replicate, setBad, someTablet, table, times } from './script.ts';
+import { type Cast, load, someTablet, table } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const quorum = about('write quorum');
@@ -44,7 +45,7 @@ export function oneReplica({ all }: Cast): Script {
   return [
     ...loadInto('ONE', 1, 3, 'enough'),
     table('t1', 1, 1, 'ONE'),
-    ...all.map((backend) => setBad('t1', 0, backend)),
+    ...all.map((backend) => markBad(backend)),
     expecting(quorum('ONE: the only replica is bad', 'WQ-13'), load('l1', 't1')),
   ];
 }
@@ -56,7 +57,7 @@ export function failingWrites({ all, misses }: Cast): Script {
   const count = 2 * all.length;
   return [
     ...times(count, (nth) => [table(`t${nth}`, 3, 1, 'MAJORITY')]),
-    ...fault('failWrites', [one], true),
+    ...switched('failWrites', [one]),
     expecting(
       quorum('MAJORITY: one of three replicas fails while it is written', ['WQ-7', 'WQ-20']),
       ...times(count, (nth) => [load(`l${nth}`, `t${nth}`)]),

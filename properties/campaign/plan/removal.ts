@@ -1,21 +1,8 @@
 import type { Observation } from '../../../adapters/adapter.ts';
+import { markBad, noBalance, query, replicate, switched, times, wait } from '../../../model/script.ts';
 import { Tablets } from '../../judging/index.ts';
 import { lags, missed } from './clones.ts';
-import {
-  type Cast,
-  fault,
-  ifAble,
-  load,
-  neglectMs,
-  noBalance,
-  replicate,
-  setBad,
-  someTablet,
-  table,
-  times,
-  untilRest,
-  wait,
-} from './script.ts';
+import { type Cast, ifAble, load, neglectMs, someTablet, table, untilRest } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 import { statusesWhile } from './statements.ts';
 
@@ -40,10 +27,10 @@ export function badReplicas({ one, all, profile }: Cast): Script {
   return [
     table('t1', 2, buckets),
     load('l1', 't1'),
-    expecting(judged, ...times(buckets, (nth) => [setBad('t1', nth - 1, one)])),
+    expecting(judged, ...times(buckets, (nth) => [markBad(one, { bucket: nth - 1 })])),
     ...statusesWhile('replicas are bad', 'DEAD', hasBad),
     expecting(judged, ...untilRest(neglectMs(profile), profile)),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -54,14 +41,14 @@ export function laggingSurplus(cast: Cast): Script {
     ...ifAble(cast, noBalance),
     table('t1', 3, 2 * all.length),
     load('l1', 't1'),
-    ...fault('failClones', [one], true),
+    ...switched('failClones', [one]),
     ...missed('l2', 't1', one, cast),
     expecting(
       removal('a lagging replica goes, and the complete ones stay', 'SC-17', lags),
       replicate('t1', 2),
       ...untilRest(neglectMs(profile), profile),
     ),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }
 
@@ -80,6 +67,6 @@ export function surplusReplicas({ all, profile }: Cast): Script {
       ...[0, 4].flatMap((first) => [wait(profile.checkerIntervalMs), ...loads(first)]),
       ...untilRest(neglectMs(profile), profile),
     ),
-    { do: 'query', table: 't1' },
+    query,
   ];
 }

@@ -1,14 +1,14 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
+import { crashFrontend, heal, restartFrontend, restore, snapshotsOn, wait, write } from '../../../model/script.ts';
 import type { Restore, RestoredFrontend } from '../../../model/snapshot/commands.ts';
-import { type Cast, wait } from './script.ts';
+import type { Cast } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
-import { create, heal, jobsFailingAt, jobUntilFile, next, oneJob, write } from './snapshotSteps.ts';
+import { create, jobsFailingAt, jobUntilFile, next, oneJob } from './snapshotSteps.ts';
 
 const restores = about('restores');
 const retention = about('single-snapshot retention');
 
-const on: Command = { do: 'enableSnapshots' };
-const byName: Restore = { do: 'restore', source: { from: 'snapshot' } };
+const byName = restore();
 const byMeta: Restore = { do: 'restore', source: { from: 'meta', trailingSlashes: 1 } };
 /** A release looks for what it can erase every 30 s, and for versions that it can vacuum more often. */
 const untilErased = wait(35_000);
@@ -42,7 +42,7 @@ export function protectedData(): Script {
     ...tables,
     ...create({ kind: 'view', name: 'w1', database: 'd1' }, { kind: 'user', name: 'u1' }, { kind: 'role', name: 'r1' }),
     ...create({ kind: 'grant', user: 'u1', table: 't1' }, { kind: 'resourceGroup', name: 'g1' }),
-    on,
+    snapshotsOn,
     ...oneJob,
     ...losses('l4'),
     untilErased,
@@ -72,11 +72,7 @@ export function protectedData(): Script {
       { ...byName, computeNodes: ['cn2', 'cn3'], frontends },
     ),
     write('l8', 't1'),
-    expecting(
-      restores('a restored cluster is started again', 'SJ-15'),
-      { do: 'crashFrontend' },
-      { do: 'restartFrontend' },
-    ),
+    expecting(restores('a restored cluster is started again', 'SJ-15'), crashFrontend, restartFrontend),
   ];
 }
 
@@ -98,7 +94,7 @@ export function disaster(_: Cast, { sharedData }: Topology): Script {
       ...create({ ...t2, name: `t${nth + 1}`, volume }),
       write(`l${nth + 1}`, `t${nth + 1}`),
     ]),
-    on,
+    snapshotsOn,
     ...oneJob,
     ...copiesTo(first),
     expecting(restores('a copy is restored at another location', ['RS-12', 'RS-14']), elsewhere(first)),

@@ -6,6 +6,7 @@ import { withSnapshotFault } from '../../../adapters/mutants/mutant.ts';
 import { drifting } from '../../../adapters/testing/drifting.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { heal, setting, wait } from '../../../model/script.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { propertiesOf } from '../../catalog.ts';
 import { newJudge } from '../../judging/index.ts';
@@ -14,8 +15,7 @@ import { runSync } from '../execute.ts';
 import { seeded } from '../generator/seeded.ts';
 import { walk } from '../generator/walk.ts';
 import { episodeOf, planFor } from './episodes.ts';
-import { setting, wait } from './script.ts';
-import { failing, heal } from './snapshotSteps.ts';
+import { failing } from './snapshotSteps.ts';
 
 const INTERVAL = 'automated_cluster_snapshot_interval_seconds';
 const topology = { backends: [], sharedData: usualSpec };

@@ -1,12 +1,20 @@
-import type { Command, Topology } from '../../../model/scenario.ts';
-import { snapshotParts } from '../../../model/snapshot/commands.ts';
-import { type Cast, setting, wait } from './script.ts';
-import { about, expecting, type Script } from './situation.ts';
-import * as Steps from './snapshotSteps.ts';
-
-const {
-  create,
+import type { Topology } from '../../../model/scenario.ts';
+import {
+  crashFrontend,
   heal,
+  restartFrontend,
+  setting,
+  snapshotsOff,
+  snapshotsOn,
+  wait,
+  write,
+} from '../../../model/script.ts';
+import { snapshotParts } from '../../../model/snapshot/commands.ts';
+import type { Cast } from './script.ts';
+import { about, expecting, type Script } from './situation.ts';
+import {
+  create,
+  hasJob,
   hurry,
   jobsFailingAt,
   jobUntilDeletion,
@@ -16,24 +24,20 @@ const {
   pause,
   seen,
   untilTidy,
-  write,
-} = Steps;
+} from './snapshotSteps.ts';
+
 const retention = about('single-snapshot retention');
 
-const on: Command = { do: 'enableSnapshots' };
-const off: Command = { do: 'disableSnapshots' };
-const kill: Command = { do: 'crashFrontend' };
-const restart: Command = { do: 'restartFrontend' };
 const hasTwo = seen(({ bucket }) => bucket.folders.length > 1);
 const hasOne = seen(({ bucket }) => bucket.folders.length === 1);
 const hasNone = seen(({ bucket }) => bucket.folders.length === 0);
-const hasFailed = seen(Steps.hasJob('ERROR'));
+const hasFailed = seen(hasJob('ERROR'));
 
 /** The store fails at each step of a job. The snapshot stays, and what is left of the others goes with the next one. */
 export function failingStore(): Script {
   return [
     { do: 'createSnapshot' },
-    on,
+    snapshotsOn,
     ...oneJob,
     expecting(retention('a snapshot stays while the next one is made', ['SN-2', 'SN-6'], hasTwo), ...jobUntilFile(2)),
     expecting(
@@ -65,17 +69,17 @@ export function switchingOff(_: Cast, { sharedData }: Topology): Script {
   const volume = sharedData?.volumes.at(-1)?.name ?? '';
   return [
     { do: 'enableSnapshots', volume: 'no_such_volume' },
-    on,
+    snapshotsOn,
     ...oneJob,
-    expecting(retention('OFF takes the snapshot away', 'SN-8', hasNone), off, ...untilTidy),
+    expecting(retention('OFF takes the snapshot away', 'SN-8', hasNone), snapshotsOff, ...untilTidy),
     expecting(retention('no job begins while OFF', 'SN-11'), hurry, wait(5_000), pause),
     { do: 'enableSnapshots', volume },
     expecting(retention('snapshots go to another volume', 'SN-12', hasOne), ...oneJob),
     ...jobUntilFile(3),
-    expecting(retention('OFF comes while a job uploads', 'SN-8'), off, heal, next, wait(40_000)),
-    on,
+    expecting(retention('OFF comes while a job uploads', 'SN-8'), snapshotsOff, heal, next, wait(40_000)),
+    snapshotsOn,
     expecting(retention('what that job has left on its volume goes', ['SN-12', 'SJ-9']), ...oneJob),
-    off,
+    snapshotsOff,
     // Some releases let it go, and make no snapshot ever after.
     { do: 'enableSnapshots', volume },
     { do: 'dropVolume', volume },
@@ -95,16 +99,16 @@ export function killedFrontend(_: Cast, { sharedData }: Topology): Script {
     ...jobUntilFile(3),
     expecting(
       retention('the frontend is killed while a job uploads', ['SN-2', 'SJ-7', 'SJ-15']),
-      kill,
-      restart,
+      crashFrontend,
+      restartFrontend,
       wait(45_000),
     ),
     expecting(retention('snapshots go on after a restart', 'SN-13', hasOne), ...oneJob, ...untilTidy),
     ...jobUntilDeletion(3),
-    expecting(retention('the frontend is killed while it deletes', ['SN-2', 'SN-21'], hasTwo), kill, heal),
+    expecting(retention('the frontend is killed while it deletes', ['SN-2', 'SN-21'], hasTwo), crashFrontend, heal),
     expecting(retention('what a killed frontend has left goes', 'SN-2', hasOne), ...oneJob, ...untilTidy),
-    off,
+    snapshotsOff,
     hurry,
-    expecting(retention('OFF outlasts a restart', 'SN-11'), kill, restart, wait(5_000)),
+    expecting(retention('OFF outlasts a restart', 'SN-11'), crashFrontend, restartFrontend, wait(5_000)),
   ];
 }

@@ -1,7 +1,7 @@
 import type { Capability, Observation, TabletView } from '../../../adapters/adapter.ts';
-import type { FaultSwitch } from '../../../model/faults.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { createTable, replicate, rounds, setting, slotsPerPath, times, wait } from '../../../model/script.ts';
 import { Cluster } from '../../judging/index.ts';
 
 /** The backends in the roles of an episode, and what is known of the target. */
@@ -22,21 +22,14 @@ export interface Cast {
 export const STATISTICS_MS = 20_000;
 
 /** The fewest slots that a release allows. */
-export const fewSlots = setting('tablet_sched_slot_num_per_path', 2);
-/** Keeps moves from mixing with repairs. */
-export const noBalance = setting('tablet_sched_disable_balance', true);
+export const fewSlots = slotsPerPath(2);
 
 /** A release waits five seconds for a backend that does not publish, although a quorum has. */
 export const quickPublication = setting('quorum_publish_wait_time_ms', 1_000);
 
-/** Changes the configuration until the episode ends. */
-export function setting(name: string, value: number | boolean): Command {
-  return { do: 'setConfig', name, value: String(value) };
-}
-
 /** Creates a table with one partition. */
 export function table(name: string, replicationNum: number, buckets: number, writeQuorum = 'ONE'): Command {
-  return { do: 'createTable', table: name, replicationNum, partitions: ['p1'], buckets, writeQuorum };
+  return createTable({ table: name, replicationNum, buckets, writeQuorum });
 }
 
 /** Loads a row into every tablet. */
@@ -49,24 +42,9 @@ export function readEverywhere(name: string, { all }: Cast): Command[] {
   return all.map((backend) => ({ do: 'readReplica', table: name, partition: 'p1', bucket: 0, backend }));
 }
 
-/** Switches a fault on or off on each backend. */
-export function fault(kind: FaultSwitch, backends: readonly string[], on: boolean): Command[] {
-  return backends.map((backend) => ({ do: kind, backend, on }));
-}
-
 /** Commands that make a situation likelier, without those that the target cannot carry out. */
 export function ifAble({ capabilities }: Cast, ...commands: readonly Command[]): Command[] {
   return commands.filter((command) => capabilities.has(command.do));
-}
-
-/** Marks a replica as bad. Refused if the backend has none of this tablet. */
-export function setBad(name: string, bucket: number, backend: string): Command {
-  return { do: 'setReplicaStatus', table: name, partition: 'p1', bucket, backend, status: 'bad' };
-}
-
-/** Changes the replication number of a table. */
-export function replicate(name: string, replicationNum: number): Command {
-  return { do: 'alterReplicationNum', table: name, replicationNum };
 }
 
 /**
@@ -82,16 +60,6 @@ export function tableEverywhere(name: string, buckets: number, { all, profile }:
   ];
 }
 
-/** Waits at most this long, in whole seconds. */
-export function wait(ms: number): Command {
-  return { do: 'advance', seconds: Math.max(1, Math.ceil(ms / 1000)) };
-}
-
-/** Waits for rounds of the scheduler, with a look after each. */
-export function rounds(count: number, { schedulerIntervalMs }: Profile): Command[] {
-  return times(count, () => [wait(schedulerIntervalMs)]);
-}
-
 /** A repair is queued, runs and is cleaned up within so many rounds. Some properties can judge it only if they see each of them. */
 const CLOSE_LOOKS = 6;
 
@@ -102,7 +70,7 @@ const CLOSE_LOOKS = 6;
 export function untilRest(ms: number, profile: Profile): Command[] {
   const eachMs = Math.max(profile.checkerIntervalMs, STATISTICS_MS / 2);
   const leftMs = ms - CLOSE_LOOKS * profile.schedulerIntervalMs;
-  return [...rounds(CLOSE_LOOKS, profile), ...times(Math.max(0, Math.ceil(leftMs / eachMs)), () => [wait(eachMs)])];
+  return [...rounds(CLOSE_LOOKS, profile), ...times(Math.max(0, Math.ceil(leftMs / eachMs)), [wait(eachMs)])];
 }
 
 /** A release calls a backend dead after the fourth missed heartbeat. */
@@ -123,11 +91,6 @@ export function startMs({ checkerIntervalMs, schedulerIntervalMs }: Profile): nu
 /** A little longer than CK-1 lets an unhealthy tablet go without a task. */
 export function neglectMs({ backendDownToleranceMs, repairDelayMs, checkerIntervalMs }: Profile): number {
   return backendDownToleranceMs + 3 * repairDelayMs + 4 * checkerIntervalMs;
-}
-
-/** The commands for 1, 2, ... up to `count`, one after the other. */
-export function times(count: number, commands: (nth: number) => readonly Command[]): Command[] {
-  return Array.from({ length: count }, (_, nth) => commands(nth + 1)).flat();
 }
 
 /** Whether a look shows such a tablet. */

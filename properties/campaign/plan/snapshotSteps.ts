@@ -1,28 +1,25 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { createObject, heal, snapshotInterval, times, wait } from '../../../model/script.ts';
 import type { ClusterObject } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
-import { setting, times, wait } from './script.ts';
 
 /**
  * The words of scripts for a frontend whose store is the kit's. There a request that is to fail hangs first, and a wait ends when one hangs,
  * when a job has ended, or when nothing is left to happen. So a script meets each step of a job for certain, however fast the machine is.
+ * With `heal` a request that hangs goes on, and a frontend that is down starts.
  */
 
 type Request = Extract<Command, { do: 'failStore' }>['request'];
 
-const INTERVAL = 'automated_cluster_snapshot_interval_seconds';
-
 /** The next job begins at once. */
-export const hurry = setting(INTERVAL, 1);
+export const hurry = snapshotInterval(1);
 /** No job begins. */
-export const pause = setting(INTERVAL, 600);
-/** Ends all faults. A request that hangs goes on, and a frontend that is down starts. */
-export const heal: Command = { do: 'heal' };
+export const pause = snapshotInterval(600);
 /** Waits for the next thing to happen. A request that hangs fails now. */
 export const next = wait(100_000);
 /** The same for longer than any deletion may take. It costs that time only where something is left. */
-export const untilTidy: readonly Command[] = times(3, () => [wait(55_000)]);
+export const untilTidy: readonly Command[] = times(3, [wait(55_000)]);
 
 /** One job begins, and hangs when it puts its nth file. */
 export function jobUntilFile(nth: number): readonly Command[] {
@@ -50,12 +47,7 @@ export function failing(request: Request, nth: number): Command {
 
 /** Creates objects. */
 export function create(...objects: readonly ClusterObject[]): readonly Command[] {
-  return objects.map((object) => ({ do: 'createObject', object }));
-}
-
-/** Loads a row. */
-export function write(load: string, table: string): Command {
-  return { do: 'writeTable', load, table };
+  return objects.map(createObject);
 }
 
 /** Tells a situation by what is seen after a command. */

@@ -1,6 +1,6 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Topology } from '../../../model/scenario.ts';
-import { setting, times, wait } from './script.ts';
+import { snapshotInterval, times, wait } from '../../../model/script.ts';
 import { about, expecting, type Script } from './situation.ts';
 
 const retention = about('single-snapshot retention');
@@ -21,7 +21,7 @@ export function successiveSnapshots({ sharedData }: Topology, misses: number): S
   const isSecondOpen = (_: Observation, after: Observation): boolean =>
     finishedIn(after) > 0 && finishedIn(after) < (after.sharedData?.jobs.length ?? 0);
   return [
-    setting('automated_cluster_snapshot_interval_seconds', INTERVAL_SECONDS),
+    snapshotInterval(INTERVAL_SECONDS),
     { do: 'enableSnapshots', ...(volume === undefined ? {} : { volume: volume.name }) },
     expecting(
       [
@@ -32,7 +32,7 @@ export function successiveSnapshots({ sharedData }: Topology, misses: number): S
           (_, after) => finishedIn(after) > 1,
         ),
       ],
-      ...times(LOOKS * 2 ** Math.min(misses, 3), () => [wait(LOOK_MS)]),
+      ...times(LOOKS * 2 ** Math.min(misses, 3), [wait(LOOK_MS)]),
     ),
   ];
 }

@@ -1,21 +1,16 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import {
-  type Cast,
-  deathMs,
-  fault,
-  ifAble,
-  load,
-  neglectMs,
+  crash,
+  decommission,
   noBalance,
+  query,
   replicate,
   rounds,
-  STATISTICS_MS,
   setting,
-  startMs,
-  table,
-  untilRest,
+  switched,
   wait,
-} from './script.ts';
+} from '../../../model/script.ts';
+import { type Cast, deathMs, ifAble, load, neglectMs, STATISTICS_MS, startMs, table, untilRest } from './script.ts';
 import { about, expecting, type Script } from './situation.ts';
 import { viewsWhile } from './statements.ts';
 
@@ -34,7 +29,7 @@ export function hangingClones({ all, profile }: Cast): Script {
     noBalance,
     setting('tablet_sched_min_clone_task_timeout_sec', TIMEOUT_SECONDS),
     table('t1', 2, 2),
-    ...fault('stallClones', all, true),
+    ...switched('stallClones', all),
     replicate('t1', 3),
     { do: 'repairTable', table: 't1' },
     wait(startMs(profile)),
@@ -46,7 +41,7 @@ export function hangingClones({ all, profile }: Cast): Script {
       wait(TIMEOUT_SECONDS * 1000 - profile.schedulerIntervalMs),
       ...rounds(3, profile),
     ),
-    ...fault('stallClones', all, false),
+    ...switched('stallClones', all, false),
     expecting(timeouts('a clone that was given up is tried again', 'SC-1'), ...untilRest(neglectMs(profile), profile)),
   ];
 }
@@ -67,17 +62,14 @@ export function deadBackend(cast: Cast): Script {
     table('t2', all.length, 1, 'MAJORITY'),
     table('t3', all.length, 1, 'ALL'),
     load('l1', 't1'),
-    { do: 'crashBackend', backend: one },
+    crash(one),
     wait(deathMs(profile)),
     expecting(about('write quorum')('ALL: a backend is dead', 'WQ-13', hasDead), load('l2', 't3')),
     expecting(about('write quorum')('MAJORITY: a backend is dead', ['WQ-7', 'WQ-12'], hasDead), load('l3', 't2')),
     { do: 'dropTable', table: 't2' },
     { do: 'dropTable', table: 't3' },
     ...viewsWhile('a backend is dead', 'DEAD', hasDead),
-    expecting(about('reads during a repair')('a query while a backend is dead', 'DU-1', hasDead), {
-      do: 'query',
-      table: 't1',
-    }),
+    expecting(about('reads during a repair')('a query while a backend is dead', 'DU-1', hasDead), query),
     expecting(
       [...tolerated, timeouts('a backend is silent for longer than is tolerated', 'CL-2')],
       wait(toleranceMs - deathMs(profile) - startMs(profile)),
@@ -96,7 +88,7 @@ function leavingDead({ one: backend, all, capabilities }: Cast): Script {
   return [
     setting('drop_backend_after_decommission', false),
     table('t4', all.length - 1, 1),
-    expecting(timeouts('a dead backend is decommissioned', 'DC-1', hasDead), { do: 'decommissionBackend', backend }),
+    expecting(timeouts('a dead backend is decommissioned', 'DC-1', hasDead), decommission(backend)),
     { do: 'cancelDecommission', backend },
   ];
 }
@@ -106,7 +98,7 @@ export function deadDestination(cast: Cast): Script {
   const { one, all, profile } = cast;
   return [
     ...ifAble(cast, noBalance),
-    { do: 'crashBackend', backend: one },
+    crash(one),
     wait(deathMs(profile)),
     table('t1', 1, 4 * all.length),
     wait(STATISTICS_MS + 2 * profile.schedulerIntervalMs),

@@ -1,6 +1,6 @@
 import type { Command } from '../../../../model/scenario.ts';
+import { wait } from '../../../../model/script.ts';
 import type { ClusterObject } from '../../../../model/snapshot/commands.ts';
-import { wait } from '../scripted.ts';
 import { INTERVAL } from './time.ts';
 
 /** A job is due for so many seconds, and garbage is collected for so many more. */

@@ -1,7 +1,8 @@
 import { carriesOut } from '../../../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
+import { heal, query } from '../../../../model/script.ts';
 import { oneIn, type Random } from '../random.ts';
-import { heal, query, untilSettled } from '../scripted.ts';
+import { untilSettled } from '../scripted.ts';
 import type { WalkOptions } from '../walk.ts';
 import { swarm } from './swarm.ts';
 
