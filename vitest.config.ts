@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { compilerFlags } from './cli/compiling.ts';
 import { testOnBuild } from './tools/testOnBuild.ts';
 
@@ -9,6 +10,14 @@ function source(path: string): string {
 }
 
 const tests = (name: string): string[] => [`{model,properties,adapters,fixtures,reports,cli,bench,tools}/**/${name}`];
+
+/** A long file that began last would leave the other cores idle until it ends. */
+class LongFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const isLong = ({ project }: TestSpecification): number => Number(project.name === 'long');
+    return (await super.sort(files)).sort((one, other) => isLong(other) - isLong(one));
+  }
+}
 
 export default defineConfig({
   // Watch mode stays on the sources, since the build is made only once.
@@ -35,6 +44,7 @@ export default defineConfig({
     setupFiles: ['tools/testSetup.ts'],
     execArgv: [...compilerFlags],
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
+    sequence: { sequencer: LongFirst },
     retry: 0,
     // Translating anew would take most of the time of a single test file.
     experimental: { fsModuleCache: true },
