@@ -39,7 +39,7 @@ async function runOn(nth: number, command: string, ...args: readonly string[]) {
   return { code, err: printed.join('') };
 }
 
-test('a recorded case tells a running system with the fault from one without', async () => {
+test('a recorded case tells a running system with the fault from one without', { tags: 'long' }, async () => {
   const file = new URL(`../fixtures/corpus/${fault}.json`, import.meta.url).pathname;
   expect(await runOn(0, 'replay', file)).toMatchObject({ code: exits.conforms });
   expect(await runOn(1, 'replay', file)).toMatchObject({ code: exits.violates });

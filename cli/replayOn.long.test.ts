@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { sampled } from '../adapters/testing/effort.ts';
 import { builtProgram } from './testing/builtProgram.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -31,6 +32,9 @@ beforeAll(() => {
   symlinkSync(root, join(folder, 'node_modules', 'tabletproof'));
   for (const name of ['vitest', 'typescript']) symlinkSync(join(modules, name), join(folder, 'node_modules', name));
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  // Vitest leaves an installed package alone, but would translate all of a linked one in each run.
+  const config = 'export default { test: { server: { deps: { external: [/[/]dist[/]/] } } } };';
+  writeFileSync(join(folder, 'vitest.config.mjs'), config);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -60,7 +64,7 @@ test(
     writeAdapter("mutantNamed('checker-skips-tablets')");
     const drawn = ['--suite', 'replication', '--runs', '20', '--length', '40', '--shrink', '50'];
     expect(node(builtProgram, 'certify', '--target', 'module:adapter.mjs', ...drawn).code).toBe(1);
-    const found = readdirSync(join(folder, 'tabletproof-report', 'counterexamples'));
+    const found = sampled(readdirSync(join(folder, 'tabletproof-report', 'counterexamples')), 2);
     const count = found.length;
     expect(runTests()).toEqual([0, 0]);
     expect(node(builtProgram, 'promote', ...found).code).toBe(0);

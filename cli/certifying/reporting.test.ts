@@ -2,7 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { CampaignResult } from '../../properties/campaign/index.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { planted } from '../../reports/testing/planted.ts';
 import { progressText } from '../progress.ts';
@@ -12,10 +13,14 @@ import { tabletproof } from '../testing/judging.ts';
 
 let folder = '';
 let out = '';
-beforeEach(async () => {
+let result: CampaignResult;
+beforeAll(async () => {
+  result = await planted('lagging-replica-read');
+});
+beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
   out = join(folder, 'out');
-  writeReport(out, await planted('lagging-replica-read'), true);
+  writeReport(out, result, true);
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -33,7 +38,7 @@ describe('history', () => {
     ]);
   });
 
-  test('is not tried on another target', async () => {
+  test('is not tried on another target', { tags: 'long' }, async () => {
     expect((await certify(['--target', 'memory:publish-advances-all'])).code).toBe(2);
   });
 
@@ -49,7 +54,7 @@ describe('history', () => {
     expect(await certify()).toMatchObject({ code: 2, err: expect.stringMatching(/^not tried again: .*fixture\.json/) });
   });
 
-  test('promote keeps a finding once, and overwrites nothing', async () => {
+  test('promote keeps a finding once, and overwrites nothing', { tags: 'long' }, async () => {
     const promote = (name: string) => tabletproof(['promote', name, '--from', out, '--to', folder]);
     const kept = join(folder, 'DU-1-acknowledged-load-is-gone');
     await promote('DU-1');
@@ -100,14 +105,14 @@ describe('the terminal', () => {
     expect(progressText(progress, 10_000, 12_000)).toContain(' 2 s left');
   });
 
-  test('counts what was not judged, and names it with --verbose', async () => {
+  test('counts what was not judged, and names it with --verbose', { tags: 'long' }, async () => {
     const { out: text } = await certify();
     expect(text).toMatch(/^violates: .*\d+ vacuous/m);
     expect(text).not.toContain('are vacuous');
     expect((await certify(['--verbose'])).out).toMatch(/^[A-Z]+-\d+, [A-Z]+-\d+, /m);
   });
 
-  test('tells a finding when it is found, unless it is to be quiet', async () => {
+  test('tells a finding when it is found, unless it is to be quiet', { tags: 'long' }, async () => {
     expect((await certify()).err).toMatch(/^found after \d+ s: DU-1: acknowledged load is gone\n {2}\S.*\n/);
     expect((await certify(['--quiet'])).err).toBe('');
   });
@@ -216,7 +221,7 @@ describe('a configuration file', () => {
     });
   });
 
-  test('does not pass what it says of its own target to another', async () => {
+  test('does not pass what it says of its own target to another', { tags: 'long' }, async () => {
     const text = 'target: memory\nwithout: [query]';
     expect((await listed('c.yaml', text)).out).not.toMatch(/^DU-1 {2}/m);
     expect((await listed('c.yaml', text, '--target', 'memory:quorums-swapped')).out).toMatch(/^DU-1 {2}/m);

@@ -55,7 +55,7 @@ describe('a change', () => {
   });
 });
 
-describe('a recorded base', () => {
+describe('a recorded base', { tags: 'long' }, () => {
   const file = at('base.json.gz');
   const edited = (from: string, to: string) => () => String(gunzipSync(readFileSync(file))).replace(from, to);
   beforeAll(() => tabletproof(['compare', '--base', 'memory', ...search, '--record', file]), 120_000);

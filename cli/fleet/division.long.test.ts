@@ -70,13 +70,18 @@ describe('shards', () => {
   });
 });
 
+/** Checkpoints are seconds apart. By this clock a short run has some too. */
+const fastClock = 'data:text/javascript,performance.now = () => process.uptime() * 100_000';
+
 test('a run that was killed is resumed, and writes the report of one that was not', async () => {
-  const longer = ['--runs', '2000', '--jobs', '1'];
-  const killed = started(['certify', ...faulty, ...longer, '--out', at('killed')]);
-  await vi.waitUntil(() => existsSync(at('killed.checkpoint.json')), { timeout: 120_000 }).finally(killed.kill);
+  const longer = ['--runs', '200', '--jobs', '1'];
+  const killed = started(['certify', ...faulty, ...longer, '--out', at('killed')], ['--import', fastClock]);
+  const checkpoint = at('killed.checkpoint.json');
+  const hasRuns = () => existsSync(checkpoint) && JSON.parse(readFileSync(checkpoint, 'utf8')).tally.runs > 0;
+  await vi.waitUntil(hasRuns, { timeout: 120_000 }).finally(killed.kill);
   expect((await certify('killed', ...longer, '--resume', '--seed', '2')).err).toContain('it has seed 1, not 2');
   expect((await certify('killed', ...longer, '--resume')).err).toContain('resuming after');
   await certify('whole', ...longer);
   expect(reportIn('killed')).toBe(reportIn('whole'));
-  expect(existsSync(at('killed.checkpoint.json'))).toBe(false);
+  expect(existsSync(checkpoint)).toBe(false);
 });

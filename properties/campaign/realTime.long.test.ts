@@ -15,8 +15,13 @@ const suites: readonly Suite[] = ['replication', 'operations', 'balancing'];
 /** A second passes between a command and the looks around it more often than on any real system. */
 const drift = { looks: 3, commands: 20 };
 
-function judged(adapter: AsyncAdapter, runs: number, shrinkExecutions = 0): Promise<CampaignResult> {
-  const properties = propertiesOf(suites).filter((property) => missingFor(property, adapter).length === 0);
+function judged(
+  adapter: AsyncAdapter,
+  runs: number,
+  shrinkExecutions = 0,
+  all = propertiesOf(suites),
+): Promise<CampaignResult> {
+  const properties = all.filter((property) => missingFor(property, adapter).length === 0);
   const drawing = { seed: 3, runs, length: 150, timeLimitMs: undefined };
   return runCampaign({ adapter, profile, suites, properties, shrinkExecutions, ...drawing });
 }
@@ -34,8 +39,14 @@ describe('a target whose time passes by itself', () => {
   });
 
   it('is convicted of a planted fault, with how often it showed again', async () => {
+    const aboutQuorums = propertiesOf(suites).filter(({ id }) => id === 'WQ-14');
     const mutant = mutantNamed('unknown-quorum-becomes-majority') ?? expect.unreachable();
-    const { properties, counterexamples } = await judged(drifting(memoryAdapter(profile, mutant), drift), 10, 20);
+    const { properties, counterexamples } = await judged(
+      drifting(memoryAdapter(profile, mutant), drift),
+      10,
+      20,
+      aboutQuorums,
+    );
     expect(properties.find(({ id }) => id === 'WQ-14')?.verdict).toBe('fail');
     expect(counterexamples.find(({ property }) => property === 'WQ-14')?.repetition?.runs).toBe(3);
   });

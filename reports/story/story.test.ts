@@ -132,7 +132,7 @@ test('a target that places replicas as it likes does not part from the reference
   expect(courseOf(ignored, profiles['documented-3.4'], topicFor('SL-4', 'slot')).parting?.step).toBe(4);
 });
 
-test('the worst case loses more loads than the shortest', async () => {
+test('the worst case loses more loads than the shortest', { tags: 'long' }, async () => {
   const lossy = scenario(3, { do: 'failWrites', backend: 'b1', on: true }, ...['l1', 'l2', 'l3'].map(load), {
     do: 'query',
     table: 't1',
@@ -142,7 +142,7 @@ test('the worst case loses more loads than the shortest', async () => {
   expect((await planted('lagging-replica-read', undefined, 100)).counterexamples[0]).not.toHaveProperty('worst');
 });
 
-test('the worst case refuses loads for longer', async () => {
+test('the worst case refuses loads for longer', { tags: 'long' }, async () => {
   const refusing = scenario(
     3,
     { do: 'failWrites', backend: 'b1', on: true },

@@ -35,8 +35,8 @@ let told: readonly { readonly name: string; readonly assertionResults: readonly 
 /** A project of somebody else, in which this repository is the installed package, and failures are tried again. */
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'tabletproof-vitest-'));
-  const kit = JSON.stringify(join(root, 'index.ts'));
-  const door = JSON.stringify(join(root, 'reports', 'vitest', 'conformance.ts'));
+  const kit = JSON.stringify(join(root, 'dist', 'index.js'));
+  const door = JSON.stringify(join(root, 'dist', 'reports', 'vitest', 'conformance.js'));
   for (const [name, options] of Object.entries(projects)) {
     const quick = `suites: ['balancing'], runs: 12, shrinkExecutions: 60, out: '${name}'`;
     const text = `import { memoryAdapter, mutantNamed, profileNamed } from ${kit};
@@ -46,7 +46,8 @@ conformance({ ${quick}, ${options} });
     writeFileSync(join(folder, `${name}.test.ts`), text);
   }
   const tags = ['must', 'should', 'balancing'].map((name) => ({ name }));
-  writeFileSync(join(folder, 'vitest.config.mjs'), `export default ${JSON.stringify({ test: { tags, retry: 2 } })};\n`);
+  const config = `{ tags: ${JSON.stringify(tags)}, retry: 2, server: { deps: { external: [/[/]dist[/]/] } } }`;
+  writeFileSync(join(folder, 'vitest.config.mjs'), `export default { test: ${config} };\n`);
   const args = ['run', '--root', folder, '--reporter=json', '--outputFile=told.json', '--maxWorkers=1', '--no-isolate'];
   const { status } = spawnSync(process.execPath, [vitest, ...args], { cwd: folder });
   expect(status).toBe(1);

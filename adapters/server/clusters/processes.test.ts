@@ -30,7 +30,9 @@ async function cluster(processes: readonly string[]) {
   return { client, alive, url: `http://127.0.0.1:${server.controlPort}` };
 }
 
-test('a backend crashes with its process and comes back with it, also one that is added later', async () => {
+test('a backend crashes with its process and comes back with it, also one that is added later', {
+  tags: 'long',
+}, async () => {
   const [first, second] = [await process(), await process()];
   const { client, alive, url } = await cluster([`127.0.0.1:${first.port}`]);
   await client.query(`ALTER SYSTEM ADD BACKEND "localhost:${second.port}"`);

@@ -172,7 +172,7 @@ describe('key of a state', () => {
     expect(keyText(busy, ledgerOfLoadWith(String(replica.id)))).not.toBe(keyText(busy, ledgerOfLoadWith()));
   });
 
-  it.each(scopes)('does not depend on the keys that were made before, in $name', (scope) => {
+  it.each(scopes)('does not depend on the keys that were made before, in $name', { tags: 'long' }, (scope) => {
     const command = fc.constantFrom(...scope.alphabet.flatMap(({ commands }) => commands));
     const seasoned = keysOf(scope);
     const histories = new Histories();
