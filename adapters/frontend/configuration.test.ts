@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ownConfiguration, sharedDataConfiguration, sharedNothingConfiguration } from './configuration.ts';
 
 test.each([
-  ['frontend.md', [...ownConfiguration, ...sharedNothingConfiguration]],
+  ['frontendTarget.md', [...ownConfiguration, ...sharedNothingConfiguration]],
   ['snapshotGate.md', sharedDataConfiguration],
 ])('%s has the lines of configuration as the kit writes them', (name, lines) => {
   const page = readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');

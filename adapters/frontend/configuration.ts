@@ -1,6 +1,6 @@
 import { TargetError } from '../adapter.ts';
 
-/** What the kit writes into `fe.conf`. frontend.md gives the reason for each group. */
+/** What the kit writes into `fe.conf`. frontendTarget.md gives the reason for each group. */
 const settings: Readonly<Record<string, number | string | boolean>> = {
   // A repair takes seconds.
   heartbeat_timeout_second: 1,
