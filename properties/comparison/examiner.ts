@@ -42,7 +42,7 @@ export interface Examiner {
 }
 
 /** How many schedules are tried before shrinking, after it, and for a promise. */
-const schedules = { first: 3, last: 28, promise: 8 };
+const schedules = { first: 5, last: 28, promise: 8 };
 
 /** Examines with a base that runs. */
 export class LiveExaminer implements Examiner {

@@ -15,6 +15,7 @@ const chosenColumns: ReadonlySet<string> = new Set([EXISTS, 'State', 'From', 'To
 export function isTie(found: Divergence, isStrict: boolean): boolean {
   const { differences, scenario } = found;
   if (differences[0].subject === 'answer' || differences[0].subject === 'backend') return false;
+  if (isStrict && haveSwappedTurns(found)) return true;
   const isPlacement = scenario.commands.at(-1)?.do === 'createTable';
   const isAlike = (names: readonly string[]): boolean => {
     const described = (state: State): string[] =>
@@ -26,6 +27,16 @@ export function isTie(found: Divergence, isStrict: boolean): boolean {
   };
   const [tasks, replicas] = [chosen(differences, 'task'), chosen(differences, 'replica')];
   return tasks.length > 0 ? isAlike(tasks) || tasks.some((name) => isAlike([name])) : isAlike(replicas);
+}
+
+/** Of two tasks with one priority and age, each build has started another one, whatever they are for. */
+function haveSwappedTurns({ differences, base, target }: Divergence): boolean {
+  const waiting = (state: State): string[] =>
+    differences
+      .filter(({ subject, column }) => subject === 'task' && column === 'State')
+      .map(({ name }) => state.get(name)?.cells ?? {})
+      .flatMap(({ State, Type, Priority, Created }) => (State === 'PENDING' ? `${Type} ${Priority} ${Created}` : []));
+  return waiting(base).some((each) => waiting(target).includes(each));
 }
 
 function chosen(differences: readonly Difference[], subject: Difference['subject']): string[] {

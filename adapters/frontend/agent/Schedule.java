@@ -11,8 +11,9 @@ final class Schedule {
     private static final long DRAWS = 1;
     private static final long TABLES = 2;
     private static final long TIMERS = 4;
-    /** What each schedule varies, in turn. Mostly it is one thing, since a build that is compared differs in few. */
-    private static final long[] VARIED = {TIMERS, DRAWS, TABLES, TABLES, DRAWS, DRAWS | TABLES, TABLES};
+    private static final long LUCK = DRAWS | TABLES;
+    /** What each schedule varies, in turn. Even ones begin some steps early, which must go as before, so they vary one thing. */
+    private static final long[] VARIED = {TIMERS, LUCK, TABLES, LUCK, DRAWS, LUCK, TABLES, LUCK | TIMERS};
 
     private static volatile long number = USUAL;
 
@@ -38,9 +39,12 @@ final class Schedule {
         return varies(TABLES) && Scheduler.isMyTurn() && Heap.classInInitialiser() == null;
     }
 
-    /** The first schedules put ids in ascending order, as sorted and linked tables mostly have them. */
+    /** The first schedules put ids in ascending order, as sorted and linked tables mostly have them, and then descending. */
     static long placeOf(Object key) {
-        return number <= 3 && key instanceof Long id ? id : scrambled(Objects.hashCode(key));
+        if (number <= 6 && key instanceof Long id) {
+            return number <= 3 ? id : -id;
+        }
+        return scrambled(Objects.hashCode(key));
     }
 
     static int compareTimers(String one, String other) {

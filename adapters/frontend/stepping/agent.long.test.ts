@@ -87,8 +87,9 @@ test('another schedule changes luck or the order of hash tables, until the next 
   const toy = await startToy();
   const under = (schedule: number) => play(toy, ['table', 'luck'], 10, schedule);
   const [, luck] = await under(0);
-  expect(await under(1)).toEqual(['cab', expect.not.stringContaining(luck ?? '')]);
+  expect(await under(4)).toEqual(['cab', expect.not.stringContaining(luck ?? '')]);
   expect(await under(2)).toEqual(['abc', luck]);
+  expect(await under(5)).toEqual(['cba', expect.not.stringContaining(luck ?? '')]);
   expect(await under(0)).toEqual(['cab', luck]);
 });
 
