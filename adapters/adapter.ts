@@ -1,7 +1,7 @@
 import type { Profile, ProfileName } from '../model/profile.ts';
 import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts';
 import type { Capability } from './contract/capabilities.ts';
-import type { Code, Hits } from './contract/coverage.ts';
+import type { Code, Hits, SeedCorpus } from './contract/coverage.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 
@@ -64,6 +64,8 @@ export interface Stepping {
   repeated(): number;
   /** Its code, where it measures coverage. */
   code?(): Promise<Code>;
+  /** Scenarios that are known to reach the rare parts of that code. */
+  seeds?(): SeedCorpus;
   /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile. */
   afresh<T>(use: (open: AsyncAdapter['open']) => Promise<T>): Promise<{ result: T; exceptions: readonly string[] }>;
 }

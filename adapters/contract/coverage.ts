@@ -1,3 +1,5 @@
+import type { Scenario } from '../../model/scenario.ts';
+
 /** The code of a build, as far as is needed to measure its coverage and to compare it with another. It is plain JSON. */
 export interface Code {
   /** Those of the classes that implement what the kit judges. Only they have probes. */
@@ -32,3 +34,21 @@ export interface SourceLine {
 
 /** The probes that a scenario has hit, each with the step that first did: from 1, or 0 for the setup. */
 export type Hits = ReadonlyMap<number, number>;
+
+/** A scenario of the corpus that reaches a rare line or branch. */
+export interface Way {
+  /** The digest of the line. */
+  readonly line: number;
+  /** The index of the scenario. */
+  readonly scenario: number;
+  readonly step: number;
+  /** How many other ways to the same branch come before it. */
+  readonly rank: number;
+}
+
+/** Scenarios that together reach the rare branches of a frontend, the most productive first. */
+export interface SeedCorpus {
+  readonly scenarios: readonly Scenario[];
+  /** By the name of the method. */
+  readonly ways: Readonly<Record<string, readonly Way[]>>;
+}

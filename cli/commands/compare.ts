@@ -121,14 +121,13 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     without,
     terminal: context.stderr,
   });
-  const result = await builds.during(async () => {
-    const [base, target] = await Promise.all(['open' in given ? builds.open(given) : given, builds.open(spec)]);
+  const found = await builds.during(async () => {
+    const [base, target] =
+      'open' in given ? await builds.openBoth(given, spec, context.env) : [given, await builds.open(spec)];
     const search = searchOf(options, startMs, progress);
-    const found = await compareBuilds({ ...search, base, target, accepted, bail, shrinkExecutions }).finally(
-      progress.clear,
-    );
-    return { ...found, remarks: [...found.remarks, ...(await builds.remarks())] };
+    return compareBuilds({ ...search, base, target, accepted, bail, shrinkExecutions }).finally(progress.clear);
   });
+  const result = { ...found, remarks: [...found.remarks, ...(await builds.remarks())] };
   writeComparison(out, result);
   print(context, options.format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
   context.exitWith(exitCodes[result.verdict]);

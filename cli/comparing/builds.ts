@@ -1,11 +1,14 @@
 import { existsSync, statSync } from 'node:fs';
 import type { Adapter } from '../../adapters/adapter.ts';
+import { usableCores } from '../../adapters/cores.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { onInterrupt } from '../interrupt.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
-import type { OpenTarget, TargetSpec, TargetWishes } from '../targets/target.ts';
+import type { TargetSpec, TargetWishes } from '../targets/target.ts';
+import { coresForTwo, pinTo } from '../threads/affinity.ts';
+import { type OpenBuild, openInThread } from './threadedBuild.ts';
 
 /** The file that `--base` names, if it names one. */
 export function recordedFileOf(base: string): string | undefined {
@@ -27,7 +30,9 @@ export function deterministicTarget(text: string, env: Io['env']): TargetSpec {
 export class Builds {
   readonly #profile: Profile;
   readonly #wishes: TargetWishes;
-  readonly #opening: Promise<OpenTarget>[] = [];
+  readonly #opening: Promise<OpenBuild>[] = [];
+  /** Those that the builds have divided among themselves. */
+  #cores: readonly number[] = [];
 
   constructor(profile: Profile, wishes: TargetWishes) {
     this.#profile = profile;
@@ -35,13 +40,27 @@ export class Builds {
   }
 
   /** Starts one. Reports name it as the command line does. */
-  async open(spec: TargetSpec): Promise<Adapter> {
-    const opening = openTarget(spec, this.#profile, false, this.#wishes);
+  open(spec: TargetSpec): Promise<Adapter> {
+    return this.#named(spec, openTarget(spec, this.#profile, false, this.#wishes));
+  }
+
+  /** Starts two. Of two frontends, the base gets another thread if there is a core for it. */
+  openBoth(base: TargetSpec, target: TargetSpec, env: Io['env']): Promise<[Adapter, Adapter]> {
+    if (usableCores() < 2 || ![base, target].every(({ name }) => /^frontend:(?!.*[?&](debug|keep)\b)/.test(name)))
+      return Promise.all([this.open(base), this.open(target)]);
+    const { terminal: _, ...wishes } = this.#wishes;
+    this.#cores = coresForTwo();
+    const order = { target: base.name, env: { ...env }, profile: this.#profile, wishes, cores: this.#cores.slice(1) };
+    const own = this.open(target).finally(() => pinTo(this.#cores.slice(0, 1)));
+    return Promise.all([this.#named(base, openInThread(order)), own]);
+  }
+
+  async #named(spec: TargetSpec, opening: Promise<OpenBuild>): Promise<Adapter> {
     this.#opening.push(opening);
     return { ...(await opening).adapter, target: spec.name };
   }
 
-  /** What the kit's own side could not do. */
+  /** What the kit's own side could not do. It is known once the builds have ended. */
   async remarks(): Promise<string[]> {
     return (await this.#opened()).flatMap(
       ({ adapter, remarks }) => remarks?.().map((remark) => `${adapter.target}: ${remark}`) ?? [],
@@ -57,10 +76,11 @@ export class Builds {
       return withoutSecrets(await work(), await this.#opened());
     } finally {
       await close().finally(release);
+      pinTo(this.#cores);
     }
   }
 
-  async #opened(): Promise<OpenTarget[]> {
+  async #opened(): Promise<OpenBuild[]> {
     return (await Promise.allSettled(this.#opening)).flatMap((each) =>
       each.status === 'fulfilled' ? [each.value] : [],
     );
@@ -68,7 +88,7 @@ export class Builds {
 }
 
 /** Only prose can quote a secret. Other texts must stay as they are, or they would no longer replay. */
-function withoutSecrets<T>(result: T, targets: readonly OpenTarget[]): T {
+function withoutSecrets<T>(result: T, targets: readonly OpenBuild[]): T {
   const redacted = (key: string, value: unknown): unknown =>
     typeof value === 'string' && ['Error', 'message', 'reason'].includes(key)
       ? targets.reduce((text, { redact }) => redact(text), value)

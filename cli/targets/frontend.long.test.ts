@@ -37,6 +37,23 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     expect(await reportWith('2')).toBe(report);
   });
 
+  test('compare finds no change in the same build, and one in a build that waits longer for a dead backend', async () => {
+    const conf = join(root, 'patient.conf');
+    writeFileSync(conf, 'tablet_sched_be_down_tolerate_time_s = 20\n');
+    const words = [
+      'compare',
+      '--base',
+      `frontend:${folder}`,
+      '--runs',
+      '12',
+      '--bail',
+      '--out',
+      join(root, 'compared'),
+    ];
+    expect((await tabletproof([...words, '--target', `frontend:${folder}`])).code).toBe(0);
+    expect((await tabletproof([...words, '--target', `frontend:${folder}?conf=${conf}`])).code).toBe(3);
+  });
+
   test('it is red, by the first finding, when the frontend may not keep all that it is given', async () => {
     // A frontend that takes any disk for full refuses loads for which there is room.
     const conf = join(root, 'full.conf');

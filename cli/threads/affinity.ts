@@ -10,6 +10,11 @@ export function allowedCores(status = textOf('/proc/thread-self/status')): reado
   });
 }
 
+/** One core each for two frontends, since a turn costs less within a core. None on a larger machine, where other runs might choose the same. */
+export function coresForTwo(): number[] {
+  return allowedCores().length === 2 ? [...allowedCores()] : [];
+}
+
 /** Keeps this thread on these cores, with the processes that it has started or will start. That only saves time, so it may fail. */
 export function pinTo(cores: readonly number[]): void {
   if (cores.length === 0) return;

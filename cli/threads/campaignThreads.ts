@@ -1,7 +1,7 @@
 import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../properties/campaign/index.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
-import { allowedCores, pinTo } from './affinity.ts';
+import { coresForTwo, pinTo } from './affinity.ts';
 import type { JobOrder } from './campaignOrders.ts';
 import { type Threads, withThreads } from './threads.ts';
 
@@ -43,12 +43,9 @@ export function runInThreads(campaign: CampaignOptions, size: number, order: Ord
   );
 }
 
-/**
- * A frontend and its backends take turns, so a thread that drove two would keep both waiting. A turn costs less within one core. On a
- * larger machine, other runs might choose the same cores.
- */
+/** A frontend and its backends take turns, so a thread that drove two would keep both waiting. */
 function runStepped(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
-  const cores = size === 2 && allowedCores().length === 2 ? [...allowedCores()] : [];
+  const cores = size === 2 ? coresForTwo() : [];
   const elsewhere = { ...order, known: campaign.known, cores: cores.slice(1) };
   const unpin = (): void => pinTo(cores.splice(0));
   const onProgress: CampaignOptions['onProgress'] = (progress) => {

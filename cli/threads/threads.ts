@@ -37,13 +37,22 @@ export interface Threads {
 
 /** Lends so many threads to some work, and ends them after it. */
 export async function withThreads<T>(count: number, work: (threads: Threads) => Promise<T>): Promise<T> {
+  const threads = await startThreads(count);
+  try {
+    return await work(threads);
+  } finally {
+    await threads.end();
+  }
+}
+
+/** Starts so many threads, which the caller must end. */
+export async function startThreads(count: number): Promise<Threads & { end(): Promise<void> }> {
   const { Tinypool } = await import('tinypool');
   const pool = new Tinypool({ filename: tasksFile(), minThreads: count, maxThreads: count, teardown: 'closeTarget' });
-  try {
-    return await work({ run: (name, order, transferList = []) => pool.run(order, { name, transferList }) });
-  } finally {
-    await pool.destroy();
-  }
+  return {
+    run: (name, order, transferList = []) => pool.run(order, { name, transferList }),
+    end: () => pool.destroy(),
+  };
 }
 
 /** A thread runs what is built: it does not get the loader that sources need. */

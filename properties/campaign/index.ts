@@ -24,12 +24,13 @@ export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbi
 export { drillCount } from './generator/drills.ts';
 export { emphases } from './generator/emphasis.ts';
 export { drawCommand, drawPlan } from './generator/plan.ts';
-export type { Random } from './generator/random.ts';
+export { oneByWeight, type Random } from './generator/random.ts';
 export { seeded, seededForRun } from './generator/seeded.ts';
 export { settling } from './generator/settling.ts';
 export { drawableSuites, isSharedDataSuite } from './generator/suites.ts';
-export { swarm } from './generator/swarm/swarm.ts';
-export { walk, walkDrill } from './generator/walk.ts';
+export { excerpt, exploringSwarm, variation } from './generator/swarm/exploring.ts';
+export { isUnfollowedSetting } from './generator/swarm/settled.ts';
+export { type WalkOptions, walk, walkDrill } from './generator/walk.ts';
 export { jobsOf, judgedOf, lawsOf, OPENING_RUNS } from './jobs.ts';
 export { inLanes } from './lanes.ts';
 export { judgeLaw } from './laws.ts';

@@ -51,11 +51,10 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
     ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),
     run: async (number, coverage) => {
-      const scenario = expectAble(target, scenarioOf(number, coverage?.prefixesFor(number)));
+      const drawn = scenarioOf(number, coverage);
+      const scenario = expectAble(target, drawn.scenario);
       const judge = (build: Build) =>
-        build === target
-          ? build.measure(scenario, (hits) => coverage?.add(number, scenario, hits))
-          : build.judge(scenario);
+        build.measure(scenario, (hits) => coverage?.add(build === base ? 'base' : 'target', number, drawn, hits));
       return { number, scenario, ...(await pair.both(judge)) };
     },
   };
@@ -75,7 +74,7 @@ function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBas
           scenario: run.scenario,
           base: recordedTrace(run),
           target: await target.measure(expectAble(target, run.scenario), (hits) =>
-            coverage?.add(number, run.scenario, hits),
+            coverage?.add('target', number, run, hits),
           ),
         }
       );
@@ -109,7 +108,7 @@ export async function recordBase(adapter: Adapter, options: SearchOptions = {}):
   const code = await adapter.stepping?.code?.();
   const runs: RecordedRun[] = [];
   for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
-    const scenario = scenarioOf(number);
+    const { scenario } = scenarioOf(number);
     const trace = await build.judge(scenario);
     if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
     runs.push({ scenario, timeline: timelineOf(trace), broken: trace.broken });

@@ -1,26 +1,16 @@
-import { type Adapter, type AsyncAdapter, type Hits, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, type Hits, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { isNote, judgedOf, type OnStep, probed, runAsync, runSync, seeded } from '../campaign/index.ts';
-import { newJudge, type Property } from '../judging/index.ts';
-import { type Look, type Trace, traceOf } from './trace.ts';
-
-/** Another way to take the free choices, from the command with this index on. */
-export interface Schedule {
-  /** From 1. */
-  readonly number: number;
-  readonly from: number;
-}
-
-/** So many decisions a command gets under another schedule, each below a number that all small counts divide. */
-const decisions = { count: 64, below: 5040 };
+import type { Property } from '../judging/index.ts';
+import { type ExecutionOrder, execute, type Schedule } from './execute.ts';
+import { type Trace, traceOf } from './trace.ts';
 
 /** One side of a comparison. */
 export class Build {
   readonly adapter: Adapter;
   readonly profile: Profile;
   readonly properties: readonly Property[];
-  readonly #judged: readonly Property[];
+  readonly #checked: readonly string[];
 
   /** @throws TargetError if its time passes by itself, so that no two runs are alike */
   constructor(adapter: Adapter, profile: Profile, properties: readonly Property[]) {
@@ -29,7 +19,7 @@ export class Build {
     this.adapter = adapter;
     this.profile = adapter.inForce?.name === profile.name ? adapter.inForce : profile;
     this.properties = properties;
-    this.#judged = judgedOf(this);
+    this.#checked = properties.map(({ id }) => id);
   }
 
   /** Whether it can be made to take its free choices in other ways. */
@@ -39,72 +29,22 @@ export class Build {
 
   /** Runs a scenario without judging it. */
   run(scenario: Scenario, schedule?: Schedule): Promise<Trace> {
-    return this.#trace(scenario, [], schedule);
+    return this.#trace({ scenario, checked: [], schedule });
   }
 
   /** Runs a scenario, and notes the promises that it breaks. */
   judge(scenario: Scenario, schedule?: Schedule): Promise<Trace> {
-    return this.#trace(scenario, this.#judged, schedule);
+    return this.#trace({ scenario, checked: this.#checked, schedule });
   }
 
   /** The same as `judge`, and tells what has run of its code if it has probes. */
   measure(scenario: Scenario, onHits: (hits: Hits) => void): Promise<Trace> {
-    return this.#trace(scenario, this.#judged, undefined, probed(this.adapter, onHits));
+    return this.#trace({ scenario, checked: this.#checked, isMeasured: true }, onHits);
   }
 
-  async #trace(
-    given: Scenario,
-    properties: readonly Property[],
-    schedule: Schedule | undefined,
-    adapter = this.adapter,
-  ): Promise<Trace> {
-    const judge = newJudge(properties, this.profile);
-    const looks: Look[] = [];
-    const onStep: OnStep = (command, outcome, before, seen) => {
-      looks.push(...(looks.length === 0 ? [{ seen: before }] : []), { seen, after: { command, outcome } });
-      return undefined;
-    };
-    const scenario = schedule === undefined ? given : withOtherChoices(given, schedule);
-    if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
-    else
-      await runAsync(rescheduled(adapter, schedule), scenario, judge, onStep, undefined, true).catch(blaming(adapter));
-    return traceOf(
-      looks,
-      judge.failures.filter((failure) => !isNote(this, failure)),
-    );
+  async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
+    const { looks, broken, hits } = await execute(this.adapter, { ...order, profile: this.profile });
+    if (hits !== undefined) onHits?.(hits);
+    return traceOf(looks, broken);
   }
-}
-
-/** A message must say which of the two builds it is about. */
-function blaming({ target }: Adapter): (error: unknown) => never {
-  return (error) => {
-    if (error instanceof TargetError && !error.message.includes(target)) error.message = `${target}: ${error.message}`;
-    throw error;
-  };
-}
-
-function withOtherChoices(scenario: Scenario, { number, from }: Schedule): Scenario {
-  const random = seeded(number);
-  const drawn = () => Array.from({ length: decisions.count }, () => random.below(decisions.below));
-  return {
-    ...scenario,
-    choices: scenario.commands.map((_, nth) => (nth < from ? (scenario.choices[nth] ?? []) : drawn())),
-  };
-}
-
-function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): AsyncAdapter {
-  if (schedule === undefined || adapter.stepping === undefined) return adapter;
-  const open: AsyncAdapter['open'] = async (...given) => {
-    const session = await adapter.open(...given);
-    let applied = 0;
-    return {
-      ...session,
-      apply: async (command, choices) => {
-        if (applied === schedule.from) await session.reschedule?.(schedule.number);
-        applied += 1;
-        return session.apply(command, choices);
-      },
-    };
-  };
-  return { ...adapter, open };
 }

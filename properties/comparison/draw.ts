@@ -3,42 +3,49 @@ import type { Scenario } from '../../model/scenario.ts';
 import {
   campaignDefaults,
   coverageFirst,
+  cutAfter,
   drawableSuites,
+  isSharedDataSuite,
   OPENING_RUNS,
-  type Prefix,
   sampleFor,
-  seededForRun,
-  swarm,
   walkOptionsOf,
 } from '../campaign/index.ts';
 import { suites as allSuites } from '../judging/index.ts';
 import type { Build } from './build.ts';
+import { type Drawn, type Guide, steppedScenarios } from './steppedDraw.ts';
 import type { SearchOptions } from './types.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
 
-type Draw = (run: number, prefixes?: readonly Prefix[]) => Scenario;
-
 /**
- * The scenario of each run, from 1. Without prefixes it depends on the base alone, so that a base can be recorded.
+ * Gives the scenario of each run in turn, from 1. Without a guide it depends on the base alone, so that a base can be recorded.
  * @throws TargetError if the base can do nothing of the suites
  */
-export function scenariosFor({ adapter, profile }: Build, options: SearchOptions): Draw {
+export function scenariosFor(
+  { adapter, profile }: Build,
+  options: SearchOptions,
+): (run: number, guide?: Guide) => Drawn {
   const { seed = campaignDefaults.seed, length = lengthFor(adapter) } = options;
   const suites = drawableSuites(options.suites ?? allSuites, adapter.capabilities);
   if (suites.length === 0) throw new TargetError('unable', `${adapter.target} can do nothing of these suites`);
   const drawing = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
-  const sample = adapter.mode === 'async' ? sampleFor(adapter, drawing) : undefined;
+  const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, drawing) : undefined;
   const chooser = coverageFirst(drawing, [], seed, undefined, undefined, sample && ((draw) => sample.choose(draw)));
   // The opening runs of a campaign only serve its certificate.
-  const walked: Draw = (turn, prefixes) => chooser.scenarioOf(OPENING_RUNS + turn, prefixes);
-  const inTurn: Draw = (run, prefixes, turn = Math.ceil(run / 2)) =>
-    run % 2 === 1 ? swarm(drawing, seededForRun(seed, -turn), turn - 1) : walked(turn, prefixes);
-  return (run, prefixes) => ({
-    ...(adapter.stepping === undefined ? walked(run) : inTurn(run, prefixes)),
-    profile: profile.name,
-  });
+  const ofCampaign = (nth: number, guide?: Guide): Scenario =>
+    chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixesFor(nth));
+  const corpus = suites.every(isSharedDataSuite) ? undefined : adapter.stepping?.seeds?.();
+  if (corpus === undefined) return (run, guide) => ({ scenario: { ...ofCampaign(run, guide), profile: profile.name } });
+  let stepped: Generator<Drawn, never> | undefined;
+  return (_, guide) => {
+    stepped ??= steppedScenarios(drawing, seed, corpus, ofCampaign, guide);
+    const drawn = stepped.next().value;
+    return {
+      ...drawn,
+      scenario: { ...cutAfter(drawn.scenario, length - 1), profile: profile.name, suite: drawing.suite },
+    };
+  };
 }
 
 function lengthFor({ stepping }: Adapter): number {

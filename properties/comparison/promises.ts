@@ -1,6 +1,7 @@
 import type { Scenario } from '../../model/scenario.ts';
 import { cutAfter, findingKey } from '../campaign/index.ts';
-import type { Build, Schedule } from './build.ts';
+import type { Build } from './build.ts';
+import type { Schedule } from './execute.ts';
 import type { Trace } from './trace.ts';
 import type { Both, Broken } from './types.ts';
 

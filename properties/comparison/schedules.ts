@@ -1,14 +1,15 @@
 import type { Scenario } from '../../model/scenario.ts';
-import type { Schedule } from './build.ts';
 import { aspectOf, cellOf, differencesOf, EXISTS } from './differences.ts';
 import { type Divergence, statesAt } from './divergence.ts';
+import type { Schedule } from './execute.ts';
 import type { Pair } from './pair.ts';
+import type { Trace } from './trace.ts';
 import type { Both, Difference, State } from './types.ts';
 import { endingWith, followedBy, lastWait } from './waits.ts';
 
 /**
  * Other schedules for a choice that shows after the command with this index. Half of them begin there, so that all before stays as it is.
- * The others begin earlier, since a choice can stay unseen for a while, as the order of a queue does.
+ * They have the odd numbers, under which a frontend varies the most. The others begin earlier, since a choice can stay unseen for a while, as the order of a queue does.
  */
 export function schedulesFor(index: number, count: number): Schedule[] {
   return Array.from({ length: count }, (_, nth) => ({
@@ -17,9 +18,19 @@ export function schedulesFor(index: number, count: number): Schedule[] {
   }));
 }
 
+/** A difference is luck unless the target shows it again under this share of the schedules that begin at its step. */
+const RECURRING_SHARE = 1 / 3;
+
+/** A cell that differs after so many steps. */
+interface Mark {
+  readonly cell: Difference;
+  readonly at: number;
+}
+
 /**
  * Whether the base can do what the target did: from the same state, each cell that differs gets the target's value under one of so many
  * schedules. The same rows are looked at again a little later, or else "never" would pass for "one round later".
+ * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again.
  */
 export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
   if (!pair.base.hasSchedules || found.step === 0) return false;
@@ -31,14 +42,24 @@ export async function isWithinBase(pair: Pair, found: Divergence, count: number)
     ...chief(found, found).map((cell) => ({ cell, at: step })),
     ...later.map((cell) => ({ cell, at: step + 1 })),
   ];
+  const shownIn = (other: Trace, usual: Trace): Mark[] => {
+    const isSameStart = differencesOf(statesAt({ base: usual, target: other }, step - 1)).length === 0;
+    if (!isSameStart || totalsOf(other.at(step), found) !== totalsOf(found.target, found)) return [];
+    return open.filter(({ cell, at }) => cellOf(other.at(at), cell) === cell.target);
+  };
+  const repeats: Mark[][] = [];
   for (const schedule of schedulesFor(step - 1, count)) {
-    const other = await pair.base.run(scenario, schedule);
-    if (differencesOf(statesAt({ base: traces.base, target: other }, step - 1)).length > 0) continue;
-    if (totalsOf(other.at(step), found) !== totalsOf(found.target, found)) continue;
-    open = open.filter(({ cell, at }) => cellOf(other.at(at), cell) !== cell.target);
+    const isOnBoth = pair.isStepped && schedule.number % 2 === 1;
+    const others = isOnBoth ? await pair.both((build) => build.run(scenario, schedule)) : undefined;
+    const shown = shownIn(others?.base ?? (await pair.base.run(scenario, schedule)), traces.base);
+    open = open.filter((mark) => !shown.includes(mark));
     if (open.length === 0) return true;
+    if (others !== undefined) repeats.push(shownIn(others.target, traces.target));
   }
-  return false;
+  return open.every(
+    (mark) =>
+      repeats.filter((marks) => marks.includes(mark)).length < Math.floor(RECURRING_SHARE * (repeats.length + 1)),
+  );
 }
 
 /** How often each value occurs, in whichever rows. Cell by cell, to move another tablet would pass for moving none. */

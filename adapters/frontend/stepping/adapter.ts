@@ -23,6 +23,7 @@ import {
 import { expectHarmless, refusalOf } from '../../starrocks/live/refusals.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
+import { readSeedCorpus } from '../seedCorpus.ts';
 import { Coverage } from './coverage.ts';
 import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
@@ -82,6 +83,7 @@ export async function startStepped({
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,
     code: () => coverage.code(pool),
+    seeds: readSeedCorpus,
     afresh: async (use) => {
       let instance = await pool.take();
       try {

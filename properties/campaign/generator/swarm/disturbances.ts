@@ -6,14 +6,16 @@ import type { Stage } from './stage.ts';
 /** The commands that disturb a cluster, and those that end the disturbance later. */
 export type Disturbance = (stage: Stage) => readonly [begin: readonly Command[], end?: readonly Command[]];
 
-function switched(kind: FaultSwitch, backends: readonly string[]): [Command[], Command[]] {
+/** Turns a fault on, and off again. */
+export function switched(kind: FaultSwitch, backends: readonly string[]): [Command[], Command[]] {
   const turned = (on: boolean): Command[] => backends.map((backend) => ({ do: kind, backend, on }));
   return [turned(true), turned(false)];
 }
 
 const MOST_BACKENDS = 7;
 
-const settings: readonly (readonly [name: string, ...values: string[]])[] = [
+/** Items of the configuration, with values to try. */
+export const settings: readonly (readonly [name: string, ...values: string[]])[] = [
   ['tablet_sched_slot_num_per_path', '1', '2', '3', '8', '100'],
   ['tablet_sched_max_scheduling_tablets', '1', '3', '10000'],
   ['tablet_sched_max_balancing_tablets', '0', '1', '3', '500'],

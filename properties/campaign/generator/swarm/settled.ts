@@ -4,6 +4,8 @@ import { heal, query } from '../../../../model/script.ts';
 import { oneIn, type Random } from '../random.ts';
 import { untilSettled } from '../scripted.ts';
 import type { WalkOptions } from '../walk.ts';
+import { settings } from './disturbances.ts';
+import { rareSettings } from './rareDisturbances.ts';
 import { swarm } from './swarm.ts';
 
 /** Properties take all other settings from the profile. */
@@ -15,10 +17,16 @@ const followedSettings = [
   'drop_backend_after_decommission',
 ];
 
+/** Whether it is a setting of swarm scenarios that properties do not follow. */
+export function isUnfollowedSetting(command: Command): boolean {
+  if (command.do !== 'setConfig' || followedSettings.includes(command.name)) return false;
+  return [...settings, ...rareSettings].some(([name]) => name === command.name);
+}
+
 /** A swarm scenario for properties to check. Every other one ends with time for all repairs. */
 export function settledSwarm(options: WalkOptions, random: Random, turn: number): Scenario {
   const drawn = swarm(options, random, turn);
-  const followed = drawn.commands.filter((each) => each.do !== 'setConfig' || followedSettings.includes(each.name));
+  const followed = drawn.commands.filter((each) => !isUnfollowedSetting(each));
   const end = oneIn(random, 2) ? [heal, ...commitsFor(followed), untilSettled(options.profile), query] : [];
   const commands = [...followed, ...end.filter((command) => carriesOut(options, command))];
   return { ...drawn, commands, choices: commands.map(() => []) };

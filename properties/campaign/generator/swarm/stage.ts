@@ -1,4 +1,4 @@
-import type { Command, CreateTable, TabletRef, Topology } from '../../../../model/scenario.ts';
+import type { Command, CreateTable, Scenario, TabletRef, Topology } from '../../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 
 /** The cluster and the one table of a scenario that is being drawn. */
@@ -18,6 +18,23 @@ export class Stage {
     this.creation = creation;
     this.table = creation.table;
     this.backends = topology.backends.map(({ name }) => name);
+  }
+
+  /** That of a scenario after so many steps; undefined if it has no replicated table by then. */
+  static after({ topology, commands }: Scenario, steps: number, random: Random): Stage | undefined {
+    const kept = commands.slice(0, steps);
+    const creation = kept.find((command) => command.do === 'createTable');
+    if (creation === undefined || topology.sharedData !== undefined) return undefined;
+    const stage = new Stage(topology, creation, random);
+    for (const command of kept) stage.#follow(command);
+    return stage;
+  }
+
+  /** No name may be given twice. */
+  #follow(command: Command): void {
+    if ('load' in command) this.#loads = Math.max(this.#loads, numberIn(command.load));
+    if (command.do !== 'addBackend') return;
+    this.#added = Math.max(this.#added, numberIn(command.backend) - this.topology.backends.length);
   }
 
   backend(): string {
@@ -58,4 +75,8 @@ export class Stage {
   wait(...seconds: readonly number[]): Command {
     return { do: 'advance', seconds: oneOf(this.random, seconds) };
   }
+}
+
+function numberIn(name: string): number {
+  return Number(name.replace(/\D/g, ''));
 }

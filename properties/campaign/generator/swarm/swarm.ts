@@ -52,15 +52,24 @@ const MOST_AT_ONCE = 3;
  * @param turn counts these scenarios, whose themes come in turn.
  */
 export function swarm(options: WalkOptions, random: Random, turn: number): Scenario {
-  const fitting = themes.filter(({ suite }) => options.suite.split(',').includes(suite));
-  const theme = fitting[turn % fitting.length];
+  const theme = themeOf(options, turn);
   if (theme === undefined) return walk(options, random);
   const stage = stageFor(theme, random);
   const others = [1, 2].map(() => oneOf<Disturbance>(random, Object.values(disturbances)));
   const kinds = [...theme.usual.filter(() => !oneIn(random, 4)).map((name) => disturbances[name]), ...others];
-  const commands = disturbed(stage, kinds, Math.min(MOST_COMMANDS, options.length)).filter((command) =>
-    carriesOut(options, command),
-  );
+  const length = Math.min(MOST_COMMANDS, options.length);
+  return scenarioOn(stage, disturbed(stage, kinds, length, openingOn(stage)).slice(0, length), options);
+}
+
+/** Undefined if the suites have none. */
+export function themeOf(options: WalkOptions, turn: number): Theme | undefined {
+  const fitting = themes.filter(({ suite }) => options.suite.split(',').includes(suite));
+  return fitting[turn % fitting.length];
+}
+
+/** Those of the commands that the target can carry out. */
+export function scenarioOn(stage: Stage, drawn: readonly Command[], options: WalkOptions): Scenario {
+  const commands = drawn.filter((command) => carriesOut(options, command));
   return {
     profile: options.profile.name,
     suite: options.suite,
@@ -70,7 +79,8 @@ export function swarm(options: WalkOptions, random: Random, turn: number): Scena
   };
 }
 
-function stageFor({ suite, topology, buckets }: Theme, random: Random): Stage {
+/** Draws the cluster and its table. */
+export function stageFor({ suite, topology, buckets }: Theme, random: Random): Stage {
   const shape = {
     replicationNum: oneOf(random, suite === 'balancing' ? [1, 2, 3] : [3, 3, 3, 3, 3, 3, 2, 2, 1]),
     partitions: oneIn(random, 2) ? ['p1', 'p2'] : ['p1'],
@@ -80,14 +90,25 @@ function stageFor({ suite, topology, buckets }: Theme, random: Random): Stage {
   return new Stage(topology(random), { do: 'createTable', table: 't1', ...shape }, random);
 }
 
-function disturbed(stage: Stage, kinds: readonly Disturbance[], length: number): Command[] {
-  const { random } = stage;
-  const settings = openings.filter(([, , odds]) => oneIn(random, odds));
-  const commands = [
+/** Some settings, the table, and its first load. */
+export function openingOn(stage: Stage): readonly Command[] {
+  const settings = openings.filter(([, , odds]) => oneIn(stage.random, odds));
+  return [
     ...settings.map(([name, value]): Command => ({ do: 'setConfig', name, value })),
     stage.creation,
     stage.load('load'),
   ];
+}
+
+/** Continues the first commands up to this length. */
+export function disturbed(
+  stage: Stage,
+  kinds: readonly Disturbance[],
+  length: number,
+  first: readonly Command[],
+): Command[] {
+  const { random } = stage;
+  const commands = [...first];
   const ends: (readonly Command[])[] = [];
   while (commands.length < length) {
     const isEnding = ends.length >= MOST_AT_ONCE || random.below(MOST_AT_ONCE + 2) < ends.length;
@@ -95,7 +116,7 @@ function disturbed(stage: Stage, kinds: readonly Disturbance[], length: number):
     if (later.length > 0) ends.push(later);
     commands.push(...now, ...oneOf(random, probes)(stage));
   }
-  return commands.slice(0, length);
+  return commands.slice(0, Math.max(first.length, length));
 }
 
 const probes: readonly ((stage: Stage) => readonly Command[])[] = [

@@ -1,0 +1,57 @@
+import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import { readSeedCorpus } from '../../adapters/frontend/seedCorpus.ts';
+import { refusalOf } from '../../adapters/starrocks/live/refusals.ts';
+import type { RemoteAdapter } from '../../properties/comparison/index.ts';
+import { UsageError } from '../errors.ts';
+import type { OpenTarget } from '../targets/target.ts';
+import type { BuildOrder, Reply } from '../threads/buildOrders.ts';
+import { startThreads, type Threads } from '../threads/threads.ts';
+
+/** A build that has been started. Its remarks are complete once it is closed. */
+export type OpenBuild = Pick<OpenTarget, 'adapter' | 'close' | 'redact' | 'remarks'>;
+
+/** Starts a stepped frontend in a thread of its own. It takes turns with its backends, so a thread that drove two would keep both waiting. */
+export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
+  const thread = await startThreads(1);
+  const adapter = await adapterIn(thread, order).catch(async (error: unknown) => {
+    await thread.end();
+    throw error;
+  });
+  const remarks: string[] = [];
+  let closing: Promise<void> | undefined;
+  const close = async (): Promise<void> => void remarks.push(...valueIn(await thread.run('closeBuild', undefined)));
+  return {
+    adapter,
+    redact: (text) => text,
+    remarks: () => remarks,
+    close: () => (closing ??= close().finally(thread.end)),
+  };
+}
+
+async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter> {
+  const beganMs = performance.now();
+  const described = valueIn(await thread.run('openBuild', order));
+  const code = async () => valueIn(await thread.run('codeOfBuild', undefined));
+  return {
+    ...{ ...described, mode: 'async', refusalOf, open: refuse, law: refuse, close: refuse },
+    stepping: {
+      jobs: 1,
+      startMs: performance.now() - beganMs,
+      repeated: () => 0,
+      afresh: refuse,
+      code,
+      seeds: readSeedCorpus,
+    },
+    execute: async (execution) => valueIn(await thread.run('executeOnBuild', execution)),
+  };
+}
+
+async function refuse(): Promise<never> {
+  throw new Error('a build in another thread only runs whole scenarios');
+}
+
+function valueIn<T>(reply: Reply<T>): T {
+  if ('value' in reply) return reply.value;
+  if (reply.fault === 'usage') throw new UsageError(reply.message);
+  throw reply.fault === 'unreliable' ? new UnreliableError(reply.message) : new TargetError(reply.fault, reply.message);
+}

@@ -1,0 +1,72 @@
+import { type AsyncAdapter, type Code, TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import type { Profile } from '../../model/profile.ts';
+import { type Execution, type ExecutionOrder, execute } from '../../properties/comparison/index.ts';
+import type { Io } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { openTarget, parseTarget } from '../targets/registry.ts';
+import type { OpenTarget, TargetWishes } from '../targets/target.ts';
+import { pinTo } from './affinity.ts';
+
+/** All that a thread needs to start a stepped build. */
+export interface BuildOrder {
+  readonly target: string;
+  readonly env: Io['env'];
+  readonly profile: Profile;
+  readonly wishes: Omit<TargetWishes, 'terminal'>;
+  /** Those that the thread and its build keep to; any when there are none. */
+  readonly cores: readonly number[];
+}
+
+/** The plain data of an adapter. */
+type Description = Pick<AsyncAdapter, 'target' | 'profile' | 'capabilities' | 'topology' | 'inForce' | 'behaviour'>;
+
+/** An error would lose its class on the way back. */
+export type Reply<T> =
+  | { readonly value: T }
+  | { readonly fault: TargetError['fault'] | 'unreliable' | 'usage'; readonly message: string };
+
+let opened: Promise<OpenTarget> | undefined;
+
+/** Starts the build of this thread. */
+export function openBuild({ target, env, profile, wishes, cores }: BuildOrder): Promise<Reply<Description>> {
+  pinTo(cores);
+  opened = openTarget(parseTarget(target, env), profile, false, wishes);
+  return replyOf(async ({ adapter }) => {
+    const { capabilities, topology, inForce, behaviour } = adapter;
+    const optional = { ...(topology && { topology }), ...(inForce && { inForce }), ...(behaviour && { behaviour }) };
+    return { target, profile: adapter.profile, capabilities, ...optional };
+  });
+}
+
+/** Runs a scenario on it. */
+export function executeOnBuild(order: ExecutionOrder): Promise<Reply<Execution>> {
+  return replyOf(({ adapter }) => execute(adapter, order));
+}
+
+/** Lists its code. */
+export function codeOfBuild(): Promise<Reply<Code>> {
+  return replyOf(async ({ adapter }) => (await adapter.stepping?.code?.()) ?? { methods: [], others: {} });
+}
+
+/** Ends it, and gives its remarks. */
+export function closeBuild(): Promise<Reply<readonly string[]>> {
+  return replyOf(async ({ remarks, close }) => {
+    const told = remarks?.() ?? [];
+    await close();
+    return told;
+  });
+}
+
+async function replyOf<T>(work: (target: OpenTarget) => Promise<T>): Promise<Reply<T>> {
+  let target: OpenTarget | undefined;
+  try {
+    target = await opened;
+    if (target === undefined) throw new Error('this thread has no build');
+    return { value: await work(target) };
+  } catch (error) {
+    if (error instanceof UsageError) return { fault: 'usage', message: error.message };
+    if (!(error instanceof TargetError)) throw error;
+    const fault = error instanceof UnreliableError ? 'unreliable' : error.fault;
+    return { fault, message: target?.redact(error.message) ?? error.message };
+  }
+}

@@ -1,0 +1,87 @@
+import { type ChangedMethod, carriesOut, type SeedCorpus } from '../../adapters/adapter.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import {
+  excerpt,
+  exploringSwarm,
+  oneByWeight,
+  type Prefix,
+  type Random,
+  seededForRun,
+  variation,
+  type WalkOptions,
+} from '../campaign/index.ts';
+import { seedsToward } from './seeds.ts';
+
+/** What is known of the code in which two builds differ. */
+export interface Guide {
+  readonly changed: readonly ChangedMethod[];
+  /** The steps of earlier runs that have reached a rare part of it. */
+  prefixesFor(run: number): readonly Prefix[];
+}
+
+/** The scenario of a run. */
+export interface Drawn {
+  readonly scenario: Scenario;
+  /** It begins as an earlier one does. */
+  readonly isVariation?: true;
+}
+
+/** Where scenarios come from, in turn. A source that has nothing is passed over. */
+const round = [
+  'aimed',
+  'swarm',
+  'aimed',
+  'corpus',
+  'varied',
+  'aimed',
+  'swarm',
+  'varied',
+  'corpus',
+  'varied',
+  'campaign',
+] as const;
+
+/**
+ * Draws the scenarios of successive runs for a stepped frontend with replicated tablets. It runs only some dozens in a minute, so most
+ * are aimed at the change.
+ * @param ofCampaign gives the nth scenario of `certify`, from 1
+ */
+export function* steppedScenarios(
+  options: WalkOptions,
+  seed: number,
+  corpus: SeedCorpus,
+  ofCampaign: (nth: number) => Scenario,
+  guide?: Guide,
+): Generator<Drawn, never> {
+  const aimed = seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options));
+  const general = corpus.scenarios.filter((scenario) => fits(scenario, options));
+  const counts = { run: 1, swarm: 0, campaign: 0 };
+  const sources: Record<(typeof round)[number], (random: Random) => Scenario | undefined> = {
+    aimed: (random) => {
+      const next = aimed.shift();
+      return next && excerpt(next.scenario, next.length, options, random);
+    },
+    varied: (random) => varied(guide?.prefixesFor(counts.run) ?? [], options, random),
+    corpus: () => general.shift(),
+    swarm: () => exploringSwarm(options, seededForRun(seed, counts.swarm), counts.swarm++),
+    campaign: () => ofCampaign(++counts.campaign),
+  };
+  for (;;)
+    for (const name of round) {
+      const scenario = sources[name](seededForRun(seed, -counts.run));
+      if (scenario === undefined) continue;
+      yield { scenario, ...(name === 'varied' && { isVariation: true }) };
+      counts.run += 1;
+    }
+}
+
+function varied(prefixes: readonly Prefix[], options: WalkOptions, random: Random): Scenario | undefined {
+  const short = prefixes.filter(({ length }) => length < options.length);
+  if (short.length === 0) return undefined;
+  const { scenario, length } = oneByWeight(random, short);
+  return variation(scenario, length, options, random);
+}
+
+function fits({ commands }: Scenario, options: WalkOptions): boolean {
+  return commands.every((command) => carriesOut(options, command));
+}
