@@ -44,6 +44,9 @@ export interface Examiner {
 /** How many schedules are tried before shrinking, after it, and for a promise. */
 const schedules = { first: 5, last: 28, promise: 8 };
 
+/** Under so many of those a frontend must break the promise again. Bad luck alone leads it to the bugs that both builds have. */
+const RECURRENCES = 4;
+
 /** Examines with a base that runs. */
 export class LiveExaminer implements Examiner {
   readonly #pair: Pair;
@@ -128,8 +131,11 @@ export class LiveExaminer implements Examiner {
         own.length === 0
           ? []
           : schedulesFor(0, schedules.promise).map((each) => ({ ...each, from: Math.max(0, from) }));
-      const shared = (await brokenUnder(this.#pair[opposite[side]], this.#settling(scenario), tried)).flat();
-      return own.filter((each) => !isAmong(shared, each));
+      const lists = await this.#pair.both((build) => brokenUnder(build, this.#settling(scenario), tried));
+      const count = (of: Side, promise: Broken): number =>
+        lists[of].filter((broken) => isAmong(broken, promise)).length;
+      const least = this.#pair.isStepped ? RECURRENCES : 0;
+      return own.filter((each) => count(opposite[side], each) === 0 && count(side, each) >= least);
     };
     const promises = { breaks: await upheld('target'), fixes: await upheld('base') };
     return {

@@ -50,6 +50,10 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         withSite("java/lang/Thread.sleep(J)V", "Waits", "sleep");
         withSite(CONCURRENT + "TimeUnit.sleep(J)V", "Waits", "sleep");
         withSite("java/util/Collections.shuffle(Ljava/util/List;)V", "Dice", "shuffle");
+        replace("java/util/PriorityQueue.poll()Ljava/lang/Object;", "Ties", "poll", Hooks.OWN);
+        withSite("java/util/List.sort(Ljava/util/Comparator;)V", "Ties", "sort");
+        withSite("java/util/Collections.sort(Ljava/util/List;Ljava/util/Comparator;)V", "Ties", "sort");
+        withSite("java/util/Collections.sort(Ljava/util/List;)V", "Ties", "sort");
         withSite("java/lang/Math.random()D", "Dice", "random");
         withSite("java/util/UUID.randomUUID()Ljava/util/UUID;", "Dice", "uuid");
         withSite(CONCURRENT + "ThreadLocalRandom.current()L" + CONCURRENT + "ThreadLocalRandom;", "Dice", "current");

@@ -1,9 +1,12 @@
 package tabletproof;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.SplittableRandom;
 
-/** A way to decide what Java leaves open: random numbers, and the order of hash tables and of simultaneous timers. */
+/** A way to decide what Java leaves open: random numbers, and the order of hash tables, ties and simultaneous timers. */
 final class Schedule {
     /** Every scenario begins with this one. */
     static final long USUAL = 0;
@@ -12,7 +15,7 @@ final class Schedule {
     private static final long TABLES = 2;
     private static final long TIMERS = 4;
     private static final long LUCK = DRAWS | TABLES;
-    /** What each schedule varies, in turn. Even ones begin some steps early, which must go as before, so they vary one thing. */
+    /** What each varies, in turn. Even ones begin some steps early, which must go as before, so they vary one thing. */
     private static final long[] VARIED = {TIMERS, LUCK, TABLES, LUCK, DRAWS, LUCK, TABLES, LUCK | TIMERS};
 
     private static volatile long number = USUAL;
@@ -45,6 +48,11 @@ final class Schedule {
             return number <= 3 ? id : -id;
         }
         return scrambled(Objects.hashCode(key));
+    }
+
+    /** It takes no number from the frontend's own chance. */
+    static void shuffle(List<?> equals) {
+        Collections.shuffle(equals, new Random(scrambled(equals.size())));
     }
 
     static int compareTimers(String one, String other) {

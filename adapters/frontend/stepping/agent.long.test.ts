@@ -93,6 +93,12 @@ test('another schedule changes luck or the order of hash tables, until the next 
   expect(await under(0)).toEqual(['cab', luck]);
 });
 
+test('other schedules break the ties of a priority queue either way, and keep its order', async () => {
+  const [toy, orders] = [await startToy(), new Set<string>()];
+  for (let schedule = 0; schedule < 12; schedule += 1) orders.add(String(await play(toy, ['queue'], 10, schedule)));
+  expect([...orders]).toEqual(['ablast', 'balast']);
+});
+
 test('a reset brings back fields, lists, and classes that were loaded later', async () => {
   const toy = await startToy();
   expect(await play(toy, ['count', 'count'])).toEqual(['[true, [1], 1]', '[true, [1, 2], 2]']);

@@ -6,11 +6,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -63,7 +65,14 @@ public final class Toy {
                 case "time" -> time();
                 case "luck" -> luck();
                 case "table" -> table();
+                case "queue" -> queue();
                 case "count" -> List.of(STATE.add(++count), STATE, ++Late.count);
+                default -> waitFor(wish);
+            };
+        }
+
+        static Object waitFor(String wish) throws Exception {
+            return switch (wish) {
                 case "pool" -> inPool(() -> after(30), () -> after(10), () -> after(5));
                 case "monitor" -> inPool(() -> locked(30), () -> locked(10));
                 case "notify" -> inPool(Wishes::awaitSignal, Wishes::signal);
@@ -93,6 +102,12 @@ public final class Toy {
             Map<Long, String> table = new HashMap<>(Map.of(1L, "a", 2L, "gone", 3L, "b", 16L, "c"));
             table.values().remove("gone");
             return String.join("", table.values());
+        }
+
+        static Object queue() {
+            PriorityQueue<String> queue = new PriorityQueue<>(Comparator.comparingInt(String::length));
+            queue.addAll(List.of("a", "last", "b"));
+            return queue.poll() + queue.poll() + queue.poll();
         }
 
         static List<Object> inPool(Callable<?>... tasks) throws Exception {
