@@ -119,9 +119,11 @@ function hasKept({ story, after }: SharedDataStep, volume: string | undefined): 
   return after.catalog.volumes.some(({ name }) => name === volume && !story.droppedVolumes.has(name));
 }
 
-/** How much longer a release may wait for its first job: a round in which the leader only looks (snapshots.md#first-job). */
+/** How much longer a release may wait for its first job: a round in which the leader only looks, or the sleep by an older interval (snapshots.md#first-job). */
 export function firstRoundMs({ profile, after, story }: SharedDataStep): number {
-  return profile.firstJobAfter === 'firstRound' ? after.intervalMs + story.clockBackMs : 0;
+  return profile.firstJobAfter === 'firstRound'
+    ? Math.max(after.intervalMs, story.sleepMs ?? 0) + story.clockBackMs
+    : 0;
 }
 
 /**

@@ -12,7 +12,16 @@ import {
   type SharedDataStep,
   type Watcher,
 } from '../judging/index.ts';
-import { firstRoundMs, isGivenUp, isHeldUp, jobBoundMs, leaderAnswers, staysOn, supersedes } from './conditions.ts';
+import {
+  firstRoundMs,
+  isGivenUp,
+  isHeldUp,
+  jobBoundMs,
+  leaderAnswers,
+  mayBeStuck,
+  staysOn,
+  supersedes,
+} from './conditions.ts';
 import { mayLackObjects, poisoned, unsettled } from './excuses.ts';
 
 const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
@@ -86,7 +95,7 @@ function watchInterrupted(): Watcher<SharedDataStep> {
     }
     const isLost = (before.isUp && !after.isUp) || (command.do === 'changeLeader' && step.outcome.kind !== 'refused');
     if (isLost) {
-      for (const row of before.jobs.filter(Jobs.isUnfinished))
+      for (const row of before.jobs.filter((each) => Jobs.isUnfinished(each) && !isLeftBehind(step, each)))
         interrupted.set(row.JOB_ID, { byMs: afterMs, mayHaveFinished: afterMs > beforeMs });
     }
     if (!after.isUp) return;
@@ -98,6 +107,11 @@ function watchInterrupted(): Watcher<SharedDataStep> {
       else if (waits) interrupted.set(id, { byMs: afterMs, mayHaveFinished });
     }
   };
+}
+
+/** A job that OFF has stranded is not under way once there is a newer one, and a new leader looks only at the newest. */
+function isLeftBehind(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  return mayBeStuck(step, row) && step.before.jobs.some((other) => Jobs.isNewer(step, other, row));
 }
 
 /** Some releases look after interrupted jobs only while ON, once an interval (snapshots.md#new-leader). */

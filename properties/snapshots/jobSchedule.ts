@@ -145,6 +145,7 @@ function lastOf(step: SharedDataStep): ClusterSnapshotJobRow | undefined {
 }
 
 const mayCountFromElsewhere = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
+  'this release sleeps through the old interval': ({ profile }) => profile.firstJobAfter === 'firstRound',
   'the last job is from before ON': ({ story }, last) => story.olderJobs.has(last.SNAPSHOT_NAME),
   'the clock was set': ({ story }, last) => Clock.isMisdated(story, last),
   'a failed job may be repeated sooner': ({ after }, last) => Jobs.withId(after, last.JOB_ID)?.STATE === 'ERROR',

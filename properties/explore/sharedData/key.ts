@@ -38,6 +38,7 @@ const bookkeeping = record<Story, Frame>(
   {
     troubleMs: { omit: 'it only excuses a deletion that is late' },
     onSinceMs: forWatchers,
+    sleepMs: forWatchers,
     offSinceMs: (ms, out, story) => sinceOff(remembersOff(story) ? ms : -1, out),
     clock: anything,
     runningAtOn: anything,

@@ -1,5 +1,6 @@
 import type { SharedDataStep } from '../property.ts';
 import * as Clock from './clock.ts';
+import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
 import type { Story } from './story.ts';
 import { enterCaptures } from './storyCaptures.ts';
@@ -13,8 +14,15 @@ export function enterStory(story: Story, step: SharedDataStep): void {
   const was = Restores.momentOf(step.before, story);
   enterFaults(story, step);
   enterSwitch(story, step);
+  if (step.profile.firstJobAfter === 'firstRound') enterSleep(story, step);
   enterSnapshots(story, step);
   enterRestore(story, step);
   enterCaptures(story, step, was);
   if (Clock.isUnsteady(step)) Clock.enterUnsteady(story, step);
+}
+
+function enterSleep(story: Story, step: SharedDataStep): void {
+  const { before, after } = step;
+  const hasWoken = !before.isUp || Jobs.turned(step, 'FINISHED').length > 0;
+  story.sleepMs = hasWoken ? after.intervalMs : Math.max(story.sleepMs ?? 0, before.intervalMs);
 }

@@ -97,6 +97,8 @@ export interface Story {
   wasRunningAtOff: boolean;
   /** Names of the jobs that were still under way when it was switched on last; absent when none was. */
   runningAtOn?: readonly string[] | undefined;
+  /** The longest interval since a job last finished under this leader, for a release whose scheduler sleeps through it. */
+  sleepMs?: number;
   /** What setting the wall clock has left behind; absent while nobody has set it. */
   clock?: SetClock;
   /** How far the wall clock was set back, all in all. */
