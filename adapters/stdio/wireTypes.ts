@@ -74,7 +74,7 @@ type SharedDataOption =
   | 'restoreState';
 
 /** A cluster with shared data as plain JSON: what is left out is empty, or as in a cluster at rest. */
-export type WireSharedData = Omit<SharedDataView, SharedDataOption | 'catalog' | 'bucket'> &
+export type WireSharedData = Omit<SharedDataView, SharedDataOption | 'catalog' | 'bucket' | 'retentionMs'> &
   Partial<Pick<SharedDataView, SharedDataOption>> & {
     readonly catalog?: Partial<Omit<CatalogView, 'tables'>> & {
       readonly tables?: readonly (Omit<SharedTableView, 'loads'> & Partial<Pick<SharedTableView, 'loads'>>)[];

@@ -90,6 +90,8 @@ export interface SharedDataView {
   readonly frontends: readonly FrontendView[];
   readonly computeNodes: readonly string[];
   readonly bucket: BucketView;
+  /** How long the recycle bin keeps what was dropped. Present where it then erases that by itself, on a virtual clock. */
+  readonly retentionMs?: number;
   /** What the restore probe answers: `restoring` until nodes and volumes are as the file says. */
   readonly restoreState: 'restoring' | 'finished';
 }

@@ -4,12 +4,14 @@ import {
   convention,
   excuses,
   Jobs,
+  Restores,
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
   type Watcher,
 } from '../judging/index.ts';
 import { isSeen, staysOn } from './conditions.ts';
+import { Erasure } from './erasure.ts';
 import { faultyStore } from './excuses.ts';
 
 /** What may go of data, and what must go in the end (S11; storage.md#kept-data). */
@@ -36,16 +38,20 @@ interface Times {
 
 function watchGarbage(): Watcher<SharedDataStep> {
   const times: Times = { dropped: new Map(), started: new Map() };
+  const erasure = new Erasure();
   return (step, say) => {
     const { before, after, beforeMs, afterMs } = step;
     if (!isSeen(step) || mayMistakeGarbage(step)) {
       if (step.command.do === 'eraseRecycleBin' && step.after.isUp) say.skipped?.('the times of drops are not known');
       times.dropped.clear();
-      times.started.clear();
+      // Where the bin erases by itself, it must go on with that after a restart.
+      if (after.retentionMs === undefined || !Restores.areAbsent(step)) times.started.clear();
+      erasure.interrupt(step);
       return;
     }
     for (const row of Jobs.newIn(step)) times.started.set(row.SNAPSHOT_NAME, beforeMs);
     if (step.command.do === 'eraseRecycleBin') judgeErasure(step, say, times);
+    if (after.retentionMs !== undefined) erasure.judge(step, say, after.retentionMs, boundaryOf(step, times.started));
     for (const name of new Set(after.catalog.recycled)) {
       // Where several dropped tables have one name, the latest drop counts.
       if (count(after, name) > count(before, name)) times.dropped.set(name, afterMs);

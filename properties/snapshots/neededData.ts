@@ -1,3 +1,4 @@
+import { memoized } from '../../model/memo.ts';
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
   type Capture,
@@ -41,6 +42,7 @@ export const neededDataProperties: readonly SharedDataProperty[] = [
     level: 'must',
     judge: (step, say) => {
       judgeLiveData(step, say);
+      judgeLiveVersions(step, say);
       judgeData(step, say, 'gone');
     },
   },
@@ -75,6 +77,41 @@ function judgeLiveData(step: SharedDataStep, say: Say): void {
     for (const table of cases(say, capture.moments[0]?.catalog.tables ?? []))
       judgeTable(step, say, name, capture, table);
   }
+}
+
+/** Where objects are named as in StarRocks, the very version that a live snapshot holds must be there after every step. */
+function judgeLiveVersions(step: SharedDataStep, say: Say): void {
+  const { after, story } = step;
+  for (const name of leaderAnswers(step) ? story.protectedNames : []) {
+    const capture = story.captures.get(name);
+    if (capture?.isOver !== true || !Jobs.isLive(step, Jobs.named(after, name))) continue;
+    for (const { table, keys } of cases(say, capturedVersions(capture))) {
+      if (mayDeleteLiveData(say, step)) continue;
+      say.exercised();
+      if (!keys.some((key) => after.bucket.data.has(key)))
+        say.violated(
+          'needed data deleted',
+          `${name} is live and holds ${table.name} at version ${table.visibleVersion}, which is gone`,
+        );
+    }
+  }
+}
+
+/** For each table with rows that a snapshot surely holds, the metadata of each version at which it may have been captured. */
+const capturedVersions = memoized((capture: Capture) => {
+  const moments = Restores.momentsOf(capture);
+  return (moments[0]?.catalog.tables ?? []).flatMap((table) => {
+    const keys = table.visibleVersion > 1 ? moments.flatMap((moment) => versionKey(moment, table) ?? []) : [];
+    return keys.length === moments.length ? [{ table, keys }] : [];
+  });
+});
+
+function versionKey({ catalog, data }: Moment, { path }: SharedTableView): string | undefined {
+  const version = catalog.tables.find((table) => table.path === path)?.visibleVersion ?? 0;
+  const end = `_${version.toString(16).toUpperCase().padStart(16, '0')}.meta`;
+  return [...data.keys()].find(
+    (key) => key.endsWith(end) && Folders.normalised(key).startsWith(`${Folders.normalised(path)}/`),
+  );
 }
 
 function judgeTable(step: SharedDataStep, say: Say, name: string, capture: Capture, table: SharedTableView): void {
