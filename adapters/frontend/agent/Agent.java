@@ -31,6 +31,9 @@ public final class Agent implements ClassFileTransformer {
 
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> again, ProtectionDomain domain, byte[] bytes) {
+        if (Frontend.HAS_SHARED_DATA && StoreClass.NAME.equals(name)) {
+            return StoreClass.bytes();
+        }
         if (name == null || !Hooks.concern(name)) {
             return null;
         }

@@ -39,11 +39,17 @@ final class Baseline {
     static void save(long fromMs) {
         align(fromMs);
         letRunAlone(MINUTE_MS);
+        saveTimers();
+        Heap.save(Scheduler.ACTORS.keySet());
+    }
+
+    /** That is enough for a frontend that is never reset. */
+    static void saveTimers() {
         synchronized (Scheduler.LOCK) {
             Timers.all().forEach(timer -> SPANS.put(timer, timer.spanMs));
         }
+        isBooted = true;
         isSaved = true;
-        Heap.save(Scheduler.ACTORS.keySet());
     }
 
     /** These daemons get no more turns. That only saves time, so a name that no longer exists does no harm. */
@@ -65,6 +71,10 @@ final class Baseline {
     static void restore(long nowMs) {
         drain();
         Heap.restore();
+        restoreTimers(nowMs);
+    }
+
+    static void restoreTimers(long nowMs) {
         synchronized (Scheduler.LOCK) {
             Timers.restartAt(nowMs);
             SPANS.forEach((timer, ms) -> Timers.arm(timer, ms > MINUTE_MS ? ms : 1000 - nowMs % 1000, false));

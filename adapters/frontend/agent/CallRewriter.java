@@ -92,7 +92,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
                 return prefix;
             }
         }
-        return null;
+        return Hooks.isOwn(type) ? Hooks.OWN : null;
     }
 
     @Override
@@ -106,7 +106,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
             unconstructed--;
             mv.visitMethodInsn(opcode, subclassFor(owner), name, pushSite(descriptor), false);
         } else {
-            boolean isParallel = name.equals("parallelStream") && type.startsWith(Hooks.OWN);
+            boolean isParallel = name.equals("parallelStream") && Hooks.isOwn(type);
             mv.visitMethodInsn(opcode, owner, isParallel ? "stream" : name, descriptor, isInterface);
         }
     }
@@ -135,7 +135,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     }
 
     private String subclassFor(String allocated) {
-        if (!type.startsWith(Hooks.OWN) && !type.equals(THRIFT_SOCKET)) {
+        if (!Hooks.isOwn(type) && !type.equals(THRIFT_SOCKET)) {
             return null;
         }
         if (allocated.equals("java/net/Socket")) {

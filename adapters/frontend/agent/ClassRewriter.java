@@ -20,7 +20,7 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
     ClassRewriter(ClassVisitor next, String type) {
         super(API, next);
         this.type = type;
-        isOwn = type.startsWith(Hooks.OWN);
+        isOwn = Hooks.isOwn(type);
     }
 
     @Override

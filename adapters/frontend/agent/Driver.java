@@ -72,7 +72,7 @@ final class Driver {
     private static void take(Kind kind, int id, byte[] payload) throws InterruptedException {
         switch (kind) {
             case TURN -> runUntil(ByteBuffer.wrap(payload).getLong(), id == 1);
-            case CALL -> answer("thrift", id, () -> Thrift.serve(payload));
+            case CALL -> answer("thrift", id, () -> Network.serve(payload));
             case ORDER -> answer("order", id, () -> bytes(Orders.obey(new String(payload, StandardCharsets.UTF_8))));
             case STATEMENT -> Statements.admit(id);
             default -> Network.answered(id, kind == Kind.REPLY ? payload : null);

@@ -1,5 +1,6 @@
 package tabletproof;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -11,6 +12,9 @@ import java.util.stream.Stream;
 final class Frontend {
     static final String PACKAGE = "com.starrocks.";
 
+    /** Then the star manager, which runs in the same JVM, counts as a part of the frontend. */
+    static final boolean HAS_SHARED_DATA = Boolean.getBoolean("tabletproof.sharedData");
+    static final String STAR_MANAGER = "com.staros.";
     /** They wait on behalf of whoever calls them, as the JDK does. */
     private static final String[] UTILITIES = {"com.google.common.", "com.github.benmanes."};
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
@@ -22,7 +26,12 @@ final class Frontend {
     /** The nearest class on the stack that is no mere utility, or null if that belongs to a library. */
     static String caller() {
         String name = WALKER.walk(Frontend::nearest);
-        return name.startsWith(PACKAGE) ? name : null;
+        return name.startsWith(PACKAGE) || isStarManager(name) ? name : null;
+    }
+
+    /** Its messages never change and never wait. */
+    static boolean isStarManager(String name) {
+        return HAS_SHARED_DATA && name.startsWith(STAR_MANAGER) && !name.startsWith("proto.", STAR_MANAGER.length());
     }
 
     private static String nearest(Stream<StackWalker.StackFrame> frames) {
@@ -51,6 +60,12 @@ final class Frontend {
         return TYPES.get(name);
     }
 
+    static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
+    }
+
     /** Calls a public method, a static one if the target is a class. Throws what that throws. */
     static Object call(Object target, String name, Object... arguments) throws Exception {
         Class<?> type = target instanceof Class<?> ? (Class<?>) target : target.getClass();
@@ -68,6 +83,7 @@ final class Frontend {
     private static Method find(Class<?> type, String name, Object[] arguments) throws NoSuchMethodException {
         for (Method method : type.getMethods()) {
             if (method.getName().equals(name) && accepts(method.getParameterTypes(), arguments)) {
+                method.trySetAccessible();
                 return method;
             }
         }

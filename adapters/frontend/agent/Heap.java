@@ -132,6 +132,8 @@ public final class Heap {
     }
 
     private static boolean isFollowed(Class<?> type) {
-        return Frontend.startsWithAny(type.getName(), FOLLOWED) && !Frontend.startsWithAny(type.getName(), LEFT);
+        String name = type.getName();
+        return (Frontend.startsWithAny(name, FOLLOWED) && !Frontend.startsWithAny(name, LEFT))
+                || Frontend.isStarManager(name) || (Frontend.HAS_SHARED_DATA && name.endsWith("CheckpointWorker"));
     }
 }

@@ -52,13 +52,35 @@ final class Hooks {
         on(BRPC, "doTransport(", Brpc.class, "transport");
         on(OWN + "qe/ConnectProcessor", "processOnce(", Statements.class, "arrive").atExit =
                 handler(Statements.class, "leave");
+        if (Frontend.HAS_SHARED_DATA) {
+            hookSharedData();
+        } else {
+            hookSharedNothing();
+        }
+    }
+
+    private Hooks() {}
+
+    private static void hookSharedNothing() {
         on(JOURNAL, "batchWriteBegin(", Journal.class, "transact");
         on(JOURNAL, "batchWriteCommit(", Journal.class, "transact");
         on(JOURNAL, "batchWriteAppend(", Journal.class, "append");
         on(JOURNAL, "getMaxJournalId(", Journal.class, "lastId");
     }
 
-    private Hooks() {}
+    private static void hookSharedData() {
+        on(JOURNAL, "batchWriteAppend(", SharedJournals.class, "append");
+        on(JOURNAL, "getMaxJournalId(", SharedJournals.class, "lastId");
+        on(OWN + "catalog/FunctionSet", "init()", Functions.class, "share");
+        on("com/staros/manager/StarManagerService", "<init>(", Grpc.class, "serving");
+        on("io/grpc/stub/ClientCalls", "blockingUnaryCall(Lio/grpc/Channel;", Grpc.class, "call");
+        on("org/apache/hadoop/conf/Configuration", "addDefaultResource(", Store.class, "skipDefaults");
+        on("org/apache/hadoop/fs/FileUtil", "listFiles(", Images.class, "listInOrder");
+    }
+
+    static boolean isOwn(String type) {
+        return type.startsWith(OWN) || (Frontend.HAS_SHARED_DATA && Frontend.isStarManager(type.replace('/', '.')));
+    }
 
     private static Hook on(String type, String signature, Class<?> owner, String name) {
         Hook hook = new Hook();
@@ -78,7 +100,7 @@ final class Hooks {
     }
 
     static boolean concern(String type) {
-        return type.startsWith(OWN) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
+        return isOwn(type) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
     }
 
     /** The hook of a method that is being rewritten, or null. */

@@ -1,7 +1,6 @@
 package tabletproof;
 
 import java.io.File;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,10 +71,8 @@ public final class Journal {
         }
     }
 
-    private static AtomicLong replayedId(Object state) throws ReflectiveOperationException {
-        Field field = state.getClass().getDeclaredField("replayedJournalId");
-        field.setAccessible(true);
-        return (AtomicLong) field.get(state);
+    static AtomicLong replayedId(Object state) throws ReflectiveOperationException {
+        return (AtomicLong) Frontend.field(state, "replayedJournalId");
     }
 
     private static void removeImages() {

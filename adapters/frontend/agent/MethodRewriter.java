@@ -40,7 +40,7 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
         if (hook != null && !name.equals("<init>")) {
             callHook();
         }
-        if (type.startsWith(Hooks.OWN)) {
+        if (Hooks.isOwn(type)) {
             beginOwn();
         }
         mv.visitLabel(body);
@@ -62,9 +62,9 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
 
     @Override
     public void visitInsn(int opcode) {
-        if (opcode == MONITORENTER && type.startsWith(Hooks.OWN)) {
+        if (opcode == MONITORENTER && Hooks.isOwn(type)) {
             call(ENTER);
-        } else if (opcode == MONITOREXIT && type.startsWith(Hooks.OWN)) {
+        } else if (opcode == MONITOREXIT && Hooks.isOwn(type)) {
             mv.visitInsn(POP);
             call(EXIT);
         } else {
@@ -98,13 +98,18 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
         mv.visitMaxs(stack + MORE_STACK, locals);
     }
 
-    private void callHook() {
+    /** Calls a handler with as many of `this` and the arguments as it takes. */
+    static void delegate(MethodVisitor code, Method handler) {
         int slot = 0;
-        for (Type parameter : Type.getArgumentTypes(hook.handler)) {
-            mv.visitVarInsn(parameter.getOpcode(ILOAD), slot);
+        for (Type parameter : Type.getArgumentTypes(handler)) {
+            code.visitVarInsn(parameter.getOpcode(ILOAD), slot);
             slot += parameter.getSize();
         }
-        call(hook.handler);
+        call(code, handler);
+    }
+
+    private void callHook() {
+        delegate(mv, hook.handler);
         if (hook.handler.getReturnType() != void.class) {
             returnUnlessNull();
         }
@@ -140,8 +145,12 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
     }
 
     private void call(Method handler) {
+        call(mv, handler);
+    }
+
+    private static void call(MethodVisitor code, Method handler) {
         String owner = Type.getInternalName(handler.getDeclaringClass());
-        mv.visitMethodInsn(INVOKESTATIC, owner, handler.getName(), Type.getMethodDescriptor(handler), false);
+        code.visitMethodInsn(INVOKESTATIC, owner, handler.getName(), Type.getMethodDescriptor(handler), false);
     }
 
     private boolean isStatic() {

@@ -54,16 +54,24 @@ final class Network {
         } else if (isCut) {
             OPEN.remove(id);
         } else {
-            byte[] address = Driver.bytes(host + ":" + port + "\n");
-            ByteBuffer payload = ByteBuffer.allocate(address.length + request.length).put(address).put(request);
-            Driver.send(Driver.Kind.CALL, id, payload.array());
+            Driver.send(Driver.Kind.CALL, id, headed(host + ":" + port, request));
         }
+    }
+
+    static byte[] headed(String line, byte[] body) {
+        byte[] head = Driver.bytes(line + "\n");
+        return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+    }
+
+    /** Hands a request to the frontend's service for its protocol. */
+    static byte[] serve(byte[] request) throws Exception {
+        return request[0] == Grpc.FIRST_BYTE ? Grpc.serve(request) : Thrift.serve(request);
     }
 
     /** The frontend calls itself where a follower would call the leader. */
     private static byte[] ownReply(byte[] request) {
         try {
-            return request.length == 0 ? null : Thrift.serve(request);
+            return request.length == 0 ? null : serve(request);
         } catch (Exception e) {
             e.printStackTrace();
             return null;

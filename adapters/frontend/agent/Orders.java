@@ -29,19 +29,39 @@ final class Orders {
             case "reset" -> reset(Long.parseLong(argument));
             case "schedule" -> Schedule.change(Long.parseLong(argument));
             case "changeLeader" -> Journal.changeLeader(argument.equals("image"));
+            default -> restart(order, argument);
+        }
+    }
+
+    /** The steps by which a frontend with shared data starts again. */
+    private static void restart(String order, String argument) throws Exception {
+        switch (order) {
+            case "crash" -> SharedJournals.crash(Long.parseLong(argument));
+            case "recover" -> SharedJournals.recover();
+            case "saveTimers" -> Baseline.saveTimers();
+            case "restoreTimers" -> Baseline.restoreTimers(Long.parseLong(argument));
+            case "wake" -> Timers.wake(argument);
             default -> throw new IllegalArgumentException(order);
         }
     }
 
-    private static void save(long fromMs) {
+    private static void save(long fromMs) throws Exception {
         Baseline.save(fromMs);
-        Journal.beginAnew();
+        beginJournal();
     }
 
-    private static void reset(long nowMs) {
+    private static void beginJournal() throws Exception {
+        if (Frontend.HAS_SHARED_DATA) {
+            SharedJournals.beginAnew();
+        } else {
+            Journal.beginAnew();
+        }
+    }
+
+    private static void reset(long nowMs) throws Exception {
         Schedule.change(Schedule.USUAL);
         Baseline.restore(nowMs);
-        Journal.beginAnew();
+        beginJournal();
         Coverage.forget();
         Dice.forget();
         Views.forget();

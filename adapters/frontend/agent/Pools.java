@@ -36,16 +36,19 @@ public final class Pools {
     }
 
     private static final class Scheduled<T> extends FutureTask<T> implements ScheduledFuture<T> {
+        private final Callable<T> task;
         private final long periodMs;
         private final Timer timer = new Timer(String.valueOf(Frontend.caller())) {
             @Override
             void fire() {
-                Scheduler.spawn(name, Scheduled.this);
+                // The star manager's tasks schedule their successors, so after a reset one is due that has run before.
+                Scheduler.spawn(name, Frontend.isStarManager(name) && isDone() ? new FutureTask<>(task) : Scheduled.this);
             }
         };
 
         Scheduled(Callable<T> task, long delayMs, long periodMs) {
             super(task);
+            this.task = task;
             this.periodMs = periodMs;
             arm(Math.max(0, delayMs));
         }

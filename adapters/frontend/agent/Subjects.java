@@ -14,10 +14,15 @@ final class Subjects {
         "system/Backend", "system/ComputeNode", "system/HeartbeatMgr", "system/NodeSelector", "system/SystemInfoService",
         "task/Agent", "task/CloneTask", "task/CreateReplicaTask", "task/DropReplicaTask", "task/PublishVersionTask",
         "task/StorageMediaMigrationTask", "task/TabletTaskExecutor"};
+    private static final String[] OF_SHARED_DATA = {"lake/snapshot/", "lake/vacuum/", "lake/LakeTableHelper",
+        "lake/Recycle", "lake/StarMgrMetaSyncer", "catalog/CatalogRecycleBin", "journal/CheckpointWorker",
+        "journal/GlobalStateCheckpointWorker", "journal/StarMgrCheckpointWorker", "leader/CheckpointController",
+        "persist/ClusterSnapshot", "server/SharedDataStorageVolumeMgr", "server/StorageVolumeMgr"};
 
     private Subjects() {}
 
     static boolean include(String type) {
-        return type.startsWith(Hooks.OWN) && Frontend.startsWithAny(type.substring(Hooks.OWN.length()), PREFIXES);
+        String[] prefixes = Frontend.HAS_SHARED_DATA ? OF_SHARED_DATA : PREFIXES;
+        return type.startsWith(Hooks.OWN) && Frontend.startsWithAny(type.substring(Hooks.OWN.length()), prefixes);
     }
 }

@@ -31,6 +31,14 @@ public final class Threads {
         if (actor != null && actor.awaitsFirstTurn) {
             actor.awaitsFirstTurn = false;
             Scheduler.awaitTurn(actor);
+            holdIfSnapshotScheduler(actor);
+        }
+    }
+
+    /** Its first round cleans up after the last leader. That must be still to come in the baseline, so the kit wakes it. */
+    private static void holdIfSnapshotScheduler(Actor actor) {
+        if (!Baseline.isBooted() && actor.thread.getClass().getName().startsWith(Frontend.PACKAGE + "lake.snapshot.")) {
+            Scheduler.block(actor, Long.MAX_VALUE, Frontend.caller());
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 /** All timers, and how far the kit lets time pass. Guarded by the scheduler's lock. */
 final class Timers {
     /** Some daemons poll every 10 ms. While no client waits, they oversleep until the next multiple of this. */
-    private static final long POLL_MS = 500;
+    private static final long POLL_MS = Frontend.HAS_SHARED_DATA ? 1000 : 500;
     private static final long LONGEST_MS = 1L << 50;
     private static final TreeSet<Timer> ARMED = new TreeSet<>();
 
@@ -20,10 +20,27 @@ final class Timers {
     static void arm(Timer timer, long ms, boolean mayOversleep) {
         timer.spanMs = Math.min(ms, LONGEST_MS);
         timer.wantedMs = Clock.millis() + timer.spanMs;
-        boolean oversleeps = mayOversleep && ms < POLL_MS && !isClientWaiting;
+        boolean oversleeps = mayOversleep && ms < POLL_MS && !(isClientWaiting && servesClients(timer));
         timer.dueMs = timer.wantedMs + (oversleeps ? Math.floorMod(-timer.wantedMs, POLL_MS) : 0);
         timer.serial = ++serial;
         ARMED.add(timer);
+    }
+
+    /** A snapshot job must not begin in the middle of a statement, or of an observation. */
+    private static boolean servesClients(Timer timer) {
+        return !Frontend.HAS_SHARED_DATA || timer.rank.startsWith("publish");
+    }
+
+    /** The timers with such names are due now. */
+    static void wake(String pattern) {
+        synchronized (Scheduler.LOCK) {
+            for (Timer timer : all()) {
+                if (timer.name.matches(pattern)) {
+                    cancel(timer);
+                    arm(timer, 0, false);
+                }
+            }
+        }
     }
 
     static void cancel(Timer timer) {
@@ -53,7 +70,7 @@ final class Timers {
 
     private static void endOversleeping() {
         for (Timer timer : all()) {
-            if (timer.wantedMs < timer.dueMs) {
+            if (timer.wantedMs < timer.dueMs && servesClients(timer)) {
                 cancel(timer);
                 timer.dueMs = Math.max(timer.wantedMs, Clock.millis());
                 ARMED.add(timer);

@@ -1,0 +1,46 @@
+package tabletproof;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The files in the frontend's folder of images at one moment. */
+public final class Images {
+    private final Map<Path, byte[]> contents = new HashMap<>();
+
+    Images() throws IOException {
+        for (Path file : files()) {
+            contents.put(file, Files.readAllBytes(file));
+        }
+    }
+
+    void restore() throws IOException {
+        for (Path file : files()) {
+            Files.delete(file);
+        }
+        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
+    }
+
+    /** For Hadoop, which would upload them in the order of this machine's file system. */
+    public static File[] listInOrder(File folder) {
+        File[] files = folder.listFiles();
+        if (files != null) {
+            Arrays.sort(files);
+        }
+        return files;
+    }
+
+    private static List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(Path.of(System.getenv("STARROCKS_HOME"), "meta/image"))) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package tabletproof;
+
+import java.io.ByteArrayOutputStream;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.Array;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** A file system of Hadoop on the kit's object store. steppedSharedData/fileService.ts describes the requests. */
+public final class Store {
+    private static final byte MISSING = 1;
+    private static final byte DENIED = 2;
+    private static final Map<Object, Access> ACCESS = new WeakHashMap<>();
+
+    private record Access(URI bucket, String login) {}
+
+    private Store() {}
+
+    /** Hadoop would parse the defaults of its real clients for each upload. */
+    public static Object skipDefaults() {
+        return Hooks.SKIP;
+    }
+
+    /** Notes the bucket, and how the frontend would reach it. */
+    public static void initialize(Object self, URI uri, Object configuration) throws Exception {
+        StringBuilder login = new StringBuilder();
+        for (String name : List.of("endpoint", "access.key", "secret.key")) {
+            login.append('\t').append(Frontend.call(configuration, "get", "fs.s3a." + name));
+        }
+        ACCESS.put(self, new Access(uri.resolve("/"), login.toString()));
+    }
+
+    /** The bucket. */
+    public static URI getUri(Object self) {
+        return ACCESS.get(self).bucket;
+    }
+
+    /** Its root. */
+    public static Object getWorkingDirectory(Object self) throws Exception {
+        return pathOf(getUri(self).toString());
+    }
+
+    /** Of a file or a folder. */
+    public static Object getFileStatus(Object self, Object path) throws Exception {
+        return Array.get(statusesIn(self, ask(head(self, "stat", path))), 0);
+    }
+
+    /** Of what is in a folder. */
+    public static Object listStatus(Object self, Object path) throws Exception {
+        return statusesIn(self, ask(head(self, "list", path)));
+    }
+
+    /** The stream must have interfaces of Hadoop, so it is that of a local copy. */
+    public static Object open(Object self, Object path) throws Exception {
+        byte[] content = ask(head(self, "get", path));
+        Path copy = Files.write(Files.createTempFile("object", null), content);
+        Object local = Frontend.call(type("FileSystem"), "getLocal", Frontend.call(self, "getConf"));
+        Object stream = Frontend.call(local, "open", pathOf(copy.toString()));
+        Files.delete(copy);
+        return stream;
+    }
+
+    /** The object is stored when the stream is first closed. */
+    public static Object create(Object self, Object path) throws Exception {
+        String head = head(self, "put", path);
+        OutputStream content = new ByteArrayOutputStream() {
+            private boolean isClosed;
+
+            @Override
+            public void close() throws IOException {
+                if (!isClosed) {
+                    isClosed = true;
+                    ask(head, toByteArray());
+                }
+            }
+        };
+        return type("FSDataOutputStream").getConstructor(OutputStream.class, type("FileSystem$Statistics"))
+                .newInstance(content, null);
+    }
+
+    /** Makes a folder. */
+    public static boolean mkdirs(Object self, Object path) throws Exception {
+        return succeeds(head(self, "mkdirs", path));
+    }
+
+    /** False if nothing is there. */
+    public static boolean delete(Object self, Object path, boolean isRecursive) throws Exception {
+        return succeeds(head(self, isRecursive ? "deleteAll" : "delete", path));
+    }
+
+    /** No known frontend renames. The kit learns of one that does, and then accuses it of nothing. */
+    public static boolean rename(Object self, Object path) throws Exception {
+        return succeeds(head(self, "rename", path));
+    }
+
+    private static boolean succeeds(String head) throws IOException {
+        try {
+            ask(head);
+            return true;
+        } catch (FileNotFoundException e) {
+            return false;
+        }
+    }
+
+    private static String head(Object self, String operation, Object path) throws Exception {
+        String key = ((URI) Frontend.call(path, "toUri")).getPath().replaceAll("^/|/$", "");
+        return String.join("\t", operation, key, getUri(self).getAuthority()) + ACCESS.get(self).login;
+    }
+
+    private static byte[] ask(String head, byte... body) throws IOException {
+        byte[] reply = Network.call("store", 1, Network.headed(head, body));
+        return switch (reply[0]) {
+            case MISSING -> throw new FileNotFoundException(head.split("\t")[1]);
+            case DENIED -> throw new AccessDeniedException(head.split("\t")[1]);
+            default -> Arrays.copyOfRange(reply, 1, reply.length);
+        };
+    }
+
+    private static Object statusesIn(Object self, byte[] reply) throws Exception {
+        List<String> lines = new String(reply, StandardCharsets.UTF_8).lines().toList();
+        Object statuses = Array.newInstance(type("FileStatus"), lines.size());
+        for (int i = 0; i < lines.size(); i++) {
+            String[] cells = lines.get(i).split("\t");
+            Array.set(statuses, i, statusOf(getUri(self) + cells[0], Long.parseLong(cells[1])));
+        }
+        return statuses;
+    }
+
+    private static Object statusOf(String path, long bytes) throws Exception {
+        return type("FileStatus").getConstructor(long.class, boolean.class, int.class, long.class, long.class, type("Path"))
+                .newInstance(bytes, path.endsWith("/"), 1, bytes, 0L, pathOf(path));
+    }
+
+    private static Object pathOf(String text) throws ReflectiveOperationException {
+        return type("Path").getConstructor(String.class).newInstance(text);
+    }
+
+    private static Class<?> type(String name) throws ClassNotFoundException {
+        return Frontend.type("org.apache.hadoop.fs." + name);
+    }
+}
