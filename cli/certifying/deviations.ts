@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import type { Capability } from '../../adapters/adapter.ts';
 import { type Drafting, draftDeviations } from '../../fixtures/deviations/draft.ts';
+import { withoutFixed } from '../../fixtures/deviations/fixed.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
 import { shippedDeviations, shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
@@ -61,11 +62,11 @@ export function givenDeviations({ deviations: name }: DeviationOptions): Deviati
 
 /** The list that the target has picked by its version, for whichever profile it is judged by. A first list is drafted without any. */
 export function pickedDeviations(
-  { release }: OpenTarget,
+  { release, configItemsOfMain = new Set() }: OpenTarget,
   options: DeviationOptions & ProfileOptions,
 ): Deviations | undefined {
   if (release === undefined || options.writeDeviations !== undefined) return undefined;
-  return { ...readDeviations(fileOf(release)), profile: options.profile.name };
+  return { ...withoutFixed(readDeviations(fileOf(release)), configItemsOfMain), profile: options.profile.name };
 }
 
 /**

@@ -20,6 +20,8 @@ export interface OpenTarget {
   readonly recording?: Recording;
   /** The list of known deviations that comes with the kit for its version, where the target asks for that. */
   readonly release?: string;
+  /** The names in the configuration of a build of the main branch. They date it, as its version does not. */
+  readonly configItemsOfMain?: ReadonlySet<string>;
   /** Why it was not judged by the suites that it cannot have, and how it can be, where it knows that better than the kit. */
   readonly leftOut?: string;
   /** What `doctor` looks at beside what every target has in common. */
