@@ -68,7 +68,10 @@ function commandFor(io: Io): Command {
     .option('--runs <n>', 'scenarios of each whole command', integerValue('--runs', 1, 1_000_000))
     .option('--against <clone>', 'a built clone of an earlier commit, whose commands are timed beside these')
     .option('--program <command>', 'what is checked over stdio: (default: the example in Python)')
-    .option('--frontend <folder>', 'a StarRocks frontend, which is then checked for five minutes on each clock')
+    .option(
+      '--frontend <folder>',
+      'a StarRocks frontend, which is then checked for five minutes on each clock, and with shared data',
+    )
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
   return withProfile(withFormat(command));

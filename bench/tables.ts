@@ -57,8 +57,8 @@ function commandTable(times: readonly CommandTime[]): string {
       { head: 'commands', align: 'right' },
       { head: 'commands/s', align: 'right' },
     ],
-    times.map(({ name, wallS, processorS, commands }) => [
-      name,
+    times.map(({ name, wallS, processorS, commands, snapshots }) => [
+      snapshots === undefined ? name : `${name}: ${grouped(snapshots.jobs)} jobs, ${snapshots.restores} restores`,
       wallS.toFixed(1),
       processorS.toFixed(1),
       grouped(commands),

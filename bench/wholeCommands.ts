@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { quote } from 'shell-quote';
 import { UsageError } from '../cli/errors.ts';
+import type { Report } from '../reports/report.ts';
 import { median } from './rounds.ts';
 import { thisClone, usageOf } from './usage.ts';
 
@@ -16,7 +17,7 @@ export interface CommandEffort {
   readonly against?: string;
   /** The command line of the program that is judged over `stdio:`; the example in Python when absent. */
   readonly program?: string;
-  /** The folder of a StarRocks frontend. It is judged once on each clock, for a fixed time, so its figure is the number of commands. */
+  /** The folder of a StarRocks frontend. It is judged once on each clock and once with shared data, for a fixed time, so its figure is the number of commands. */
   readonly frontend?: string;
   readonly onPhase: (phase: string) => void;
 }
@@ -28,6 +29,8 @@ export interface CommandTime {
   /** Of all threads of the kit, without the program that it judges. */
   readonly processorS: number;
   readonly commands: number;
+  /** Of the gate for snapshots: the jobs and the successful restores that it has checked. */
+  readonly snapshots?: { readonly jobs: number; readonly restores: number };
 }
 
 interface Invocation {
@@ -36,6 +39,7 @@ interface Invocation {
   readonly options?: readonly string[];
   /** Those that the process may use, as `taskset` names them. */
   readonly cores?: string;
+  readonly countsSnapshots?: boolean;
 }
 
 /**
@@ -51,12 +55,24 @@ export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
     const middle = (key: 'wallS' | 'processorS'): number => Math.round(100 * median(same.map((it) => it[key]))) / 100;
     return { ...first, wallS: middle('wallS'), processorS: middle('processorS') };
   });
-  if (effort.frontend === undefined) return medians;
-  const gates = ['virtual', 'real'].map((clock) => {
-    const options = ['--target', `frontend:${effort.frontend}?clock=${clock}`, '--time', '5m'];
-    return timed({ name: `frontend, ${clock} clock`, clone: thisClone, options }, { onPhase: effort.onPhase });
-  });
-  return [...medians, ...gates];
+  const gates = effort.frontend === undefined ? [] : gatesOn(effort.frontend);
+  return [...medians, ...gates.map((gate) => timed(gate, { onPhase: effort.onPhase }))];
+}
+
+function gatesOn(frontend: string): readonly Invocation[] {
+  const on = (clock: string) => ['--target', `frontend:${frontend}?clock=${clock}`, '--time', '5m'];
+  return [
+    ...['virtual', 'real'].map((clock) => ({ name: `frontend, ${clock} clock`, options: on(clock) })),
+    { name: 'frontend, snapshots', options: [...on('virtual'), '--suite', 'snapshot,restore'], countsSnapshots: true },
+  ].map((gate) => ({ ...gate, clone: thisClone }));
+}
+
+/** SJ-3 has one case for each new job, and RS-8 one for each restore of a whole snapshot. */
+function snapshotsIn(file: string): Pick<CommandTime, 'snapshots'> {
+  if (!existsSync(file)) return {};
+  const { properties }: Report = JSON.parse(readFileSync(file, 'utf8'));
+  const casesOf = (property: string): number => properties.find(({ id }) => id === property)?.exercised ?? 0;
+  return { snapshots: { jobs: casesOf('SJ-3'), restores: casesOf('RS-8') } };
 }
 
 function invocationsOf({ against, program }: CommandEffort): readonly Invocation[] {
@@ -82,7 +98,7 @@ function invocationsOf({ against, program }: CommandEffort): readonly Invocation
 }
 
 function timed(
-  { name, clone, options = [], cores }: Invocation,
+  { name, clone, options = [], cores, countsSnapshots }: Invocation,
   { runs, onPhase }: Pick<CommandEffort, 'runs' | 'onPhase'>,
 ): CommandTime {
   onPhase(name);
@@ -90,10 +106,11 @@ function timed(
   const size = runs === undefined ? [] : ['--runs', String(runs)];
   const certify = ['certify', ...options, ...size, '--out', join(out, 'report')];
   const { status, stdout, stderr, wallS, processorS } = usageOf(clone, certify, cores);
+  const counts = countsSnapshots === true && snapshotsIn(join(out, 'report', 'report.json'));
   rmSync(out, { recursive: true, force: true });
   const commands = /runs?, (\d+) commands/.exec(stdout ?? '')?.[1];
   // Few runs leave something vacuous. But the time of a violation is mostly that of shrinking.
   if (commands === undefined || status === 1)
     throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
-  return { name, wallS, processorS, commands: Number(commands) };
+  return { name, wallS, processorS, commands: Number(commands), ...counts };
 }

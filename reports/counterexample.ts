@@ -135,6 +135,10 @@ function titleOf({ property }: Counterexample, { properties }: Judged): string {
 }
 
 /** Whether a fixture of a report was found on a frontend that was not stepped. */
-export function wasFoundInRealTime({ story = '' }: Fixture): boolean {
-  return /, found in run \d+ on frontend:/.test(story) && !story.includes('clock=virtual');
+export function wasFoundInRealTime({ story = '', scenario }: Fixture): boolean {
+  // With shared data a wait in real time ends early, which fixtures rely on whatever their story says.
+  return (
+    (scenario.topology.sharedData !== undefined || /, found in run \d+ on frontend:/.test(story)) &&
+    !story.includes('clock=virtual')
+  );
 }

@@ -41,7 +41,7 @@ export function narrateSharedData(command: SnapshotCommand): string {
     case 'dropObject':
       return command.object.kind === 'grant'
         ? `revoke ${right(command.object, 'from')}`
-        : `${command.truncatedFirst === true ? 'truncate and ' : ''}drop ${nounOf(command.object)} ${command.object.name}`;
+        : dropping(command, `${nounOf(command.object)} ${command.object.name}`);
     case 'recoverTable':
       return `recover table ${command.table}`;
     case 'writeTable':
@@ -156,4 +156,12 @@ function ordinal(nth: number): string {
 
 function intervalWords({ value, unit }: SnapshotInterval): string {
   return counted(value, unit.toLowerCase());
+}
+
+function dropping(
+  { truncatedFirst, partitionFirst, force }: Extract<SnapshotCommand, { do: 'dropObject' }>,
+  what: string,
+): string {
+  const dropped = partitionFirst === true ? `the partition of ${what} and then the table` : what;
+  return `${truncatedFirst === true ? 'truncate and ' : ''}drop ${dropped}${force === true ? ' by force' : ''}`;
 }

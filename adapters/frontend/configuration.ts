@@ -66,6 +66,19 @@ export const sharedDataConfiguration: readonly string[] = [
   'enable_storage_volume_access_check = false',
 ];
 
+/** What it adds to both for stepped shared data, where a scenario lasts for hours. */
+export const steppedSharedDataConfiguration: readonly string[] = [
+  'heartbeat_timeout_second = 60',
+  'heartbeat_retry_times = 3',
+  'tablet_sched_be_down_tolerate_time_s = 900',
+  'tablet_stat_update_interval_second = 3600',
+  'alter_scheduler_interval_millisecond = 60000',
+  'lake_autovacuum_partition_naptime_seconds = 60',
+  'star_mgr_meta_sync_interval_sec = 60',
+  // The least that a frontend takes.
+  'catalog_trash_expire_second = 600',
+];
+
 /** On a busy machine a planner that has not run yet exceeds its 3 s. */
 export const PATIENT_PLANNER = 'SET GLOBAL new_planner_optimize_timeout = 60000';
 

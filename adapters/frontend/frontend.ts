@@ -26,9 +26,12 @@ export async function startFrontend(
       'with shared data the kit starts the frontend again and again: name a folder or an image, without debug or keep',
     );
   const { clock = 'real' } = options;
-  const isSteppable = !('url' in from) && options.hasSharedData !== true;
+  const isSteppable = !('url' in from) && (options.hasSharedData !== true || options.store === undefined);
   if (clock === 'virtual' && !isSteppable)
-    throw new TargetError('unable', 'a frontend with shared data, or one that runs already, has no virtual clock');
+    throw new TargetError(
+      'unable',
+      'a frontend with a real object store, or one that runs already, has no virtual clock',
+    );
   const start = clock !== 'real' && isSteppable ? steppedIfPossible : inRealTime;
   return start(from, await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' }), options);
 }

@@ -30,6 +30,8 @@ export class Keeper {
   readonly #line: Socket;
   readonly #ended: Promise<unknown>;
   readonly #waiting = new Map<number, (word: Extract<Word, { id: number }>) => void>();
+  readonly #launch: Launch;
+  #second: Promise<Keeper> | undefined;
   #closed: Promise<void> | undefined;
   #sent = 0;
   #whyGone: string | undefined;
@@ -49,7 +51,7 @@ export class Keeper {
       const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
       const launched = await launch.start({ folder, logFiles: logs.files });
       const line = await Promise.race([connected, launched.ended]);
-      if (typeof line !== 'string') return new Keeper(folder, logs, line, launched);
+      if (typeof line !== 'string') return new Keeper(folder, logs, line, launched, launch);
       throw new TargetError('unable', `the process for the backends did not start: ${line || logs.lastOfBackends()}`);
     } catch (error) {
       rmSync(folder, { recursive: true, force: true });
@@ -59,7 +61,8 @@ export class Keeper {
     }
   }
 
-  private constructor(folder: string, logs: Logs, line: Socket, { isConfined, ended }: Launched) {
+  private constructor(folder: string, logs: Logs, line: Socket, { isConfined, ended }: Launched, launch: Launch) {
+    this.#launch = launch;
     this.folder = folder;
     this.logs = logs;
     this.isConfined = isConfined;
@@ -93,6 +96,13 @@ export class Keeper {
     if (this.#whyGone !== undefined) throw new GoneError(this.#whyGone);
   }
 
+  /** Another keeper, for a frontend beside this one. It ends with this one, and its logs are not kept. */
+  second(): Promise<Keeper> {
+    this.expectThere();
+    this.#second ??= Keeper.start(this.#launch, undefined);
+    return this.#second;
+  }
+
   /** Ends the frontend and the backends, and waits until they are gone. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
@@ -102,7 +112,7 @@ export class Keeper {
   async #close(): Promise<void> {
     this.#whyGone ??= 'the frontend was stopped';
     this.#line.destroy();
-    await this.#ended;
+    await Promise.allSettled([this.#ended, this.#second?.then((second) => second.close())]);
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
     this.logs.close();
   }

@@ -32,7 +32,7 @@ export interface FrontendOptions extends ConfinementOptions {
   readonly configuration?: readonly string[];
   /** The frontend runs with shared data, and the kit plays its compute nodes. It cannot be debugged or kept then. */
   readonly hasSharedData?: boolean;
-  /** Where it keeps that data, in folders that are removed again; in the kit's memory when absent. */
+  /** Where it keeps that data, in folders that are removed again; in the kit's memory when absent. With a store it runs in real time. */
   readonly store?: S3StoreOptions;
   /** How many frontends a campaign runs side by side, up to three. When absent two if the machine has room. */
   readonly frontends?: number;
@@ -58,6 +58,8 @@ export interface FrontendOptions extends ConfinementOptions {
 export interface FrontendAdapter extends AsyncAdapter {
   /** As `SHOW FRONTENDS` tells it. */
   readonly version: string;
+  /** The names in its configuration, if it is stepped. */
+  readonly configItems?: ReadonlySet<string>;
   /** How it is reached. It holds its password. */
   readonly access: Target;
   readonly logs: Pick<Logs, 'exceptionsBetween'>;
@@ -74,11 +76,13 @@ const bytesForTwo = { real: 6 * 2 ** 30, virtual: 3.5 * 2 ** 30 };
 /** How many frontends a campaign runs side by side. */
 export function countOf(
   from: FrontendSource,
-  { debugPort, isKept, frontends }: FrontendOptions,
+  { debugPort, isKept, frontends, hasSharedData }: FrontendOptions,
   clock: 'virtual' | 'real',
 ): number {
   if ('url' in from || debugPort !== undefined || isKept === true) return 1;
-  return Math.min(MOST_FRONTENDS, frontends ?? (usableCores() >= 2 && memoryBytes() >= bytesForTwo[clock] ? 2 : 1));
+  // A stepped frontend has another beside it during a restore.
+  const bytes = bytesForTwo[hasSharedData === true ? 'real' : clock];
+  return Math.min(MOST_FRONTENDS, frontends ?? (usableCores() >= 2 && memoryBytes() >= bytes ? 2 : 1));
 }
 
 /** As it may be shown: without a password. */

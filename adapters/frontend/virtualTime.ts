@@ -1,4 +1,9 @@
-import { addedConfiguration, steppedConfiguration } from './configuration.ts';
+import {
+  addedConfiguration,
+  sharedDataConfiguration,
+  steppedConfiguration,
+  steppedSharedDataConfiguration,
+} from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
 import { Keeper } from './keeper.ts';
 import type { Launch } from './launch.ts';
@@ -11,6 +16,7 @@ import {
   nameOf,
   refusalText,
 } from './options.ts';
+import { storeConfiguration } from './steppedSharedData/store.ts';
 import { startStepped } from './stepping/adapter.ts';
 
 /**
@@ -22,9 +28,15 @@ export async function onVirtualClock(
   launch: Launch,
   options: FrontendOptions,
 ): Promise<FrontendAdapter> {
-  const { debugPort, profile, release, tell = () => {}, isLogged = false } = options;
+  const { debugPort, profile, release, tell = () => {}, isLogged = false, hasSharedData = false } = options;
   const added = addedConfiguration(options.configuration ?? [], 'the configuration');
-  const boot = bootOf(from, [...steppedConfiguration, ...added], debugPort !== undefined);
+  const ofMode = hasSharedData
+    ? [...sharedDataConfiguration, ...steppedSharedDataConfiguration, ...storeConfiguration]
+    : [];
+  const boot = {
+    ...bootOf(from, [...steppedConfiguration, ...ofMode, ...added], debugPort !== undefined),
+    hasSharedData,
+  };
   const keepers: Keeper[] = [];
   const keeperOf = async (nth: number): Promise<Keeper> => {
     const keeper = await Keeper.start(launch, options.logFolder, nth);

@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
 import type { CommandKind } from '../../model/scenario.ts';
+import { isSharedDataSuite } from '../../properties/campaign/index.ts';
 import {
   type ComparisonResult,
   compareBuilds,
@@ -119,6 +120,7 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
   const [progress, startMs] = [progressLine(context.stderr), performance.now()];
   const builds = new Builds('open' in given ? options.profile : profileValue(given.profile), {
     without,
+    hasSharedData: ('open' in given ? options.suite : given.suites)?.every(isSharedDataSuite) === true,
     terminal: context.stderr,
   });
   const found = await builds.during(async () => {
@@ -136,7 +138,11 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
 async function record(file: string, options: CompareOptions, context: Context): Promise<void> {
   const spec = deterministicTarget(options.base, context.env);
   const [progress, startMs] = [progressLine(context.stderr), performance.now()];
-  const builds = new Builds(options.profile, { without: options.without ?? [], terminal: context.stderr });
+  const builds = new Builds(options.profile, {
+    without: options.without ?? [],
+    hasSharedData: options.suite?.every(isSharedDataSuite) === true,
+    terminal: context.stderr,
+  });
   const base = await builds.during(async () =>
     recordBase(await builds.open(spec), searchOf(options, startMs, progress)).finally(progress.clear),
   );

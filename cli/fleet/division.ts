@@ -81,7 +81,12 @@ function divided(spec: TargetSpec, target: OpenTarget, threads: number, options:
     customProperties: options.customProperties,
     without,
     env: { ...io.env },
-    ...(target.adapter.stepping && { stepped: { release: profileNamed(target.release ?? '')?.name } }),
+    ...(target.adapter.stepping && {
+      stepped: {
+        release: profileNamed(target.release ?? '')?.name,
+        hasSharedData: target.adapter.topology?.sharedData !== undefined,
+      },
+    }),
   };
   const resumed = checkpointToResume(out, owner, options.resume === true, io);
   const save = checkpointSaver(out, owner, resumed?.elapsedMs ?? 0, target.redact);

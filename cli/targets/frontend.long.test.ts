@@ -25,6 +25,12 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     if (clock === 'real') expect(readFileSync(join(out, 'frontend.log'), 'utf8')).toContain('TabletScheduler');
   });
 
+  test('the gate for snapshots is green, on the virtual clock', async () => {
+    const options = ['--suite', 'snapshot,restore', '--time', '5m', '--out', join(root, 'snapshots')];
+    const said = await tabletproof(['certify', '--target', `frontend:${folder}`, ...options]);
+    expect(said).toMatchObject({ code: 0, err: expect.stringContaining('on a virtual clock') });
+  });
+
   test('on a virtual clock it gives the same report with one JVM and with two', async () => {
     const reportWith = async (jobs: string) => {
       const size = ['--runs', '80', '--length', '20', '--jobs', jobs, '--format', 'json'];

@@ -4,7 +4,7 @@ import { addedConfiguration } from '../../adapters/frontend/configuration.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../../adapters/frontend/frontend.ts';
 import { FRONTEND_LOG, MOST_FRONTENDS } from '../../adapters/frontend/logs.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
-import { profileOfRelease, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
+import { profileOfRelease, releaseOf, unseenOf, versionText } from '../../adapters/starrocks/live/profileInForce.ts';
 import { readTextFile } from '../../fixtures/fileForm.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';
@@ -41,12 +41,12 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   const spec = specOf(`frontend:${text}`, source, ({ hasSharedData, search, mustRepeat, wasInRealTime }) => ({
     clock: wasInRealTime === true ? 'real' : 'auto',
     isLogged: search === undefined,
-    ...(search?.jobs === undefined || options.clock === 'real' || hasSharedData === true
+    ...(search?.jobs === undefined || options.clock === 'real' || (hasSharedData === true && 'store' in storeIn(env))
       ? {}
       : { frontends: search.jobs }),
     ...options,
     ...(mustRepeat === true ? { clock: 'virtual', frontends: 1 } : {}),
-    ...(hasSharedData === true ? storeIn(env) : {}),
+    ...(hasSharedData === true && mustRepeat !== true && options.clock !== 'virtual' ? storeIn(env) : {}),
     ...(conf === null ? {} : { configuration: configurationIn(conf) }),
   }));
   return { ...spec, isRepeatable: options.clock !== 'real' };
@@ -179,8 +179,9 @@ async function opened(
     adapter: { ...adapter, target: adapter.stepping === undefined ? name : withVirtualClock(name) },
     redact: redactor([access.password, ...secretsOf(store)]),
     leftOut:
-      'they need a frontend with shared data, which is checked in a run of its own: add --suite snapshot,restore --time 10m',
+      'they need a frontend with shared data, which is checked in a run of its own: add --suite snapshot,restore --time 5m',
     release: profileOfRelease(version, release).name,
+    ...(releaseOf(version) === 'starrocks-main' && adapter.configItems && { configItemsOfMain: adapter.configItems }),
     replayName: nameWithRelease(name, version, release),
     checks: adapter.stepping === undefined ? liveChecks(access) : [],
     log: { file: FRONTEND_LOG, exceptionsBetween: (fromMs, toMs) => logs.exceptionsBetween(fromMs, toMs) },

@@ -28,7 +28,7 @@ export interface JobOrder extends CustomOptions {
   readonly env: Io['env'];
   readonly known?: readonly KnownDeviation[] | undefined;
   /** The target is a stepped frontend of this release. */
-  readonly stepped?: Pick<TargetWishes, 'release'>;
+  readonly stepped?: Pick<TargetWishes, 'release' | 'hasSharedData'>;
   /** Those that the thread and its target keep to; any when there are none. */
   readonly cores?: readonly number[];
   readonly job: Job;

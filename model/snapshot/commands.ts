@@ -128,6 +128,10 @@ export type SnapshotCommand =
       readonly object: ClusterObject;
       /** For a table that is never recovered: a real frontend truncates it first. The effect must be the same. */
       readonly truncatedFirst?: boolean;
+      /** Likewise, a stepped frontend drops its partition first. */
+      readonly partitionFirst?: boolean;
+      /** For a table or database that is never recovered: a stepped frontend drops it with FORCE. */
+      readonly force?: boolean;
     }
   | { readonly do: 'recoverTable'; readonly table: string }
   /** A load into a table: answered when visible, or COMMITTED while publishing is held up. */

@@ -32,6 +32,9 @@ export function scenariosFor(
   const drawing = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
   const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, drawing) : undefined;
   const chooser = coverageFirst(drawing, [], seed, undefined, undefined, sample && ((draw) => sample.choose(draw)));
+  // Stepped shared data has a sequence of its own, with its restores early on.
+  if (adapter.stepping !== undefined && adapter.topology?.sharedData !== undefined)
+    return (run) => ({ scenario: { ...chooser.scenarioOf(run), profile: profile.name } });
   // The opening runs of a campaign only serve its certificate.
   const ofCampaign = (nth: number, guide?: Guide): Scenario =>
     chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixesFor(nth));

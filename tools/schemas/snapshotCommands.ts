@@ -80,6 +80,8 @@ export const snapshotCommands: Cases<SnapshotCommand, 'do'> = {
     {
       object: clusterObject,
       truncatedFirst: optional('For a table that is never recovered: a real frontend truncates it first.', flag),
+      partitionFirst: optional('Likewise, a stepped frontend drops its partition first.', flag),
+      force: optional('For a table or database that is never recovered: a stepped frontend drops it with FORCE.', flag),
     },
   ],
   recoverTable: ['Recovers a table from the recycle bin.', { table: name }],

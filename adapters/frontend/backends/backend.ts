@@ -5,7 +5,6 @@ import type { Worker } from '../computeNodes/worker.ts';
 import * as Messages from '../messages/agent.ts';
 import { ok } from '../messages/common.ts';
 import { type BrpcHandler, serveBrpc } from '../wire/brpc.ts';
-import { grpcServer } from '../wire/grpc.ts';
 import type { Address } from '../wire/network.ts';
 import { handler, serveThrift, type ThriftHandler, whenReady } from '../wire/thriftCalls.ts';
 import { Agent } from './agent.ts';
@@ -78,8 +77,7 @@ export class Backend implements Machine {
       this.ports[service] = await this.#listen(service, this.ports[service], servers[service], end.signal);
     const { worker } = this;
     if (worker === undefined) return;
-    const starlet = grpcServer((method, request) => worker.answer(method, request));
-    this.#starletPort = await this.#listen('starlet', this.#starletPort ?? 0, starlet, end.signal);
+    this.#starletPort = await this.#listen('starlet', this.#starletPort ?? 0, worker.server(), end.signal);
   }
 
   /** Ends the process at once, with its connections and tasks. */

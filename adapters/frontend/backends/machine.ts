@@ -1,4 +1,4 @@
-import type { Worker } from '../computeNodes/worker.ts';
+import type { Protocols, Worker } from '../computeNodes/worker.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
 import type { Clock } from './clock.ts';
@@ -22,6 +22,8 @@ export interface Machine {
 export interface Surroundings {
   readonly network: Network;
   readonly clock: Clock;
+  /** Of compute nodes; gRPC and S3 when absent. */
+  readonly protocols?: Protocols;
   /** All backends, by their hosts. */
   readonly peers: ReadonlyMap<string, Machine>;
   readonly witness: Witness;

@@ -5,16 +5,17 @@ import type { Life } from './machine.ts';
 import { NotOffered } from './refusal.ts';
 import type { Row, Value } from './sink.ts';
 
-type View = NonNullable<PlanNode['view']>;
+type View = Pick<NonNullable<PlanNode['view']>, 'name' | 'user'>;
+type Caller = Pick<Life, 'call'>;
 type Told = Readonly<Record<string, Value | boolean | undefined>>;
 
 /** The frontend has a backend read a view, and the backend asks the frontend (exec/schema_scanner). */
-export async function viewRows(view: View, life: Life): Promise<readonly Row[]> {
+export async function viewRows(view: View, life: Caller): Promise<readonly Row[]> {
   const { rows = [] } = await ask(view, life);
   return rows.map((row) => Object.fromEntries(Object.entries(row).map(asCell)));
 }
 
-function ask({ name, user }: View, life: Life): Promise<{ readonly rows?: readonly Told[] | undefined }> {
+function ask({ name, user }: View, life: Caller): Promise<{ readonly rows?: readonly Told[] | undefined }> {
   switch (name) {
     case 'partitions_meta':
       return partitions(user, life);
@@ -31,7 +32,7 @@ function ask({ name, user }: View, life: Life): Promise<{ readonly rows?: readon
   }
 }
 
-async function partitions(user: View['user'], life: Life): Promise<{ readonly rows: readonly Told[] }> {
+async function partitions(user: View['user'], life: Caller): Promise<{ readonly rows: readonly Told[] }> {
   const rows: Told[] = [];
   for (let offset = 0, last = -1; offset > last; ) {
     const { partitions: page = [], nextOffset = 0 } = await life.call(getPartitionsMeta, { rights: { user }, offset });

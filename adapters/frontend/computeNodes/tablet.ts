@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { PublishRequest, VacuumRequest } from '../messages/lake.ts';
 import type { Folder } from './folder.ts';
 
@@ -31,7 +31,11 @@ export class LakeTablet {
 
   /** Stores rows, and the log that names them (delta_writer.cpp). */
   async write(transactionId: number, rows: readonly string[]): Promise<void> {
-    const segments = rows.length === 0 ? [] : [`data/${this.#name}_${randomUUID()}.dat`];
+    // A restored cluster uses the ids of transactions again.
+    const id = createHash('md5')
+      .update([transactionId, ...rows].join())
+      .digest('hex');
+    const segments = rows.length === 0 ? [] : [`data/${this.#name}_${id}.dat`];
     for (const segment of segments) await this.#folder.write(segment, JSON.stringify(rows));
     await this.#folder.write(this.#log(transactionId), JSON.stringify(segments));
   }

@@ -1,13 +1,24 @@
 import { Refusal } from '../backends/refusal.ts';
 import * as Star from '../messages/starManager.ts';
-import { callGrpc } from '../wire/grpc.ts';
+import { callGrpc, grpcServer } from '../wire/grpc.ts';
 import type { Network } from '../wire/network.ts';
+import { s3Bucket } from './bucket.ts';
 import { Folder } from './folder.ts';
 import { LakeTablet } from './tablet.ts';
 
 const CALL_MS = 30_000;
 
+/** How a compute node talks to the star manager and the store. */
+export interface Protocols {
+  readonly serve: typeof grpcServer;
+  readonly call: typeof callGrpc;
+  readonly bucket: typeof s3Bucket;
+}
+
+const realProtocols: Protocols = { serve: grpcServer, call: callGrpc, bucket: s3Bucket };
+
 interface Surroundings {
+  readonly protocols?: Protocols;
   readonly network: Network;
   onNotOffered(what: string): void;
 }
@@ -18,11 +29,18 @@ export class Worker {
   heardMs = 0;
   readonly #host: string;
   readonly #surroundings: Surroundings;
+  readonly #protocols: Protocols;
   #leader: Star.StarLeader | undefined;
 
   constructor(host: string, surroundings: Surroundings) {
     this.#host = host;
     this.#surroundings = surroundings;
+    this.#protocols = surroundings.protocols ?? realProtocols;
+  }
+
+  /** What takes the connections of the star manager. */
+  server(): ReturnType<Protocols['serve']> {
+    return this.#protocols.serve((method, request) => this.answer(method, request));
   }
 
   /** Answers a call of the star manager. Shards need not be remembered, since each is asked for when it is used. */
@@ -43,7 +61,7 @@ export class Worker {
   async folder(shardId: number, path?: string): Promise<Folder> {
     const { status, shard } = Star.shardResponse.decode(await this.#askFor(shardId));
     if (shard === undefined) throw new Refusal(`failed to get shard ${shardId}: ${status?.message}`);
-    return new Folder({ ...shard.place, path: path ?? shard.place.path });
+    return new Folder({ ...shard.place, path: path ?? shard.place.path }, this.#protocols.bucket);
   }
 
   async #askFor(shardId: number): Promise<Buffer> {
@@ -51,7 +69,7 @@ export class Worker {
     const [host = '', port] = this.#leader.leader.split(':');
     const connection = this.#surroundings.network.connect({ host, port: Number(port) }, this.#host);
     const request = Star.shardRequest.encode({ ...this.#leader, shardId });
-    return callGrpc(connection, Star.starMethods.getShard, request, CALL_MS).catch((error: unknown) => {
+    return this.#protocols.call(connection, Star.starMethods.getShard, request, CALL_MS).catch((error: unknown) => {
       throw new Refusal(`the star manager does not answer: ${String(error)}`);
     });
   }

@@ -14,6 +14,8 @@ export interface Boot {
   readonly otherFolders?: readonly string[];
   /** Lines for `fe.conf`. Later ones overrule earlier ones. */
   readonly configuration: readonly string[];
+  /** Tells the agent what to hook, if it is stepped. */
+  readonly hasSharedData?: boolean;
   /** More options for Java. */
   readonly javaOptions?: readonly string[];
   /** Whether a debugger may attach. */

@@ -1,6 +1,6 @@
 import type { Command, Topology } from '../../../model/scenario.ts';
 import type { ClusterObject, SharedDataSpec } from '../../../model/snapshot/commands.ts';
-import { type Capability, catalogKinds, TargetError } from '../../adapter.ts';
+import { type Abilities, type Capability, carriesOut, catalogKinds, TargetError } from '../../adapter.ts';
 import { BUILTIN_VOLUME } from './cluster.ts';
 
 /** The cluster that scenarios are drawn for. */
@@ -41,6 +41,13 @@ const external: ReadonlySet<ClusterObject['kind']> = new Set<ClusterObject['kind
 export function refusalOf(command: Command): string | undefined {
   const what = unfitIn(command);
   return what === undefined ? undefined : `holds ${what}, which is not done to this frontend`;
+}
+
+/** @throws TargetError `unable` for a command that is not carried out */
+export function expectAble(abilities: Abilities, command: Command): void {
+  if (carriesOut(abilities, command)) return;
+  const why = abilities.refusalOf?.(command) ?? `holds ${command.do}, which is not done to this frontend`;
+  throw new TargetError('unable', `the scenario ${why}`);
 }
 
 function unfitIn(command: Command): string | undefined {

@@ -6,7 +6,6 @@ import { mustDo } from '../../starrocks/connection/ask.ts';
 import { eventually } from '../../starrocks/live/patience.ts';
 import { computeNodesOf } from '../../starrocks/live/sharedData/computeNodes.ts';
 import { createLocations, type Locations } from '../../starrocks/sharedData/locations.ts';
-import { doubleQuoted, quoted, quotedText } from '../../starrocks/statements/quoting.ts';
 import { PATIENT_PLANNER } from '../configuration.ts';
 import type { Keeper } from '../keeper.ts';
 import type { Address } from '../wire/network.ts';
@@ -14,6 +13,7 @@ import type { Daemons } from './daemons.ts';
 import type { Gate } from './gate.ts';
 import type { Leader } from './leader.ts';
 import { type Store, withStore } from './store.ts';
+import { sharedDataSettings, volumeProperties, volumeStatement } from './volumes.ts';
 
 /** The volume that a frontend makes from its `fe.conf`. */
 export const BUILTIN_VOLUME = 'builtin_storage_volume';
@@ -54,9 +54,7 @@ export class Cluster {
   /** How a volume reaches the store. */
   get properties(): readonly VolumeProperty[] {
     const { endpoint, gate, store } = this.ground;
-    const { accessKey: access_key, secretKey: secret_key } = gate.keys;
-    const values = { region: store.access.region, endpoint, access_key, secret_key };
-    return Object.entries(values).map(([key, value]) => ({ key: `aws.s3.${key}`, value }));
+    return volumeProperties({ region: store.access.region, endpoint, ...gate.keys });
   }
 
   /**
@@ -69,10 +67,8 @@ export class Cluster {
     gate.faults.heal();
     await keeper.order('shape', []);
     gate.restrictTo(this.locations.prefix);
-    this.set('run_mode', 'shared_data');
-    this.set('enable_load_volume_from_conf', 'true');
-    this.set('aws_s3_path', this.locations.real(builtin?.location ?? '').replace('s3://', ''));
-    for (const { key, value } of this.properties) this.set(key.replaceAll('.', '_'), value);
+    for (const setting of sharedDataSettings(this.locations.real(builtin?.location ?? ''), this.properties))
+      this.set(...setting);
     const why = await leader.start({ configuration: [...this.#settings.values()], isFresh: true });
     if (why !== undefined) throw new TargetError('unable', why);
     const wire = await leader.wire();
@@ -103,9 +99,7 @@ export class Cluster {
 
   /** The statement that makes a volume. */
   volumeStatement(name: string, location: string): string {
-    const properties = this.properties.map(({ key, value }) => `${doubleQuoted(key)} = ${doubleQuoted(value)}`);
-    const place = `TYPE = S3 LOCATIONS = (${quotedText(this.locations.real(location))})`;
-    return `CREATE STORAGE VOLUME ${quoted(name)} ${place} PROPERTIES (${properties.join(', ')})`;
+    return volumeStatement(name, this.locations.real(location), this.properties);
   }
 
   /** Where the compute node of this name listens. It is started when it is first asked for. */

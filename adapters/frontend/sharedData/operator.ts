@@ -5,6 +5,8 @@ import { withoutSlashes } from '../../../model/snapshot/jobRules.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import type { Locations } from '../../starrocks/sharedData/locations.ts';
+import type { SharedNames } from '../../starrocks/sharedData/names.ts';
+import type { Cluster } from './cluster.ts';
 
 /** What an operator, or an accident, does to the objects of a cluster. */
 
@@ -38,6 +40,19 @@ export async function copy(stock: Stock, { volume, location }: Of<'copyVolume'>)
   for (const { key } of from === to ? [] : await stock.objects.list(from))
     if (!key.endsWith('/')) await stock.objects.copy(key, to + key.slice(from.length));
   return { kind: 'done' };
+}
+
+/** The `cluster_snapshot.yaml` of a restore; empty when there is no snapshot to name. The nodes that it lists are started. */
+export async function restoreFile(
+  command: Of<'restore'>,
+  names: SharedNames,
+  cluster: Pick<Cluster, 'node' | 'properties'>,
+): Promise<string> {
+  const nodes = [];
+  for (const name of command.computeNodes ?? []) nodes.push(await cluster.node(name));
+  const listed = command.computeNodes === undefined ? {} : { computeNodes: nodes.map(({ host }) => host) };
+  const heartbeatPorts = new Map(nodes.map(({ host, port }) => [host, port]));
+  return names.restore({ ...command, ...listed }, { properties: cluster.properties, heartbeatPorts }).file;
 }
 
 function folderOf({ locations, view }: Stock, volume: string): string | undefined {

@@ -2,7 +2,7 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Command, CommandKind, Outcome } from '../../../model/scenario.ts';
 import { isSnapshotCommand, type Restore, snapshotParts } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
-import { type AsyncSession, carriesOut, GoneError, type Observation, TargetError, UnrestError } from '../../adapter.ts';
+import { type AsyncSession, GoneError, type Observation, TargetError, UnrestError } from '../../adapter.ts';
 import { sharedOutcome } from '../../starrocks/outcomes/sharedData.ts';
 import { SharedNames } from '../../starrocks/sharedData/names.ts';
 import { quoted } from '../../starrocks/statements/quoting.ts';
@@ -10,10 +10,10 @@ import { sharedPlainStatement } from '../../starrocks/statements/script.ts';
 import { sharedDataStatement } from '../../starrocks/statements/sharedData.ts';
 import { withoutTablets } from '../../withoutTablets.ts';
 import { vouchBy } from '../owner.ts';
-import { capabilities, refusalOf } from './abilities.ts';
+import { capabilities, expectAble, refusalOf } from './abilities.ts';
 import type { Cluster } from './cluster.ts';
 import { Onlooker } from './onlooker.ts';
-import { copy, damage, type Stock } from './operator.ts';
+import { copy, damage, restoreFile, type Stock } from './operator.ts';
 import { withStore } from './store.ts';
 import { Waiter } from './waiter.ts';
 
@@ -72,11 +72,7 @@ export class SharedSession implements AsyncSession {
   }
 
   async apply(command: Command): Promise<Outcome> {
-    if (!carriesOut({ capabilities, refusalOf }, command))
-      throw new TargetError(
-        'unable',
-        `the scenario ${refusalOf(command) ?? `holds ${command.do}, which is not done to this frontend`}`,
-      );
+    expectAble({ capabilities, refusalOf }, command);
     this.#isStoreKeptStill = false;
     this.#last = undefined;
     if (!besideCatalog.includes(command.do)) this.#onlooker.doubtCatalog();
@@ -129,7 +125,7 @@ export class SharedSession implements AsyncSession {
 
   async #restore(command: Restore): Promise<Outcome> {
     const { gate, leader } = this.#cluster.ground;
-    const file = await this.#fileFor(command);
+    const file = await restoreFile(command, this.#names, this.#cluster);
     if (file === '') return refused('there is no snapshot that could be restored');
     await leader.kill();
     gate.letGo();
@@ -139,15 +135,6 @@ export class SharedSession implements AsyncSession {
     if (outcome.kind === 'refused') return outcome;
     this.#names.restored();
     return outcome;
-  }
-
-  async #fileFor(command: Restore): Promise<string> {
-    const nodes = [];
-    for (const name of command.computeNodes ?? []) nodes.push(await this.#cluster.node(name));
-    const listed = command.computeNodes === undefined ? {} : { computeNodes: nodes.map(({ host }) => host) };
-    const heartbeatPorts = new Map(nodes.map(({ host, port }) => [host, port]));
-    return this.#names.restore({ ...command, ...listed }, { properties: this.#cluster.properties, heartbeatPorts })
-      .file;
   }
 
   /** The steps of a real restore that the kit can tell apart are the files that it fetches. */

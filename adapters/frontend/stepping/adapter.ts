@@ -24,6 +24,7 @@ import { expectHarmless, refusalOf } from '../../starrocks/live/refusals.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { readSeedCorpus } from '../seedCorpus.ts';
+import { sharedDataAbilities } from '../steppedSharedData/abilities.ts';
 import { Coverage } from './coverage.ts';
 import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
@@ -54,7 +55,10 @@ export interface SteppingOptions {
 
 /** Stepped frontends as a target. */
 export interface Stepped {
-  readonly adapter: Omit<AsyncAdapter, 'close'> & { readonly version: string };
+  readonly adapter: Omit<AsyncAdapter, 'close'> & {
+    readonly version: string;
+    readonly configItems: ReadonlySet<string>;
+  };
   /** The one that was started last. */
   latest(): Instance;
 }
@@ -75,7 +79,9 @@ export async function startStepped({
   const start = async (nth: number): Promise<Instance> => Instance.start(await keeperOf(nth), boot, isLogged);
   const beganMs = performance.now();
   let latest = await start(1);
-  const pool = new Pool(latest, frontends, start);
+  const pool = new Pool(latest, frontends, start, (used) =>
+    used.isSpent ? Instance.start(used.keeper, boot, isLogged) : used,
+  );
   const repeats = new Repeats();
   const coverage = new Coverage();
   const stepping: Stepping = {
@@ -85,7 +91,7 @@ export async function startStepped({
     code: () => coverage.code(pool),
     seeds: readSeedCorpus,
     afresh: async (use) => {
-      let instance = await pool.take();
+      let instance = await pool.takeAsItIs();
       try {
         instance = await Instance.start(instance.keeper, boot, true);
         latest = instance;
@@ -97,13 +103,14 @@ export async function startStepped({
     },
   };
   const open: AsyncAdapter['open'] = async (topology, commands = []) => {
-    for (const command of commands) expectHarmless(command, capabilities);
+    for (const command of boot.hasSharedData === true ? [] : commands) expectHarmless(command, capabilities);
     await repeats.check((sample) => openIn(pool, coverage, sample, 'compared'));
     return repeats.sampled(topology, await openIn(pool, coverage, topology, 'inside'));
   };
+  const abilities = boot.hasSharedData === true ? sharedDataAbilities : { capabilities, refusalOf };
   const described = await describe(latest.jvm.wire, profile, release);
   return {
-    adapter: { mode: 'async', target, ...described, capabilities, refusalOf, stepping, open, law },
+    adapter: { mode: 'async', target, ...described, ...abilities, stepping, open, law },
     latest: () => latest,
   };
 }
@@ -114,14 +121,10 @@ async function openIn(
   topology: Topology,
   reading: Reading,
 ): Promise<AsyncSession> {
-  if (topology.sharedData !== undefined)
-    throw new TargetError('unable', 'this frontend was started without shared data');
   const instance = await pool.take();
   try {
-    return {
-      ...coverage.measured(instance, await instance.open(topology, reading)),
-      close: async () => pool.give(instance),
-    };
+    const session = await instance.open(topology, reading);
+    return { ...coverage.measured(instance, session), close: () => session.close().finally(() => pool.give(instance)) };
   } catch (error) {
     pool.give(instance);
     throw error;
@@ -133,7 +136,7 @@ async function describe(wire: Wire, given: Profile | undefined, release?: Profil
   expectKnownRelease(version);
   const behaviour = profileInForce(profileOfRelease(version, release), config);
   const inForce = given === undefined ? behaviour : profileInForce(asPatched(given, version), config);
-  return { version, profile: inForce.name, inForce, behaviour };
+  return { version, configItems: new Set(config.keys()), profile: inForce.name, inForce, behaviour };
 }
 
 const law: AsyncAdapter['law'] = async (call) => {

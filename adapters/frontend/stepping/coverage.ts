@@ -21,7 +21,7 @@ export class Coverage {
     return {
       ...session,
       apply: (command, choices) => session.apply(command, choices).finally(() => ends.push(simulation.turns)),
-      hits: async () => (await this.#listedBy(instance)).hitsIn(simulation, ends),
+      hits: async () => (await this.#listedBy(instance)).hitsIn(simulation, ends, await instance.otherHits()),
     };
   }
 

@@ -4,9 +4,11 @@ import type { Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, GoneError, TargetError } from '../../adapter.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
+import type { Leader } from '../steppedSharedData/leader.ts';
+import { SharedDataSession } from '../steppedSharedData/session.ts';
 import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
-import { SteppedSession } from './session.ts';
+import { type Setting, SteppedSession } from './session.ts';
 import { Views } from './views.ts';
 
 /** So long after the line to the agent has closed, the keeper has told how the frontend ended. */
@@ -23,7 +25,12 @@ export class Instance {
   readonly jvm: Jvm;
   /** False where the agent does not find the classes that run SHOW statements. */
   readonly readsInside: boolean;
+  /** A scenario has ended its JVM. */
+  isSpent = false;
   readonly #isLogged: boolean;
+  readonly #boot: Boot;
+  /** Of the latest scenario with shared data. */
+  #leader: Leader | undefined;
 
   /**
    * Starts a JVM in place of the keeper's last one.
@@ -33,17 +40,18 @@ export class Instance {
     const configuration = [...(isLogged ? [] : ['sys_log_level = ERROR']), ...boot.configuration];
     const jvm = await explained(keeper, startJvm(keeper, { ...boot, configuration }));
     const probe = await new Views(jvm.simulation).ask("SHOW PROC '/dbs'").catch(() => undefined);
-    return new Instance(keeper, jvm, probe?.kind === 'rows', isLogged);
+    return new Instance(keeper, jvm, probe?.kind === 'rows', isLogged, { ...boot, configuration });
   }
 
-  private constructor(keeper: Keeper, jvm: Jvm, readsInside: boolean, isLogged: boolean) {
+  private constructor(keeper: Keeper, jvm: Jvm, readsInside: boolean, isLogged: boolean, boot: Boot) {
+    this.#boot = boot;
     this.keeper = keeper;
     this.jvm = jvm;
     this.readsInside = readsInside;
     this.#isLogged = isLogged;
   }
 
-  /** Resets it for a scenario. */
+  /** Resets it for a scenario. One that is read by SQL takes no other shortcut either: with shared data its restarts are real. */
   async open(topology: Topology, reading: Reading): Promise<AsyncSession> {
     const { keeper, jvm } = this;
     const setting = {
@@ -52,17 +60,44 @@ export class Instance {
       log: (line: string) => this.#log(line),
       notOffered: keeper.notOffered,
     };
-    const session = await explained(keeper, SteppedSession.open(setting, topology)).catch(withCure);
+    const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     return {
       apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
-      reschedule: async (schedule) => void (await jvm.simulation.order('schedule', schedule)),
+      reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
         if (reading === 'compared') await session.expectSameBySql();
       },
-      close: async () => undefined,
+      close: async () => this.#leader?.close(),
     };
+  }
+
+  /** What has run in the processes that the latest scenario has started. */
+  async otherHits(): Promise<readonly string[]> {
+    return this.#leader?.hits() ?? [];
+  }
+
+  #leading(): Jvm['simulation'] {
+    return (this.#leader?.isUp === true ? this.#leader : this).jvm.simulation;
+  }
+
+  async #session(
+    setting: Setting,
+    topology: Topology,
+    isExpendable: boolean,
+  ): Promise<SteppedSession | SharedDataSession> {
+    if (this.#boot.hasSharedData !== true) {
+      if (topology.sharedData === undefined) return SteppedSession.open(setting, topology);
+      throw new TargetError('unable', 'this frontend was started without shared data');
+    }
+    const keeper = async (): Promise<Keeper> => {
+      this.isSpent = isExpendable;
+      return isExpendable ? this.keeper : this.keeper.second();
+    };
+    const session = await SharedDataSession.open({ ...setting, boot: this.#boot, isExpendable, keeper }, topology);
+    this.#leader = session.leader;
+    return session;
   }
 
   /** Lets its time pass as the real one does, and serves other clients, for as long as it lives. */

@@ -28,11 +28,19 @@ const silenceMs = { usual: 2_000 * HANG_SECONDS, debugged: 24 * HOUR_MS };
 /** While the journal elects a leader in real time, virtual time passes in such steps. */
 const bootStep = { realMs: 20, virtualMs: 100 };
 
+/** With shared data a boot is part of a scenario. So no virtual time passes during a login, unless that takes longer than this. */
+const LOGIN_MS = 20_000;
 /** Daemons that have nothing to do with replicas, and would cost a tenth of the time. */
 const UNCONCERNED =
   '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load|backup|export|ConnectScheduler|materialized|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
 
+/** With shared data, also those of replicas, statistics and loads, and of compaction, which the nodes do not do. */
+const BESIDE_SNAPSHOTS =
+  '.*(tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
 const sessionSettings = ["SET time_zone = '+08:00'", 'SET query_timeout = 28', 'SET insert_timeout = 3'];
+
+/** Java has ended before any code of the frontend ran. */
+export class LaunchError extends SteppingError {}
 
 /** A frontend that runs under the agent. */
 export interface Jvm {
@@ -63,24 +71,45 @@ export function agentOptions(jar: string, socket: string, bootMs: number, hangSe
 export async function startJvm(keeper: Keeper, boot: Boot): Promise<Jvm> {
   const jvm = await bootJvm(keeper, { ...boot, isFresh: true }, moments.bootMs, '');
   const password = keeper.isConfined ? '' : randomBytes(16).toString('hex');
-  if (password !== '') await mustDo(jvm.wire, `SET PASSWORD = PASSWORD('${password}')`);
+  await protect(jvm.wire, password);
   await jvm.simulation.advanceTo(jvm.simulation.clock.nowMs + 10_000);
   await jvm.simulation.order('save', moments.saveMs);
-  await jvm.simulation.order('mute', UNCONCERNED);
+  await jvm.simulation.order('mute', mutedBy(boot));
   return { ...jvm, access: { ...jvm.access, password } };
 }
 
-/** Starts a frontend with its clock at this moment, and logs in. */
-export async function bootJvm(keeper: Keeper, boot: Boot, bootMs: number, password: string): Promise<Jvm> {
+/** A pattern for the daemons that get no turns. */
+export function mutedBy({ hasSharedData }: Boot): string {
+  return hasSharedData === true ? `${UNCONCERNED}|${BESIDE_SNAPSHOTS}` : UNCONCERNED;
+}
+
+/**
+ * Starts a frontend with its clock at this moment, and logs in.
+ * @param prepare sets up what it calls while it starts
+ */
+export async function bootJvm(
+  keeper: Keeper,
+  boot: Boot,
+  bootMs: number,
+  password: string,
+  prepare?: (simulation: Simulation) => Promise<void>,
+): Promise<Jvm> {
   const timeoutMs = boot.isDebugged ? silenceMs.debugged : silenceMs.usual;
   const line = new Line(await launch(keeper, boot, bootMs), timeoutMs);
   const simulation = new Simulation(line, (await line.opened).nowMs);
+  await prepare?.(simulation);
+  simulation.hear((await line.opened).frames);
   const missing = await simulation.order('missingHooks');
   if (missing !== '') throw new SteppingError(`it lacks methods that the agent hooks: ${missing}`);
   const dial = () => connect(socketsIn(keeper.folder).mysql);
   const access = { host: 'the frontend', port: 0, user: 'root', password, timeoutMs, dial };
-  const real = await logIn(simulation, access);
+  const { real, isProtected } = await logIn(
+    simulation,
+    access,
+    boot.hasSharedData === true ? LOGIN_MS : bootStep.realMs,
+  );
   const wire: Wire = { ...real, ask: (sql, widths) => simulation.statement(real.ask(sql, widths)) };
+  if (!isProtected) await protect(wire, password);
   for (const setting of sessionSettings) await mustDo(wire, setting);
   return { simulation, wire, access };
 }
@@ -95,10 +124,16 @@ async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Socke
   try {
     await once(server, 'listening');
     const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
-    const javaOptions = agentOptions(jar, path, bootMs, boot.isDebugged ? 0 : HANG_SECONDS);
+    const javaOptions = [
+      ...agentOptions(jar, path, bootMs, boot.isDebugged ? 0 : HANG_SECONDS),
+      ...(boot.javaOptions ?? []),
+      `-Dtabletproof.sharedData=${boot.hasSharedData === true}`,
+    ];
     await keeper.order('boot', { ...boot, javaOptions });
     return await duringBoot('load the agent', async () => {
       keeper.expectThere();
+      const how = boot.mayEnd === true ? await keeper.order('howEnded', null) : null;
+      if (how !== null) throw new LaunchError(keeper.logs.whyEnded(how));
       return Promise.race([connected, wait(bootStep.realMs, undefined)]);
     });
   } finally {
@@ -106,18 +141,37 @@ async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Socke
   }
 }
 
-function logIn(simulation: Simulation, access: Target): Promise<Wire> {
-  const attempt = (): Promise<Wire | undefined> =>
-    openWire(access).catch((error: unknown) => {
+async function protect(wire: Wire, password: string): Promise<void> {
+  if (password !== '') await mustDo(wire, `SET PASSWORD = PASSWORD('${password}')`);
+}
+
+interface Login {
+  readonly real: Wire;
+  readonly isProtected: boolean;
+}
+
+/** A frontend that comes up empty from a damaged snapshot has lost its password. */
+async function tryLogin(access: Target): Promise<Login> {
+  try {
+    return { real: await openWire(access), isProtected: true };
+  } catch (error) {
+    if (!(error instanceof TargetError) || error.fault !== 'refusedLogin') throw error;
+    return { real: await openWire({ ...access, password: '' }), isProtected: false };
+  }
+}
+
+function logIn(simulation: Simulation, access: Target, patienceMs: number): Promise<Login> {
+  const attempt = (): Promise<Login | undefined> =>
+    tryLogin(access).catch((error: unknown) => {
       if (!(error instanceof TargetError)) throw error;
       login = undefined;
       return wait(bootStep.realMs, undefined);
     });
-  let login: Promise<Wire | undefined> | undefined;
+  let login: Promise<Login | undefined> | undefined;
   return duringBoot('take a login', async () => {
     await simulation.advanceTo(simulation.clock.nowMs + bootStep.virtualMs);
     login ??= attempt();
-    return Promise.race([login, wait(bootStep.realMs, undefined)]);
+    return Promise.race([login, wait(patienceMs, undefined, { ref: false })]);
   });
 }
 

@@ -25,14 +25,20 @@ export class Listing {
   /**
    * What has run since the last reset.
    * @param ends the last turn of the setup, and then of each step
+   * @param others what has run in other JVMs, which counts for the last step
    */
-  async hitsIn(simulation: Simulation, ends: readonly number[]): Promise<Hits> {
+  async hitsIn(simulation: Simulation, ends: readonly number[], others: readonly string[] = []): Promise<Hits> {
+    const own = this.#hits(await simulation.order('hits'), (turn) => stepAt(turn, ends));
+    return others.length === 0 ? own : new Map([...this.#hits(others.join(''), () => ends.length - 1), ...own]);
+  }
+
+  #hits(text: string, stepOf: (turn: number) => number): Hits {
     const hits = new Map<number, number>();
-    for (const [type = '', ...cells] of rowsOf(await simulation.order('hits'))) {
+    for (const [type = '', ...cells] of rowsOf(text)) {
       // A class that is generated at run time is in no listing.
       const first = this.#firstProbes.get(type);
       for (let at = 0; first !== undefined && at < cells.length; at += 2)
-        hits.set(first + Number(cells[at]), stepAt(Number(cells[at + 1]), ends));
+        hits.set(first + Number(cells[at]), stepOf(Number(cells[at + 1])));
     }
     return hits;
   }

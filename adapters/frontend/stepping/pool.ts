@@ -4,10 +4,15 @@ export class Pool<T> {
   readonly #waiting: ((member: T) => void)[] = [];
   readonly #most: number;
   readonly #make: (nth: number) => Promise<T>;
+  readonly #renew: (used: T) => T | Promise<T>;
   #count = 1;
 
-  /** @param make gives the nth, from 2 */
-  constructor(first: T, most: number, make: (nth: number) => Promise<T>) {
+  /**
+   * @param make gives the nth, from 2
+   * @param renew replaces one that is used up
+   */
+  constructor(first: T, most: number, make: (nth: number) => Promise<T>, renew = (used: T): T | Promise<T> => used) {
+    this.#renew = renew;
     this.#free = [first];
     this.#most = most;
     this.#make = make;
@@ -15,6 +20,11 @@ export class Pool<T> {
 
   /** Waits for one that is free. */
   async take(): Promise<T> {
+    return this.#renew(await this.takeAsItIs());
+  }
+
+  /** The same for a user who replaces it anyway. */
+  async takeAsItIs(): Promise<T> {
     const free = this.#free.shift();
     if (free !== undefined) return free;
     if (this.#count >= this.#most) return new Promise((resolve) => this.#waiting.push(resolve));

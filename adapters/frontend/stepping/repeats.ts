@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command, Topology } from '../../../model/scenario.ts';
-import { type AsyncSession, UnreliableError } from '../../adapter.ts';
+import { type AsyncSession, type Observation, UnreliableError } from '../../adapter.ts';
 
 /** The first scenario is repeated, and then one in so many. */
 const ONE_IN = 25;
@@ -36,7 +36,11 @@ export class Repeats {
     return {
       ...session,
       apply: async (command, choices) => noted(await session.apply(command, choices), { command }),
-      observe: async () => noted(await session.observe()),
+      observe: async () => {
+        const seen = await session.observe();
+        noted(comparable(seen));
+        return seen;
+      },
       reschedule: async (schedule) => {
         isUsual = false;
         await session.reschedule?.(schedule);
@@ -61,12 +65,23 @@ export class Repeats {
   }
 }
 
+/** The images in a snapshot hold the ports of their JVM, so only the names of its files are compared. */
+function comparable({ sharedData, ...rest }: Observation): object {
+  const folders = sharedData?.bucket.folders.map((folder) => ({
+    ...folder,
+    files: folder.files.map(({ path }) => path),
+  }));
+  return sharedData === undefined ? rest : { ...rest, ...sharedData, bucket: { ...sharedData.bucket, folders } };
+}
+
 async function repeat(session: AsyncSession, events: readonly Event[]): Promise<void> {
   const commands: Command[] = [];
   for (const { command, result } of events) {
+    // It would start a JVM.
+    if (command?.do === 'restore') break;
     if (command !== undefined) commands.push(command);
     const again = new Map(
-      Object.entries(await (command === undefined ? session.observe() : session.apply(command, []))),
+      Object.entries(await (command === undefined ? session.observe().then(comparable) : session.apply(command, []))),
     );
     // All observations of a session share one map of indices, which goes on growing.
     const [field] =

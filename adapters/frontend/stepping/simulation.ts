@@ -36,6 +36,11 @@ export class Simulation {
     return this.#network;
   }
 
+  /** Takes the calls that the frontend has made before the kit's first turn. */
+  hear(frames: readonly Frame[]): void {
+    for (const frame of frames) this.#take(frame);
+  }
+
   /**
    * Has the agent carry out one of `Orders.java`.
    * @throws SteppingError when it cannot

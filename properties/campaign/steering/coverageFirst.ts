@@ -6,6 +6,7 @@ import { runSync } from '../execute.ts';
 import { ScenarioArbitrary, type ScenarioOptions } from '../generator/arbitrary.ts';
 import { oneByWeight, oneIn, type Random } from '../generator/random.ts';
 import { chanceOfRun } from '../generator/seeded.ts';
+import { steppedSharedData } from '../generator/sharedData/stepped.ts';
 import { walkSharedDataDrill } from '../generator/sharedData/walk.ts';
 import { drawableSuites, drawSuite } from '../generator/suites.ts';
 import { settledSwarm } from '../generator/swarm/settled.ts';
@@ -84,6 +85,8 @@ export function coverageFirst(
     return choose(() => walk(drawing, random, suite));
   };
   const draw = (run: number, random: Random, prefixes: readonly Prefix[]): Scenario => {
+    const ofSnapshots = steppedSharedData(run, drawing, random);
+    if (ofSnapshots !== undefined) return { ...ofSnapshots, profile: options.profile.name };
     if (run <= OPENING_RUNS && sought.size > 0)
       return bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
     const drawn =

@@ -200,7 +200,8 @@ const shortHistory = always('setConfig', () => ({
   name: 'max_historical_automated_cluster_snapshot_jobs',
   value: '2',
 }));
-const dropDatabase = always('dropObject', ({ meta }) => ({
+/** The first database goes, with all that is in it. */
+export const dropDatabase = always('dropObject', ({ meta }) => ({
   do: 'dropObject',
   object: { kind: 'database', name: meta.databases[0]?.name ?? NO_TABLE },
 }));
@@ -217,15 +218,17 @@ function intervalOf(seconds: string): SharedDataLetter {
 }
 
 /** So many seconds into the next job, which may still be under way or over then. */
-function intoJob(seconds: number): SharedDataLetter {
+export function intoJob(seconds: number): SharedDataLetter {
   return always('advance', (state) => ({ do: 'advance', seconds: secondsUntilJob(state) + seconds }));
 }
 
-function wait(seconds: number): SharedDataLetter {
+/** Lets time pass. */
+export function wait(seconds: number): SharedDataLetter {
   return always('advance', () => ({ do: 'advance', seconds }));
 }
 
-function always(kind: Command['do'], draw: (state: SharedDataState) => Command): SharedDataLetter {
+/** A letter that is enabled in every state. */
+export function always(kind: Command['do'], draw: (state: SharedDataState) => Command): SharedDataLetter {
   return { kind, isEnabled: () => true, draw };
 }
 

@@ -57,7 +57,7 @@ export function walkSharedDataDrill(options: PlanOptions, random: Random, turn: 
 const dispensable: readonly CommandKind[] = ['vacuum', 'eraseRecycleBin', 'dropObject', 'readTable'];
 
 /** A cluster that nothing can bring up again refuses every command. */
-function followed(
+export function followed(
   plan: Plan<SharedDataState>,
   options: PlanOptions,
   random: Random,

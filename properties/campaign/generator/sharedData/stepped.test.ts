@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { carriesOut } from '../../../../adapters/adapter.ts';
+import { sharedDataAbilities } from '../../../../adapters/frontend/steppedSharedData/abilities.ts';
+import { profiles } from '../../../../model/profile.ts';
+import { seededForRun } from '../seeded.ts';
+import { steppedSharedData } from './stepped.ts';
+
+const options = {
+  ...sharedDataAbilities,
+  profile: profiles['starrocks-main'],
+  suite: 'snapshot,restore',
+  length: 150,
+  isDense: true,
+};
+const runs = Array.from({ length: 30 }, (_, nth) => nth + 1);
+const commandsOf = (run: number) => steppedSharedData(run, options, seededForRun(1, run))?.commands ?? [];
+
+test('only a few runs have restores', () => {
+  expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 10, 14]);
+});
+
+test('tables are dropped in every way, and the frontend takes all commands', () => {
+  const commands = runs.flatMap(commandsOf);
+
+  expect(commands.flatMap(Object.keys)).toEqual(expect.arrayContaining(['force', 'truncatedFirst', 'partitionFirst']));
+  expect(commands.filter((command) => !carriesOut(options, command))).toEqual([]);
+});
+
+test('other targets keep their scenarios', () => {
+  expect(steppedSharedData(1, { ...options, isDense: false }, seededForRun(1, 1))).toBeUndefined();
+});
