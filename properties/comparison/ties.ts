@@ -48,19 +48,20 @@ function anonymous({ subject, owners, cells }: CanonicalRow, { base, before }: D
   const stateOf = (backend = '') => base.get(`backend ${backend}`)?.cells.State;
   const loadOf = (backend = '') =>
     isStrict && ['HDD', 'SSD'].map((medium) => base.get(`${medium} load of ${backend}`)?.cells.Score);
-  if (subject === 'replica') return [owners[1], cells, stateOf(owners[0]), loadOf(owners[0])];
+  if (subject === 'replica') return [owners[1], cells, stateOf(owners[0]), cells.Status === 'OK' && loadOf(owners[0])];
   const { State, Type, Priority, Status, Created, From, To, Disk = '' } = cells;
   const healthOf = (state: State, backend = '') => {
     const replica = state.get(`replica ${owners[0]} on ${backend}`)?.cells;
     return [replica?.Status, replica?.IsBad];
   };
   const disk = base.get(Disk)?.cells;
+  // Load decides where a new replica goes, but not which of two old ones is repaired first.
+  const lagging = Status === 'VERSION_INCOMPLETE' ? before.get(`replica ${owners[0]} on ${To}`)?.cells : undefined;
   const strictly = isStrict && [
     Status,
     Created,
     stateOf(From),
-    disk?.Used,
-    loadOf(To),
+    lagging === undefined ? [disk?.Used, loadOf(To)] : [lagging.Version, lagging.LastFailedVersion],
     Type === 'BALANCE' && loadOf(From),
   ];
   return [

@@ -113,7 +113,7 @@ test('a reset lets work end that is under way, and names a thread that never end
 });
 
 test('a step that hangs is told with its thread and stack', async () => {
-  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'main'.*Wishes.carryOut/s);
+  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'main'.*Wishes.waitFor/s);
 });
 
 test('hooks that a program lacks are named, and this JDK has all of its own', async () => {
