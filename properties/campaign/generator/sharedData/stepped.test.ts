@@ -16,7 +16,7 @@ const runs = Array.from({ length: 30 }, (_, nth) => nth + 1);
 const commandsOf = (run: number) => steppedSharedData(run, options, seededForRun(1, run))?.commands ?? [];
 
 test('only a few runs have restores', () => {
-  expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 10, 14]);
+  expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 10, 21]);
 });
 
 test('tables are dropped in every way, and the frontend takes all commands', () => {

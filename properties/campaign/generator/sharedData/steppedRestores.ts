@@ -5,8 +5,8 @@ import { always, type Episode, wait } from './episodes.ts';
 import { objectLetters, openingObjects } from './objects.ts';
 import type { SharedDataLetter } from './places.ts';
 
-/** Each episode has one of these runs, and from then on one in so many runs has the next. */
-const FIRST_RUNS = [2, 6, 14, 10];
+/** Each episode has one of these runs, and then one in so many has the next. The longest opens the job of a second JVM. */
+const FIRST_RUNS = [2, 6, 21, 10];
 const EVERY = 50;
 
 const { createTable, writeTable, dropTable, readTable } = objectLetters;
