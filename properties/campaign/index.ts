@@ -28,6 +28,7 @@ export { oneByWeight, type Random } from './generator/random.ts';
 export { seeded, seededForRun } from './generator/seeded.ts';
 export { settling } from './generator/settling.ts';
 export { drawableSuites, isSharedDataSuite } from './generator/suites.ts';
+export { combinations } from './generator/swarm/combinations.ts';
 export { excerpt, exploringSwarm, variation } from './generator/swarm/exploring.ts';
 export { isUnfollowedSetting } from './generator/swarm/settled.ts';
 export { type WalkOptions, walk, walkDrill } from './generator/walk.ts';

@@ -1,6 +1,7 @@
 import { type ChangedMethod, carriesOut, type SeedCorpus } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import {
+  combinations,
   excerpt,
   exploringSwarm,
   oneByWeight,
@@ -30,19 +31,22 @@ export interface Drawn {
 const round = [
   'aimed',
   'swarm',
+  'scripted',
   'aimed',
   'corpus',
+  'scripted',
   'varied',
   'aimed',
   'swarm',
   'varied',
   'corpus',
   'varied',
+  'scripted',
   'campaign',
 ] as const;
 
 /**
- * Draws the scenarios of successive runs for a stepped frontend with replicated tablets. It runs only some dozens in a minute, so most
+ * Draws the scenarios of successive runs for a stepped frontend with replicated tablets. It runs only some dozens in a minute, so many
  * are aimed at the change.
  * @param ofCampaign gives the nth scenario of `certify`, from 1
  */
@@ -55,6 +59,7 @@ export function* steppedScenarios(
 ): Generator<Drawn, never> {
   const aimed = seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options));
   const general = corpus.scenarios.filter((scenario) => fits(scenario, options));
+  const scripted = combinations(options, seededForRun(seed, 0));
   const counts = { run: 1, swarm: 0, campaign: 0 };
   const sources: Record<(typeof round)[number], (random: Random) => Scenario | undefined> = {
     aimed: (random) => {
@@ -62,6 +67,7 @@ export function* steppedScenarios(
       return next && excerpt(next.scenario, next.length, options, random);
     },
     varied: (random) => varied(guide?.prefixesFor(counts.run) ?? [], options, random),
+    scripted: () => scripted.shift(),
     corpus: () => general.shift(),
     swarm: () => exploringSwarm(options, seededForRun(seed, counts.swarm), counts.swarm++),
     campaign: () => ofCampaign(++counts.campaign),
