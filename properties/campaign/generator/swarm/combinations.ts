@@ -35,27 +35,18 @@ const extremes: Script = (stage) =>
     stage.wait(25),
   ]);
 
-/** A clone begins before a load or during it, and ends after its commit, while so many replicas have published it. */
-function overlap(isLoadFirst: boolean, published: number): Script {
+/** A clone begins before or after the commit of a load, and ends while only so many backends publish. */
+function overlap(begin: 'before' | 'after', publishing: number): Script {
   return (stage) => {
     // With one tablet, the destination takes no part in the load.
     const table = 't2';
     const load = { ...stage.load('beginLoad'), table };
-    const clone: Command[] = [{ do: 'alterReplicationNum', table, replicationNum: 4 }, stage.wait(6)];
-    const [holdClones, endClones] = switched('stallClones', stage.backends);
-    const [holdPublish, publish] = switched('stallPublish', stage.backends.slice(published));
-    const start = isLoadFirst ? [load, ...clone] : [...clone, load];
-    return [
-      { ...stage.creation, table, buckets: 1 },
-      ...holdClones,
-      ...holdPublish,
-      ...start,
-      { do: 'commitLoad', load: load.load },
-      ...endClones,
-      stage.wait(4),
-      ...publish,
-      stage.wait(12),
-    ];
+    const commit: Command = { do: 'commitLoad', load: load.load };
+    const clone: Command[] = [{ do: 'alterReplicationNum', table, replicationNum: 4 }, stage.wait(5)];
+    const [hold, publish] = switched('stallPublish', stage.backends.slice(publishing));
+    const race = begin === 'before' ? [...clone, commit] : [commit, ...clone];
+    const end = [stage.wait(4), ...publish, stage.wait(1), stage.wait(12)];
+    return [{ ...stage.creation, table, buckets: 1 }, ...hold, load, ...race, ...end];
   };
 }
 
@@ -82,10 +73,9 @@ function quorums(fault: (backend: string) => Command): Script {
 
 /** Each statement and its reverse, with a new leader after each. The waits make one start from the journal, and one from an image. */
 const journaled: Script = (stage) => {
+  // Of two tablets, any backend has at least one.
   const mark = (status: 'bad' | 'ok') =>
-    stage.backends.map(
-      (backend, bucket): Command => ({ do: 'setReplicaStatus', ...stage.tablet(), bucket, backend, status }),
-    );
+    [0, 1].map((bucket): Command => ({ do: 'setReplicaStatus', ...stage.tablet(), bucket, backend: 'b2', status }));
   const { table } = stage;
   const leaders: Command[] = [{ do: 'changeLeader' }, stage.wait(1), { do: 'changeLeader' }];
   const altered = (writeQuorum: string, replicationNum: number): Command[] => [
@@ -111,10 +101,10 @@ const scripts: readonly Script[] = [
   quorums((backend) => ({ do: 'stallPublish', backend, on: true })),
   journaled,
   extremes,
-  overlap(true, 0),
+  overlap('after', 0),
   quorums((backend) => ({ do: 'crashBackend', backend })),
   orphans,
-  overlap(false, 2),
+  overlap('before', 2),
 ];
 
 /** Scenarios that combine values. They take no branch of their own, so coverage does not lead to them. */
