@@ -5,7 +5,6 @@ import {
   coverageFirst,
   cutAfter,
   drawableSuites,
-  isSharedDataSuite,
   OPENING_RUNS,
   sampleFor,
   walkOptionsOf,
@@ -38,7 +37,7 @@ export function scenariosFor(
   // The opening runs of a campaign only serve its certificate.
   const ofCampaign = (nth: number, guide?: Guide): Scenario =>
     chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixesFor(nth));
-  const corpus = suites.every(isSharedDataSuite) ? undefined : adapter.stepping?.seeds?.();
+  const corpus = adapter.stepping?.seeds?.();
   if (corpus === undefined) return (run, guide) => ({ scenario: { ...ofCampaign(run, guide), profile: profile.name } });
   let stepped: Generator<Drawn, never> | undefined;
   return (_, guide) => {

@@ -29,6 +29,14 @@ export const settings: readonly (readonly [name: string, ...values: string[]])[]
   ['tablet_sched_balance_load_disk_safe_threshold', '0.1', '0.8'],
 ];
 
+/** Gives one of these items one of its values. */
+export function settingAmong(items: typeof settings): Disturbance {
+  return ({ random }) => {
+    const [name, ...values] = oneOf(random, items);
+    return [[{ do: 'setConfig', name, value: oneOf(random, values) }]];
+  };
+}
+
 /** The waits in them end about when a stepped frontend reacts, so that the next commands meet its tasks. */
 export const disturbances = {
   lag: (stage) => {
@@ -102,8 +110,5 @@ export const disturbances = {
     [{ do: 'dropTable', table: stage.table }, stage.wait(1, 4), stage.creation, stage.load('load')],
   ],
   newLeader: (stage) => [[{ do: 'changeLeader' }, stage.wait(1, 2, 3)]],
-  setting: ({ random }) => {
-    const [name, ...values] = oneOf(random, settings);
-    return [[{ do: 'setConfig', name, value: oneOf(random, values) }]];
-  },
+  setting: settingAmong(settings),
 } satisfies Record<string, Disturbance>;

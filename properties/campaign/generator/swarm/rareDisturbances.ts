@@ -1,6 +1,6 @@
 import type { Command } from '../../../../model/scenario.ts';
 import { oneIn, oneOf } from '../random.ts';
-import { type Disturbance, disturbances, switched } from './disturbances.ts';
+import { type Disturbance, disturbances, settingAmong, switched } from './disturbances.ts';
 
 /** Further items of the configuration. */
 export const rareSettings: readonly (readonly [name: string, ...values: string[]])[] = [
@@ -56,10 +56,7 @@ export const rareDisturbances = {
     return [[...begin, stage.wait(2, 7), ...on, ...end], off];
   },
   longWait: (stage) => [[stage.wait(45, 65, 130)]],
-  rareSetting: ({ random }) => {
-    const [name, ...values] = oneOf(random, rareSettings);
-    return [[{ do: 'setConfig', name, value: oneOf(random, values) }]];
-  },
+  rareSetting: settingAmong(rareSettings),
   reads: (stage) => {
     const { table } = stage;
     const replica: Command = { do: 'readReplica', ...stage.tablet(), backend: stage.backend() };
