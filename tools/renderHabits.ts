@@ -26,6 +26,10 @@ export function renderHabits(): string {
     '## Seen on a real frontend',
     'Each counterexample is shrunk, and can be [replayed on your frontend](found.md#trying-one-on-your-frontend).',
     tableOf('seen'),
+    '## Not tolerated on the virtual clock',
+    'On a [stepped frontend](simulation.md), a deviation about replicas excuses only the failures that it has caused on one. These it has not:',
+    markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
+    'Of the releases 3.4 and 3.5 only 3.5.15 was stepped, which has lost the deviations of its own. Check an older build with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
     '## Suspected from the source',
     'No run against a real frontend has shown these, but snapshots have had little search. They are tolerated.',
     tableOf('suspected'),
@@ -46,4 +50,8 @@ function row(habit: Habit): readonly string[] {
     Object.keys(shows).join(', '),
     [...(by === 'facts' ? [] : [by]), ...Object.entries(facts).map(([fact, is]) => `\`${fact}: ${is}\``)].join(', '),
   ];
+}
+
+function rowsNotWhenStepped({ name, notWhenStepped }: Habit): readonly (readonly string[])[] {
+  return notWhenStepped === undefined ? [] : [[name, notWhenStepped.join('; ')]];
 }

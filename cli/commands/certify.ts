@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../properties/campaign/index.ts';
 import type { Suite } from '../../properties/judging/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
@@ -102,7 +103,8 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         printListing(target, options, given.format, context);
         return exits.conforms;
       }
-      const deviations = listed ?? pickedDeviations(target, options);
+      const list = listed ?? pickedDeviations(target, options);
+      const deviations = list && listFor(target.adapter.target, list);
       const knowledge = knowledgeOf(
         leavingOut(deviations, options),
         target.adapter.capabilities,

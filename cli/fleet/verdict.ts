@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { listFor } from '../../fixtures/deviations/stepped.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import { type Gathered, resultOf } from '../../properties/campaign/index.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
@@ -42,8 +43,8 @@ export async function giveVerdict(
   expectWritable(options);
   const { terms } = manifest;
   // A first list is drafted from a run that knows nothing.
-  const deviations =
-    givenDeviations(options) ?? (options.writeDeviations === undefined ? terms?.deviations : undefined);
+  const list = givenDeviations(options) ?? (options.writeDeviations === undefined ? terms?.deviations : undefined);
+  const deviations = list && listFor(manifest.title, list);
   const campaign = promisedBy(deviations, campaignOf(manifest, await customPropertiesFor(manifest, options)), true);
   const knowledge = knowledgeOf(
     leavingOut(deviations, { ...options, profile: campaign.profile, without: terms?.without ?? [] }),

@@ -4,6 +4,7 @@ import { flawOfAdapter } from '../../adapters/module/form.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
 import { shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
+import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { expectProfile } from '../../fixtures/read.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { CampaignOptions, CampaignResult } from '../../properties/campaign/index.ts';
@@ -91,7 +92,8 @@ function campaignOf(
 
 async function judged(options: ConformanceSettings, campaign: CampaignOptions): Promise<CampaignResult> {
   if (options.deviations === undefined) return withOutOfReach(await runCampaign(campaign), campaign);
-  const deviations = readDeviations(shippedDeviationsFile(options.deviations) ?? options.deviations);
+  const list = readDeviations(shippedDeviationsFile(options.deviations) ?? options.deviations);
+  const deviations = listFor(campaign.adapter.target, list);
   const today = options.today ?? new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
   const { capabilities } = campaign.adapter;
   const result = await runCampaign({ ...campaign, known: holding(deviations, capabilities, today) });
