@@ -27,9 +27,12 @@ export interface Mutant {
   readonly restoreFileRules?: RestoreFileRules;
 }
 
+/** Copying an object is a hundred times cheaper than adding members to a copy, and every start makes all mutants. */
+const plantable = withEffects({ ...referenceRules });
+
 /** The reference with these decisions replaced. */
 export function withFault(fault: Partial<Rules>): Rules {
-  return withEffects({ ...referenceRules, ...fault });
+  return { ...plantable, ...fault };
 }
 
 /** The reference with these decisions about snapshots replaced. */

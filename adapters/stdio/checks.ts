@@ -1,5 +1,6 @@
-import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
+import type { ValidateFunction } from 'ajv/dist/2020.js';
 import type { Flaw } from '../../model/flaw.ts';
+import { schemaCompiler } from '../documents/schemaCompiler.ts';
 import { firstFlaw } from '../documents/schemaErrors.ts';
 import schema from './stdio-answer.schema.json' with { type: 'json' };
 import type { Answers, WireShown } from './wireTypes.ts';
@@ -15,16 +16,8 @@ export type Checks = { readonly [Name in keyof Answers]: Check<Name> };
 
 /** The checks of `stdio-answer.schema.json`. Each is compiled when it is first needed. */
 export function createChecks(): Checks {
-  const ajv = new Ajv2020({
-    strict: true,
-    strictTypes: false,
-    discriminator: true,
-    verbose: true,
-    // A test does this once, instead of every start.
-    validateSchema: false,
-    code: { optimize: false },
-  });
-  ajv.addSchema(schema);
+  // Every step is checked, so here inlining pays.
+  const ajv = schemaCompiler({ strictTypes: false, inlineRefs: true }).addSchema(schema);
   const checkOf = <Name extends keyof Answers>(name: Name): Check<Name> => {
     let validate: ValidateFunction | undefined;
     const fits = (value: unknown, passed: WireShown | undefined): value is Answers[Name] => {

@@ -1,19 +1,20 @@
 import { DataError } from '../../fixtures/errors.ts';
-import { type Recording, readRecording } from '../../fixtures/runs/read.ts';
+import type { Recording } from '../../fixtures/runs/read.ts';
 import type { CampaignResult } from '../../properties/campaign/index.ts';
 import type { Io } from '../context.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import type { Recorder } from './recorder.ts';
 
 /** The recording by which the findings of a run are told: the one that was judged, or the one just made of a running cluster. */
-export function evidenceOf(
+export async function evidenceOf(
   result: CampaignResult,
   target: OpenTarget,
   recorder: Recorder | undefined,
   { stderr }: Io,
-): Recording | undefined {
+): Promise<Recording | undefined> {
   if (recorder === undefined) return target.recording;
   if (result.counterexamples.length === 0 || target.adapter.capabilities.has('virtualTime')) return undefined;
+  const { readRecording } = await import('../../fixtures/runs/read.ts');
   try {
     return readRecording(recorder.path);
   } catch (error) {

@@ -1,6 +1,4 @@
 import { OutputError } from '../../fixtures/errors.ts';
-import { judgeRecording } from '../../fixtures/runs/judge.ts';
-import { judgeSession } from '../../fixtures/runs/judgeSession.ts';
 import type { CampaignOptions, CampaignResult, Finding } from '../../properties/campaign/index.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { earlierCases } from '../../reports/history.ts';
@@ -138,8 +136,11 @@ function recorded(target: OpenTarget, { profile, suite: suites, seed }: JudgeOpt
 function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
   if (recording === undefined) return {};
   return {
-    judge: (options) =>
-      recording.form === 'campaign' ? judgeRecording(recording, options) : judgeSession(recording, options),
+    // Loaded late, because sessions need the SQL parser, which would double the start of every other run.
+    judge: async (options) =>
+      recording.form === 'campaign'
+        ? (await import('../../fixtures/runs/judge.ts')).judgeRecording(recording, options)
+        : (await import('../../fixtures/runs/judgeSession.ts')).judgeSession(recording, options),
   };
 }
 

@@ -116,7 +116,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const result = { ...judged, ...left };
       const told = {
         custom: options.custom,
-        evidence: evidenceOf(result, target, recorder, context),
+        evidence: await evidenceOf(result, target, recorder, context),
         inForce: target.adapter.inForce ?? options.profile,
       };
       return division.finish(await publish({ result, named, recording: recorder?.path, ...told }, options, context));

@@ -1,6 +1,7 @@
 import { type Adapter, lawNames, type SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { type SoundVariant, soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { memoized } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { basisOf, essenceOf, isRelease, Limits, newJudge, type Property } from '../judging/index.ts';
@@ -86,8 +87,13 @@ function variantsFor(profile: Profile, property: Property, kind: string): readon
     .filter(({ clauses, differs }) => clauses[0]?.startsWith(page) && !(isConvention && differs !== undefined))
     .filter((variant) => (variant.profile?.schedulerIntervalMs ?? 0) <= Limits.slowestRoundMs(profile))
     .filter((variant) => (variant.profile?.cloneDurationMs ?? 0) < profile.cloneTimeoutMinMs)
-    .map((variant) => variedAdapter(profile, [variant]));
+    .map(adaptersUnder(profile));
 }
+
+/** Making the rules of a variant costs more than running a shrunk scenario on it. */
+const adaptersUnder = memoized((profile: Profile) =>
+  memoized((variant: SoundVariant) => variedAdapter(profile, [variant])),
+);
 
 function withOtherChoices(evidence: Evidence): readonly Evidence[] {
   if (evidence.form === 'law') return [evidence];

@@ -1,7 +1,8 @@
 import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { Ajv2020, type JSONSchemaType } from 'ajv/dist/2020.js';
+import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import { TargetError } from '../../adapter.ts';
+import { schemaCompiler } from '../../documents/schemaCompiler.ts';
 import { isRunning } from '../../processes.ts';
 
 /** What a run has changed on a target and has to put back, kept on disk so that a kill does not lose it. */
@@ -23,7 +24,7 @@ export interface ManifestPlace {
   readonly target: string;
 }
 
-const ajv = new Ajv2020({ strict: true });
+const ajv = schemaCompiler();
 const ownerOnly = 0o600;
 
 /**
