@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
+import { isWhole } from '../adapters/testing/effort.ts';
 import { profiles } from '../model/profile.ts';
 import { toArray } from '../model/vector.ts';
 import { variantsOf } from './bench.ts';
@@ -35,8 +36,11 @@ describe.each(variantsOf(settingOf(profile)))('$name', (variant) => {
 
 describe('planted faults', () => {
   it('are caught by every variant', async () => {
-    const rules = mutantNamed('slot-kept-on-cancel')?.rules ?? expect.unreachable();
-    for (const variant of variantsOf(settingOf(profile, rules))) {
+    const { rules, expected } = mutantNamed('slot-kept-on-cancel') ?? expect.unreachable();
+    const setting = settingOf(profile, rules);
+    // Each further property that fails would be cross-checked on every conforming implementation.
+    const properties = setting.properties.filter(({ id }) => id === expected[0]);
+    for (const variant of variantsOf({ ...setting, properties })) {
       expect((await variant.run(1, many)).failures, variant.name).not.toEqual([]);
     }
   });
@@ -109,7 +113,7 @@ describe('the program', () => {
     });
   });
 
-  it('times whole commands beside those of another clone', async () => {
+  it.runIf(isWhole)('times whole commands beside those of another clone', async () => {
     const once = ['--repeats', '1', '--runs', '1', '--paste-kb', '20'];
     const { stdout } = await run([...quick, ...once, '--against', '.', '--format', 'json']);
     const { commands, pastes, targets }: BenchDocument = JSON.parse(stdout);

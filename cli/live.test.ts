@@ -45,7 +45,7 @@ test('a recorded case tells a running system with the fault from one without', {
   expect(await runOn(1, 'replay', file)).toMatchObject({ code: exits.violates });
 });
 
-test('a certificate says what the system is and leaves it as it was', async () => {
+test('a certificate says what the system is and leaves it as it was', { tags: 'long' }, async () => {
   const client = await openClient(servers[0] ?? expect.fail('no server'));
   const stateOf = async () => [await client.query('ADMIN SHOW FRONTEND CONFIG'), await client.column('SHOW DATABASES')];
   const before = await stateOf();

@@ -68,7 +68,7 @@ test(
     const count = found.length;
     expect(runTests()).toEqual([0, 0]);
     expect(node(builtProgram, 'promote', ...found).code).toBe(0);
-    for (const type of ['commonjs', 'module']) {
+    for (const type of sampled(['commonjs', 'module'], 1)) {
       writeFileSync(join(folder, 'package.json'), JSON.stringify({ type }));
       expect(node(join(modules, 'typescript', 'bin', 'tsc'))).toEqual({ code: 0, said: '' });
       writeAdapter("mutantNamed('checker-skips-tablets')");

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { sampled } from '../../adapters/testing/effort.ts';
 import type { CampaignResult } from '../../properties/campaign/index.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { planted } from '../../reports/testing/planted.ts';
@@ -117,7 +118,7 @@ describe('the terminal', () => {
     expect((await certify(['--quiet'])).err).toBe('');
   });
 
-  test.each(['1', '3'])('--bail ends the search of %s threads', { tags: 'long' }, async (jobs) => {
+  test.each(sampled(['1', '3'], 1))('--bail ends the search of %s threads', { tags: 'long' }, async (jobs) => {
     const many = ['--bail', '--no-history', '--jobs', jobs, '--runs', '5000', '--length', '100', '--format', 'json'];
     const { code, out: text } = await certify(many);
     expect([code, JSON.parse(text).bailed]).toEqual([1, true]);

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { RunningServer } from '../../adapters/server/serve.ts';
+import { sampled } from '../../adapters/testing/effort.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
 import { exits } from '../exits.ts';
@@ -89,7 +90,12 @@ async function killWhileWritesFail(): Promise<void> {
   rmSync(state, { recursive: true });
 }
 
-test.each([['certify', '--suite', 'operations', '--runs', '1', '--length', '1', '--shrink', '0'], ['doctor']])(
+const nextCommands: readonly [string, ...string[]][] = [
+  ['certify', '--suite', 'operations', '--runs', '1', '--length', '1', '--shrink', '0'],
+  ['doctor'],
+];
+
+test.each(sampled(nextCommands, 1))(
   'after a kill and the loss of the state folder, %s puts every setting back and says so',
   async (...command) => {
     const [before, databases] = [await config(), await client.column('SHOW DATABASES')];

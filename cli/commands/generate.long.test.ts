@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { sampled } from '../../adapters/testing/effort.ts';
 import { passes, withExpected } from '../../fixtures/expected/cases.ts';
 import { drawnExercises } from '../../fixtures/expected/exercises/drawn.ts';
 import { invariantsOf } from '../../fixtures/expected/invariants.ts';
@@ -107,14 +108,15 @@ describe.for(['Python', 'Go'])('the runner in %s', (language) => {
       expect(run(program)).toMatchObject({ status: 0, stdout: expect.stringMatching(/: [1-9]\d* passed, 0 failed/) });
   });
 
-  testHere.for([...plainFaults, ...subtleFaults])('is red with %s', (mutant) => {
+  testHere.for([...sampled(plainFaults, 1), ...sampled(subtleFaults, 1)])('is red with %s', (mutant) => {
     const stdout = expect.stringContaining(`FAIL ${mutant}.json`);
     expect(run(reference(mutant), packOf(mutant))).toMatchObject({ status: 1, stdout });
   });
 
   testHere('checks what must never show in drawn scenarios', () => {
     expect(run(reference(''), 'drawn')).toMatchObject({ status: 0, stdout: expect.stringContaining('2 passed') });
-    for (const [mutant, wrong] of drawnFaults) expect(run(reference(mutant), 'drawn').stdout).toContain(wrong);
+    for (const [mutant, wrong] of sampled(drawnFaults, 1))
+      expect(run(reference(mutant), 'drawn').stdout).toContain(wrong);
   });
 
   testHere('runs a pack of an earlier version', () => {
@@ -141,7 +143,7 @@ describe('the runner of an earlier version', () => {
     expect(plainFaults.map((mutant) => ran(runner, packOf(mutant), reference(mutant)).status)).toEqual([1, 1]);
   });
 
-  test.for(subtleFaults)('skips the case of %s, which it cannot judge', (mutant) => {
+  test.for(sampled(subtleFaults, 1))('skips the case of %s, which it cannot judge', (mutant) => {
     const stdout = expect.stringContaining('0 passed, 0 failed, 1 skipped');
     expect(ran(runner, packOf(mutant), reference(mutant))).toMatchObject({ status: 2, stdout });
   });

@@ -36,7 +36,7 @@ function bystanderOf({ port }: RunningServer, bucket?: WatchedBucket): Bystander
 const watch = (port: number, ...args: readonly string[]) =>
   tabletproof(['watch', '--target', `mysql://root@127.0.0.1:${port}/`, ...args]);
 
-describe('beside a cluster whose clones keep their slots when they time out', () => {
+describe('beside a cluster whose clones keep their slots when they time out', { tags: 'long' }, () => {
   let server: RunningServer;
   let client: TestClient;
   beforeAll(async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { sumOf, tallyOf } from '../../properties/campaign/index.ts';
 import { recordedCase } from '../../reports/testing/planted.ts';
 import { tabletproof } from '../testing/judging.ts';
@@ -11,7 +12,7 @@ import { CampaignStore } from './store.ts';
 import { started } from './testing/processes.ts';
 import { redisProgram, startRedis } from './testing/redisServer.ts';
 
-const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? 2_000);
+const runs = Number(process.env.TABLETPROOF_QUEUE_RUNS ?? (isWhole ? 2_000 : 500));
 const password = 'a-secret-of-the-test';
 
 describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-server)', () => {
@@ -31,10 +32,10 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
   const out = (name: string): string[] => ['--out', join(folder, name)];
   const reportIn = (name: string): string => readFileSync(join(folder, name, 'report.json'), 'utf8');
 
-  /** Keeps four workers going. One of them is killed every few seconds. */
+  /** Keeps some workers going. One of them is killed every few seconds. */
   async function workAndKill(name: string): Promise<number> {
     const start = () => started(['campaign', 'work', name, '--redis', server.url]);
-    const workers = Array.from({ length: 4 }, start);
+    const workers = Array.from({ length: isWhole ? 4 : 2 }, start);
     let kills = 0;
     try {
       await vi.waitUntil(async () => (await statusOf(name)).runs > 0, { timeout: 200_000, interval: 200 });
@@ -42,7 +43,7 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
         // The first is spared, so that the campaign ends even on a machine where starting takes longer than the others live.
         await workers.splice(1, 1)[0]?.kill();
         workers.push(start());
-        await setTimeout(8_000);
+        await setTimeout(isWhole ? 8_000 : 5_000);
       }
       for (const { ended } of workers) expect(await ended).toEqual([0, null]);
       return kills;

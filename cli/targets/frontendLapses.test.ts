@@ -52,7 +52,9 @@ async function judgedWith(refusals: number) {
   return executeScenario(adapter, scenario, [objecting], profile).finally(() => adapter.close());
 }
 
-test('what a property finds after the backends have refused something that they do not know is no finding', async () => {
+test('what a property finds after the backends have refused something that they do not know is no finding', {
+  tags: 'long',
+}, async () => {
   expect((await judgedWith(0)).failures).toHaveLength(1);
   const { failures, interrupted } = await judgedWith(1);
   expect(failures).toEqual([]);

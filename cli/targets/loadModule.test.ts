@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { sampled } from '../../adapters/testing/effort.ts';
 import { exits } from '../exits.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 
@@ -31,16 +32,20 @@ const commands: Command[] = [];
 export default { mode: Mode.Sync, target: 'mine', profile: 'documented-3.4', law: () => 1, capabilities: new Set(commands), open: () => undefined };
 `;
 
-it.each(['module', 'commonjs'])('TypeScript in a package of the type %s is read whole', { tags: 'long' }, (type) => {
-  const project = join(folder, type);
-  mkdirSync(project);
-  writeFileSync(join(project, 'package.json'), JSON.stringify({ type }));
-  writeFileSync(join(project, 'kinds.ts'), 'export type Command = string;\n');
-  writeFileSync(join(project, 'adapter.ts'), scheduler);
-  const { code, said } = certify(join(project, 'adapter.ts'));
-  expect(said).toMatch(/\nprofile documented-3\.4, .*\n.* checked mine\n/);
-  expect(code).toBe(exits.unknown);
-});
+it.each(sampled(['module', 'commonjs'], 1))(
+  'TypeScript in a package of the type %s is read whole',
+  { tags: 'long' },
+  (type) => {
+    const project = join(folder, type);
+    mkdirSync(project);
+    writeFileSync(join(project, 'package.json'), JSON.stringify({ type }));
+    writeFileSync(join(project, 'kinds.ts'), 'export type Command = string;\n');
+    writeFileSync(join(project, 'adapter.ts'), scheduler);
+    const { code, said } = certify(join(project, 'adapter.ts'));
+    expect(said).toMatch(/\nprofile documented-3\.4, .*\n.* checked mine\n/);
+    expect(code).toBe(exits.unknown);
+  },
+);
 
 it('the decisions of examples/typescript are judged, and nothing is wrong with them', { tags: 'long' }, () => {
   const example = join(import.meta.dirname, '../../examples/typescript/adapter.ts');

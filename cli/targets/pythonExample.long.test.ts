@@ -157,19 +157,19 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     expect([code, err]).toEqual([exits.conforms, '']);
   });
 
-  it('is caught when it keeps old snapshots', async () => {
-    expect(await failuresWith(keepsSnapshots, ['--suite', 'snapshot', ...common])).toContain('SN-4');
-  });
-
-  it('is caught when it ignores a section of the file of a restore', async () => {
-    expect(await failuresWith(keepsComputeNodes, ['--suite', 'restore', ...common])).toContain('RS-11');
+  const ofSharedData = [
+    ['snapshot', 'SN-4', keepsSnapshots],
+    ['restore', 'RS-11', keepsComputeNodes],
+  ] as const;
+  it.each(sampled(ofSharedData, 1))('is caught in the suite %s by %s', async (suite, property, fault) => {
+    expect(await failuresWith(fault, ['--suite', suite, '--property', property, ...common])).toContain(property);
   });
 
   it.each([
-    ['replication', faults.slice(3, 4)],
-    ['snapshot', [keepsSnapshots]],
-  ])('gets the same report on %s whether it answers with changes or in full', async (suite, planted) => {
-    const args = ['--suite', suite, ...common, '--runs', '4', '--shrink', '3'];
+    ['replication', faults.slice(3, 4), isWhole ? [] : ['--property', 'SL-2', '--length', '60']],
+    ['snapshot', [keepsSnapshots], isWhole ? [] : ['--property', 'SN-4']],
+  ])('gets the same report on %s whether it answers with changes or in full', async (suite, planted, narrowing) => {
+    const args = ['--suite', suite, ...common, '--runs', '4', '--shrink', '3', ...narrowing];
     const withChanges = await certifyWith(planted, args);
     expect(withChanges.code).toBe(exits.violates);
     expect(await certifyWith([...planted, answersInFull], args)).toEqual(withChanges);
@@ -216,7 +216,7 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
   it.each(faults.slice(0, triedFaults))(
     'is caught when it $what',
     async (fault) => {
-      const failing = await failuresWith(fault, drawn);
+      const failing = await failuresWith(fault, [...drawn, '--property', fault.caughtBy.join()]);
       expect(
         failing.filter((id) => fault.caughtBy.includes(id)),
         failing.join(),

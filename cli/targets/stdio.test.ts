@@ -9,6 +9,7 @@ import type { AsyncAdapter, Observation } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { connectProgram } from '../../adapters/stdio/adapter.ts';
 import { wireObservation } from '../../adapters/stdio/wireObservation.ts';
+import { sampled } from '../../adapters/testing/effort.ts';
 import { drawCommand, drawTopology, seeded } from '../../adapters/testing/scenarios.ts';
 import { drawSharedDataCommand, drawSharedDataTopology } from '../../adapters/testing/sharedDataScenarios.ts';
 import { profiles } from '../../model/profile.ts';
@@ -293,7 +294,7 @@ describe('a program that', () => {
     expect(err).not.toMatch(/hush-hush|quite-secret|TABLETPROOF/);
   });
 
-  it.each(['SIGINT', 'SIGTERM'] as const)(
+  it.each(sampled(['SIGINT', 'SIGTERM'] as const, 1))(
     'never ends by itself ends with the kit (%s)',
     { tags: 'long' },
     async (signal) => {

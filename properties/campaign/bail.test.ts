@@ -20,7 +20,7 @@ const campaign: CampaignOptions = {
   bail: true,
 };
 
-test('the first finding is the last run', async () => {
+test('the first finding is the last run', { tags: 'long' }, async () => {
   const { runs, verdict, bailed, counterexamples } = await runCampaign(campaign);
   expect({ verdict, bailed }).toEqual({ verdict: 'violates', bailed: true });
   expect(counterexamples[0]?.foundRun).toBe(runs);
@@ -34,7 +34,7 @@ test('a known deviation does not end the search', async () => {
   expect([result.runs, result.bailed]).toEqual([campaign.runs, undefined]);
 });
 
-test('in real time the scenario ends at the failure, and shrinking after half a minute', async () => {
+test('in real time the scenario ends at the failure, and shrinking after half a minute', { tags: 'long' }, async () => {
   // Each command takes two seconds of a clock that nothing else moves.
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);

@@ -30,7 +30,7 @@ test('JUnit passes its schema, and nothing that forbids a certificate is green',
   expect(xml).toContain(`failures="${findings.stories.length}" errors="${open.length + 1}">`);
 });
 
-test('SARIF passes the schema of OASIS, with clauses as rules', () => {
+test('SARIF passes the schema of OASIS, with clauses as rules', { tags: 'long' }, () => {
   const {
     $schema: _draft,
     id: _id,

@@ -60,7 +60,7 @@ describe.skipIf(executablePath === '')('report.html in Chromium', () => {
     expect(await page.locator('script, img').count()).toBe(1);
   });
 
-  test('of 1,000 findings few are built at first, and the last one when it is opened', async () => {
+  test.runIf(isWhole)('of 1,000 findings few are built at first, and the last one when it is opened', async () => {
     const result = await planted('lagging-replica-read');
     const page = await open(told(result, ...Array.from({ length: 999 }, () => result)));
     expect(await page.locator('*').count()).toBeLessThan(40_000);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { sampled } from '../../adapters/testing/effort.ts';
+import { isWhole, sampled } from '../../adapters/testing/effort.ts';
 import type { Fence } from './markdown.ts';
 import { firstDifference } from './output.ts';
 import { type Page, pages } from './pages.ts';
@@ -23,10 +23,10 @@ function isSlow({ remark }: Fence): boolean {
   return remark === 'slow';
 }
 
-/** The slow blocks of only a sample of pages are run. The other pages end before their first, as later blocks may need its files. */
+/** The slow blocks of only the README and a sample of pages are run. The other pages end before their first, as later blocks may need its files. */
 function sampleOfCommands(wanted: readonly Page[]): readonly { path: string; commands: readonly Shown[] }[] {
   const slow = wanted.filter((page) => commandsOf(page).some(isSlow)).map(({ path }) => path);
-  const chosen = sampled(slow, 3);
+  const chosen = slow.includes('README.md') && !isWhole ? ['README.md'] : sampled(slow, 1);
   return wanted.map((page) => {
     const commands = commandsOf(page);
     const isCut = slow.includes(page.path) && !chosen.includes(page.path);

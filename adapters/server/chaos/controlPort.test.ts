@@ -12,7 +12,7 @@ async function ask(method: string, path: string, headers: Record<string, string>
   return `${answer.status} ${(await answer.text()).trim()}`;
 }
 
-test('faults befall the cluster that clients see', async () => {
+test('faults befall the cluster that clients see', { tags: 'long' }, async () => {
   const running = async () => client.column("SHOW PROC '/backends'");
   const [, second] = await running();
   expect(await ask('POST', `/crash_backend/${second}`)).toBe('200 done');

@@ -70,7 +70,7 @@ test('a frontend that asks for reports does not care for the interval of a backe
     expect(await replicas()).toBe(3);
   }));
 
-test('in 3.4 backends report by themselves, and wait out the interval that they have begun', () =>
+test('in 3.4 backends report by themselves, and wait out the interval that they have begun', { tags: 'long' }, () =>
   afterLoss('starrocks-3.4', async ({ client, replicas }) => {
     expect(await client.refusal(collect(2))).toContain('does not exist');
     await client.query(report);
@@ -78,7 +78,8 @@ test('in 3.4 backends report by themselves, and wait out the interval that they 
     expect(await replicas()).toBe(3);
     await wait(10_000);
     expect(await replicas()).toBe(2);
-  }));
+  }),
+);
 
 test('a backend that does not answer holds up the reports of the others', () =>
   afterLoss('starrocks-main', async ({ client, backend, replicas, fault }) => {

@@ -42,7 +42,7 @@ test('there are no procedures, as in a release', async () => {
   );
 });
 
-test('what is lost is repaired while nobody does anything', async () => {
+test('what is lost is repaired while nobody does anything', { tags: 'long' }, async () => {
   await client.query('CREATE DATABASE d');
   await client.query('CREATE TABLE d.t (k INT) DISTRIBUTED BY HASH(k) BUCKETS 1');
   await client.query('INSERT INTO d.t VALUES (1)');

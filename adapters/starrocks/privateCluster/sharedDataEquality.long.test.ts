@@ -15,6 +15,7 @@ import { createS3Store } from '../../objects/s3/store.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import { type RunningServer, serve } from '../../server/serve.ts';
 import { missingCephTools, startCeph } from '../../testing/ceph.ts';
+import { isWhole } from '../../testing/effort.ts';
 import { seeded } from '../../testing/scenarios.ts';
 import { drawSharedDataCommand, drawSharedDataTopology } from '../../testing/sharedDataScenarios.ts';
 import { connect } from '../adapter.ts';
@@ -72,80 +73,86 @@ const cases = [
   { name: 'documented-3.4', place: 'a RADOS gateway', seeds: [5], length: 30 },
 ] as const;
 
-describe.each(cases)('$name over MySQL and $place', ({ name, place, seeds, length }) => {
-  const isMissing = place === 'a RADOS gateway' && missing.length > 0;
-  describe.skipIf(isMissing)(isMissing ? `(not installed: ${missing.join(', ')})` : 'is the model', () => {
-    const profile = profiles[name];
-    let stores: Stores;
-    let server: RunningServer;
-    let adapter: AsyncAdapter;
+describe.each(cases.filter(({ place }) => isWhole || place !== 'a RADOS gateway'))(
+  '$name over MySQL and $place',
+  ({ name, place, seeds, length }) => {
+    const isMissing = place === 'a RADOS gateway' && missing.length > 0;
+    describe.skipIf(isMissing)(isMissing ? `(not installed: ${missing.join(', ')})` : 'is the model', () => {
+      const profile = profiles[name];
+      let stores: Stores;
+      let server: RunningServer;
+      let adapter: AsyncAdapter;
 
-    beforeAll(async () => {
-      stores = await places[place]();
-      const objects = { store: stores.own, bucket };
-      server = await serve({ host: '127.0.0.1', port: 0, profile, rules: referenceRules, objects });
-      const options = { profile, allowDestructive: true, bucket: { store: stores.kit, name: bucket } };
-      adapter = await connect(`mysql://root@127.0.0.1:${server.port}/`, options);
-    }, 60_000);
-    afterAll(async () => {
-      await adapter.close();
-      await server.close();
-      await stores.close();
-    });
-
-    test.each(seeds)('in a run of any commands (seed %i)', async (seed) => {
-      const draw = seeded(seed * 7919);
-      const seen = await compare(adapter, profile, drawSharedDataTopology(draw), (view, nth) => {
-        if (nth === length) return undefined;
-        const choices = Array.from({ length: draw(6) }, () => draw(7));
-        return { command: opening[nth] ?? drawSharedDataCommand(draw, view, nth), choices };
+      beforeAll(async () => {
+        stores = await places[place]();
+        const objects = { store: stores.own, bucket };
+        server = await serve({ host: '127.0.0.1', port: 0, profile, rules: referenceRules, objects });
+        const options = { profile, allowDestructive: true, bucket: { store: stores.kit, name: bucket } };
+        adapter = await connect(`mysql://root@127.0.0.1:${server.port}/`, options);
+      }, 60_000);
+      afterAll(async () => {
+        await adapter.close();
+        await server.close();
+        await stores.close();
       });
-      expect([...seen].filter((outcome) => outcome.endsWith(':done')).length).toBeGreaterThan(5);
-      expect([...seen].filter((outcome) => outcome.endsWith(':refused')).length).toBeGreaterThan(2);
-    });
 
-    test('in restores of every kind', async () => {
-      const topology = drawSharedDataTopology(() => 0);
-      const seen = await compare(adapter, profile, topology, (_view, nth) => {
-        const command = [...opening, ...restores][nth];
-        return command === undefined ? undefined : { command, choices: [] };
+      test.each(seeds)('in a run of any commands (seed %i)', async (seed) => {
+        const draw = seeded(seed * 7919);
+        const seen = await compare(adapter, profile, drawSharedDataTopology(draw), (view, nth) => {
+          if (nth === length) return undefined;
+          const choices = Array.from({ length: draw(6) }, () => draw(7));
+          return { command: opening[nth] ?? drawSharedDataCommand(draw, view, nth), choices };
+        });
+        expect([...seen].filter((outcome) => outcome.endsWith(':done')).length).toBeGreaterThan(5);
+        expect([...seen].filter((outcome) => outcome.endsWith(':refused')).length).toBeGreaterThan(2);
       });
-      expect(seen).toContain('restore:done');
-      expect(seen).toContain('restore:refused');
-    });
 
-    test.runIf(name === 'starrocks-main')('in a restore of what the cluster was before it came up empty', async () => {
-      const commands: readonly Command[] = [
-        ...opening,
-        ...empty,
-        { do: 'restore', source: { from: 'snapshot', job: 1 } },
-      ];
-      const topology = drawSharedDataTopology(() => 0);
-      await compare(adapter, profile, topology, (_view, nth) => {
-        const command = commands[nth];
-        return command === undefined ? undefined : { command, choices: [] };
+      test('in restores of every kind', async () => {
+        const topology = drawSharedDataTopology(() => 0);
+        const seen = await compare(adapter, profile, topology, (_view, nth) => {
+          const command = [...opening, ...restores][nth];
+          return command === undefined ? undefined : { command, choices: [] };
+        });
+        expect(seen).toContain('restore:done');
+        expect(seen).toContain('restore:refused');
+      });
+
+      test.runIf(name === 'starrocks-main')(
+        'in a restore of what the cluster was before it came up empty',
+        async () => {
+          const commands: readonly Command[] = [
+            ...opening,
+            ...empty,
+            { do: 'restore', source: { from: 'snapshot', job: 1 } },
+          ];
+          const topology = drawSharedDataTopology(() => 0);
+          await compare(adapter, profile, topology, (_view, nth) => {
+            const command = commands[nth];
+            return command === undefined ? undefined : { command, choices: [] };
+          });
+        },
+      );
+
+      test.runIf(name === 'documented-3.4')('in a restore of a job that came after a name had come again', async () => {
+        const commands: readonly Command[] = [
+          ...opening,
+          ...repeated,
+          { do: 'restore', source: { from: 'snapshot', job: 4 } },
+        ];
+        const topology = drawSharedDataTopology(() => 0);
+        const seen = await compare(adapter, profile, topology, (_view, nth) => {
+          const command = commands[nth];
+          return command === undefined ? undefined : { command, choices: [] };
+        });
+        expect(seen.has('restore:refused')).toBe(false);
+      });
+
+      test('and leaves nothing in the bucket', async () => {
+        expect(await stores.own.list('')).toEqual([]);
       });
     });
-
-    test.runIf(name === 'documented-3.4')('in a restore of a job that came after a name had come again', async () => {
-      const commands: readonly Command[] = [
-        ...opening,
-        ...repeated,
-        { do: 'restore', source: { from: 'snapshot', job: 4 } },
-      ];
-      const topology = drawSharedDataTopology(() => 0);
-      const seen = await compare(adapter, profile, topology, (_view, nth) => {
-        const command = commands[nth];
-        return command === undefined ? undefined : { command, choices: [] };
-      });
-      expect(seen.has('restore:refused')).toBe(false);
-    });
-
-    test('and leaves nothing in the bucket', async () => {
-      expect(await stores.own.list('')).toEqual([]);
-    });
-  });
-});
+  },
+);
 
 /** Something to restore, early on. */
 const opening: readonly Command[] = [
