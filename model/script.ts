@@ -7,6 +7,7 @@ import type { ClusterObject, Restore } from './snapshot/commands.ts';
 export const heal: Command = { do: 'heal' };
 export const changeLeader: Command = { do: 'changeLeader' };
 export const query: Command = { do: 'query', table: 't1' };
+export const showHistory = { do: 'showProc', path: '/cluster_balance/history_tablets' } as const;
 
 /** Waits this long in whole seconds, and at least one. */
 export const wait = (ms: number): Command => ({ do: 'advance', seconds: Math.max(1, Math.ceil(ms / 1000)) });
@@ -34,6 +35,11 @@ export function createTable(differences: Partial<CreateTable> = {}): Command {
   return { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1, ...differences };
 }
 
+/** Loads a row into every tablet of these partitions. In an opening it gets its label from its place in the scenario. */
+export function load(label = '', table = 't1', partitions: readonly string[] = ['p1']): Command {
+  return { do: 'load', load: label, table, partitions };
+}
+
 /** Changes the replication number of a table. */
 export function replicate(table: string, replicationNum: number): Command {
   return { do: 'alterReplicationNum', table, replicationNum };
@@ -46,6 +52,11 @@ export const replicaOn = (backend: string, partition = 'p1') => ({ table: 't1', 
 export function markBad(backend: string, tablet: Partial<ReturnType<typeof replicaOn>> = {}): Command {
   return { do: 'setReplicaStatus', ...replicaOn(backend), ...tablet, status: 'bad' };
 }
+
+export const readReplica = (backend: string, partition?: string): Command => ({
+  do: 'readReplica',
+  ...replicaOn(backend, partition),
+});
 
 export const addBackend = (backend: string): Command => ({ do: 'addBackend', backend });
 export const decommission = (backend: string): Command => ({ do: 'decommissionBackend', backend });

@@ -14,14 +14,13 @@ export {
   type KnownDeviation,
   unexcusedFacts,
 } from './deviations/deviation.ts';
-export { type Judging, judgeOf, neededFor } from './deviations/knowingJudge.ts';
+export { judgeOf, neededFor } from './deviations/knowingJudge.ts';
 export { joined } from './deviations/occurrences.ts';
 export { releaseOf } from './deviations/release.ts';
 export { tolerate } from './deviations/tolerate.ts';
-export { isUntried, mustComeAgain, unconfirmedIn } from './doubts.ts';
+export { mustComeAgain, unconfirmedIn } from './doubts.ts';
 export { type Execution, executeScenario, interruption, type OnStep, runAsync, runSync } from './execute.ts';
 export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './generator/arbitrary.ts';
-export { drillCount } from './generator/drills.ts';
 export { emphases } from './generator/emphasis.ts';
 export { drawCommand, drawPlan } from './generator/plan.ts';
 export { oneByWeight, type Random } from './generator/random.ts';
@@ -41,6 +40,10 @@ export { accuses, isNote } from './notes.ts';
 export { type SituationResult, situationsLacking } from './plan/progress.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './result.ts';
 export { walkOptionsOf } from './scenarios.ts';
+export { aLongTime, aWhile } from './scripts/exercises/exercise.ts';
+export { exerciseFamilies } from './scripts/exercises/families.ts';
+export { drillCount } from './scripts/openings/drills.ts';
+export * from './scripts/probes.ts';
 export type { LinesWithReason, SessionAccount } from './sessionAccount.ts';
 export { cutAfter } from './shrinker/scenarios.ts';
 export { shrinking } from './shrinker/shrink.ts';
@@ -53,7 +56,7 @@ export { addSkipped, byStep, findingKey, putInOrder, sumOf, tallyOf } from './ta
 export { endAfter, isOver } from './timeLimit.ts';
 export { Aliases } from './timeline/aliases.ts';
 export { rowsOf } from './timeline/timeline.ts';
-export type { Alias, Moment, Row, Subject, Timeline } from './timeline/types.ts';
+export type { Alias, Row, Subject, Timeline } from './timeline/types.ts';
 export { subjects } from './timeline/types.ts';
 export { witness, witnessSync } from './timeline/witness.ts';
 export type {

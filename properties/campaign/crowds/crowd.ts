@@ -1,5 +1,5 @@
 import { type Adapter, type Capability, ownTableKinds } from '../../../adapters/adapter.ts';
-import { plainDisk } from '../../../model/plainCluster.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';
 import { oneOf, type Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
@@ -23,7 +23,7 @@ const disksOfBackends: readonly (readonly DiskSpec[])[] = [
 export function drawCluster({ topology, takesAnyTopology }: Adapter, random: Random): Topology | undefined {
   if (takesAnyTopology !== true) return topology;
   const disks = oneOf(random, disksOfBackends);
-  return { backends: Array.from({ length: 4 + random.below(2) }, (_, nth) => ({ name: `b${nth + 1}`, disks })) };
+  return plainCluster(4 + random.below(2), () => disks);
 }
 
 /** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same weather. */

@@ -3,6 +3,7 @@ import type { State } from '../../../model/replication/state.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { settleMs } from '../../judging/index.ts';
 import type { Letter } from '../generator/alphabet.ts';
+import { just } from '../generator/alphabet.ts';
 import { advanceFor } from '../generator/draws/time.ts';
 import type { Random } from '../generator/random.ts';
 import { type WalkOptions, walkTablets } from '../generator/walk.ts';
@@ -19,10 +20,6 @@ const LONGEST_SECONDS = 60;
 /** Leaves its place to any letter that is enabled. */
 const anyLetter: Letter = { ...advanceFor([1]), isEnabled: () => false };
 
-function given(command: Command): Letter {
-  return { kind: command.do, isEnabled: () => true, draw: () => command };
-}
-
 /** Draws a scenario that lives through a weather, with tables of its own. It ends with time for every repair, and reads them. */
 export function drawMember(
   options: WalkOptions & { readonly topology: Topology },
@@ -35,7 +32,7 @@ export function drawMember(
   const own = Array.from({ length: OWN_COMMANDS }, () => anyLetter);
   const capped = fittedTo(weather, topology);
   const opening = weather.flatMap((commands, phase) => [
-    ...commands.map(given),
+    ...commands.map(just),
     ...(phase === 0 ? [capped(createTable), ...own.slice(0, OWN_COMMANDS / 2)] : []),
     ...(phase > 0 && phase < weather.length - 1 ? [...own, pause] : []),
   ]);

@@ -12,6 +12,11 @@ export interface Letter<S = State> {
   readonly draw: (state: S, random: Random, serial: number) => Command;
 }
 
+/** The letter of a scripted command, which is the same in every state. */
+export function just(command: Command): Letter<unknown> {
+  return { kind: command.do, isEnabled: () => true, draw: () => command };
+}
+
 /** How often each letter is drawn compared with the others that are enabled; one without a weight is never drawn. */
 export type Weights<Name extends string = CommandKind> = Readonly<Partial<Record<Name, number>>>;
 

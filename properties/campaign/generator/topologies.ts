@@ -1,3 +1,4 @@
+import { plainCluster } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Medium, Topology } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from './random.ts';
 
@@ -8,7 +9,7 @@ export function unevenTopology(random: Random): Topology {
   const count = 3 + random.below(4);
   const disks = oneIn(random, 4) ? 2 : 1;
   const full = oneIn(random, 6) ? random.below(count) : -1;
-  return backends(count, (nth) =>
+  return plainCluster(count, (nth) =>
     Array.from({ length: disks }, () => {
       const disk = { medium: oneOf(random, ['HDD', 'HDD', 'SSD'] as const), totalBytes: terabyte };
       return nth === full ? { ...disk, usedBytes: terabyte } : disk;
@@ -18,7 +19,7 @@ export function unevenTopology(random: Random): Topology {
 
 /** Three to five backends with one disk each, because few slots make tasks wait. */
 export function smallTopology(random: Random): Topology {
-  return backends(3 + random.below(3), () => [{ medium: 'HDD', totalBytes: terabyte }]);
+  return plainCluster(3 + random.below(3));
 }
 
 /**
@@ -28,7 +29,7 @@ export function smallTopology(random: Random): Topology {
 export function balancedTopology(random: Random): Topology {
   const media = oneOf(random, mediaOfBackends);
   const diskOf = oneOf(random, [emptyDisk, unevenDisk, alikeDisk(oneOf(random, [0.1, 0.3]))]);
-  return backends(4 + random.below(3), () => media.map((medium) => diskOf(medium, random)));
+  return plainCluster(4 + random.below(3), () => media.map((medium) => diskOf(medium, random)));
 }
 
 const mediaOfBackends: readonly (readonly Medium[])[] = [
@@ -59,8 +60,4 @@ const shares: readonly number[] = [0.1, 0.3, 0.6, 0.8, 0.95];
 
 function filled(disk: DiskSpec, share: number): DiskSpec {
   return { ...disk, usedBytes: Math.round(disk.totalBytes * share) };
-}
-
-function backends(count: number, disksOf: (nth: number) => readonly DiskSpec[]): Topology {
-  return { backends: Array.from({ length: count }, (_, nth) => ({ name: `b${nth + 1}`, disks: disksOf(nth) })) };
 }

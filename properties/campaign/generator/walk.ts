@@ -3,9 +3,9 @@ import { referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
 import { initialState, step } from '../../../model/replication/step.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { drillOf } from '../scripts/openings/drills.ts';
+import { just } from './alphabet.ts';
 import { type Drawn, follow } from './course.ts';
-import { always } from './draws/places.ts';
-import { drillOf } from './drills.ts';
 import { drawPlan, type Plan, type PlanOptions } from './plan.ts';
 import type { Random } from './random.ts';
 import { settling } from './settling.ts';
@@ -58,9 +58,7 @@ export function walkOn(parent: Scenario, length: number, options: WalkOptions, r
   const { topology, commands, choices } = parent;
   const suite = drawSuite(options.suite, options.capabilities, random);
   if (topology.sharedData !== undefined || isSharedDataSuite(suite)) return undefined;
-  const opening = commands
-    .slice(0, length)
-    .map((command) => ({ kind: command.do, isEnabled: always, draw: () => command }));
+  const opening = commands.slice(0, length).map(just);
   const plan = { ...drawPlan(suite, options, random), topology, opening, length: options.length };
   // The opening draws nothing but the model's decisions, which its later commands rely on.
   const decided = choices.slice(0, length).flat();

@@ -10,9 +10,9 @@ import { missingFor, newJudge } from '../../judging/index.ts';
 import { failsOnSoundSystem } from '../accusations.ts';
 import { runSync } from '../execute.ts';
 import { seeded } from '../generator/seeded.ts';
-import { backlogsFor, episodeOf, planFor } from './episodes.ts';
+import { backlogsFor, episodeOf, planFor } from '../scripts/goals/episodes.ts';
+import { hangingClones } from '../scripts/goals/timeouts.ts';
 import { Plan } from './plan.ts';
-import { hangingClones } from './timeouts.ts';
 
 const tuned: Profile = {
   ...profiles['documented-3.4'],

@@ -2,7 +2,7 @@ import type { Scenario, Topology } from '../../../model/scenario.ts';
 import type { Property } from '../../judging/index.ts';
 import type { Random } from '../generator/random.ts';
 import type { WalkOptions } from '../generator/walk.ts';
-import { type Author, type Episode, episodeOf, type Groups, planFor } from './episodes.ts';
+import { type Author, type Episode, episodeOf, type Groups, planFor } from '../scripts/goals/episodes.ts';
 import { type Follow, PlanProgress, type SituationResult } from './progress.ts';
 
 /** An episode can miss its moment. It is played so often, and beyond that only for a MUST that has had nothing to judge at all. */

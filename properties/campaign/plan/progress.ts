@@ -1,8 +1,8 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Judge, Property } from '../../judging/index.ts';
-import type { Episode } from './episodes.ts';
-import { type Situation, type Stage, type Subject, subjects } from './situation.ts';
+import type { Episode } from '../scripts/goals/episodes.ts';
+import { type Situation, type Stage, type Subject, subjects } from '../scripts/goals/situation.ts';
 
 /** What became of one situation of the plan. */
 export interface SituationResult {

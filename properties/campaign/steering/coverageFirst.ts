@@ -1,8 +1,7 @@
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import { isRelease, type Judge, newJudge, type Property, type Suite, suites } from '../../judging/index.ts';
-import { runSync } from '../execute.ts';
+import { isRelease, type Judge, type Property, type Suite, suites } from '../../judging/index.ts';
 import { ScenarioArbitrary, type ScenarioOptions } from '../generator/arbitrary.ts';
 import { oneByWeight, oneIn, type Random } from '../generator/random.ts';
 import { chanceOfRun } from '../generator/seeded.ts';
@@ -12,9 +11,10 @@ import { drawableSuites, drawSuite } from '../generator/suites.ts';
 import { settledSwarm } from '../generator/swarm/settled.ts';
 import { type WalkOptions, walk, walkDrill, walkOn } from '../generator/walk.ts';
 import { OPENING_RUNS } from '../jobs.ts';
-import { scriptedScenario } from '../plan/episodes.ts';
+import { scriptedScenario } from '../scripts/goals/episodes.ts';
 import { ranked } from './candidates.ts';
 import type { Prefix } from './corpus.ts';
+import { type Preview, previewOf } from './preview.ts';
 
 /** So many candidates are compared for a run; more are drawn while none of them shows anything new. */
 const candidates = { fewest: 3, most: 30 };
@@ -76,7 +76,7 @@ export function coverageFirst(
   const sought: Sought = new Map(
     worthSeeking.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
   );
-  const stock = new Set<Candidate>();
+  const stock = new Set<Preview>();
   // Whether a release keeps a promise late or never shows only in scenarios that wait as long as it takes.
   const isSlower = isRelease(behaviour) && !isRelease(options.profile) && behaviour.edition === options.profile.edition;
   const drawing = isSlower ? { ...options, profile: behaviour } : options;
@@ -140,25 +140,24 @@ function denseIn(run: number, options: WalkOptions, random: Random): Scenario | 
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */
 type Sought = Map<Property, number>;
 
-/** A scenario, and how often it has exercised properties on the reference. */
-interface Candidate {
-  readonly scenario: Scenario;
-  readonly exercised: ReadonlyMap<Property, number>;
-}
-
 /** @param stock the candidates that earlier runs have passed over. It begins with some of each suite. */
 function bestCandidate(
   options: WalkOptions,
   behaviour: Profile,
   sought: Sought,
-  stock: Set<Candidate>,
+  stock: Set<Preview>,
   random: Random,
   fewest: number,
 ): Scenario {
   const wanted = [...sought.keys()];
   const neediest = neediestSuite(sought);
-  const draw = (suite: Suite): Candidate =>
-    previewed(walk({ ...options, profile: behaviour }, random, suite), wanted, options.profile, behaviour);
+  const draw = (suite: Suite): Preview =>
+    previewOf(
+      walk({ ...options, profile: behaviour }, random, suite),
+      memoryAdapter(behaviour),
+      wanted,
+      options.profile,
+    );
   for (const suite of stock.size === 0 ? new Set(wanted.map((each) => each.suite)) : [neediest])
     for (let nth = 0; nth < fewest; nth += 1) stock.add(draw(suite));
   let [best] = ranked(stock, (each) => gainOf(each, sought));
@@ -169,14 +168,8 @@ function bestCandidate(
   return { ...best.scenario, profile: options.profile.name };
 }
 
-function previewed(scenario: Scenario, wanted: readonly Property[], profile: Profile, behaviour: Profile): Candidate {
-  const judge = newJudge(wanted, profile);
-  runSync(memoryAdapter(behaviour), scenario, judge);
-  return { scenario, exercised: new Map(wanted.map((property, nth) => [property, judge.exercised[nth] ?? 0])) };
-}
-
 /** A fault seldom shows at the first occasion, so further ones count too, each less than the one before. */
-function gainOf({ exercised }: Candidate, sought: Sought): number {
+function gainOf({ exercised }: Preview, sought: Sought): number {
   return [...sought.keys()].reduce(
     (sum, each) => sum + worth[each.level] * (1 - 3 / (3 + (exercised.get(each) ?? 0))),
     0,

@@ -1,13 +1,12 @@
-import type { Observation, SyncAdapter } from '../../../adapters/adapter.ts';
-import type { Profile } from '../../../model/profile.ts';
+import type { SyncAdapter } from '../../../adapters/adapter.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
-import { Cluster, newJudge, type Property } from '../../judging/index.ts';
-import { runSync } from '../execute.ts';
+import type { Property } from '../../judging/index.ts';
 import type { Random } from '../generator/random.ts';
 import { offDuringJob } from '../generator/sharedData/episodes.ts';
 import { walkEpisode } from '../generator/sharedData/walk.ts';
 import { type WalkOptions, walk } from '../generator/walk.ts';
 import { drawInTurns, ranked } from './candidates.ts';
+import { COMMAND_SECONDS, type Preview, previewOf } from './preview.ts';
 
 /**
  * Of so many drawn scenarios one is run. Drawing them takes seconds: so many of them are new each time, and the first one is chosen of
@@ -24,9 +23,6 @@ const ENOUGH = 3;
 /** Seeing a property once more is worth so much less; and what was hoped for in vain is a little less likely to come the next time. */
 const REPETITION_LOSS = 10;
 const DISAPPOINTMENT_LOSS = 1.2;
-/** What a command costs beside the time that it lets pass, which goes on meanwhile, and a scenario beside its commands. */
-const COMMAND_SECONDS = 1;
-const SCENARIO_SECONDS = 5;
 /**
  * So often a MUST about snapshots may miss its moment by chance. From then on the target gets twice as much time each time, as it
  * must be slow. Replicas are waited for anyway, and more time between commands would leave nothing that overlaps.
@@ -71,7 +67,7 @@ export function coverageGuided(
   // It is unknown how slow the target and the connection are, so every other candidate is foreseen as on a slow one.
   const draw = (random: Random, nth: number): Preview => {
     const scenario = walk(options, random);
-    return previewOf(nth % 2 === 0 ? scenario : slowly(scenario), scenario, reference, properties, options.profile);
+    return previewOf(scenario, reference, properties, options.profile, nth % 2 === 0 ? scenario : slowly(scenario));
   };
   return async (random) => {
     serial += 1;
@@ -89,49 +85,6 @@ export function coverageGuided(
     for (const nth of choice.exercised) foreseen[nth] = (foreseen[nth] ?? 0) + 1;
     return slowed(choice.scenario, slowness);
   };
-}
-
-/** What the reference says of a scenario. */
-interface Preview {
-  readonly scenario: Scenario;
-  /** When it showed something for the first time. */
-  readonly moments: readonly Moment[];
-}
-
-/** After so many commands and seconds, the properties at these places have had something to judge. */
-interface Moment {
-  readonly length: number;
-  readonly seconds: number;
-  readonly exercised: readonly number[];
-}
-
-/**
- * Looks at a scenario before it is run.
- * @param taken the same as it may happen on the target, with equally many commands for each of its own
- */
-function previewOf(
-  taken: Scenario,
-  scenario: Scenario,
-  reference: SyncAdapter,
-  properties: readonly Property[],
-  profile: Profile,
-): Preview {
-  const judge = newJudge(properties, profile);
-  const known = new Set<number>();
-  const moments: Moment[] = [];
-  const ownShare = scenario.commands.length / taken.commands.length;
-  let seconds = SCENARIO_SECONDS;
-  let done = 0;
-  runSync(reference, taken, judge, (command, _, before, after) => {
-    done += 1;
-    seconds += command.do === 'advance' ? waitedSeconds(before, after) : COMMAND_SECONDS;
-    const exercised = properties.flatMap((_, nth) => (judge.exercised[nth] === 0 || known.has(nth) ? [] : [nth]));
-    if (exercised.length === 0) return undefined;
-    for (const nth of exercised) known.add(nth);
-    moments.push({ length: Math.ceil(done * ownShare), seconds, exercised });
-    return undefined;
-  });
-  return { scenario, moments };
 }
 
 /** A scenario as far as it is worth its time. */
@@ -186,24 +139,4 @@ function slowed({ commands, ...rest }: Scenario, times: number): Scenario {
   const slow = (command: Command): Command =>
     command.do === 'advance' ? { ...command, seconds: times * command.seconds } : command;
   return { ...rest, commands: times === 1 ? commands : commands.map(slow) };
-}
-
-/** Nobody waits any longer once nothing will change by itself. */
-function waitedSeconds(before: Observation, after: Observation): number {
-  if (isQuiet(before)) return 0;
-  const untilMs = isQuiet(after)
-    ? Math.max(before.nowMs, ...after.ended.map(({ Finished }) => Finished ?? 0))
-    : after.nowMs;
-  return (untilMs - before.nowMs) / 1000;
-}
-
-function isQuiet(observation: Observation): boolean {
-  const { pending, running, scheduled, hints, sharedData } = observation;
-  return (
-    sharedData === undefined &&
-    pending.length + running.length + scheduled.length + hints.length === 0 &&
-    Cluster.allTablets(observation).every(
-      ({ missing, replicas }) => missing === 0 && replicas.every(({ Status }) => Status === 'OK'),
-    )
-  );
 }

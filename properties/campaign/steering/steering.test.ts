@@ -13,7 +13,7 @@ import type { CampaignOptions, Checkpoint } from '../types.ts';
 import { runJob } from '../work.ts';
 import { metBy } from './circumstances.ts';
 import { coverageFirst } from './coverageFirst.ts';
-import { Sample } from './sample.ts';
+import { sampleFor } from './sample.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
@@ -58,7 +58,7 @@ test('with shared data it is named with the condition of the snapshots', () => {
 test('chosen scenarios meet more than those that the seed gives first, and drills stay as they are', {
   tags: 'long',
 }, () => {
-  const sample = new Sample(drawing);
+  const sample = sampleFor(reference, drawing);
   const [blind, steered] = [undefined, (draw: () => Scenario) => sample.choose(draw)].map((choose) => {
     const chooser = coverageFirst(drawing, [], 3, profile, 60, choose);
     return Array.from({ length: 40 }, (_, nth) => chooser.scenarioOf(21 + nth));

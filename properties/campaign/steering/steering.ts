@@ -5,7 +5,10 @@ import type { Reach } from '../types.ts';
 import { drawInTurns, ranked } from './candidates.ts';
 import { metBy, naming } from './circumstances.ts';
 
-/** Chooses scenarios by what they meet on the reference, and the target has met least. */
+/** A third one adds about a tenth to the catches, and more than that to the time of a fast program. */
+const CANDIDATES = 2;
+
+/** Chooses scenarios by the combinations that they meet on the reference: the rarer in what it has learnt, the better. */
 export class Steering {
   readonly #reference: SyncAdapter;
   /** What the reference has met in any candidate, and in how many scenarios that were chosen. */
@@ -19,15 +22,30 @@ export class Steering {
 
   /** How much of what the reference has shown to exist the target has met; undefined before anything was chosen. */
   get reach(): Reach | undefined {
-    const missed = [...this.#foreseen.keys()].filter((name) => !this.#met.has(name)).sort();
-    return this.#foreseen.size === 0 ? undefined : { known: this.#foreseen.size, missed };
+    return this.#foreseen.size === 0 ? undefined : this.reachOf(this.#met);
   }
 
-  /** The best of so many candidates. */
+  /** The same for a target that has met these. */
+  reachOf(met: Pick<ReadonlySet<string>, 'has'>): Reach {
+    return { known: this.#foreseen.size, missed: [...this.#foreseen.keys()].filter((name) => !met.has(name)).sort() };
+  }
+
+  /** Counts the combinations of a scenario, which makes them worth less. */
+  learn(names: Iterable<string>, times = 1): void {
+    for (const name of names) this.#foreseen.set(name, (this.#foreseen.get(name) ?? 0) + times);
+  }
+
+  /** The best of a few scenarios. Nothing is learnt, so the choice does not depend on earlier ones. */
+  choose(draw: () => Scenario): Scenario {
+    const previews = Array.from({ length: CANDIDATES }, () => this.#previewed({ scenario: draw() }));
+    return ranked(previews, ({ gain }) => gain)[0].candidate.scenario;
+  }
+
+  /** The best of so many candidates, which is learnt. */
   async best<T extends { readonly scenario: Scenario }>(count: number, draw: () => T): Promise<T> {
-    const [best] = ranked(await drawInTurns(count, () => this.#previewed(draw())), ({ gain }) => gain);
-    for (const name of best.names) this.#foreseen.set(name, (this.#foreseen.get(name) ?? 0) + 1);
-    return best.candidate;
+    const previews = ranked(await drawInTurns(count, () => this.#previewed(draw())), ({ gain }) => gain);
+    for (const [nth, { names }] of previews.entries()) this.learn(names, nth === 0 ? 1 : 0);
+    return previews[0].candidate;
   }
 
   /** Follows one scenario on the target. */
@@ -36,9 +54,9 @@ export class Steering {
     return (_, before, after, command) => step(command, before, after);
   }
 
+  /** A candidate is tried as soon as it is drawn, while the model still recalls its steps. */
   #previewed<T extends { readonly scenario: Scenario }>(candidate: T) {
     const names = metBy(this.#reference, candidate.scenario);
-    for (const name of names) this.#foreseen.set(name, this.#foreseen.get(name) ?? 0);
     return { candidate, names, gain: [...names].reduce((sum, name) => sum + this.#worthOf(name), 0) };
   }
 

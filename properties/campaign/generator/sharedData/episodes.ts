@@ -1,5 +1,7 @@
 import type { Command } from '../../../../model/scenario.ts';
+import { setting } from '../../../../model/script.ts';
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
+import { just } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 import { copyOf } from './copies.ts';
 import { faultLetters } from './faults.ts';
@@ -60,7 +62,7 @@ export const failingJobs: Episode = (random) => [
 /** The leader restarts or changes in a cluster that has users, privileges and other objects, with or without a checkpoint of them. */
 export const restartWithObjects: Episode = (random) => [
   ...openingObjects,
-  always('createObject', () => ({ do: 'createObject', object: { kind: 'user', name: 'u1' } })),
+  just({ do: 'createObject', object: { kind: 'user', name: 'u1' } }),
   always('createObject', ({ meta }) => ({
     do: 'createObject',
     object: { kind: 'grant', user: 'u1', table: meta.tables[0]?.name ?? NO_TABLE },
@@ -178,14 +180,14 @@ const fresh: SharedDataLetter = {
   }),
 };
 
-const turnOnFresh = always('enableSnapshots', () => ({ do: 'enableSnapshots', volume: FRESH }));
-const dropFresh = always('dropVolume', () => ({ do: 'dropVolume', volume: FRESH }));
+const turnOnFresh = just({ do: 'enableSnapshots', volume: FRESH });
+const dropFresh = just({ do: 'dropVolume', volume: FRESH });
 const turnOnDefault = always('enableSnapshots', ({ meta }) => ({
   do: 'enableSnapshots',
   volume: meta.volumes.find(({ isDefault }) => isDefault)?.name ?? NO_VOLUME,
 }));
 const mend: SharedDataLetter = faultLetters.mendStore;
-const failFirstDelete = always('failStore', () => ({ do: 'failStore', request: 'delete', nth: 1 }));
+const failFirstDelete = just({ do: 'failStore', request: 'delete', nth: 1 });
 const failUpload: SharedDataLetter = {
   kind: 'failStore',
   isEnabled: isUp,
@@ -195,11 +197,7 @@ const copyDefault = always('copyVolume', ({ meta, nowMs }) => {
   const volume = meta.volumes.find(({ isDefault }) => isDefault)?.name ?? NO_VOLUME;
   return { do: 'copyVolume', volume, location: copyOf(volume, nowMs) };
 });
-const shortHistory = always('setConfig', () => ({
-  do: 'setConfig',
-  name: 'max_historical_automated_cluster_snapshot_jobs',
-  value: '2',
-}));
+const shortHistory = just(setting('max_historical_automated_cluster_snapshot_jobs', 2));
 /** The first database goes, with all that is in it. */
 export const dropDatabase = always('dropObject', ({ meta }) => ({
   do: 'dropObject',
@@ -214,7 +212,7 @@ const restoreNewest: SharedDataLetter = {
 };
 
 function intervalOf(seconds: string): SharedDataLetter {
-  return always('setConfig', () => ({ do: 'setConfig', name: INTERVAL, value: seconds }));
+  return just({ do: 'setConfig', name: INTERVAL, value: seconds });
 }
 
 /** So many seconds into the next job, which may still be under way or over then. */
@@ -224,7 +222,7 @@ export function intoJob(seconds: number): SharedDataLetter {
 
 /** Lets time pass. */
 export function wait(seconds: number): SharedDataLetter {
-  return always('advance', () => ({ do: 'advance', seconds }));
+  return just({ do: 'advance', seconds });
 }
 
 /** A letter that is enabled in every state. */

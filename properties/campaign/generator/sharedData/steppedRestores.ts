@@ -1,7 +1,7 @@
-import type { Command } from '../../../../model/scenario.ts';
 import { type ClusterObject, type Restore, snapshotParts } from '../../../../model/snapshot/commands.ts';
+import { just } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { always, type Episode, wait } from './episodes.ts';
+import { type Episode, wait } from './episodes.ts';
 import { objectLetters, openingObjects } from './objects.ts';
 import type { SharedDataLetter } from './places.ts';
 
@@ -30,10 +30,6 @@ const byMeta: Restore = { do: 'restore', source: { from: 'meta', trailingSlashes
 const oneJob = wait(610);
 /** Vacuum and the recycle bin get their turn. */
 const losses = [writeTable, writeTable, dropTable, wait(100)];
-
-function just(command: Command): SharedDataLetter {
-  return always(command.do, () => command);
-}
 
 /** It leaves a folder that is newer than the snapshot, and incomplete. */
 function failedJob(random: Random): readonly SharedDataLetter[] {

@@ -1,14 +1,15 @@
-import { carriesOut } from '../../../../adapters/adapter.ts';
 import type { CommandKind, Topology } from '../../../../model/scenario.ts';
 import { sharedDataRuns } from '../../../../model/snapshot/recall.ts';
 import { referenceSnapshotRules } from '../../../../model/snapshot/rules.ts';
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../../model/snapshot/step.ts';
+import { fitted } from '../../scripts/fitting.ts';
+import { garbageDuringJob } from '../../scripts/openings/garbage.ts';
+import { just } from '../alphabet.ts';
 import { type Course, type Drawn, follow } from '../course.ts';
 import { type Plan, type PlanOptions, planOf } from '../plan.ts';
 import type { Random } from '../random.ts';
 import { onCluster } from '../realTime.ts';
-import { garbageDuringJob } from './drills.ts';
 import { withEdition } from './edition.ts';
 import { type SharedDataSuite, sharedDataEmphases } from './emphasis.ts';
 import type { Episode } from './episodes.ts';
@@ -47,10 +48,9 @@ export function walkSharedDataDrill(options: PlanOptions, random: Random, turn: 
   const { capabilities, suite = '', topology, length } = options;
   if (!suite.split(',').includes('snapshot') || topology !== undefined || !capabilities.has('virtualTime'))
     return undefined;
-  const commands = garbageDuringJob(turn).filter((each) => capabilities.has(each.do) || !dispensable.includes(each.do));
-  if (commands.length > length || !commands.every((each) => carriesOut(options, each))) return undefined;
-  const letters = commands.map((command) => ({ kind: command.do, isEnabled: () => true, draw: () => command }));
-  return walkEpisode(() => letters, sharedDataTopology(random), options, random);
+  const { commands, lacking } = fitted(garbageDuringJob(turn), options, dispensable);
+  if (commands.length > length || lacking.length > 0) return undefined;
+  return walkEpisode(() => commands.map(just), sharedDataTopology(random), options, random);
 }
 
 /** A target that lacks one of these plays the rest. */

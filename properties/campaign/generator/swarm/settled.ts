@@ -1,8 +1,8 @@
 import { carriesOut } from '../../../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
 import { heal, query } from '../../../../model/script.ts';
+import { untilSettled } from '../../scripts/openings/steps.ts';
 import { oneIn, type Random } from '../random.ts';
-import { untilSettled } from '../scripted.ts';
 import type { WalkOptions } from '../walk.ts';
 import { settings } from './disturbances.ts';
 import { rareSettings } from './rareDisturbances.ts';
