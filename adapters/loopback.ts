@@ -1,11 +1,12 @@
 import type { Server } from 'node:http';
+import type { Server as TcpServer } from 'node:net';
 
 /**
  * Binds a server to the loopback, or to another address.
  * @param port 0 for a free one
  * @returns the port that was bound
  */
-export function listen(server: Server, port: number, host = '127.0.0.1'): Promise<number> {
+export function listen(server: TcpServer, port: number, host = '127.0.0.1'): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen({ host, port }, () => {

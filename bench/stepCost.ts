@@ -1,6 +1,7 @@
 import type { SyncSession } from '../adapters/adapter.ts';
 import type { Profile } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
+import { load, wait } from '../model/script.ts';
 import { type Judge, newJudge } from '../properties/judging/index.ts';
 import {
   coldPartitions,
@@ -102,7 +103,7 @@ function costOf(commands: readonly Command[], take: Take): RoundCost {
 /** Every round begins with a new hot table, because what a table remembers of its loads would make later rounds dearer. */
 function cleanUp(round: number, profile: Profile): readonly { command: Command; choices: readonly number[] }[] {
   const drop = { command: { do: 'dropTable' as const, table: hotTable }, choices: noChoices };
-  const check = { command: advance(profile.checkerIntervalMs / 1000), choices: noChoices };
+  const check = { command: wait(profile.checkerIntervalMs), choices: noChoices };
   return round === 0 ? [newHotTable, check] : [drop, newHotTable, check];
 }
 
@@ -112,34 +113,27 @@ function cleanUp(round: number, profile: Profile): readonly { command: Command; 
  */
 function mixOf(cluster: LargeCluster, round: number): readonly Command[] {
   const cold = coldTable((round * 7) % cluster.coldTables);
-  const load = (nth: number, table: string, partitions: readonly string[]): Command => {
-    return { do: 'load', load: `l${round}-${nth}`, table, partitions };
-  };
   const query: Command = { do: 'query', table: hotTable };
   return [
-    load(1, hotTable, hotPartitions.slice(0, 1)),
+    load(`l${round}-1`, hotTable, hotPartitions.slice(0, 1)),
     query,
-    load(2, cold, [`p${1 + (round % coldPartitions)}`]),
-    advance(1),
-    load(3, hotTable, hotPartitions),
+    load(`l${round}-2`, cold, [`p${1 + (round % coldPartitions)}`]),
+    wait(1_000),
+    load(`l${round}-3`, hotTable, hotPartitions),
     query,
-    advance(1),
+    wait(1_000),
     { do: 'crashBackend', backend: hotBackend },
-    load(4, hotTable, hotPartitions),
-    advance(5),
-    load(5, hotTable, hotPartitions.slice(1)),
+    load(`l${round}-4`, hotTable, hotPartitions),
+    wait(5_000),
+    load(`l${round}-5`, hotTable, hotPartitions.slice(1)),
     query,
     { do: 'restartBackend', backend: hotBackend },
-    advance(5),
-    advance(8),
+    wait(5_000),
+    wait(8_000),
     query,
-    load(6, cold, [`p${1 + ((round + 1) % coldPartitions)}`]),
-    advance(10),
-    advance(10),
+    load(`l${round}-6`, cold, [`p${1 + ((round + 1) % coldPartitions)}`]),
+    wait(10_000),
+    wait(10_000),
     query,
   ];
-}
-
-function advance(seconds: number): Command {
-  return { do: 'advance', seconds };
 }

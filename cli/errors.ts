@@ -3,13 +3,9 @@ import { DataError, MissingInputError, OutputError } from '../fixtures/errors.ts
 import { InvalidRecordingError, RecordingsNotFoundError } from '../fixtures/recorded/errors.ts';
 import { exits } from './exits.ts';
 
-/** The command line asks for something that does not exist or makes no sense. */
+/** The command line asks for something that does not exist or makes no sense. The message names what is allowed. */
 export class UsageError extends Error {
-  /** @param message one sentence that names what is allowed. */
-  constructor(message: string) {
-    super(message);
-    this.name = 'UsageError';
-  }
+  override name = 'UsageError';
 }
 
 /** The surroundings keep the command from working, for example a port that is taken. */

@@ -1,4 +1,4 @@
-// For the hot path, where the built-in ways cost several times as much as these loops.
+// What arrays lack, and loops for the hot path, where the built-in ways cost several times as much.
 
 /** The same as `values.flatMap(listOf)`. */
 export function concatMap<T, U>(values: readonly T[], listOf: (value: T) => readonly U[]): U[] {
@@ -48,4 +48,36 @@ export function updated<T>(values: readonly T[], change: (value: T) => T): reado
     place += 1;
   }
   return changed ?? values;
+}
+
+/** The members that have the same key, in their order. Those without a key are left out. */
+export function grouped<Key, T>(members: Iterable<T>, keyOf: (member: T) => Key | undefined): Map<Key, [T, ...T[]]> {
+  const groups = new Map<Key, [T, ...T[]]>();
+  for (const member of members) {
+    const key = keyOf(member);
+    if (key === undefined) continue;
+    if (groups.get(key)?.push(member) === undefined) groups.set(key, [member]);
+  }
+  return groups;
+}
+
+/** Whether two lists hold the same objects in the same order. */
+export function sameElements<T>(left: readonly T[], right: readonly T[]): boolean {
+  return left.length === right.length && left.every((element, nth) => element === right[nth]);
+}
+
+/** What one list has more often than another. */
+export function surplus<T>(of: readonly T[], over: readonly T[]): T[] {
+  const left = new Map<T, number>();
+  for (const each of over) left.set(each, (left.get(each) ?? 0) + 1);
+  return of.filter((each) => {
+    const count = left.get(each) ?? 0;
+    left.set(each, count - 1);
+    return count <= 0;
+  });
+}
+
+/** The sum of some numbers. */
+export function sumOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0);
 }

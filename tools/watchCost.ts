@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import mysql, { type Connection } from 'mysql2/promise';
+import { median } from '../bench/rounds.ts';
 
 /**
  * Measures what `watch` costs the cluster that it looks at: `npm run build && npx tsx tools/watchCost.ts [SECONDS]`. The
@@ -95,10 +96,6 @@ async function measure(isWatched: boolean, round: number): Promise<number> {
       if (child?.kill() === true) await once(child, 'exit');
     }
   }
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((left, right) => left - right)[Math.floor(values.length / 2)] ?? Number.NaN;
 }
 
 const alone: number[] = [];

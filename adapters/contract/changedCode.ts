@@ -1,3 +1,4 @@
+import { grouped } from '../../model/lists.ts';
 import type { Code, Method, SourceLine } from './coverage.ts';
 
 /** A method that another build lacks, or has with other instructions. */
@@ -22,11 +23,7 @@ export function otherChangedFiles({ others: one }: Code, { others: other }: Code
 
 /** Lambdas keep their order, which alone tells which is used where. That of overloads means nothing. */
 function byName(methods: readonly Method[]): ReadonlyMap<string, readonly Method[]> {
-  const groups = new Map<string, Method[]>();
-  for (const method of methods) {
-    const key = `${method.file} ${method.name}`;
-    groups.set(key, [...(groups.get(key) ?? []), method]);
-  }
+  const groups = grouped(methods, ({ file, name }) => `${file} ${name}`);
   for (const [key, group] of groups)
     if (!key.includes('.lambda$')) group.sort((one, other) => one.digest - other.digest);
   return groups;

@@ -1,3 +1,4 @@
+import { surplus } from '../../model/lists.ts';
 import { at, set, type Vector } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Observation, PartitionView, TabletView, TableView } from '../adapter.ts';
@@ -120,12 +121,5 @@ function partitionView(
 
 /** The rows that `before` does not have, as a multiset: the history forgets its oldest rows and may hold equal ones. */
 function added(before: readonly TaskRow[], now: readonly TaskRow[]): readonly TaskRow[] {
-  if (before === now) return [];
-  const counts = new Map<TaskRow, number>();
-  for (const row of before) counts.set(row, (counts.get(row) ?? 0) + 1);
-  return now.filter((row) => {
-    const left = counts.get(row) ?? 0;
-    if (left > 0) counts.set(row, left - 1);
-    return left === 0;
-  });
+  return before === now ? [] : surplus(now, before);
 }

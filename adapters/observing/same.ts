@@ -1,7 +1,4 @@
-/** Whether two lists hold the same objects in the same order. */
-export function sameElements<T>(left: readonly T[], right: readonly T[]): boolean {
-  return left.length === right.length && left.every((element, nth) => element === right[nth]);
-}
+import { sameElements } from '../../model/lists.ts';
 
 /** `right`, or `left` when both hold the same. */
 export function unlessSame<T>(left: readonly T[], right: readonly T[]): readonly T[] {

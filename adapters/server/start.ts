@@ -63,10 +63,7 @@ function configure(cluster: Cluster, settings: readonly Setting[]): void {
 
 /** The server cannot start with such a configuration. */
 export class SettingError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'SettingError';
-  }
+  override name = 'SettingError';
 }
 
 async function moveInFirst({ main: { shared } }: Clusters): Promise<void> {
@@ -83,10 +80,7 @@ async function moveInFirst({ main: { shared } }: Clusters): Promise<void> {
 
 /** Objects of somebody else are where a cluster would keep its own. */
 export class OccupiedBucketError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'OccupiedBucketError';
-  }
+  override name = 'OccupiedBucketError';
 }
 
 async function reconcileAll({ main, privates }: Clusters): Promise<void> {

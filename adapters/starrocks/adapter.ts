@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { jsonIn } from '../../model/json.ts';
 import type { Profile } from '../../model/profile.ts';
 import { isSnapshotCommand } from '../../model/snapshot/commands.ts';
 import { type AsyncAdapter, allCapabilities, type Capability, type LawCall, TargetError } from '../adapter.ts';
@@ -130,10 +131,7 @@ async function askLaw(pool: Pool, { law, args }: LawCall): Promise<unknown> {
   const sql = `CALL chaos.law(${quotedText(law)}, ${quotedText(JSON.stringify(args))})`;
   const text = await askText(wire, sql);
   pool.give(wire);
-  try {
-    const answer: unknown = JSON.parse(text);
-    return answer ?? undefined;
-  } catch {
-    throw unreadable(sql, `expected JSON, got "${text.slice(0, 40)}"`);
-  }
+  const answer = jsonIn(text);
+  if (answer === undefined) throw unreadable(sql, `expected JSON, got "${text.slice(0, 40)}"`);
+  return answer ?? undefined;
 }

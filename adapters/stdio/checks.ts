@@ -1,5 +1,6 @@
 import type { ValidateFunction } from 'ajv/dist/2020.js';
 import type { Flaw } from '../../model/flaw.ts';
+import { isObject } from '../../model/json.ts';
 import { schemaCompiler } from '../documents/schemaCompiler.ts';
 import { firstFlaw } from '../documents/schemaErrors.ts';
 import schema from './stdio-answer.schema.json' with { type: 'json' };
@@ -44,9 +45,4 @@ function withoutListsOf(passed: WireShown, answer: unknown): unknown {
     if (Array.isArray(list) && observation[name] === list) observation[name] = [];
   }
   return { ...answer, observation };
-}
-
-/** Whether a value is what JSON calls an object. */
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,7 +1,8 @@
 import type { Flaw } from '../../model/flaw.ts';
+import { isObject } from '../../model/json.ts';
 import { TargetError } from '../adapter.ts';
 import { parseJson } from '../documents/json.ts';
-import { type Checks, isObject } from './checks.ts';
+import type { Checks } from './checks.ts';
 import { JsonReader } from './jsonReader.ts';
 import { type Program, strayLine } from './program.ts';
 import type { Answers, WireShown } from './wireTypes.ts';

@@ -1,5 +1,5 @@
+import { isObject } from '../../model/json.ts';
 import { show } from '../documents/schemaErrors.ts';
-import { isObject } from './checks.ts';
 import type { WireChanges, WireShown, WireTask } from './wireTypes.ts';
 
 /** What a program has shown of one cluster: its last whole observation, with the changes that it has told since. */

@@ -1,12 +1,12 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
-import { sameElements } from '../../adapters/observing/same.ts';
 import type { Answer, OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
 import { scratchBeside } from '../../fixtures/files.ts';
 import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/file.ts';
 import type { AnswerLine, HeadLine, RecordingLine } from '../../fixtures/runs/format.ts';
 import { recordedAdapter } from '../../fixtures/runs/record.ts';
+import { sameElements } from '../../model/lists.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Finding } from '../../properties/campaign/index.ts';
 import { recordingName } from '../../reports/folder.ts';

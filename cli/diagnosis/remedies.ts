@@ -1,8 +1,8 @@
 import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
+import { grouped } from '../../model/lists.ts';
 import { counted } from '../../reports/text.ts';
 import type { Evidence } from './evidence/evidence.ts';
 import type { Home } from './evidence/homes.ts';
-import { grouped } from './evidence/sheets.ts';
 import type { SeenTablet } from './evidence/tablets.ts';
 import type { Measure } from './forecast/forecast.ts';
 import type { Step } from './problem.ts';

@@ -1,4 +1,5 @@
 import { ordinalsIn } from '../ordinals.ts';
+import { shareOf } from '../replication/decisions/clusterLoad.ts';
 import type { Backend, Disk, State } from '../replication/state.ts';
 import { reportedFreeBytes } from '../replication/usage.ts';
 import { at } from '../vector.ts';
@@ -48,7 +49,7 @@ function backendRow({ state, surroundings }: Shown, backend: Backend): ShownBack
     TotalCapacity: total,
     UsedPct: percentOf(total - free, total),
     MaxDiskUsedPct: percentText(
-      Math.max(0, ...disks.map((disk) => share(disk.totalBytes - disk.freeBytes, disk.totalBytes))),
+      Math.max(0, ...disks.map((disk) => shareOf(disk.totalBytes - disk.freeBytes, disk.totalBytes))),
     ),
     ErrMsg: alive ? '' : `backend ${backend.id} does not answer heartbeats`,
     Version: 'tabletproof',
@@ -127,11 +128,7 @@ function sumOf(disks: readonly Capacity[], what: keyof Capacity): number {
 }
 
 function percentOf(part: number, whole: number): string {
-  return percentText(share(part, whole));
-}
-
-function share(part: number, whole: number): number {
-  return whole === 0 ? 0 : part / whole;
+  return percentText(shareOf(part, whole));
 }
 
 function percentText(part: number): string {

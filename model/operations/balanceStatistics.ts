@@ -1,3 +1,4 @@
+import { sumOf } from '../lists.ts';
 import type { BalanceKind, State, Task } from '../replication/state.ts';
 import type { Medium } from '../scenario.ts';
 import type { Shown } from './answer.ts';
@@ -94,8 +95,4 @@ export function schedulerStatistic(state: State): SchedulerStatRow[] {
     ['num of balance scheduled', count((task) => task.type === 'BALANCE' && task.lastScheduledMs >= 0)],
   ];
   return values.map(([Item, value]) => ({ Item, Value: String(value), Increase: '0' }));
-}
-
-function sumOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
 }

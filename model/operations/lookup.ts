@@ -1,6 +1,7 @@
 import { concatMap } from '../lists.ts';
+import { tabletsOf } from '../replication/draft.ts';
 import type { Partition, State, Table, Tablet } from '../replication/state.ts';
-import { at, toArray } from '../vector.ts';
+import { toArray } from '../vector.ts';
 import { type Refused, refusing, type Shown } from './answer.ts';
 
 /** A table as a statement names it, and the partitions of its clause; undefined without one. */
@@ -73,12 +74,7 @@ export function tabletOfId(state: State, id: number): Tablet | undefined {
 
 /** The tablets of a partition, in bucket order. */
 export function tabletsIn(state: State, partition: Partition): Tablet[] {
-  const tablets: Tablet[] = [];
-  for (let bucket = 0; bucket < partition.buckets; bucket += 1) {
-    const tablet = at(state.tablets, partition.firstTablet + bucket);
-    if (tablet !== undefined) tablets.push(tablet);
-  }
-  return tablets;
+  return tabletsOf({ state }, partition);
 }
 
 /** All tablets of a table, partition by partition. */

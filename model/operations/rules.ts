@@ -1,5 +1,5 @@
 import { type Cited, cited } from '../clauses.ts';
-import { concatMap } from '../lists.ts';
+import { concatMap, sumOf } from '../lists.ts';
 import type { TabletStatus } from '../replication/decisions/health.ts';
 import { replicaStates } from '../replication/decisions/healthFacts.ts';
 import type { Backend, Database, Partition, RepairHint, Replica, Tablet, Task } from '../replication/state.ts';
@@ -198,8 +198,4 @@ function missingCell(tabletId: string, column: string): Cell {
   if (column === 'TabletId') return tabletId;
   if (column === 'Status') return 'MISSING';
   return nullWhenMissing.includes(column) ? null : '-1';
-}
-
-function sumOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
 }

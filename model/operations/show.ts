@@ -111,6 +111,10 @@ function statisticPathIn(result: ResultSet): string | undefined {
   return /^\d+$/.test(id) ? `/statistic/${id}` : undefined;
 }
 
-function cellOf({ columns }: ResultSet, row: ResultSet['rows'][number] | undefined, name: string): string | null {
+export function cellOf(
+  { columns }: ResultSet,
+  row: ResultSet['rows'][number] | undefined,
+  name: string,
+): string | null {
   return row?.[columns.indexOf(name)] ?? null;
 }

@@ -192,10 +192,10 @@ export function putPartition(draft: Draft, table: Table, index: number, partitio
 }
 
 /** The tablets of a partition, in bucket order. */
-export function tabletsOf(draft: Draft, partition: Partition): Tablet[] {
+export function tabletsOf({ state }: { readonly state: Pick<State, 'tablets'> }, partition: Partition): Tablet[] {
   const tablets: Tablet[] = [];
   for (let bucket = 0; bucket < partition.buckets; bucket += 1) {
-    const tablet = tabletAt(draft, partition.firstTablet + bucket);
+    const tablet = at(state.tablets, partition.firstTablet + bucket);
     if (tablet !== undefined) tablets.push(tablet);
   }
   return tablets;

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap } from '../../model/lists.ts';
+import { concatMap, grouped } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
@@ -223,14 +223,7 @@ export function hasOnlyNewMoves(step: Step): boolean {
 
 /** The tablets of each partition, by table and partition. */
 export function partitionsIn(observation: Observation): Map<string, TabletView[]> {
-  const partitions = new Map<string, TabletView[]>();
-  for (const tablet of Cluster.allTablets(observation)) {
-    const key = `${tablet.table}/${tablet.partition}`;
-    const known = partitions.get(key);
-    if (known === undefined) partitions.set(key, [tablet]);
-    else known.push(tablet);
-  }
-  return partitions;
+  return grouped(Cluster.allTablets(observation), ({ table, partition }) => `${table}/${partition}`);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { backendKinds, type Observation, type TabletView } from '../../adapters/adapter.ts';
+import { sameElements } from '../../model/lists.ts';
 import type { Command, OnPartitions, Outcome } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
@@ -13,7 +14,9 @@ export function hasIntervened(command: Command, before: Observation, after: Obse
   const { sharedData: later } = after;
   if (earlier !== undefined && later !== undefined) return isMoving(earlier) || isMoving(later);
   if (after.nowMs - before.nowMs > LONGEST_MOMENT_MS || hasReport(command, before, after)) return true;
-  return hasRound(before, after) || !sameTexts(aliveIn(before), aliveIn(after)) || losesHints(command, before, after);
+  return (
+    hasRound(before, after) || !sameElements(aliveIn(before), aliveIn(after)) || losesHints(command, before, after)
+  );
 }
 
 /** What was seen after a command, as of the moment before it: a command takes no time of its own. */
@@ -43,7 +46,7 @@ function hasReport(command: Command, before: Observation, after: Observation): b
 
 /** Tasks are born, begin and end in rounds only. An attempt that fails counts if the task is not what it was. */
 function hasRound(before: Observation, after: Observation): boolean {
-  if (after.ended.length > 0 || !sameTexts(before.running.map(Tasks.identity), after.running.map(Tasks.identity)))
+  if (after.ended.length > 0 || !sameElements(before.running.map(Tasks.identity), after.running.map(Tasks.identity)))
     return true;
   const known = new Map(before.pending.map((task) => [Tasks.identity(task), task]));
   return after.pending.some((task) => {
@@ -117,8 +120,4 @@ function aliveIn({ backends }: Observation): readonly string[] {
 /** Whether a snapshot is being made or removed, or a restore is under way. */
 function isMoving({ jobs, restoreState }: SharedDataView): boolean {
   return restoreState === 'restoring' || jobs.some(({ STATE }) => STATE !== 'FINISHED' && STATE !== 'DELETED');
-}
-
-function sameTexts(left: readonly string[], right: readonly string[]): boolean {
-  return left.length === right.length && left.every((text, nth) => text === right[nth]);
 }

@@ -1,3 +1,4 @@
+import { jsonIn } from '../../model/json.ts';
 import type { Say } from '../judging/index.ts';
 
 /** What a cell such as ClusterDiskBalanceStat claims. */
@@ -23,12 +24,8 @@ const membersOfType: ReadonlyMap<unknown, readonly [amount: string, owner: strin
 
 /** The members of the JSON object in a cell; undefined when there is none. */
 export function membersIn(cell: string): ReadonlyMap<string, unknown> | undefined {
-  try {
-    const value: unknown = JSON.parse(cell);
-    return typeof value === 'object' && value !== null ? new Map(Object.entries(value)) : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = jsonIn(cell);
+  return typeof value === 'object' && value !== null ? new Map(Object.entries(value)) : undefined;
 }
 
 /** Reads a state of balance, and judges what it says by itself. Undefined when it is wrong. */

@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { grouped } from '../../model/lists.ts';
 import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
@@ -103,12 +104,6 @@ function judgeEndsOfTablet(say: Say, path: string, shown: readonly Shown[], own:
 /** How a system prints an end that a task does not have is its own business. */
 function isShownAs(cell: string, id: string): boolean {
   return id === '-1' || cell === id;
-}
-
-function grouped<T>(all: readonly T[], keyOf: (each: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const each of all) groups.set(keyOf(each), [...(groups.get(keyOf(each)) ?? []), each]);
-  return groups;
 }
 
 /** By the index of each tablet, when it changed last. */

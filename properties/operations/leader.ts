@@ -1,5 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { startsFromImage } from '../../adapters/adapter.ts';
+import { surplus } from '../../model/lists.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
@@ -16,7 +17,6 @@ import {
   Tablets,
   Tasks,
 } from '../judging/index.ts';
-import { surplus } from './results.ts';
 
 /** What an ordinary restart or another leader leaves as it was (R22). */
 export const leaderProperties: readonly Property[] = [

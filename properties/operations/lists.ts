@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { surplus } from '../../model/lists.ts';
 import { excuses, type Property, type Say, type Step, stated, Tasks } from '../judging/index.ts';
-import { isSame, resultsOf, shownRows, some, surplus } from './results.ts';
+import { isSame, resultsOf, shownRows, some } from './results.ts';
 
 /** A list that is shown holds no more tasks than this (statements.md#lists-of-tasks). */
 const MOST_SHOWN = 1_000;

@@ -104,17 +104,6 @@ export function shownKey(row: Shown): string {
   return `${row.cell('TabletId')}/${row.cell('ReplicaId')}`;
 }
 
-/** What one list has more often than another. */
-export function surplus(of: readonly string[], over: readonly string[]): string[] {
-  const left = new Map<string, number>();
-  for (const each of over) left.set(each, (left.get(each) ?? 0) + 1);
-  return of.filter((each) => {
-    const count = left.get(each) ?? 0;
-    left.set(each, count - 1);
-    return count <= 0;
-  });
-}
-
 /** At most three of a list, for messages. */
 export function some(list: readonly string[]): string {
   return list.length > 3 ? `${list.slice(0, 3).join(', ')} and ${list.length - 3} more` : list.join(', ');

@@ -1,5 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap } from '../../model/lists.ts';
+import { concatMap, surplus } from '../../model/lists.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type TabletProperty,
   Tablets,
 } from '../judging/index.ts';
-import { answerTo, replicaKey, type Shown, shownKey, some, surplus, wholeNumber } from './results.ts';
+import { answerTo, replicaKey, type Shown, shownKey, some, wholeNumber } from './results.ts';
 
 const common = { level: 'must', suite: 'operations' } as const;
 

@@ -1,4 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
+import { surplus } from '../../model/lists.ts';
 import type { Profile } from '../../model/profile.ts';
 import { replicaStates } from '../../model/replication/decisions/healthFacts.ts';
 import type { ResultSet, ShowTablet, ShowTablets } from '../../model/scenario.ts';
@@ -6,7 +7,7 @@ import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { Cluster, convention, excuses, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
 import type { Answer, Shown } from './results.ts';
-import { answerTo, isSame, replicaKey, shownKey, shownRows, some, surplus, wholeNumber } from './results.ts';
+import { answerTo, isSame, replicaKey, shownKey, shownRows, some, wholeNumber } from './results.ts';
 
 const common = { level: 'must', suite: 'operations', form: 'outcome' } as const;
 

@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
 import { emptyBucket, stored, truncated, withObject, withoutObject } from '../../../model/snapshot/bucket.ts';
 import { imageMeta } from '../../../model/snapshot/images.ts';
 import { withoutSlashes } from '../../../model/snapshot/jobRules.ts';
 import type { SnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { Bucket, SharedDataState, StoredObject } from '../../../model/snapshot/state.ts';
+import { md5 } from '../../objects/shelf.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import { differenceOf } from './difference.ts';
 import { bytesOf, type ChecksumOf, checksumOfBytes } from './image.ts';
@@ -144,10 +144,6 @@ function clusterFolders({ meta, star, bucket }: SharedDataState): readonly strin
 
 function entriesOf(bucket: Bucket): [string, StoredObject][] {
   return [...bucket.values()].flatMap((objects) => [...objects]);
-}
-
-function md5(bytes: Uint8Array): string {
-  return createHash('md5').update(bytes).digest('hex');
 }
 
 /** Checksums of images: of those that were seen, of those in the bucket, and of the newest that the leader has. */

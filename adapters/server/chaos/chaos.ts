@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../model/json.ts';
 import { allCapabilities, lawNames } from '../../adapter.ts';
 import { answer, readerOf } from '../../memory.ts';
 import { nowIn } from '../clusters/cluster.ts';
@@ -97,11 +98,7 @@ function askLaw({ cluster }: Session, name: string, text: string): Reply {
 }
 
 function lawArguments(name: string, text: string): unknown[] {
-  try {
-    const args: unknown = JSON.parse(text);
-    if (Array.isArray(args)) return args;
-  } catch {
-    // Told below, like any other text that is no list.
-  }
+  const args = jsonIn(text);
+  if (Array.isArray(args)) return args;
   throw refusal(`The arguments of '${name}' must be a JSON list such as [3, "ALL"].`);
 }

@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../model/json.ts';
 import {
   type Restore,
   type RestoredFrontend,
@@ -53,11 +54,9 @@ function volumeFrom(value: unknown): RestoredVolume {
 }
 
 function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw wrong('they are no JSON');
-  }
+  const value = jsonIn(text);
+  if (value === undefined) throw wrong('they are no JSON');
+  return value;
 }
 
 function objectOf(value: unknown, what: string): Fields {

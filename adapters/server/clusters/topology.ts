@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../model/json.ts';
 import type { BackendSpec, DiskSpec, Topology } from '../../../model/scenario.ts';
 import { sharedDataFrom } from './sharedDataTopology.ts';
 import { fieldOf, listIn, wrong } from './topologyParts.ts';
@@ -57,9 +58,7 @@ function isByteCount(value: unknown): value is number {
 }
 
 function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw wrong('it is no JSON');
-  }
+  const value = jsonIn(text);
+  if (value === undefined) throw wrong('it is no JSON');
+  return value;
 }

@@ -9,6 +9,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { isObject, jsonIn } from '../../../model/json.ts';
 import type { Param } from '../protocol/index.ts';
 
 /** A value bound to a `?`, as JSON can hold it. */
@@ -51,10 +52,7 @@ export interface Journal {
 
 /** A journal that cannot be gone on with. */
 export class JournalError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'JournalError';
-  }
+  override name = 'JournalError';
 }
 
 const fileName = 'shared-data.journal';
@@ -159,12 +157,8 @@ function entryOf(path: string, line: string, number: number): JournalEntry {
 }
 
 function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(line);
-    return typeof value === 'object' && value !== null ? { ...value } : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = jsonIn(line);
+  return isObject(value) ? value : undefined;
 }
 
 function isEntry(entry: object): entry is JournalEntry {

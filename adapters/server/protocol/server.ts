@@ -1,5 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { createSecureContext } from 'node:tls';
+import { listen } from '../../loopback.ts';
 import { type Channel, openChannel } from './channel.ts';
 import { type ServerContext, serveConnection } from './connection.ts';
 import type { Account, MysqlServer, ServerOptions } from './types.ts';
@@ -21,7 +22,7 @@ export async function startMysqlServer(options: ServerOptions): Promise<MysqlSer
   };
   const channels = new Set<Channel>();
   const server = createServer({ noDelay: true }, acceptor(context, channels));
-  await listen(server, options);
+  await listen(server, options.port, options.host);
   const { host, port } = boundAddress(server, options);
   let closing: Promise<void> | undefined;
   const close = () => {
@@ -55,20 +56,6 @@ function checkOptions({ serverVersion, accounts }: ServerOptions): void {
 function sameUser(account: Account): (other: Account) => boolean {
   return (other) => other.user === account.user;
 }
-
-function listen(server: Server, { host, port }: ServerOptions): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen({ host, port }, () => {
-      server.off('error', reject);
-      server.on('error', ignoreFailedAccept);
-      resolve();
-    });
-  });
-}
-
-/** A connection that could not be accepted is the loss of one client, which retries; without a listener it would end the process. */
-function ignoreFailedAccept(): void {}
 
 function boundAddress(server: Server, options: ServerOptions): { readonly host: string; readonly port: number } {
   const address = server.address();

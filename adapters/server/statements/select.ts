@@ -1,3 +1,4 @@
+import { grouped } from '../../../model/lists.ts';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
 import { type Draft, open, tabletsOf } from '../../../model/replication/draft.ts';
 import { query, readReplica } from '../../../model/replication/queries.ts';
@@ -200,14 +201,7 @@ function groupsOf(
   const positions = groupBy.map((name) => columnPosition(definition?.columns ?? [], name));
   checkGrouping(groupBy, positions, outputs, definition);
   if (groupBy.length === 0) return [rows];
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = JSON.stringify(positions.map((position) => row[position]));
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [row]);
-    else group.push(row);
-  }
-  return [...groups.values()];
+  return [...grouped(rows, (row) => JSON.stringify(positions.map((position) => row[position]))).values()];
 }
 
 function checkGrouping(

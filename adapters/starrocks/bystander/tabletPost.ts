@@ -13,10 +13,10 @@ import {
 import { type BackendView, type Observation, TargetError } from '../../adapter.ts';
 import { streaksAfter, unpublishedAfter, withPassedOver } from '../../observing/progress.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
-import { askRows } from '../connection/ask.ts';
 import type { Wire } from '../connection/wire.ts';
 import { neededOfBackends } from '../views/needed.ts';
-import { createRowReader, createSpareReader, type RowReader } from '../views/rowCache.ts';
+import { proc } from '../views/reader.ts';
+import { createRowReader, createSpareReader } from '../views/rowCache.ts';
 import { replicasOf } from './neglectReader.ts';
 import { createOverviewReader } from './overviewReader.ts';
 import { createRowClock } from './rowClock.ts';
@@ -50,10 +50,10 @@ export function tabletPost(wire: Wire, profile: Profile, databases: readonly str
         before = now;
         overviewBefore = overview;
       }
-      const counts = await rowsOf(wire, '/cluster_balance', readCounts);
+      const counts = await proc(wire, '/cluster_balance', readCounts);
       const lists = await readLists(new Map(counts.map(({ Item, Number: count }) => [Item, count])), again);
-      const rows = await rowsOf(wire, '/backends', readBackends);
-      const statistic = await rowsOf(wire, '/statistic', readStatistic);
+      const rows = await proc(wire, '/backends', readBackends);
+      const statistic = await proc(wire, '/statistic', readStatistic);
       // A frontend that has no path at all is not the leader, or has only just become it.
       if (counts.some(hasNoSlots) && rows.some(({ Alive }) => Alive)) {
         throw new TargetError('unable', 'the frontend shows no clone slots: its scheduler does not work yet');
@@ -78,11 +78,6 @@ export function tabletPost(wire: Wire, profile: Profile, databases: readonly str
 function hasNothingToDo({ backends, pending, running, scheduled, ended }: Observation): boolean {
   const isIdle = pending.length + running.length + scheduled.length + ended.length === 0;
   return isIdle && backends.every(({ alive, decommissioned }) => alive && !decommissioned);
-}
-
-async function rowsOf<Row>(wire: Wire, path: string, read: RowReader<Row>): Promise<readonly Row[]> {
-  const sql = `SHOW PROC '${path}'`;
-  return read(sql, await askRows(wire, sql));
 }
 
 function hasNoSlots({ Item, Number: count }: BalanceRow): boolean {

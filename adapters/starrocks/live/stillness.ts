@@ -1,7 +1,7 @@
+import { sameElements } from '../../../model/lists.ts';
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
 import type { BackendRow, ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
 import type { PartitionLook, TableLook, TabletLook } from '../../observing/look.ts';
-import { sameElements } from '../../observing/same.ts';
 import type { SqlLook } from '../views/look.ts';
 
 /**

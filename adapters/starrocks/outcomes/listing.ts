@@ -1,3 +1,4 @@
+import { cellOf } from '../../../model/operations/show.ts';
 import type { Command, ResultSet } from '../../../model/scenario.ts';
 import { unreadable } from '../connection/failures.ts';
 import type { RowsAnswer } from '../connection/wire.ts';
@@ -52,8 +53,4 @@ function databaseStatistic(answer: ResultSet, home: string): string | undefined 
   const row = answer.rows.find((cells) => cellOf(answer, cells, 'DbName') === home);
   const id = cellOf(answer, row, 'DbId') ?? '';
   return /^\d+$/.test(id) ? `SHOW PROC '/statistic/${id}'` : undefined;
-}
-
-function cellOf({ columns }: ResultSet, row: ResultSet['rows'][number] | undefined, name: string): string | null {
-  return row?.[columns.indexOf(name)] ?? null;
 }

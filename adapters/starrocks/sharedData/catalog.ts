@@ -1,3 +1,4 @@
+import { isObject, jsonIn } from '../../../model/json.ts';
 import type { CatalogView, SharedTableView, VolumeView } from '../../../model/views/sharedData.ts';
 import { askRows } from '../connection/ask.ts';
 import { unreadable } from '../connection/failures.ts';
@@ -82,13 +83,9 @@ export async function tables(
 }
 
 function volumeIn(sql: string, properties: string): string {
-  try {
-    const value: unknown = JSON.parse(properties);
-    const fields: Readonly<Record<string, unknown>> = typeof value === 'object' && value !== null ? { ...value } : {};
-    return String(fields.storage_volume ?? '');
-  } catch {
-    throw unreadable(sql, 'PROPERTIES of a table are no JSON');
-  }
+  const value = jsonIn(properties);
+  if (value === undefined) throw unreadable(sql, 'PROPERTIES of a table are no JSON');
+  return isObject(value) ? String(value.storage_volume ?? '') : '';
 }
 
 /** The loads of all visible rows; undefined when the table cannot be read. */

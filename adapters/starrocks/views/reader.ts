@@ -173,7 +173,7 @@ function balance<Row>(wire: Wire, list: string, read: RowReader<Row>): Promise<r
   return proc(wire, `/cluster_balance/${list}`, read);
 }
 
-async function proc<Row>(wire: Wire, path: string, read: RowReader<Row>): Promise<readonly Row[]> {
+export async function proc<Row>(wire: Wire, path: string, read: RowReader<Row>): Promise<readonly Row[]> {
   const sql = `SHOW PROC '${path}'`;
   return read(sql, await askRows(wire, sql));
 }

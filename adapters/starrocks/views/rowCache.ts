@@ -1,6 +1,6 @@
+import { sameElements } from '../../../model/lists.ts';
 import { decodeRow, hasColumnsOf, type RawRow, type RowOf, type View } from '../../../model/views/view.ts';
 import { TargetError } from '../../adapter.ts';
-import { sameElements } from '../../observing/same.ts';
 import { unreadable } from '../connection/failures.ts';
 import type { Answer, WireCell } from '../connection/wire.ts';
 

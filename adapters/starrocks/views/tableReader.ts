@@ -1,3 +1,4 @@
+import { sameElements } from '../../../model/lists.ts';
 import type { Medium } from '../../../model/scenario.ts';
 import {
   type PartitionRow,
@@ -6,7 +7,7 @@ import {
   replicaStatusView,
 } from '../../../model/views/replication.ts';
 import { compareIds, type PartitionLook, type TableLook, type TabletLook } from '../../observing/look.ts';
-import { sameElements, unlessEqual, unlessSame } from '../../observing/same.ts';
+import { unlessEqual, unlessSame } from '../../observing/same.ts';
 import { askRows } from '../connection/ask.ts';
 import { unreadable } from '../connection/failures.ts';
 import type { Wire } from '../connection/wire.ts';

@@ -1,5 +1,6 @@
+import { grouped } from '../../../model/lists.ts';
 import { parseWriteQuorum, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
-import { grouped, type Row, rowsWith, type Sheet } from './sheets.ts';
+import { type Row, rowsWith, type Sheet } from './sheets.ts';
 
 /** Where a tablet or a partition belongs, as far as the text tells. */
 export interface Home {

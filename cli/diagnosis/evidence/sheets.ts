@@ -178,14 +178,3 @@ export function latestIn(rows: readonly Row[], ...names: readonly string[]): num
   );
   return Number.isFinite(latest) ? latest : undefined;
 }
-
-/** The members that have the same key, in their order. Those without a key are left out. */
-export function grouped<Key, T>(members: Iterable<T>, keyOf: (member: T) => Key | undefined): Map<Key, [T, ...T[]]> {
-  const groups = new Map<Key, [T, ...T[]]>();
-  for (const member of members) {
-    const key = keyOf(member);
-    if (key === undefined) continue;
-    if (groups.get(key)?.push(member) === undefined) groups.set(key, [member]);
-  }
-  return groups;
-}

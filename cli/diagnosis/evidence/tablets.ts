@@ -1,7 +1,8 @@
+import { grouped } from '../../../model/lists.ts';
 import { type ReplicaState, replicaStates } from '../../../model/replication/decisions/healthFacts.ts';
 import type { ReplicaVersions } from '../../../model/replication/decisions/versions.ts';
 import { type Catalog, type Home, homeOfSheet, mayBeSame, tabletOfPath } from './homes.ts';
-import { grouped, has, type Row, type Sheet } from './sheets.ts';
+import { has, type Row, type Sheet } from './sheets.ts';
 
 /** What a row tells of the backend of its replica. `unavailable`: it is dead, is leaving or is gone. */
 export type Liveness = 'alive' | 'dead' | 'leaving' | 'dropped' | 'unavailable';

@@ -1,6 +1,7 @@
+import { grouped } from '../../../model/lists.ts';
 import type { Profile } from '../../../model/profile.ts';
 import { shownTimeoutMs } from '../../../properties/operations/index.ts';
-import { grouped, has, latestIn, type Row, type Sheet } from './sheets.ts';
+import { has, latestIn, type Row, type Sheet } from './sheets.ts';
 
 /** A task of the tablet scheduler, as one of its three lists shows it. */
 export interface SeenTask {

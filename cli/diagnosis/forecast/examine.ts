@@ -1,6 +1,6 @@
+import { grouped } from '../../../model/lists.ts';
 import { memoized } from '../../../model/memo.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { grouped } from '../evidence/sheets.ts';
 import type { SeenTablet } from '../evidence/tablets.ts';
 import { type Cause, type Harm, harms } from '../problem.ts';
 import { distinct } from '../words.ts';

@@ -1,3 +1,4 @@
+import { grouped } from '../../../model/lists.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { queueMoves } from '../../../model/replication/balancing/balance.ts';
 import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
@@ -6,7 +7,7 @@ import type { Medium } from '../../../model/scenario.ts';
 import { isDiskless, mediumNamed, type Space } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Home } from '../evidence/homes.ts';
-import { grouped, has, type Row, type Sheet } from '../evidence/sheets.ts';
+import { has, type Row, type Sheet } from '../evidence/sheets.ts';
 import { backendOf, clusterOf, diskOf, opened, type StandIn } from './cluster.ts';
 
 /** A disk, or all disks of a backend that have one medium. */

@@ -1,8 +1,9 @@
+import { grouped } from '../../../model/lists.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { counted } from '../../../reports/text.ts';
 import { type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
-import { grouped, type Row } from '../evidence/sheets.ts';
+import type { Row } from '../evidence/sheets.ts';
 import { allTasks, isOpen } from '../evidence/tasks.ts';
 import { type Problem, type Proviso, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
 import {

@@ -1,9 +1,9 @@
+import { grouped } from '../../../model/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import { computeNodesIn, isDiskless } from '../evidence/backends.ts';
 import type { Complaint } from '../evidence/catalogue.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Message } from '../evidence/messages.ts';
-import { grouped } from '../evidence/sheets.ts';
 import { type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
 import {
   backendsQuestion,

@@ -1,6 +1,6 @@
+import { grouped } from '../../../model/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { grouped } from '../evidence/sheets.ts';
 import { allTasks, type SeenTask } from '../evidence/tasks.ts';
 import { VISIBLE } from '../forecast/cases.ts';
 import type { Examined } from '../forecast/examine.ts';

@@ -1,7 +1,7 @@
+import { grouped } from '../../../model/lists.ts';
 import { pathsFor } from '../../../model/replication/choices/destinations.ts';
 import { isAvailable } from '../../../model/replication/state.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { grouped } from '../evidence/sheets.ts';
 import { backendOf, clusterOf, opened } from '../forecast/cluster.ts';
 import { type Problem, provided, type Question, stuck, untold } from '../problem.ts';
 import { backendsQuestion, disksQuestion, replicaQuestions, unseenTasks } from '../questions.ts';

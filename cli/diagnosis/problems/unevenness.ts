@@ -1,6 +1,7 @@
+import { grouped } from '../../../model/lists.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { grouped, has, type Row } from '../evidence/sheets.ts';
+import { has, type Row } from '../evidence/sheets.ts';
 import { balanced, emptySpace, type Layout, type Store, storesIn } from '../forecast/moves.ts';
 import { percentText, sentence } from '../words.ts';
 

@@ -142,7 +142,7 @@ interface Sums extends LoadFacts {
 }
 
 /** Without any capacity nothing is used: a score that is no number would put its backend nowhere among the others. */
-function shareOf(usedBytes: number, totalBytes: number): number {
+export function shareOf(usedBytes: number, totalBytes: number): number {
   return totalBytes === 0 ? 0 : usedBytes / totalBytes;
 }
 

@@ -1,3 +1,5 @@
+import { sumOf } from '../../lists.ts';
+
 /** A backend's labels by key, such as `{ rack: 'r1' }`. */
 export type Labels = Readonly<Record<string, string>>;
 
@@ -80,8 +82,8 @@ export function ensuresReplicaHa(
 
 function locationsNamed(required: RequiredLocation, backends: readonly Located[]): number {
   const existing = existingLocations(backends);
-  if (Object.hasOwn(required, ANY)) return sum([...existing.values()].map((values) => values.size));
-  return sum(
+  if (Object.hasOwn(required, ANY)) return sumOf([...existing.values()].map((values) => values.size));
+  return sumOf(
     Object.entries(required).map(([key, values]) =>
       values.includes(ANY) ? (existing.get(key)?.size ?? 0) : new Set(values).size,
     ),
@@ -101,8 +103,4 @@ function existingLocations(backends: readonly Located[]): ReadonlyMap<string, Re
 
 function valuesOf(required: RequiredLocation, key: string): readonly string[] {
   return Object.hasOwn(required, key) ? (required[key] ?? []) : [];
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }

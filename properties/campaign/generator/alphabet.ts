@@ -56,13 +56,3 @@ export function weighed<S, Name extends string>(
     Array.from({ length: without.includes(name) ? 0 : (weights[name] ?? 0) }, () => letter),
   );
 }
-
-/** Every kind of command that is drawn, and how often in all of these emphases together. */
-export function kindsIn<S>(
-  emphases: Readonly<Record<string, Emphasis<S>>>,
-): readonly { readonly kind: CommandKind; readonly weight: number }[] {
-  const weights = new Map<CommandKind, number>();
-  for (const { letters } of Object.values(emphases))
-    for (const { kind } of letters) weights.set(kind, (weights.get(kind) ?? 0) + 1);
-  return [...weights].map(([kind, weight]) => ({ kind, weight }));
-}

@@ -1,6 +1,6 @@
 import { showKinds } from '../../../adapters/adapter.ts';
 import type { CommandKind, Topology } from '../../../model/scenario.ts';
-import { type Emphasis, kindsIn, type Start, type Weights, weighed } from './alphabet.ts';
+import { type Emphasis, type Start, type Weights, weighed } from './alphabet.ts';
 import { backendLetters } from './draws/backends.ts';
 import { diskLetters } from './draws/disks.ts';
 import { loadLetters } from './draws/loads.ts';
@@ -127,9 +127,6 @@ export const emphases: Readonly<Record<TabletSuite, Emphasis>> = {
   operations: emphasisOf('operations', operations),
   balancing: emphasisOf('balancing', balancing),
 };
-
-/** Every kind of command that is drawn on tablets, and how often in all emphases together. */
-export const alphabet = kindsIn(emphases);
 
 const showLetters = statementLetters.filter(({ kind }) => showKinds.includes(kind));
 

@@ -10,8 +10,8 @@ import { initialState, step } from '../../../model/replication/step.ts';
 import type { Command, CommandKind, Scenario } from '../../../model/scenario.ts';
 import { suites } from '../../judging/index.ts';
 import { ScenarioArbitrary } from './arbitrary.ts';
-import { alphabet, emphases } from './emphasis.ts';
-import { sharedDataAlphabet } from './sharedData/emphasis.ts';
+import { emphases } from './emphasis.ts';
+import { sharedDataEmphases } from './sharedData/emphasis.ts';
 
 const profile = profiles['documented-3.4'];
 const adapter = memoryAdapter(profile);
@@ -53,7 +53,8 @@ describe('scenarios', () => {
       });
     }
     expect([...kinds].sort()).toEqual([...commandKinds].sort());
-    expect(new Set([...alphabet, ...sharedDataAlphabet].map(({ kind }) => kind))).toEqual(new Set(commandKinds));
+    const all = Object.values({ ...emphases, ...sharedDataEmphases });
+    expect(new Set(all.flatMap(({ letters }) => letters.map(({ kind }) => kind)))).toEqual(new Set(commandKinds));
     expect(refused).toBeGreaterThan(50);
   });
 

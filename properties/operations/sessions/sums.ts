@@ -1,3 +1,4 @@
+import { sumOf } from '../../../model/lists.ts';
 import { cases, type Say } from '../../judging/index.ts';
 import { judgeGraph, judgeShare, PERCENT_ERROR, percentIn } from '../distribution.ts';
 import { type Shown, wholeNumber } from '../results.ts';
@@ -80,8 +81,4 @@ function judgePart(say: Say, column: string, total: Shown, databases: readonly S
       'wrong total',
       `the column ${column} sums up to ${sum} or more, but the total is ${total.cell(column)}`,
     );
-}
-
-function sumOf(numbers: readonly number[]): number {
-  return numbers.reduce((sum, each) => sum + each, 0);
 }

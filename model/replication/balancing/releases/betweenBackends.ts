@@ -1,5 +1,5 @@
 import { type BackendLoad, mediums } from '../../decisions/clusterLoad.ts';
-import { backendById, type Draft, tabletAt } from '../../draft.ts';
+import { backendById, type Draft, tabletsOf } from '../../draft.ts';
 import type { Backend, BalanceKind, Partition, Tablet } from '../../state.ts';
 import { bytesOn } from '../../usage.ts';
 import { type ChosenMove, destinationOn, isMovable, isTaken, movableOn } from '../movable.ts';
@@ -88,11 +88,7 @@ function moveWithinPartition(
   most: number,
   moves: ChosenMove[],
 ): void {
-  const tablets: Tablet[] = [];
-  for (let bucket = 0; bucket < partition.buckets; bucket += 1) {
-    const tablet = tabletAt(draft, partition.firstTablet + bucket);
-    if (tablet !== undefined) tablets.push(tablet);
-  }
+  const tablets = tabletsOf(draft, partition);
   const counts = new Map(hosts.map(({ id }) => [id, tablets.filter((tablet) => isOn(tablet, id)).length]));
   const ofHost = ({ id }: Backend): number => counts.get(id) ?? 0;
   while (moves.length < most) {

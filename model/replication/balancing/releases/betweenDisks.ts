@@ -1,3 +1,4 @@
+import { grouped } from '../../../lists.ts';
 import type { BackendLoad, PathLoad } from '../../decisions/clusterLoad.ts';
 import { backendById, type Draft } from '../../draft.ts';
 import type { Backend, BalanceKind, Replica, Tablet } from '../../state.ts';
@@ -80,14 +81,7 @@ function moveReplicas(
 }
 
 function byPartition(tablets: Iterable<Tablet>): Map<string, Tablet[]> {
-  const groups = new Map<string, Tablet[]>();
-  for (const tablet of tablets) {
-    const key = `${tablet.tableId}/${tablet.partition}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [tablet]);
-    else group.push(tablet);
-  }
-  return groups;
+  return grouped(tablets, ({ tableId, partition }) => `${tableId}/${partition}`);
 }
 
 function replicaOn({ replicas }: Tablet, { id }: Backend): Replica | undefined {

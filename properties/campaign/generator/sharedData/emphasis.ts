@@ -1,5 +1,5 @@
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
-import { type Emphasis, kindsIn, type Start, type Weights, weighed } from '../alphabet.ts';
+import { type Emphasis, type Start, type Weights, weighed } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 import {
   brokenStore,
@@ -43,9 +43,6 @@ export const sharedDataEmphases: Readonly<Record<SharedDataSuite, Emphasis<Share
   ]),
   restore: emphasisOf('restore', restoreWeights, 4, [protection, failingJobs, leftOver, leftOver]),
 };
-
-/** Every kind of command that is drawn on shared-data clusters, and how often in both emphases together. */
-export const sharedDataAlphabet = kindsIn(sharedDataEmphases);
 
 /**
  * @param others how many objects of other kinds there are from the beginning.
