@@ -13,8 +13,9 @@ import {
   slotsPerPath,
   switched,
 } from '../../../../model/script.ts';
-import { aLongTime, aWhile } from '../../index.ts';
 import {
+  aLongTime,
+  aWhile,
   backendsOf,
   create,
   type Exercise,

@@ -1,8 +1,7 @@
 import type { Command } from '../../../../model/scenario.ts';
 import { changeLeader, crash, markBad, query, replicaOn, switched } from '../../../../model/script.ts';
 import type { Random } from '../../generator/random.ts';
-import { aWhile } from '../../index.ts';
-import { backendsOf, create, type Exercise, load, namesOf, queries, recovery, table } from './exercise.ts';
+import { aWhile, backendsOf, create, type Exercise, load, namesOf, queries, recovery, table } from './exercise.ts';
 
 const quorums = ['MAJORITY', 'ONE', 'ALL'];
 

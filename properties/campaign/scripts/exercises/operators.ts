@@ -9,8 +9,7 @@ import {
   switched,
 } from '../../../../model/script.ts';
 import type { Random } from '../../generator/random.ts';
-import { aLongTime, aWhile } from '../../index.ts';
-import { backendsOf, create, type Exercise, load, missedBy, recovery, table } from './exercise.ts';
+import { aLongTime, aWhile, backendsOf, create, type Exercise, load, missedBy, recovery, table } from './exercise.ts';
 
 const statements: readonly (readonly [clause: string, Command])[] = [
   ['R15', { do: 'showStatistic' }],

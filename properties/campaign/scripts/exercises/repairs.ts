@@ -11,8 +11,18 @@ import {
   switched,
 } from '../../../../model/script.ts';
 import type { Random } from '../../generator/random.ts';
-import { aLongTime, aWhile } from '../../index.ts';
-import { backendsOf, create, type Exercise, load, missedBy, namesOf, queries, recovery } from './exercise.ts';
+import {
+  aLongTime,
+  aWhile,
+  backendsOf,
+  create,
+  type Exercise,
+  load,
+  missedBy,
+  namesOf,
+  queries,
+  recovery,
+} from './exercise.ts';
 
 /** Who has which part in an exercise. */
 interface Cast {
