@@ -5,6 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from 'vitest';
 import { createS3Store } from '../../adapters/objects/s3/store.ts';
 import { missingCephTools, startCeph } from '../../adapters/testing/ceph.ts';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { seeded } from '../../adapters/testing/scenarios.ts';
 import { openClient } from '../../adapters/testing/servers.ts';
 import { startServed, until } from '../testing/servedProcess.ts';
@@ -19,7 +20,7 @@ const folder = mkdtempSync(join(tmpdir(), 'tp-kill-'));
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe.skipIf(missing.length > 0)(
+describe.skipIf(missing.length > 0 || !(isWhole || chosen !== undefined))(
   `a killed store${missing.map((tool) => `, ${tool} is not installed`).join('')}`,
   () => {
     test(

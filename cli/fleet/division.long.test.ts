@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { tabletproof } from '../testing/judging.ts';
 import { started } from './testing/processes.ts';
 
@@ -10,7 +11,10 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const at = (name: string): string => join(folder, name);
 const reportIn = (name: string): string => readFileSync(at(`${name}/report.json`), 'utf8');
-const faulty = '--target memory:lagging-replica-read --suite replication --runs 50 --length 40 --shrink 60'.split(' ');
+/** Each property that fails is cross-checked and shrunk in every run of this file. */
+const only = isWhole ? '' : ' --property DU-1,WQ-1,SC-13';
+const faulty =
+  `--target memory:lagging-replica-read --suite replication --runs 50 --length 40 --shrink 60${only}`.split(' ');
 const certify = (name: string, ...more: string[]) => tabletproof(['certify', ...faulty, '--out', at(name), ...more]);
 const merge = (...names: string[]) => tabletproof(['merge', ...names.map(at), '--out', at('merged')]);
 

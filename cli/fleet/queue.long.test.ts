@@ -53,9 +53,8 @@ describe.skipIf(redisProgram === undefined)('a campaign in a queue (needs redis-
   }
 
   test('gives the report of one process although workers are killed', { timeout: 240_000 + 20 * runs }, async () => {
-    const drawing = `--target memory:any-failure-fails-the-load --suite replication --length 5 --runs ${runs}`.split(
-      ' ',
-    );
+    const drawing =
+      `--target memory:any-failure-fails-the-load --suite replication --length 5 --shrink 50 --runs ${runs}`.split(' ');
     await campaign('submit', 'killing', ...drawing);
     expect(await campaign('submit', 'killing', ...drawing)).toMatchObject({ code: 0 });
     expect(await workAndKill('killing')).toBeGreaterThan(0);

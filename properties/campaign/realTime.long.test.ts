@@ -3,6 +3,7 @@ import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { drifting } from '../../adapters/testing/drifting.ts';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../catalog.ts';
 import { missingFor, type Suite } from '../judging/index.ts';
@@ -33,7 +34,7 @@ describe('a target whose time passes by itself', () => {
     expect(properties.length).toBeGreaterThan(90);
   });
 
-  it('gives none either where commands take many seconds, as on a busy machine', async () => {
+  it.runIf(isWhole)('gives none either where commands take many seconds, as on a busy machine', async () => {
     const busy = drifting(memoryAdapter(profile), { looks: 2, commands: 5, mostSeconds: 8 });
     expect((await judged(busy, 15)).counterexamples).toEqual([]);
   });

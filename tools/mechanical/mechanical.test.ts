@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import { profiles } from '../../model/profile.ts';
 import { allowedMutants } from './allowed.ts';
 import { instrumentedAt, withProbes } from './instrument.ts';
@@ -59,16 +60,20 @@ test('a pack finds a mutant only by a case that it changes', { tags: 'long' }, a
   expect(await failsReplay(pack, baseline, finders.indexOf(undefined))).toBe(false);
 });
 
-test('a mutant whose step never ends does not decide the fate of the next one', { tags: 'long' }, async () => {
-  const sites = allSites().filter(({ key }) => key.includes('usedBytes += path.usedBytes;'));
-  const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
-  expect(() => {
-    for (;;) baseline.model.probe.departs(0);
-  }).toThrow('a step never ends');
-  expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringMatching(/^LB-/) });
-});
+test.runIf(isWhole)(
+  'a mutant whose step never ends does not decide the fate of the next one',
+  { tags: 'long' },
+  async () => {
+    const sites = allSites().filter(({ key }) => key.includes('usedBytes += path.usedBytes;'));
+    const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
+    expect(() => {
+      for (;;) baseline.model.probe.departs(0);
+    }).toThrow('a step never ends');
+    expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringMatching(/^LB-/) });
+  },
+);
 
-test('a mutant that leaves a MUST with nothing to judge is caught', { tags: 'long' }, async () => {
+test.runIf(isWhole)('a mutant that leaves a MUST with nothing to judge is caught', { tags: 'long' }, async () => {
   const sites = allSites().filter(({ key }) => key.includes('\tmakeStatistics\tstate.statistics ='));
   const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
   expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringContaining('has nothing to judge') });
