@@ -1,4 +1,3 @@
-import { countOf } from '../../lists.ts';
 import type { BackendFacts, Diagnosis, HealthRules, TabletFacts, TabletStatus } from './healthFacts.ts';
 import type { Priority } from './priority.ts';
 import { majorityOf } from './quorum.ts';
@@ -73,7 +72,7 @@ function mayMakeRoom(facts: TabletFacts, counts: ReplicaCounts, rules: HealthRul
 function shortageByCount(facts: TabletFacts, counts: ReplicaCounts): TabletStatus | undefined {
   const { replicationNum, replicas } = facts;
   if (counts.complete >= replicationNum) return undefined;
-  const backends = countOf(facts.backends, ({ alive }) => alive);
+  const backends = count(facts.backends, ({ alive }) => alive);
   const missing = counts.alive < replicationNum;
   if (missing && replicas.length >= backends && backends >= replicationNum && replicationNum > 1) {
     return 'FORCE_REDUNDANT';
@@ -94,7 +93,7 @@ function surplusOrMisplacement(facts: TabletFacts, counts: ReplicaCounts): Table
 /** Row 8: enough backends could hold the tablet, but every one of them has a replica, so that none can be moved. */
 function isCrowded(facts: TabletFacts): boolean {
   const { replicationNum } = facts;
-  return replicationNum > 1 && !hasSpareBackend(facts) && countOf(facts.backends, isAvailable) >= replicationNum;
+  return replicationNum > 1 && !hasSpareBackend(facts) && count(facts.backends, isAvailable) >= replicationNum;
 }
 
 /** Interpretation 11: removals are VERY_HIGH, repairs HIGH while fewer than a majority of the replicas are complete. */
@@ -140,4 +139,10 @@ function hasSpareBackend({ backends, replicas }: TabletFacts): boolean {
   return backends.some(
     (candidate) => isAvailable(candidate) && !replicas.some(({ backend }) => backend?.id === candidate.id),
   );
+}
+
+function count<T>(values: readonly T[], test: (value: T) => boolean): number {
+  let matching = 0;
+  for (const value of values) if (test(value)) matching += 1;
+  return matching;
 }
