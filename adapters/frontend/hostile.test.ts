@@ -48,7 +48,7 @@ test('random bytes get no answer, and leave the backends alive', async () => {
   await expectAlive();
 });
 
-test('messages with some bytes changed leave the backends alive', async () => {
+test('messages with some bytes changed leave the backends alive', { tags: 'long' }, async () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 4 });
   await fc.assert(
     fc.asyncProperty(messages, changes, async (message, changed) => {

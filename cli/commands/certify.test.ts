@@ -42,7 +42,7 @@ describe('certify', () => {
     });
   });
 
-  test('prints exactly one JSON document with what is promised', async () => {
+  test('prints exactly one JSON document with what is promised', { tags: 'long' }, async () => {
     const out = join(folder, 'json');
     const {
       code,

@@ -44,7 +44,7 @@ describe('explore', () => {
     expect(reports[1]?.violations.map(({ property }) => property)).toContain('SN-14');
   });
 
-  it('searches a system that behaves otherwise than is promised', async () => {
+  it('searches a system that behaves otherwise than is promised', { tags: 'long' }, async () => {
     const scope = ['--scope', 'off-race', '--max-states', '60', '--format', 'json'];
     const { code, out } = await explore(...scope, '--behaviour', 'starrocks-main');
     expect(code).toBe(exits.violates);

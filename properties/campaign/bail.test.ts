@@ -27,7 +27,7 @@ test('the first finding is the last run', { tags: 'long' }, async () => {
   expect(runs).toBeLessThan(campaign.runs);
 });
 
-test('a known deviation does not end the search', async () => {
+test('a known deviation does not end the search', { tags: 'long' }, async () => {
   const known = [{ property: 'WQ-14', kinds: ['quorum changed', 'unknown quorum accepted'], reason: 'so it is' }];
   const result = await runCampaign({ ...campaign, known });
   expect(result.counterexamples).not.toEqual([]);

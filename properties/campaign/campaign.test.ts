@@ -58,7 +58,7 @@ describe('campaign', () => {
     expect(result.verdict).toBe('unknown');
   });
 
-  it('calls a property unknown that the target is not able to show', async () => {
+  it('calls a property unknown that the target is not able to show', { tags: 'long' }, async () => {
     const able = memoryAdapter(profile);
     const capabilities = new Set([...able.capabilities].filter((capability) => capability !== 'laws'));
     const result = await runCampaign(options({ adapter: { ...able, capabilities }, runs: 5 }));

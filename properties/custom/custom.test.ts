@@ -48,7 +48,9 @@ test('one that is never exercised does not pass', async () => {
   expect(await campaignBy(idle)).toMatchObject({ verdict: 'unknown', properties: [{ verdict: 'vacuous' }] });
 });
 
-test('its memory begins anew with each scenario, so that it shrinks to just what it needs', async () => {
+test('its memory begins anew with each scenario, so that it shrinks to just what it needs', {
+  tags: 'long',
+}, async () => {
   const { counterexamples } = await campaignBy({
     ...named,
     start() {

@@ -24,7 +24,7 @@ const proto = Proto.message({
 });
 const protos = fc.record({ id: int64, inner: fc.record({ name }) });
 
-test('what is written is read again, also by a table that knows fewer fields', () => {
+test('what is written is read again, also by a table that knows fewer fields', { tags: 'long' }, () => {
   const fewer = Thrift.struct({ id: needed(1, Thrift.big) });
   const fewerInProto = Proto.message({ id: needed(1, Proto.int64) });
   fc.assert(
@@ -48,7 +48,7 @@ test('what is cut short is malformed', () => {
   );
 });
 
-test('random bytes are read or malformed, and nothing else is thrown', () => {
+test('random bytes are read or malformed, and nothing else is thrown', { tags: 'long' }, () => {
   // Small bytes are the codes of types, and lead further than others.
   const bytes = fc.array(fc.oneof(fc.nat(16), fc.nat(255)), { size: 'medium' }).map((all) => Buffer.from(all));
   fc.assert(

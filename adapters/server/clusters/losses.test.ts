@@ -63,12 +63,13 @@ test('queries and loads fail now and then until the second report has lacked the
     expect(await endsOf(client, 'INSERT INTO d.t VALUES (1)')).toEqual(['ok']);
   }));
 
-test('a frontend that asks for reports does not care for the interval of a backend', () =>
+test('a frontend that asks for reports does not care for the interval of a backend', { tags: 'long' }, () =>
   afterLoss('starrocks-3.5', async ({ client, replicas }) => {
     await client.query(report);
     await wait(70_000);
     expect(await replicas()).toBe(3);
-  }));
+  }),
+);
 
 test('in 3.4 backends report by themselves, and wait out the interval that they have begun', { tags: 'long' }, () =>
   afterLoss('starrocks-3.4', async ({ client, replicas }) => {

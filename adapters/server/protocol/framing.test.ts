@@ -67,7 +67,7 @@ test('fragments that do not count on are refused', () => {
   expect(() => buffer.next()).toThrow(/out of order: sequence id 2, expected 1/);
 });
 
-test('a command above the limit is skipped without being held, and the next one is read', () => {
+test('a command above the limit is skipped without being held, and the next one is read', { tags: 'long' }, () => {
   const buffer = commandBuffer();
   const part = Buffer.alloc(MAX_FRAGMENT_BYTES);
   part[0] = 3;
@@ -82,7 +82,7 @@ test('a command above the limit is skipped without being held, and the next one 
   expect(buffer.next()).toMatchObject({ kind: 'packet', payload: Buffer.from('next') });
 });
 
-test('a command of exactly the limit is accepted, one byte more is not', () => {
+test('a command of exactly the limit is accepted, one byte more is not', { tags: 'long' }, () => {
   const rest = MAX_COMMAND_BYTES - 4 * MAX_FRAGMENT_BYTES;
   const kinds = [rest, rest + 1].map((lastBytes) => {
     const buffer = commandBuffer();

@@ -79,7 +79,7 @@ describe('answers that make no sense', () => {
 });
 
 describe('a bucket', () => {
-  test('that never comes to rest cannot be judged', async () => {
+  test('that never comes to rest cannot be judged', { tags: 'long' }, async () => {
     let isMoving = false;
     let count = 0;
     const list: ObjectStore['list'] = async (prefix) => {

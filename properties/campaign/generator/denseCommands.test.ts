@@ -18,7 +18,7 @@ test('dense scenarios hold each of their commands', () => {
   expect(denseKindsIn({ isDense: true })).toEqual(new Set(denseKinds));
 });
 
-test('other scenarios hold none, nor do those of a target that has not declared them', () => {
+test('other scenarios hold none, nor do those of a target that has not declared them', { tags: 'long' }, () => {
   expect(denseKindsIn({})).toEqual(new Set());
   expect(denseKindsIn({ isDense: true, capabilities: new Set([...commandKinds, 'virtualTime']) })).toEqual(new Set());
 });

@@ -66,7 +66,7 @@ describe('scenarios', () => {
     expect(drawn('operations', profile.name, 9, 1)[0]?.suite).toBe('operations');
   });
 
-  it('of every suite about tablets show statements when operations are judged', () => {
+  it('of every suite about tablets show statements when operations are judged', { tags: 'long' }, () => {
     const shows = ({ commands }: Scenario): boolean => commands.some((command) => showKinds.includes(command.do));
     expect(drawn(allSuites, profile.name, 9, 12).filter(shows).length).toBeGreaterThanOrEqual(9);
     expect(drawn('replication', profile.name, 9, 3).some(shows)).toBe(false);
@@ -109,7 +109,7 @@ describe('scenarios', () => {
     expect(lengths.filter((length) => length > 140).length).toBeGreaterThan(5);
   });
 
-  it('hold only commands that the target can do', () => {
+  it('hold only commands that the target can do', { tags: 'long' }, () => {
     const capabilities = new Set(
       [...adapter.capabilities].filter((kind) => kind !== 'crashBackend' && kind !== 'heal'),
     );

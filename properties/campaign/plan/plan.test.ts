@@ -57,7 +57,7 @@ function played(setting: Setting = {}) {
   return { plan, failed, missed };
 }
 
-test('the plan accuses the reference of nothing, and brings about each of its situations', () => {
+test('the plan accuses the reference of nothing, and brings about each of its situations', { tags: 'long' }, () => {
   const { failed, missed } = played();
   expect(failed).toEqual([]);
   // By the documentation a surplus replica may go at once.
@@ -76,7 +76,7 @@ test.each([
   expect(played({ mutant: mutantNamed(name) ?? expect.unreachable() }).failed).toContain(property);
 });
 
-test('an episode whose situations have all come about is not played again', () => {
+test('an episode whose situations have all come about is not played again', { tags: 'long' }, () => {
   const { plan, missed } = played();
   expect([...plan.pass(() => true)].flat()).toHaveLength(missed.length);
 });

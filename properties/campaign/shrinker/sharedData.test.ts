@@ -217,7 +217,7 @@ describe('simpler commands', () => {
     expect(shorterTimes({ do: 'advance', seconds: 1 })).toEqual([]);
   });
 
-  it('always end', () => {
+  it('always end', { tags: 'long' }, () => {
     for (const drawn of fc.sample(everything, { seed: 2, numRuns: 30 })) {
       for (const command of drawn.commands) {
         let steps = 0;

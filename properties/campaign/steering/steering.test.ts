@@ -79,7 +79,9 @@ test('the share is that of the target, and only a steered one has it', { tags: '
   expect(await reachOf(reference)).toBeUndefined();
 });
 
-test('a steered campaign gives the same bytes however its runs are shared out, and when it is resumed', async () => {
+test('a steered campaign gives the same bytes however its runs are shared out, and when it is resumed', {
+  tags: 'long',
+}, async () => {
   const checkpoints: Checkpoint[] = [];
   const alone = await runCampaign({ ...options, onCheckpoint: (checkpoint) => checkpoints.push(checkpoint) });
   const resumed: Checkpoint = JSON.parse(JSON.stringify(checkpoints[1]));

@@ -184,7 +184,7 @@ test('what the programs of a killed run have made is ended from another machine,
   expect((await begin()).told.join()).not.toContain('killed run');
 });
 
-test('what version 0.1.0 has left in the state folder is put back', async () => {
+test('what version 0.1.0 has left in the state folder is put back', { tags: 'long' }, async () => {
   const before = await state();
   const backendId = await harm();
   const prefix = `tabletproof_${Math.floor(Date.now() / 1000).toString(36)}abcdef_`;
