@@ -40,3 +40,8 @@ function isAboutScenarios({ form }: Property): boolean {
 
 /** Everything that the answers of a recorded session can prove broken, besides their form. */
 export const sessionChecks: readonly SessionCheck[] = [...tabletSessionChecks, ...snapshotSessionChecks];
+
+/** Whether the answers of a session can prove the property broken. */
+export function canJudgeSessions({ id, isAboutAnswers }: Property): boolean {
+  return isAboutAnswers === true || sessionChecks.some(({ property }) => property === id);
+}

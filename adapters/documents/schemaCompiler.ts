@@ -1,10 +1,13 @@
-import { Ajv2020, type Options } from 'ajv/dist/2020.js';
+import { createRequire } from 'node:module';
+import type { Ajv2020, Options } from 'ajv/dist/2020.js';
 
 /**
  * A compiler for the kit's own schemas. Most check only a few values in a process, so compiling is what costs: the code is not
  * optimised, and the published schemas are checked against the meta-schema by a test instead of at every start.
  */
 export function schemaCompiler(options: Options = {}): Ajv2020 {
+  // Loaded only now, since many runs read no file.
+  const ajv: { readonly Ajv2020: typeof Ajv2020 } = createRequire(import.meta.url)('ajv/dist/2020.js');
   const quick = { validateSchema: false, meta: false, inlineRefs: false, code: { optimize: false } };
-  return new Ajv2020({ strict: true, discriminator: true, verbose: true, ...quick, ...options });
+  return new ajv.Ajv2020({ strict: true, discriminator: true, verbose: true, ...quick, ...options });
 }

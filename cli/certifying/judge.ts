@@ -136,7 +136,7 @@ function recorded(target: OpenTarget, { profile, suite: suites, seed }: JudgeOpt
 function judgeOf({ recording }: OpenTarget): Pick<Watching, 'judge'> {
   if (recording === undefined) return {};
   return {
-    // Loaded late, because sessions need the SQL parser, which would double the start of every other run.
+    // Loaded late, because sessions need the SQL parser, whose hundreds of modules would slow every start.
     judge: async (options) =>
       recording.form === 'campaign'
         ? (await import('../../fixtures/runs/judge.ts')).judgeRecording(recording, options)

@@ -1,8 +1,7 @@
 import type { Adapter } from '../../adapters/adapter.ts';
-import { canJudgeSessions } from '../../fixtures/runs/judgeSession.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { drawableSuites } from '../../properties/campaign/index.ts';
-import { properties, propertiesWithSafety } from '../../properties/catalog.ts';
+import { canJudgeSessions, properties, propertiesWithSafety } from '../../properties/catalog.ts';
 import { missingFor, type Property, type Suite } from '../../properties/judging/index.ts';
 import { plain } from '../../reports/text.ts';
 import { type Io, print } from '../context.ts';

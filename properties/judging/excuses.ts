@@ -10,9 +10,10 @@ export type Excuses<Case extends readonly unknown[]> = (say: Say, ...of: Case) =
 export function excuses<Case extends readonly unknown[]>(
   byReason: Readonly<Record<string, (...of: Case) => boolean>>,
 ): Excuses<Case> {
-  const all = Object.entries(byReason);
+  // Taking a pair apart costs an iterator, and this runs for nearly every property and step.
+  const all = Object.entries(byReason).map(([reason, holds]) => ({ reason, holds }));
   return (say, ...of) => {
-    for (const [reason, holds] of all) if (holds(...of)) return declines(say, reason);
+    for (const { reason, holds } of all) if (holds(...of)) return declines(say, reason);
     return false;
   };
 }
