@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
-import { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
+import { hasRoomOnEveryDisk, hasRoomOnSomeDisk, keptFree } from './diskRoom.ts';
 import * as Loads from './loads.ts';
 import type { Facts, Step } from './property.ts';
 import * as Tablets from './tablets.ts';
@@ -16,11 +16,28 @@ export function factsOfUnrepaired(step: Step, tablet: TabletView): Facts {
   return {
     onlySourceLeaves: sources.length > 0 && sources.every(({ State }) => State === 'DECOMMISSION'),
     anotherLags: tablet.replicas.some((row) => row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)),
-    tooFewReplicas: tablet.replicas.filter((row) => row.Status === 'OK').length < tablet.replicationNum,
+    tooFewReplicas: tablet.replicas.filter(isCounted).length < tablet.replicationNum,
     ...(tablet.replicas.some((row) => lagsOnFullDisk(step, tablet, row)) && { lagsOnFullDisk: true }),
     ...(isCopiedToFullDisk(step, tablet) && { copiedToFullDisk: true }),
+    ...(needsMarkedReplica(step, tablet) && { needsMarkedReplica: true }),
     ...(isStarved(step, tablet) && { behindEndlessRepairs: true }),
   };
+}
+
+/** A replica that is marked for removal is missing to the checker, also once its backend is to stay. One that lags is not. */
+function isCounted(row: ReplicaStatusRow): boolean {
+  return (
+    row.State !== 'DECOMMISSION' && (row.Status === 'OK' || (row.Status === 'VERSION_ERROR' && !Tablets.isBad(row)))
+  );
+}
+
+/** Whether a marked replica is missed, and the other backends live but cannot take a successor (scheduler.md#waiting-for-loads). */
+function needsMarkedReplica(step: Step, tablet: TabletView): boolean {
+  const { replicas, replicationNum } = tablet;
+  const others = step.after.backends.filter(({ id, alive }) => alive && Tablets.rowOn(tablet, id) === undefined);
+  const isShort =
+    replicas.some(({ State }) => State === 'DECOMMISSION') && replicas.filter(isCounted).length < replicationNum;
+  return isShort && others.length > 0 && others.every((each) => each.decommissioned || !hasRoomOnSomeDisk(step, each));
 }
 
 /** Other files do not count toward the limit of a destination (scheduler.md#choosing-a-destination). */

@@ -6,7 +6,8 @@ import { Cluster, excuses, Faults, type Say, type Step, Tablets, Tasks } from '.
 /** Why the scheduler may have left a tablet without a complete replica although it had sound ones. */
 const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletView]>({
   // While nobody could know that a copy is gone, removing another one was not wrong.
-  'a loss may be unnoticed': (step, before) => hasUnnoticedLoss(step, before, Tablets.completeRows(before)),
+  'a loss may be unnoticed': (step, before) =>
+    hasUnnoticedLoss(step, before, [...Tablets.completeRows(before), ...repairedIn(step, before)]),
   'a release removes by force': mayForceOut,
   // The load may have left the sound ones behind. A release then removes a dead replica, even the last complete one.
   'a load became visible meanwhile': (step, before, after) =>
@@ -35,6 +36,12 @@ function countReadable({ before, ledger }: Step, tablet: TabletView): number {
     Tablets.completeRows(tablet),
     (row) => row.Status === 'OK' && !ledger.crashed.has(Cluster.backendName(before, row.BackendId)),
   );
+}
+
+/** On a real system, a late report of a loss can turn a replica bad after its repair. */
+function repairedIn({ isReal, after }: Step, tablet: TabletView): readonly ReplicaStatusRow[] {
+  const clones = isReal === true ? Tasks.endedFor(after, tablet.tabletId).filter(Tasks.isFinishedClone) : [];
+  return clones.flatMap(({ DestBe }) => Tablets.rowOn(tablet, DestBe) ?? []);
 }
 
 function hasUnnoticedLoss({ before, ledger }: Step, tablet: TabletView, rows: readonly ReplicaStatusRow[]): boolean {

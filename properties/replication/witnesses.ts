@@ -5,6 +5,7 @@ import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   Faults,
+  type Say,
   type Step,
   Tablets,
   Tasks,
@@ -134,7 +135,8 @@ export function dropOrders(): Watcher {
       for (const row of touchedIn(after).flatMap(({ replicas }) => replicas))
         leaving[isLeaving(after, row) ? 'add' : 'delete'](pairKey(row.TabletId, row.BackendId));
     },
-    event: ({ saw, tabletId, backendId }, soFar, { before, after, ledger, profile }, say) => {
+    event: ({ saw, tabletId, backendId }, soFar, step, say) => {
+      const { before, after, ledger, profile } = step;
       const tablet = Cluster.tabletWithId(before, tabletId);
       if (saw !== 'dropped' || tablet === undefined || Cluster.tabletWithId(after, tabletId) === undefined) return;
       say.exercised();
@@ -145,10 +147,18 @@ export function dropOrders(): Watcher {
       if (soFar.marked.has(tabletId)) return void say.skipped?.('a replica of the tablet was marked by hand');
       if (!profile.keepsLastCopy && leaving.has(pairKey(tabletId, backendId)))
         return void say.skipped?.('this release forces a leaving replica out');
-      const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
-      say.violated('last copy dropped', `${backend} was told to drop ${copy}`);
+      judgeOnlyCopy(step, say, tablet, backend);
     },
   });
+}
+
+/** A replica that has lost a version is credited with later ones, until a report gives it away (clones.md#lost-versions). */
+function judgeOnlyCopy({ ledger }: Step, say: Say, tablet: TabletView, backend: string): void {
+  const ids = Tablets.completeRows(tablet).map(({ ReplicaId }) => ReplicaId);
+  if (ids.some((id) => ledger.residue?.lostVersions.get(id) === true))
+    return void say.skipped?.('a loss may be unnoticed');
+  const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
+  say.violated('last copy dropped', `${backend} was told to drop ${copy}`, Faults.factsOfLoss(ledger, ids));
 }
 
 /** Whether the replica is marked for removal, or its backend is decommissioned or dead. */

@@ -8,6 +8,7 @@ import { watchRevived } from './revived.ts';
 /** Facts about a run, which hold for its failures while they last. The others are noted by the property that fails. */
 export const situations: readonly string[] = [
   'revivedReplica',
+  'onlySourceRevived',
   'replacedUnderLoad',
   'afterDoubtfulRestore',
   'miscountedPath',
@@ -22,7 +23,7 @@ export type SituationWatcher = (before: Observation, after: Observation, command
 
 /** Follows one run. */
 export function watchSituation(): SituationWatcher {
-  const hasRevived = watchRevived();
+  const revivedIn = watchRevived();
   const replacedIn = watchReplaced();
   const miscountedIn = watchMiscounted();
   let wasDamaged = false;
@@ -31,12 +32,17 @@ export function watchSituation(): SituationWatcher {
     wasDamaged ||= command !== undefined && mayDamageSnapshots(command);
     afterDoubtfulRestore ||= command?.do === 'restore' && (wasDamaged || isDoubtful(command, before));
     const replaced = replacedIn(before, after, command);
+    const revived = revivedIn(before, after);
     const facts = {
-      revivedReplica: hasRevived(before, after),
+      revivedReplica: revived.wasThere,
       afterDoubtfulRestore,
       ...miscountedIn(before, after, command),
     };
-    return ({ message }) => ({ ...facts, replacedUnderLoad: mayConcern(message, replaced) });
+    return ({ message }) => ({
+      ...facts,
+      replacedUnderLoad: mayConcern(message, replaced),
+      onlySourceRevived: mayConcern(message, revived.withoutSource),
+    });
   };
 }
 
