@@ -216,7 +216,10 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
   it.each(faults.slice(0, triedFaults))(
     'is caught when it $what',
     async (fault) => {
-      const failing = await failuresWith(fault, [...drawn, '--property', fault.caughtBy.join()]);
+      const failing = await failuresWith(
+        fault,
+        triedFaults > 1 ? drawn : [...drawn, '--property', fault.caughtBy.join()],
+      );
       expect(
         failing.filter((id) => fault.caughtBy.includes(id)),
         failing.join(),
