@@ -143,6 +143,16 @@ export function mayLackMerged({ ledger, isRunning }: Step, tablet: TabletView, {
   return isRunning === true || Version < (ledger.mergedUpTo?.get(latestPlace(tablet)) ?? Number.POSITIVE_INFINITY);
 }
 
+/** Whether a replica may hold the visible version only merged with a later one, so that no query is sent to it (clones.md#incremental-and-full-clones). */
+export function mayBeMergedAhead(step: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+  const { visibleVersion } = tablet;
+  return (
+    step.isReal === true &&
+    row.Version > visibleVersion &&
+    mayLackMerged(step, tablet, { ...row, Version: visibleVersion })
+  );
+}
+
 /**
  * The disks of a backend as they are at best. A system may show a failure only with the next heartbeat, and what a disk holds with
  * the next statistics, but decide by the truth; so what the kit has done to a disk counts at once.

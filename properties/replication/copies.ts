@@ -112,6 +112,8 @@ const isInconclusive = excuses<[Step, Reading]>({
     [row, Tablets.rowWithId(Cluster.tabletWithId(after, tablet.tabletId), row.ReplicaId)].some(
       (each) => each?.State !== 'NORMAL' || each.Status !== 'OK',
     ),
+  'the visible version may be merged with a later one': (step, { tablet, row, loads = [] }) =>
+    loads.length === 0 && Faults.mayBeMergedAhead(step, tablet, row),
   // A planner may leave out such a partition, and then know none of its tablets.
   'the partition was never loaded': (_, { tablet, loads }) => loads === undefined && tablet.visibleVersion <= 1,
 });

@@ -88,7 +88,8 @@ function queriedIn({ command, before }: Step): readonly TabletView[] {
 /** By one and the same replica before and after the query, so that it does not matter what has happened to the others meanwhile. */
 function isReadable(step: Step, tablet: TabletView): boolean {
   const later = servingIn(Cluster.tabletWithId(step.after, tablet.tabletId));
-  return servingIn(tablet).some(({ ReplicaId, BackendId }) => {
+  const serving = servingIn(tablet).filter((row) => !Faults.mayBeMergedAhead(step, tablet, row));
+  return serving.some(({ ReplicaId, BackendId }) => {
     const name = Cluster.backendName(step.before, BackendId);
     const isIntact = !step.ledger.crashed.has(name) && !Faults.mayBeLost(step.ledger, tablet, name);
     return isIntact && later.some((row) => row.ReplicaId === ReplicaId);
