@@ -84,7 +84,7 @@ function stepCostTable(costs: readonly StepCostNumbers[]): string {
       { head: 'tablets', align: 'right' },
       { head: 'step, us', align: 'right' },
       { head: 'x smallest', align: 'right' },
-      { head: 'step + judge, us', align: 'right' },
+      { head: 'step + checks, us', align: 'right' },
       { head: 'x smallest', align: 'right' },
     ],
     costs.map(({ tablets, stepUs, stepRatio, judgedUs, judgedRatio }) => [

@@ -20,7 +20,7 @@ const texts: readonly (readonly [suite: Clause['suite'], ...promises: readonly s
     'a load succeeds exactly when as many replicas as write_quorum asks for report success; otherwise nothing changes',
     'write_quorum is set by CREATE TABLE or ALTER TABLE, and unknown values are refused',
     'a replica that missed a load is behind until it is repaired and never counts as holding the data',
-    'the checker judges every replica in each interval by its version and by the health of its backend',
+    'the checker assesses every replica in each interval by its version and by the health of its backend',
     'a replica whose version lags is repaired in place by an incremental clone',
     'a replica that is lost or too far behind is rebuilt by a full clone on a living backend',
     'tasks are queued, scheduled by kind of clone, and given to the backend that carries them out',

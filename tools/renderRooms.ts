@@ -29,7 +29,7 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
   ],
   [
     ['adapters/server/**', '!**/*.test.ts'],
-    ban('the server must not know who reaches it, nor which fault is planted.', '**/starrocks/**', '**/mutants/**'),
+    ban('the server must not know who reaches it, nor which mutant it serves.', '**/starrocks/**', '**/mutants/**'),
   ],
   [
     ['properties/**'],
@@ -50,7 +50,7 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
       'properties/explore/**',
       'properties/**/*.test.ts',
     ],
-    ban('faults are planted, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
+    ban('mutants are run, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
   ],
   [['fixtures/**']],
   [['reports/**']],

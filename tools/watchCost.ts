@@ -109,6 +109,6 @@ const lookMs = (beside - without) / (seconds / interval);
 const share = (100 * lookMs) / defaultInterval / (without / seconds);
 process.stdout.write(
   `processor time of the server in ${seconds} s: ${without} ms alone (${alone.join(', ')}), ` +
-    `${beside} ms with a look every ${interval} s (${watched.join(', ')})\n` +
-    `a look costs ${lookMs.toFixed(1)} ms: every ${defaultInterval} s that is ${share.toFixed(2)} % more\n`,
+    `${beside} ms with a poll every ${interval} s (${watched.join(', ')})\n` +
+    `a poll costs ${lookMs.toFixed(1)} ms: every ${defaultInterval} s that is ${share.toFixed(2)} % more\n`,
 );

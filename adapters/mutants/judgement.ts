@@ -18,7 +18,7 @@ export const judgementMutants: readonly Mutant[] = [
     name: 'bad-replica-taken-for-sound',
     clauses: ['R06'],
     expected: ['TH-3', 'TH-1'],
-    story: 'A tablet with a bad replica is judged as if it were sound.',
+    story: 'A tablet with a bad replica is assessed as if that replica were healthy.',
     rules: judging(eachReplica((replica) => ({ ...replica, bad: false }))),
   },
   {

@@ -67,7 +67,7 @@ const sourceMutants: readonly Mutant[] = [
     name: 'checksum-not-verified',
     clauses: ['S12'],
     expected: ['RS-6'],
-    story: 'A snapshot is restored without a look at the checksum of its image.',
+    story: 'A snapshot is restored without verifying the checksum of its image.',
     profile: 'documented-3.4',
     source: 'https://github.com/etcd-io/etcd/issues/18340',
     ...withSnapshotFault({

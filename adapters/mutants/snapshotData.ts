@@ -84,7 +84,7 @@ const boundaryMutants: readonly Mutant[] = [
     name: 'recycle-bin-unprotected',
     clauses: ['S11'],
     expected: ['SN-19'],
-    story: 'The recycle bin is emptied without a look at snapshots.',
+    story: 'The recycle bin is emptied without regard to snapshots.',
     ...withSnapshotFault({ mayErase: () => true }),
   },
   {

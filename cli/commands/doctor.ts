@@ -61,7 +61,9 @@ async function runAll(checks: readonly Check[], { redact }: OpenTarget, { stderr
   const lines: Line[] = [];
   for (const [nth, { name, needs, run }] of checks.entries()) {
     if (isFailed(lines, needs)) continue;
-    const finding = await announced(stderr, `trying ${nth + 1}/${checks.length}: ${name}`, () => findingOf(run));
+    const finding = await announced(stderr, `trying ${nth + 1}/${checks.length}: ${titleOf(name)}`, () =>
+      findingOf(run),
+    );
     lines.push({ check: name, ...finding, found: redact(finding.found) });
   }
   return [...lines, ...notTried(checks, lines)];
@@ -90,10 +92,15 @@ async function findingOf(run: Check['run']): Promise<Finding> {
   }
 }
 
+/** JSON keeps the released name, by which scripts find that line. */
+function titleOf(check: string): string {
+  return check === 'not judged' ? 'not checked' : check;
+}
+
 function checksText(lines: readonly Line[]): string {
   const rows = lines.map(({ check, level, found, advice }) => [
     level,
-    check,
+    titleOf(check),
     advice === undefined ? found : `${found} (${advice})`,
   ]);
   return alignedTable([{ head: 'result' }, { head: 'check' }, { head: 'found' }], rows);

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The conversation with tabletproof: one JSON object a line comes in, one goes out.
 
-This is all that a system in another language needs to be judged. What the requests mean is decided in `cluster.py`, and in
+This is all that a system in another language needs to be checked. What the requests mean is decided in `cluster.py`, and in
 `snapshots.py` for clusters with shared data.
 """
 

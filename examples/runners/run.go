@@ -1,4 +1,4 @@
-// Runs a pack of fixtures on a program that answers lines of JSON: go run run.go PACK PROGRAM [ARGUMENT...]. See docs/fixtures.md.
+// Runs test vectors on a program that answers lines of JSON: go run run.go FOLDER PROGRAM [ARGUMENT...]. See docs/fixtures.md.
 package main
 
 import (
@@ -80,7 +80,7 @@ func holds(value any, condition string, argument, row any) bool {
 		return fits(value, argument)
 	}
 	if !slices.Contains([]string{"above", "below", "unlike"}, condition) {
-		log.Fatalf("this runner is older than the pack: it does not know the match %q", condition)
+		log.Fatalf("this runner is older than the test vectors: it does not know the match %q", condition)
 	}
 	other := cell(row, argument.(string))
 	return value != nil && other != nil && (condition == "above" && number > num(other) ||
@@ -365,7 +365,7 @@ func run(c object, ask func(string, object) object) (verdict, wrong string) {
 
 func main() {
 	if len(os.Args) < 3 {
-		log.Fatal("usage: run PACK PROGRAM [ARGUMENT...]")
+		log.Fatal("usage: run FOLDER PROGRAM [ARGUMENT...]")
 	}
 	read := func(file string) []byte { return must(os.ReadFile(filepath.Join(os.Args[1], file))) }
 	index := strings.Split(strings.TrimSpace(string(read("index.tsv"))), "\n")[1:]

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs a pack of fixtures on a program that answers lines of JSON: run.py PACK PROGRAM [ARGUMENT...]. See docs/fixtures.md."""
+"""Runs test vectors on a program that answers lines of JSON: run.py FOLDER PROGRAM [ARGUMENT...]. See docs/fixtures.md."""
 
 import json
 import operator
@@ -31,7 +31,7 @@ def holds(value, condition, argument, row):
     if condition == "with":
         return fits(value, argument)
     if condition not in COMPARISONS:
-        sys.exit(f"this runner is older than the pack: it does not know the match {condition!r}")
+        sys.exit(f"this runner is older than the test vectors: it does not know the match {condition!r}")
     other = cell(row, argument)
     return value is not None and other is not None and COMPARISONS[condition](value, other)
 

@@ -76,7 +76,7 @@ export const hintProperties: readonly Property[] = [
     basis: stated('Set replica priority level', 'no hint outlives the leader that was given it', 'R22'),
     basisOfKinds: {
       'no repair under the new leader': whileRepairing(
-        stated('Automatic replica repair', 'the cluster mends its replicas by itself', 'R14'),
+        stated('Automatic replica repair', 'the cluster repairs its replicas by itself', 'R14'),
       ),
     },
     needs: ['changeLeader', 'advance'],

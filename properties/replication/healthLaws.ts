@@ -173,7 +173,7 @@ export const healthLaws: readonly Property[] = [
     clauses: ['R01', 'R06'],
     basis: implied(
       'Automatic replica repair',
-      'health is judged by versions and by the health of backends, and by nothing else',
+      'health is decided by versions and by the health of backends, and by nothing else',
     ),
     tablets: renamed,
     judge: ([before, ...after]) =>

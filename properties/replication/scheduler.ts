@@ -182,7 +182,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-24',
     title: 'once faults are over every tablet that can be repaired becomes healthy',
     clauses: ['R14'],
-    basis: whileRepairing(stated('Automatic replica repair', 'the cluster mends its replicas by itself', 'R14')),
+    basis: whileRepairing(stated('Automatic replica repair', 'the cluster repairs its replicas by itself', 'R14')),
     form: 'eventually',
     start: () => repairWatcher('still unhealthy', () => true),
   },
@@ -326,7 +326,7 @@ function timeoutOf({ profile }: Step, task: TaskRow): number {
 /** Why the source may have been another, or otherwise, than either look shows. */
 const mayHaveBeenFit = excuses<[step: Step, task: TaskRow, before: TabletView, after: TabletView]>({
   'a load became visible meanwhile': (_step, _task, before, after) => before.visibleVersion !== after.visibleVersion,
-  'no look shows the source': (_, { SrcBe }, before, after) =>
+  'no observation shows the source': (_, { SrcBe }, before, after) =>
     (Tablets.rowOn(before, SrcBe) ?? Tablets.rowOn(after, SrcBe)) === undefined,
   'the source has changed meanwhile': (step, task, before, after) =>
     Tablets.rowOn(before, task.SrcBe)?.ReplicaId !== Tablets.rowOn(after, task.SrcBe)?.ReplicaId ||

@@ -144,7 +144,7 @@ function judgeInterrupted(
 }
 
 const mayBeDeleted = excuses<[SharedDataStep, ClusterSnapshotJobRow]>({
-  'the snapshot was made and given up between two looks': (step, row) =>
+  'the snapshot was made and given up between two observations': (step, row) =>
     !Jobs.isLive(step, row) && !step.story.finished.has(row.SNAPSHOT_NAME),
 });
 

@@ -24,13 +24,17 @@ function wholeNumber(text: string): number {
 }
 
 const program = new Command('npm run mutate --')
-  .description('change the model in one small place at a time, and judge it as a default certificate does')
+  .description('change the model in one small place at a time, and check it as a default certificate does')
   .argument('[place...]', 'only the sites whose file:line or function contains one of these texts')
   .option('--sample <n>', 'only so many sites, drawn at random', wholeNumber)
   .option('--seed <n>', 'seed of the sample', wholeNumber, 1)
   .option('--runs <n>', 'number of scenarios', wholeNumber, campaignDefaults.runs)
-  .option('--pack <folder>', 'also run this pack on each mutant, and count what it finds without the judge')
-  .addOption(new Option('--profile <name>', 'the model and its judge').choices(profileNames).default('documented-3.4'))
+  .option('--pack <folder>', 'also run these test vectors on each mutant, and count what they find by themselves')
+  .addOption(
+    new Option('--profile <name>', 'the profile that the model follows and is checked by')
+      .choices(profileNames)
+      .default('documented-3.4'),
+  )
   .parse();
 
 function chosenOf(all: readonly Site[], places: readonly string[], { sample, seed }: Options): readonly Site[] {
@@ -63,12 +67,12 @@ for (const [number, { key, line }] of sites.entries()) {
   reach.found += Number(is === 'caught' && finder !== undefined);
   reach.tooStrict += Number(isTooStrict);
   if (is === 'caught' || finder !== undefined)
-    process.stdout.write(`\tthe pack: ${finder ?? 'missed'}${isTooStrict ? ', although replay passes' : ''}\n`);
+    process.stdout.write(`\ttest vectors: ${finder ?? 'missed'}${isTooStrict ? ', although replay passes' : ''}\n`);
 }
 const sums = Object.entries(counts).map(([fate, count]) => `${count} ${fate}`);
 process.stdout.write(`${sites.length} of ${all.length} sites: ${sums.join(', ')}\n`);
 if (pack !== undefined)
   process.stdout.write(
-    `the pack finds ${reach.found} of the ${reach.bugs} that are caught and do not throw, and fails ${reach.tooStrict} that replay passes\n`,
+    `the test vectors find ${reach.found} of the ${reach.bugs} that are caught and do not throw, and fail ${reach.tooStrict} that replay passes\n`,
   );
 process.exitCode = counts.shown + reach.tooStrict > 0 ? 1 : 0;

@@ -76,5 +76,5 @@ test.runIf(isWhole)(
 test.runIf(isWhole)('a mutant that leaves a MUST with nothing to judge is caught', { tags: 'long' }, async () => {
   const sites = allSites().filter(({ key }) => key.includes('\tmakeStatistics\tstate.statistics ='));
   const baseline = await baselineOf(await instrumentedAt(sites), profiles['documented-3.4'], 6);
-  expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringContaining('has nothing to judge') });
+  expect(await fateOf(baseline, 0)).toEqual({ is: 'caught', detail: expect.stringContaining('has nothing to check') });
 });

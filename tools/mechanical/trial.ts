@@ -172,7 +172,7 @@ async function tried({ model, profile, laws, runs }: Baseline, site: number): Pr
   }
   const exercised = new Set(musts.flat());
   const vacuous = runs.flatMap((run) => run.musts).find((id) => !exercised.has(id));
-  if (vacuous !== undefined) return { is: 'caught', detail: `${vacuous} has nothing to judge` };
+  if (vacuous !== undefined) return { is: 'caught', detail: `${vacuous} has nothing to check` };
   const noted = notes.size === 0 ? [] : [`notes ${[...notes].join(' ')}`];
   const shown = differences.length === 0 ? [] : [`in ${differences.length} runs, first in ${differences[0]}`];
   if (shown.length + noted.length > 0) return { is: 'shown', detail: [...shown, ...noted].join('; ') };

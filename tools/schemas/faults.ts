@@ -64,6 +64,6 @@ const faults = closed<FaultHooks>({
 export const faultsSchema = schemaFile(
   'faults',
   'Faults by hooks',
-  'How the kit breaks a running system and mends it again, for --faults FILE: a program with its arguments for each fault, and one that ends it. There is no shell: every argument is passed as it is. {backend.host}, {backend.id}, {backend.name} and {backend.port} (of its heartbeats) stand for the backend that a fault is about, {backend.shortHost} for its host name up to the first dot, {disk} for the number of its disk from 0, {usedBytes} for what is taken of it.',
+  'How the kit breaks a running system and repairs it again, for --faults FILE: a program with its arguments for each fault, and one that ends it. There is no shell: every argument is passed as it is. {backend.host}, {backend.id}, {backend.name} and {backend.port} (of its heartbeats) stand for the backend that a fault is about, {backend.shortHost} for its host name up to the first dot, {disk} for the number of its disk from 0, {usedBytes} for what is taken of it.',
   faults,
 );
