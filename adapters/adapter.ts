@@ -2,12 +2,14 @@ import type { Profile, ProfileName } from '../model/profile.ts';
 import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts';
 import type { Capability } from './contract/capabilities.ts';
 import type { Code, Hits, SeedCorpus } from './contract/coverage.ts';
+import type { Details } from './contract/details.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 
 export * from './contract/capabilities.ts';
 export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
+export * from './contract/details.ts';
 export * from './contract/errors.ts';
 export * from './contract/laws.ts';
 export * from './contract/observation.ts';
@@ -32,6 +34,8 @@ export interface AsyncSession {
    * The target may then carry out several before the first of them is judged.
    */
   foresee?(scenario: Scenario): void;
+  /** What else there is to compare, where the kit plays the backends. Asked after each observation, or never. */
+  details?(): Promise<Details>;
   /** A stepped system takes its free choices in another way from now on: one for each number from 1. */
   reschedule?(schedule: number): Promise<void>;
   /**

@@ -44,7 +44,7 @@ export function commandsValue(text: string): readonly CommandKind[] {
 }
 
 function commandNamed(name: string): CommandKind {
-  const kinds = [...commandKinds, ...laterKinds, ...denseKinds];
+  const kinds = [...commandKinds, ...laterKinds, ...denseKinds, 'unmodelled' as const];
   const kind = kinds.find((known) => known === name);
   if (kind !== undefined) return kind;
   throw unknownName('command', name, kinds);

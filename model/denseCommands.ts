@@ -19,7 +19,10 @@ export function isDenseKind(name: string): name is DenseKind {
 }
 
 /** A command that is no special case of another. */
-export type GeneralCommand = Exclude<Command, { readonly do: 'loseVersion' | 'dropBackendWithoutForce' | 'recycle' }>;
+export type GeneralCommand = Exclude<
+  Command,
+  { readonly do: 'loseVersion' | 'dropBackendWithoutForce' | 'recycle' | 'unmodelled' }
+>;
 
 /**
  * The command of which this one is a special case, and whose promises it must keep; itself if there is none. A table in the recycle bin
@@ -33,6 +36,8 @@ export function generalized(command: Command, outcome?: Outcome): GeneralCommand
       return { ...command, do: 'dropBackend' };
     case 'recycle':
       return { do: 'advance', seconds: outcome?.kind === 'refused' ? 0 : command.seconds };
+    case 'unmodelled':
+      return { do: 'advance', seconds: 0 };
     default:
       return command;
   }

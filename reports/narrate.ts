@@ -8,6 +8,7 @@ import type {
   TabletRef,
 } from '../model/scenario.ts';
 import { narrateSharedData } from './narrateSharedData.ts';
+import { narrateUnmodelled } from './narrateUnmodelled.ts';
 import { counted, quoted } from './text.ts';
 
 /** A command in words, for example `crash backend b2` or `load l3 into t1 (p1)`. The words may hold untrusted text. */
@@ -111,6 +112,8 @@ export function narrate(command: Command): string {
       return `${command.own === undefined ? '' : `do ${JSON.stringify(command.own)}, then `}let ${command.seconds} s pass`;
     case 'heal':
       return 'end every fault';
+    case 'unmodelled':
+      return narrateUnmodelled(command);
     default:
       return narrateSharedData(command);
   }

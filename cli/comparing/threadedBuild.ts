@@ -1,6 +1,7 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import { readSeedCorpus } from '../../adapters/frontend/seedCorpus.ts';
-import { refusalOf } from '../../adapters/starrocks/live/refusals.ts';
+import { sharedDataAbilities } from '../../adapters/frontend/steppedSharedData/abilities.ts';
+import { steppedRefusalOf } from '../../adapters/frontend/stepping/refusals.ts';
 import type { RemoteAdapter } from '../../properties/comparison/index.ts';
 import { UsageError } from '../errors.ts';
 import type { OpenTarget } from '../targets/target.ts';
@@ -31,6 +32,7 @@ export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
 async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter> {
   const beganMs = performance.now();
   const described = valueIn(await thread.run('openBuild', order));
+  const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
   const code = async () => valueIn(await thread.run('codeOfBuild', undefined));
   return {
     ...{ ...described, mode: 'async', refusalOf, open: refuse, law: refuse, close: refuse },

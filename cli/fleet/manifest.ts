@@ -127,9 +127,11 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
   }
 }
 
-/** Commands of a later edition are never drawn under other profiles, nor dense ones for other systems, and earlier kits did not list them. */
+/** No campaign draws unmodelled commands, those of a later edition under other profiles, or dense ones for other systems. Earlier kits did not list them. */
 function usedCapabilities({ capabilities, profile, target }: Manifest): Manifest['capabilities'] {
-  const used = capabilities.filter((each) => target.startsWith('frontend:') || !isDenseKind(each));
+  const used = capabilities.filter(
+    (each) => each !== 'unmodelled' && (target.startsWith('frontend:') || !isDenseKind(each)),
+  );
   if (profileValue(profile).edition !== undefined) return used;
   return used.filter((each) => !laterKinds.some((kind) => kind === each));
 }

@@ -77,7 +77,13 @@ function listed(command: Command, { columns, rows }: ResultSet, names: Aliases):
   return { Rows: String(rows.length), ...Object.fromEntries(cells) };
 }
 
-function canonical(column: string, cell: string, names: Aliases): string {
+/** Whether a column holds ids other than those of backends and tablets, addresses, or prose. */
+export function isIncidental(column: string): boolean {
+  return INCIDENTAL.test(column);
+}
+
+/** A cell without ids, and without the noise of rounding. */
+export function canonical(column: string, cell: string, names: Aliases): string {
   if (BACKEND_IDS.test(column)) return withoutIds(names.of('backend', cell));
   if (TABLET_IDS.test(column))
     return (cell.match(/\d+/g) ?? [])

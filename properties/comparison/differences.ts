@@ -9,10 +9,11 @@ export const EXISTS = 'Exists';
 export const comparedSubjects = [
   ...(['answer', 'cluster', 'backend', 'table', 'tablet', 'job', 'task', 'replica', 'copy'] as const),
   ...(['snapshot', 'folder', 'catalog', 'data', 'hint', 'slots', 'disk', 'score', 'listing'] as const),
+  ...(['detail', 'order'] as const),
 ] as const;
 const chiefColumns = [EXISTS, 'Outcome', 'Rows', 'State', 'Type', 'Version', 'Status', 'From', 'To', 'TotalSlots'];
 
-const gaugeSubjects: ReadonlySet<string> = new Set(['listing', 'hint', 'slots', 'score', 'data']);
+const gaugeSubjects: ReadonlySet<string> = new Set(['listing', 'hint', 'slots', 'score', 'data', 'detail', 'order']);
 const gaugeColumns: ReadonlySet<string> = new Set([
   ...['Content', 'Priority', 'OrigPrio', 'Timeout', 'FailedSched', 'FailedRunning', 'VisibleVer', 'CmtVer'],
   ...['UnhealthyReads', 'Used', 'Interval', 'Comment', 'Created', 'Finished'],
@@ -44,7 +45,8 @@ export function differencesOf({ base, target }: Both<State>): Difference[] {
 function differingColumns(base: CanonicalRow | undefined, target: CanonicalRow | undefined): string[] {
   if (base === undefined || target === undefined) return [EXISTS];
   if (base.subject === 'listing' && base.cells.Rows !== target.cells.Rows) return ['Rows'];
-  const columns = Object.keys(base.subject === 'listing' ? base.cells : { ...base.cells, ...target.cells });
+  const isView = base.subject === 'listing' || base.subject === 'detail';
+  const columns = Object.keys(isView ? base.cells : { ...base.cells, ...target.cells });
   return columns.filter((column) => base.cells[column] !== target.cells[column] && !uncompared.has(column));
 }
 

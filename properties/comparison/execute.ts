@@ -1,4 +1,4 @@
-import { type Adapter, type AsyncAdapter, type Hits, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, type AsyncAdapter, type Details, type Hits, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import {
@@ -61,14 +61,18 @@ export async function execute(adapter: Adapter | RemoteAdapter, order: Execution
     return undefined;
   };
   const measured: Hits[] = [];
+  const details: Details[] = [];
   const used = order.isMeasured === true ? probed(adapter, (hits) => measured.push(hits)) : adapter;
   const scenario = schedule === undefined ? order.scenario : withOtherChoices(order.scenario, schedule);
   if (used.mode === 'sync') runSync(used, scenario, judge, onStep);
-  else await runAsync(rescheduled(used, schedule), scenario, judge, onStep, undefined, true).catch(blaming(used));
+  else {
+    const watched = detailed(rescheduled(used, schedule), (each) => details.push(each));
+    await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
+  }
   const broken = judge.failures
     .filter((failure) => !isNote(options, failure) && isUnderProfile(looks.slice(0, failure.index + 1)))
     .map(({ property, kind, message, index }) => ({ property, kind, message, index }));
-  return { looks, broken, hits: measured[0] };
+  return { looks: looks.map((look, step) => ({ ...look, details: details[step] })), broken, hits: measured[0] };
 }
 
 function propertiesWith(ids: ReadonlySet<string>): readonly Property[] {
@@ -110,6 +114,21 @@ function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): Asy
         return session.apply(command, choices);
       },
     };
+  };
+  return { ...adapter, open };
+}
+
+/** Reads the details with each observation, where there are any. */
+function detailed(adapter: AsyncAdapter, onDetails: (details: Details) => void): AsyncAdapter {
+  if (adapter.stepping === undefined) return adapter;
+  const open: AsyncAdapter['open'] = async (...given) => {
+    const session = await adapter.open(...given);
+    const observe = async () => {
+      const seen = await session.observe();
+      if (session.details !== undefined) onDetails(await session.details());
+      return seen;
+    };
+    return { ...session, observe };
   };
   return { ...adapter, open };
 }

@@ -1,14 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Observation } from '../../adapters/adapter.ts';
+import type { Details, Observation } from '../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { Aliases } from '../campaign/index.ts';
 import { answerRows } from './answers.ts';
+import { detailRows } from './details.ts';
 import { deltasOf, observedRows, statesOf } from './state.ts';
 import type { Both, Broken, Delta, RecordedRun, State } from './types.ts';
 
 /** An observation, and the command before it, unless it is the first. */
 export interface Look {
   readonly seen: Observation;
+  readonly details?: Details | undefined;
   readonly after?: { readonly command: Command; readonly outcome: Outcome };
 }
 
@@ -35,7 +37,9 @@ export function traceOf(looks: readonly Look[], broken: readonly Broken[]): Trac
     learnt = Math.max(learnt, step + 1);
     const around = [observations[step - 1] ?? look.seen, look.seen] as const;
     const answers = look.after === undefined ? [] : answerRows(look.after.command, look.after.outcome, around, names);
-    return new Map([...answers, ...observedRows(observations.slice(0, step + 1), names)].map((row) => [row.name, row]));
+    const details = looks.slice(0, step + 1).flatMap((each) => each.details ?? []);
+    const rows = [...answers, ...observedRows(observations.slice(0, step + 1), names), ...detailRows(details, names)];
+    return new Map(rows.map((row) => [row.name, row]));
   };
   const at = (step: number): State => {
     const state = states.get(step) ?? stateAt(step);
@@ -69,5 +73,7 @@ function news({ looks }: Trace, step: number, look: Look | undefined): unknown {
   const before = new Map(Object.entries(looks[step - 1]?.seen ?? {}));
   const isNew = ([key, value]: [string, unknown]): boolean =>
     key !== 'indices' && key !== 'touched' && value !== before.get(key);
-  return [look?.after?.outcome, Object.entries(look?.seen ?? {}).filter(isNew)];
+  const known = new Set(looks[step - 1]?.details?.views.map(({ answer }) => answer));
+  const views = look?.details?.views.filter(({ answer }) => !known.has(answer));
+  return [look?.after?.outcome, Object.entries(look?.seen ?? {}).filter(isNew), views, look?.details?.orders];
 }

@@ -6,8 +6,8 @@ import type { Failure, Suite } from '../judging/index.ts';
 
 /** A row of a timeline, or the answer to a command, without anything that depends on ids. */
 export interface CanonicalRow extends Pick<Row, 'name' | 'owners' | 'cells'> {
-  /** A `copy` is what a simulated backend really holds of a tablet. */
-  readonly subject: Subject | 'answer' | 'listing' | 'copy';
+  /** A `copy` is what a simulated backend really holds of a tablet, an `order` what it was told, and a `detail` a whole row of a view. */
+  readonly subject: Subject | 'answer' | 'listing' | 'copy' | 'order' | 'detail';
 }
 
 /** All that a client sees after one step, by the names of the rows. */

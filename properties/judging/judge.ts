@@ -51,6 +51,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
   const skipped = new Map<string, Map<string, number>>();
   let index = -1;
   let isRunning = false;
+  let isModelled = true;
   const sayOf = (property: Property, nth: number): Say => ({
     exercised: () => {
       exercised[nth] = (exercised[nth] ?? 0) + 1;
@@ -75,6 +76,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
     before: Observation,
     after: Observation,
   ): void => {
+    isModelled &&= command.do !== 'unmodelled';
+    if (!isModelled) return;
     if (before.sharedData === undefined || after.sharedData === undefined) {
       const isReal = isRunning || after.witnessed !== undefined;
       const known = isReal ? openIfLost(ledger, command, outcome, before) : outcome;

@@ -1,3 +1,4 @@
+import { type Subject, subjects } from '../../properties/campaign/index.ts';
 import {
   ANSWER,
   type Both,
@@ -71,9 +72,13 @@ function barFor(row: CanonicalRow): Bar {
   const { subject, cells } = row;
   if (subject === 'answer') return bar(cells.Outcome ?? '');
   return (
-    (subject === 'listing' || subject === 'copy' ? undefined : barOf(subject, cells)) ?? {
+    (isOfTimeline(subject) ? barOf(subject, cells) : undefined) ?? {
       text: briefOf(row),
       tone: 'idle',
     }
   );
+}
+
+function isOfTimeline(subject: CanonicalRow['subject']): subject is Subject {
+  return subjects.some((each) => each === subject);
 }

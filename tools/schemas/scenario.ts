@@ -1,5 +1,6 @@
 import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
 import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
+import { backendActions, clusterActions, tableActions } from '../../model/unmodelled.ts';
 import { snapshotCommands } from './snapshotCommands.ts';
 import { denseCommands, tabletCommands } from './tabletCommands.ts';
 import {
@@ -11,6 +12,7 @@ import {
   flag,
   listOf,
   named,
+  oneOf,
   optional,
   schemaFile,
   tagged,
@@ -61,6 +63,14 @@ const commands: Cases<Command, 'do'> = {
   showSnapshotStatus,
   addNode,
   ...denseCommands,
+  unmodelled: [
+    'Does to a stepped frontend what the reference does not model. No property is checked after it.',
+    {
+      action: oneOf([...tableActions, ...backendActions, ...clusterActions]),
+      table: optional(tableName),
+      backend: optional(name),
+    },
+  ],
 };
 
 const command = named(

@@ -3,7 +3,7 @@ package tabletproof;
 /** The classes that implement what the kit judges. Only they get probes. A name that a release lacks does no harm. */
 final class Subjects {
     private static final String[] PREFIXES = {"clone/", "transaction/", "alter/SystemHandler",
-        "catalog/DiskInfo", "catalog/LocalTablet", "catalog/MaterializedIndex",
+        "catalog/CatalogRecycleBin", "catalog/DiskInfo", "catalog/LocalTablet", "catalog/MaterializedIndex",
         "catalog/MetadataViewer", "catalog/OlapTable", "catalog/PartitionInfo", "catalog/PhysicalPartition",
         "catalog/Replica", "catalog/Tablet",
         "common/proc/Backend", "common/proc/Balance", "common/proc/Cluster", "common/proc/IncompleteTablets",

@@ -4,6 +4,7 @@ import { ok, type Status, statusCodes } from '../messages/common.ts';
 import { wait } from './clock.ts';
 import { clone, migrate } from './clone.ts';
 import type { Life } from './machine.ts';
+import { orderOf } from './orders.ts';
 import { publish } from './publish.ts';
 import { given, NotOffered, Refusal, refusalOf } from './refusal.ts';
 import { Tablet } from './tablet.ts';
@@ -45,6 +46,7 @@ export class Agent {
 
   /** Begins a task, unless one of that type and signature runs (agent/task_signatures_manager.cpp). */
   submit(task: Task): void {
+    this.#life.surroundings.onOrder?.(orderOf(task, this.#life.machine.id));
     const signatures = this.#running.get(task.type) ?? new Set();
     if (signatures.has(task.signature) || signatures.size >= MOST) return;
     this.#running.set(task.type, signatures.add(task.signature));
@@ -57,7 +59,7 @@ export class Agent {
   async #finish(task: Task): Promise<void> {
     const { type, signature } = task;
     const ended = await this.#carryOut(task).then(
-      (result) => ({ ...result, status: ok }),
+      (result) => ({ status: ok, ...result }),
       (error: unknown) => ({ status: this.#failure(task, refusalOf(error)) }),
     );
     const finished = { type, signature, ...ended };

@@ -3,7 +3,7 @@ import { Worker } from '../computeNodes/worker.ts';
 import type { Address } from '../wire/network.ts';
 import { Backend } from './backend.ts';
 import { ById, type Exchange } from './exchange.ts';
-import { type Aim, injectInto } from './faults.ts';
+import { type Aim, disturb, injectInto, type UnmodelledFault } from './faults.ts';
 import { callOn, type Surroundings } from './machine.ts';
 import { Refusal } from './refusal.ts';
 import { Storage } from './storage.ts';
@@ -109,8 +109,13 @@ export class Backends {
    * Makes a fault, or ends one.
    * @throws Refusal when it cannot be made there
    */
-  inject(command: Command, host: string, aim: Aim): Promise<void> {
+  async inject(command: Command, host: string, aim: Aim): Promise<void> {
     return injectInto(this.#at(host), command, aim);
+  }
+
+  /** The same for one that only comparisons know. */
+  disturb(action: UnmodelledFault, host: string): void {
+    disturb(this.#at(host), action);
   }
 
   /** Starts the backends that have crashed, switches all faults off, and makes ruins usable again. Disks stay as they are. */

@@ -1,6 +1,7 @@
 import { unreachable } from '../../../model/exhaustive.ts';
 import { isFault, isSwitch } from '../../../model/faults.ts';
 import type { Command, FillDisk, OnDisk } from '../../../model/scenario.ts';
+import type { BackendAction } from '../../../model/unmodelled.ts';
 import type { Backend } from './backend.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';
@@ -11,6 +12,9 @@ export interface Aim {
   /** A switch is turned for these alone. */
   readonly onlyTablets?: readonly number[];
 }
+
+/** What befalls a backend without a statement. */
+export type UnmodelledFault = Exclude<BackendAction, 'rejoin'>;
 
 /**
  * Makes a fault, or ends it.
@@ -45,6 +49,22 @@ export async function injectInto(backend: Backend, command: Command, { tabletId,
     default:
       return unreachable(command);
   }
+}
+
+/**
+ * Makes a fault that only comparisons know.
+ * @throws Refusal when that cannot be done there
+ */
+export function disturb({ storage, switches }: Backend, action: UnmodelledFault): void {
+  const tablets = [...storage.tablets.values()];
+  const effects: Record<UnmodelledFault, () => unknown> = {
+    expireLoads: () => tablets.map((tablet) => tablet.expirePending()),
+    forgetLoads: () => tablets.map(({ pending }) => pending.clear()),
+    failPublications: () => switches.turn('failPublications', true),
+    resumePublications: () => switches.turn('failPublications', false),
+    removeDisk: () => storage.removeDisk(),
+  };
+  effects[action]();
 }
 
 function tabletOn({ storage }: Backend, tabletId = 0): Tablet {

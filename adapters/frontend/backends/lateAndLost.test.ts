@@ -1,6 +1,8 @@
 import { setImmediate as otherWork } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import type { Order } from '../../adapter.ts';
 import { taskTypes } from '../messages/agent.ts';
+import { statusCodes } from '../messages/common.ts';
 import { VirtualClock } from '../stepping/virtualClock.ts';
 import { holding, threeMachines } from '../testing/machines.ts';
 import { Agent, type Finished } from './agent.ts';
@@ -83,4 +85,32 @@ test('a lost version is neither reported nor read, and the first one cannot be l
   expect(() => tablet.rowsAt(3)).toThrow('version not found');
   tablet.loseVersion();
   expect(() => tablet.loseVersion()).toThrow('no version to lose');
+});
+
+test('a publication that fails keeps its rows, and each attempt is told as an order', async () => {
+  const { life, switches, tablet, pass } = setting();
+  const orders: Order[] = [];
+  const told: Finished[] = [];
+  const surroundings = { ...life.surroundings, onOrder: (order: Order) => void orders.push(order) };
+  const agent = new Agent({ ...life, surroundings }, 0, async (finished) => told.push(finished));
+  const publish = { transactionId: 5, partitions: [{ partitionId: tablet.identity.partitionId, version: 4 }] };
+  for (const isFailing of [true, false]) {
+    switches.turn('failPublications', isFailing);
+    agent.submit({ type: taskTypes.publish, signature: 5, publish });
+    await pass(0);
+  }
+  expect(
+    told.map(({ status, failedTablets, versions }) => [status.code, failedTablets, versions?.[0]?.version]),
+  ).toEqual([
+    [statusCodes.runtimeError, [7], 3],
+    [statusCodes.ok, undefined, 4],
+  ]);
+  expect(orders).toMatchObject(Array(2).fill({ kind: 'publish', transactionId: '5', terms: { Version: '4' } }));
+});
+
+test('only a load that has expired is reported', () => {
+  const { tablet } = setting();
+  expect(tablet.info().expiredTransactions).toBeUndefined();
+  tablet.expirePending();
+  expect(tablet.info().expiredTransactions).toEqual([5]);
 });

@@ -1,3 +1,4 @@
+import type { Order } from '../../adapter.ts';
 import type { Protocols, Worker } from '../computeNodes/worker.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
@@ -32,6 +33,8 @@ export interface Surroundings {
   /** How often a backend reports by itself. */
   readonly reportMs: number;
   log(line: string): void;
+  /** Told of all that the frontend asks of them. */
+  onOrder?(order: Order): void;
   /** Told of each plan and task that was refused because the backends do not know it. */
   onNotOffered(what: string): void;
 }

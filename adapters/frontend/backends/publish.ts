@@ -1,11 +1,12 @@
 import type { PublishRequest, TaskResult } from '../messages/agent.ts';
+import { type Status, statusCodes } from '../messages/common.ts';
 import type { Life } from './machine.ts';
 
 /** Gives the rows of a transaction their versions, and tells those of all tablets of its partitions (agent/publish_version.cpp). */
 export async function publish(
   { machine, surroundings, signal }: Life,
   { transactionId, partitions, isSynchronous }: PublishRequest,
-): Promise<TaskResult> {
+): Promise<TaskResult & { readonly status?: Status }> {
   const { storage, switches } = machine;
   const due = new Map(partitions.map(({ partitionId, version }) => [partitionId, version]));
   const concerned = () =>
@@ -16,12 +17,18 @@ export async function publish(
   const tabletIds = concerned().map(({ tabletId }) => tabletId);
   await switches.outwait('stallPublish', tabletIds, signal);
   const targets = concerned();
-  const published = targets.filter(({ tablet, version }) => tablet.publish(transactionId, version));
+  const broken = targets.filter(
+    ({ tabletId, tablet }) => switches.has('failPublications', tabletId) && tablet.pending.has(transactionId),
+  );
+  const published = targets.filter(
+    (each) => !broken.includes(each) && each.tablet.publish(transactionId, each.version),
+  );
   for (const { tablet } of published) surroundings.witness.holds(machine, tablet);
   // A tablet that lags counts as failed only if the backend had nothing at all to publish.
-  const judged = isSynchronous === true && published.length === 0 ? targets : [];
+  const judged = isSynchronous === true && published.length === 0 ? targets : broken;
   const failed = judged.filter(({ tablet, version }) => tablet.copy.version < version);
   return {
+    ...(broken.length > 0 && { status: { code: statusCodes.runtimeError, messages: ['publish_txn failed'] } }),
     published,
     versions: targets.map(({ tabletId, tablet }) => ({ tabletId, version: tablet.copy.version })),
     failedTablets: failed.length > 0 ? failed.map(({ tabletId }) => tabletId) : undefined,

@@ -4,6 +4,7 @@ import type { Worker } from '../computeNodes/worker.ts';
 import { type Replicas, statusCodes } from '../messages/common.ts';
 import { quorums, type TableSink, type Term } from '../messages/plans.ts';
 import type { Machine, Surroundings } from './machine.ts';
+import { ordersIn } from './orders.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 import type { Tablet } from './tablet.ts';
 
@@ -34,7 +35,9 @@ interface Writer {
  * Sorts rows into tablets and writes them to the replicas that the frontend has named (exec/tablet_sink.cpp). Every tablet of a partition
  * that gets a row takes part, also one that gets none (runtime/local_tablets_channel.cpp, _commit_tablets).
  */
-export function write({ peers, clock }: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
+export function write(surroundings: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
+  const { peers, clock, onOrder } = surroundings;
+  if (onOrder !== undefined) ordersIn(sink).forEach(onOrder);
   const rows = rowsByTablet(sink, values);
   const writers = writersOf(sink, [...peers.values()], rows);
   const broken = writers.filter((writer) => breaksChannel(sink, writer));

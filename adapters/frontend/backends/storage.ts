@@ -14,7 +14,7 @@ const HEARD_REPORTS = 2;
 
 /** The disks of a backend and the tablets on them (storage/storage_engine.cpp). They outlast a crash. */
 export class Storage {
-  readonly disks: readonly Disk[];
+  disks: readonly Disk[];
   /** By their ids. */
   readonly tablets = new Map<number, Tablet>();
   /** Those that cannot be used any more, but are reported until the frontend has them dropped (storage/tablet.h, is_used). */
@@ -100,6 +100,17 @@ export class Storage {
     disk.isOnline = false;
     for (const [id, tablet] of this.tablets) if (tablet.disk === disk) this.tablets.delete(id);
     for (const [id, { tablet }] of this.ruins) if (tablet.disk === disk) this.ruins.delete(id);
+  }
+
+  /**
+   * The last disk leaves `storage_root_path`, with its tablets.
+   * @throws Refusal when that is the only one
+   */
+  removeDisk(): void {
+    const [last, ...others] = this.disks.toReversed();
+    if (last === undefined || others.length === 0) throw new Refusal('the backend has only one disk');
+    this.fail(last);
+    this.disks = others.reverse();
   }
 
   #share(disk: Disk, bytes: number): number {

@@ -11,7 +11,8 @@ type Obeyed =
   | 'stallPublish'
   | 'repeatReports'
   | 'delayReports'
-  | 'loseAnswers';
+  | 'loseAnswers'
+  | 'failPublications';
 
 /** The faults of a backend that last until they are switched off. They outlast a crash. */
 export class Switches {

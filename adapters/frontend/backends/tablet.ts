@@ -71,6 +71,11 @@ export class Tablet {
     return this.pending.delete(transactionId);
   }
 
+  /** As if its unpublished rows had been written long ago. */
+  expirePending(): void {
+    for (const [id, { rows }] of this.pending) this.pending.set(id, { rows, ageMs: () => EXPIRED_MS + 1 });
+  }
+
   /** Merges all versions below the first gap, so long ago that no clone gets them singly any more (`inc_rowset_expired_sec`). */
   compact(): void {
     this.#stale.push(this.copy);

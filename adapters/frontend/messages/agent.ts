@@ -86,6 +86,7 @@ const cloneType = struct({
   medium: optional(4, i32),
   version: optional(5, i64),
   pathHash: optional(9, i64),
+  timeoutSeconds: optional(10, i32),
   isLocal: optional(30, bool),
 });
 export type CloneRequest = ValueOf<typeof cloneType>;
@@ -101,7 +102,7 @@ const taskType = struct({
   type: needed(2, i32),
   signature: needed(3, i64),
   create: optional(5, createType),
-  drop: optional(6, struct({ tabletId: needed(1, i64) })),
+  drop: optional(6, struct({ tabletId: needed(1, i64), isForced: optional(3, bool) })),
   clone: optional(8, cloneType),
   migrate: optional(12, struct({ tabletId: needed(1, i64), medium: needed(3, i32) })),
   publish: optional(19, publishType),

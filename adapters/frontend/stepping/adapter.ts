@@ -20,7 +20,7 @@ import {
   profileInForce,
   profileOfRelease,
 } from '../../starrocks/live/profileInForce.ts';
-import { expectHarmless, refusalOf } from '../../starrocks/live/refusals.ts';
+import { expectHarmless } from '../../starrocks/live/refusals.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { readSeedCorpus } from '../seedCorpus.ts';
@@ -28,6 +28,7 @@ import { sharedDataAbilities } from '../steppedSharedData/abilities.ts';
 import { Coverage } from './coverage.ts';
 import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
+import { steppedRefusalOf } from './refusals.ts';
 import { Repeats } from './repeats.ts';
 
 const capabilities: ReadonlySet<Capability> = new Set<Capability>([
@@ -35,7 +36,7 @@ const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...ownerKinds,
   ...faultKinds,
   ...denseKinds,
-  ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'exclusive', 'virtualTime'] as const),
+  ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'unmodelled', 'exclusive', 'virtualTime'] as const),
 ]);
 
 /** How frontends are stepped. */
@@ -103,11 +104,12 @@ export async function startStepped({
     },
   };
   const open: AsyncAdapter['open'] = async (topology, commands = []) => {
-    for (const command of boot.hasSharedData === true ? [] : commands) expectHarmless(command, capabilities);
+    for (const command of boot.hasSharedData === true ? [] : commands)
+      expectHarmless(command, capabilities, steppedRefusalOf);
     await repeats.check((sample) => openIn(pool, coverage, sample, 'compared'));
     return repeats.sampled(topology, await openIn(pool, coverage, topology, 'inside'));
   };
-  const abilities = boot.hasSharedData === true ? sharedDataAbilities : { capabilities, refusalOf };
+  const abilities = boot.hasSharedData === true ? sharedDataAbilities : { capabilities, refusalOf: steppedRefusalOf };
   const described = await describe(latest.jvm.wire, profile, release);
   return {
     adapter: { mode: 'async', target, ...described, ...abilities, stepping, open, law },

@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { plainCluster } from '../../../model/plainCluster.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command } from '../../../model/scenario.ts';
+import { backendActions, clusterActions, tableActions } from '../../../model/unmodelled.ts';
 import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { Reader } from '../../starrocks/views/reader.ts';
 import { steppedConfiguration } from '../configuration.ts';
@@ -47,13 +48,19 @@ async function catalogOf({ wire }: Jvm) {
   return { tables, members, disks, hints };
 }
 
+function bootWith(...lines: string[]) {
+  return bootOf({ folder: resolve(folder ?? '') }, [...steppedConfiguration, ...lines], false);
+}
+
+async function started(): Promise<Instance> {
+  const keeper = await Keeper.start(launchHere(confinement({ mustBeConfined: true })), undefined);
+  onTestFinished(() => keeper.close());
+  return Instance.start(keeper, bootWith(), false);
+}
+
 describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {
   test('views inside the JVM agree with SQL, and a new leader by replay agrees with a real restart', async () => {
-    const keeper = await Keeper.start(launchHere(confinement({ mustBeConfined: true })), undefined);
-    onTestFinished(() => keeper.close());
-    const bootWith = (...lines: string[]) =>
-      bootOf({ folder: resolve(folder ?? '') }, [...steppedConfiguration, ...lines], false);
-    const instance = await Instance.start(keeper, bootWith(), false);
+    const instance = await started();
     expect(instance.readsInside).toBe(true);
     const session = await instance.open(plainCluster(3), 'compared');
     for (const command of history) await session.apply(command, []).then(() => session.confirm?.([]));
@@ -63,9 +70,28 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     const replayed = await catalogOf(instance.jvm);
     // The restarted one has no backends, and must neither give them up nor repair anything before it is read.
     const idle = bootWith('heartbeat_retry_times = 100000', 'tablet_sched_max_scheduling_tablets = -1');
-    const restarted = await catalogOf(await bootJvm(keeper, idle, instance.jvm.simulation.clock.nowMs, ''));
+    const restarted = await catalogOf(await bootJvm(instance.keeper, idle, instance.jvm.simulation.clock.nowMs, ''));
 
     expect(replayed.tables).not.toEqual(before.tables);
     expect(replayed).toEqual(restarted);
+  });
+
+  test('it takes every unmodelled action, and its details agree with SQL', async () => {
+    const session = await (await started()).open(
+      plainCluster(4, () => [plainDisk, plainDisk]),
+      'compared',
+    );
+    const actions = [
+      ...tableActions.map((action) => ({ action, table: 't1' })),
+      ...backendActions.map((action) => ({ action, backend: 'b1' })),
+      ...clusterActions.map((action) => ({ action })),
+    ];
+    for (const command of history.slice(0, 2)) await session.apply(command, []);
+    for (const action of actions)
+      expect([action, await session.apply({ do: 'unmodelled', ...action }, [])]).toEqual([action, { kind: 'done' }]);
+    const details = await session.details?.();
+    expect(new Set(details?.views.map(({ of }) => of)).size).toBe(5);
+    expect(details?.orders.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['create', 'write', 'publish']));
+    await session.confirm?.([]);
   });
 });

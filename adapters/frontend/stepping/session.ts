@@ -2,7 +2,8 @@ import { isFault } from '../../../model/faults.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, DiskSpec, Outcome, Recycle, Topology } from '../../../model/scenario.ts';
-import { mayStayOpen, type Observation, startsFromImage } from '../../adapter.ts';
+import type { Unmodelled } from '../../../model/unmodelled.ts';
+import { type Details, mayStayOpen, type Observation, type Order, startsFromImage } from '../../adapter.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
@@ -17,7 +18,9 @@ import { Reader } from '../../starrocks/views/reader.ts';
 import { Backends } from '../backends/backends.ts';
 import { Refusal } from '../backends/refusal.ts';
 import { vouchBy } from '../owner.ts';
+import { detailedViews } from './details.ts';
 import { type Jvm, START_MS } from './jvm.ts';
+import { carryOutUnmodelled } from './unmodelled.ts';
 import { Views } from './views.ts';
 
 /** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
@@ -44,6 +47,8 @@ interface Sight {
   readonly views: Views | undefined;
   readonly reader: Reader;
   readonly look: SqlLook;
+  /** It grows as the backends get them. */
+  readonly orders: Order[];
 }
 
 /** One scenario on a stepped frontend. */
@@ -55,6 +60,7 @@ export class SteppedSession {
   readonly #reader: Reader;
   readonly #names: Names;
   readonly #owned: OwnedCommands;
+  readonly #orders: Order[];
   #memory = newMemory();
   #look: SqlLook;
   /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
@@ -66,7 +72,9 @@ export class SteppedSession {
     const { notOffered } = setting;
     const onNotOffered = (what: string): void => void notOffered.set(what, (notOffered.get(what) ?? 0) + 1);
     const { clock } = simulation;
-    const backends = new Backends({ ...pace, network: simulation.newNetwork(), clock, log: setting.log, onNotOffered });
+    const orders: Order[] = [];
+    const listeners = { log: setting.log, onNotOffered, onOrder: (order: Order) => void orders.push(order) };
+    const backends = new Backends({ ...pace, ...listeners, network: simulation.newNetwork(), clock });
     await simulation.order('reset', START_MS - SETUP_MS);
     const addresses = await Promise.all(topology.backends.map(({ disks }) => started(backends, disks)));
     await mustDo(wire, `ALTER SYSTEM ADD BACKEND "${addresses.join('", "')}"`);
@@ -74,19 +82,21 @@ export class SteppedSession {
     await simulation.advanceTo(START_MS);
     const views = setting.readsBySql ? undefined : new Views(simulation);
     const reader = new Reader(SCENARIO_DATABASE, async () => 0, inOrderOfPaths);
-    return new SteppedSession(setting, backends, { views, reader, look: await reader.look(views ?? wire) }, topology);
+    const look = await reader.look(views ?? wire);
+    return new SteppedSession(setting, backends, { views, reader, look, orders }, topology);
   }
 
   private constructor(
     { jvm, notOffered }: Setting,
     backends: Backends,
-    { views, reader, look }: Sight,
+    { views, reader, look, orders }: Sight,
     topology: Topology,
   ) {
     this.#jvm = jvm;
     this.#backends = backends;
     this.#views = views;
     this.#look = look;
+    this.#orders = orders;
     this.#reader = reader;
     this.#names = new Names(topology, look);
     const { user, password } = jvm.access;
@@ -128,6 +138,12 @@ export class SteppedSession {
     };
   }
 
+  /** The whole views of the last observation, and what the backends have been told since the last time. */
+  async details(): Promise<Details> {
+    const tables = this.#look.tables.map(({ name }) => name);
+    return { views: await detailedViews(this.#views ?? this.#jvm.wire, tables), orders: this.#orders.splice(0) };
+  }
+
   /** @throws UnreliableError if the backends have refused something that real ones know */
   expectNoLapse(): void {
     this.#owned.expectNoLapse();
@@ -139,9 +155,9 @@ export class SteppedSession {
   }
 
   async #read({ do: kind }: Command): Promise<void> {
-    if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader', 'recycle'].includes(kind))
+    if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader', 'recycle', 'unmodelled'].includes(kind))
       this.#reader.forgetProperties();
-    if (kind === 'dropTable') this.#reader.forgetDatabase();
+    if (kind === 'dropTable' || kind === 'unmodelled') this.#reader.forgetDatabase();
     this.#reader.forgetDisks();
     await this.#views?.refresh();
     this.#look = await this.#reader.look(this.#views ?? this.#jvm.wire);
@@ -156,6 +172,8 @@ export class SteppedSession {
         return this.#jvm.simulation.advanceTo(START_MS + this.#nowMs).then(() => done);
       case 'recycle':
         return this.#recycle(command);
+      case 'unmodelled':
+        return this.#unmodelled(command);
       case 'heal':
         return this.#backends.heal().then(() => done);
       case 'changeLeader':
@@ -192,13 +210,14 @@ export class SteppedSession {
     if (!this.#names.hasBackend(name)) return { kind: 'refused', message: `there is no backend ${name}` };
     const [host = ''] = this.#names.backendAddress(name).split(':');
     const isThere = 'bucket' in command && this.#names.hasReplica(command, name);
-    try {
-      await this.#backends.inject(command, host, isThere ? { tabletId: Number(this.#names.tabletId(command)) } : {});
-      return done;
-    } catch (error) {
-      if (error instanceof Refusal) return { kind: 'refused', message: `${name}: ${error.message}` };
-      throw error;
-    }
+    const aim = isThere ? { tabletId: Number(this.#names.tabletId(command)) } : {};
+    return this.#backends.inject(command, host, aim).then(() => done, refusedBy(name));
+  }
+
+  #unmodelled(command: Unmodelled): Promise<Outcome> {
+    const wait = (seconds: number) => this.#act({ do: 'advance', seconds });
+    const scene = { wire: this.#jvm.wire, names: this.#names, backends: this.#backends, wait };
+    return carryOutUnmodelled(command, scene).catch(refusedBy(command.backend));
   }
 
   /** What was configured has reached all frontends of a cluster, so it is set again. */
@@ -214,6 +233,13 @@ export class SteppedSession {
     const partitions = this.#names.table(table)?.partitions ?? [];
     return partitions.flatMap(({ tablets }) => tablets.map(({ tabletId }) => Number(tabletId)));
   }
+}
+
+function refusedBy(backend = ''): (error: unknown) => Outcome {
+  return (error) => {
+    if (error instanceof Refusal) return { kind: 'refused', message: `${backend}: ${error.message}` };
+    throw error;
+  };
 }
 
 async function started(backends: Backends, disks: readonly DiskSpec[]): Promise<string> {

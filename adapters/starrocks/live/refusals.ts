@@ -30,8 +30,8 @@ export function refusalOf(command: Command): string | undefined {
  * A scenario may come from a file that anybody has written, and must not reach what is not its own.
  * @throws TargetError `unable` when the command is not done to a running system with these capabilities
  */
-export function expectHarmless(command: Command, capabilities: ReadonlySet<Capability>): void {
-  const why = capabilities.has(command.do) ? refusalOf(command) : notDone(command.do);
+export function expectHarmless(command: Command, capabilities: ReadonlySet<Capability>, refusal = refusalOf): void {
+  const why = capabilities.has(command.do) ? refusal(command) : notDone(command.do);
   if (why !== undefined) throw new TargetError('unable', `the scenario ${why}`);
 }
 

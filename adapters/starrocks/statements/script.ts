@@ -2,6 +2,8 @@ import type { AnyTabletCommand } from '../../../model/editions.ts';
 import { isSwitch } from '../../../model/faults.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, OnReplica, TabletRef } from '../../../model/scenario.ts';
+import type { Unmodelled } from '../../../model/unmodelled.ts';
+import { TargetError } from '../../adapter.ts';
 import { chaosCall, doubleQuoted, quoted, quotedText, switchText, tableOf, tableText } from './quoting.ts';
 import { type SharedPlaces, sharedDataStatement } from './sharedData.ts';
 import { replicaStatusStatement, tableAndPartitions, tabletsStatement } from './shows.ts';
@@ -46,7 +48,7 @@ export function scriptOf(command: Command, places: Places): Script {
 }
 
 /** The SQL of a command that every kind of cluster takes; undefined for those that only one with backends takes. */
-export function sharedPlainStatement(command: AnyTabletCommand): string | undefined {
+export function sharedPlainStatement(command: AnyTabletCommand | Unmodelled): string | undefined {
   switch (command.do) {
     case 'setConfig':
     case 'advance':
@@ -170,6 +172,8 @@ function statementOf(command: Command, places: Places): string {
     case 'heal':
     case 'changeLeader':
       return plainStatement(command);
+    case 'unmodelled':
+      throw new TargetError('unable', `only a stepped frontend can ${command.action}`);
     default:
       // A cluster with backends refuses all of them, whatever their names stand for (S01).
       return sharedDataStatement(command, nowhere);

@@ -5,6 +5,7 @@ export function probed(adapter: Adapter, onHits: (hits: Hits, code: Code) => voi
   const { stepping } = adapter;
   if (adapter.mode === 'sync' || stepping?.code === undefined) return adapter;
   const telling = (session: AsyncSession): AsyncSession => ({
+    ...session,
     apply: (command, choices) => session.apply(command, choices),
     observe: () => session.observe(),
     close: () => session.close(),

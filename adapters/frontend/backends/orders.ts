@@ -1,0 +1,38 @@
+import type { Order } from '../../adapter.ts';
+import { media, type Task, taskTypes } from '../messages/agent.ts';
+import { quorums, type TableSink } from '../messages/plans.ts';
+
+/** A task as a comparison sees it. The ends of a clone show in the scheduler's views. */
+export function orderOf(task: Task, backendId: number | undefined): Order {
+  const { create, drop, clone, migrate, publish, clearTransaction } = task;
+  const [kind = `task of type ${task.type}`] = Object.entries(taskTypes).find(([, type]) => type === task.type) ?? [];
+  const [onTablet, onLoad] = [create ?? drop ?? clone ?? migrate, publish ?? clearTransaction];
+  const versions = publish?.partitions.map(({ version }) => version).sort((one, other) => one - other);
+  return {
+    kind,
+    backendId: String(backendId),
+    ...(onTablet && { tabletId: String(onTablet.tabletId) }),
+    ...(onLoad && { transactionId: String(onLoad.transactionId) }),
+    terms: {
+      Version: (create ?? clone)?.version ?? versions?.join(', '),
+      Medium: media[(create ?? clone ?? migrate)?.medium ?? -1],
+      Force: drop?.isForced,
+      Local: clone?.isLocal,
+      Timeout: clone?.timeoutSeconds,
+      Synchronous: publish?.isSynchronous,
+    },
+  };
+}
+
+/** Each replica that the plan of a load names. Which of them is the primary is a free choice. */
+export function ordersIn({ location, transactionId, replicationNum, quorum = 1 }: TableSink): Order[] {
+  return location.tablets.flatMap(({ tabletId, backendIds }) =>
+    backendIds.map((backendId) => ({
+      kind: 'write',
+      backendId: String(backendId),
+      tabletId: String(tabletId),
+      transactionId: String(transactionId),
+      terms: { ReplicationNum: replicationNum, WriteQuorum: quorums[quorum] },
+    })),
+  );
+}
