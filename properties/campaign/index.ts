@@ -23,13 +23,14 @@ export { type Execution, executeScenario, interruption, type OnStep, runAsync, r
 export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './generator/arbitrary.ts';
 export { emphases } from './generator/emphasis.ts';
 export { drawCommand, drawPlan } from './generator/plan.ts';
-export { oneByWeight, type Random } from './generator/random.ts';
+export { oneByWeight, oneOf, type Random } from './generator/random.ts';
 export { seeded, seededForRun } from './generator/seeded.ts';
 export { settling } from './generator/settling.ts';
 export { drawableSuites, isSharedDataSuite } from './generator/suites.ts';
 export { combinations } from './generator/swarm/combinations.ts';
 export { excerpt, exploringSwarm, variation } from './generator/swarm/exploring.ts';
 export { isUnfollowedSetting } from './generator/swarm/settled.ts';
+export { type Topic, topicsOf } from './generator/swarm/topics.ts';
 export { type WalkOptions, walk, walkDrill } from './generator/walk.ts';
 export { jobsOf, judgedOf, lawsOf, OPENING_RUNS } from './jobs.ts';
 export { inLanes } from './lanes.ts';

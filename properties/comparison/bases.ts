@@ -54,7 +54,7 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
       const drawn = scenarioOf(number, coverage);
       const scenario = expectAble(target, drawn.scenario);
       const judge = (build: Build) =>
-        build.measure(scenario, (hits) => coverage?.add(build === base ? 'base' : 'target', number, drawn, hits));
+        build.measure(scenario, (hits) => coverage?.add(build === base ? 'base' : 'target', drawn, hits));
       return { number, scenario, ...(await pair.both(judge)) };
     },
   };
@@ -73,9 +73,7 @@ function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBas
           number,
           scenario: run.scenario,
           base: recordedTrace(run),
-          target: await target.measure(expectAble(target, run.scenario), (hits) =>
-            coverage?.add('target', number, run, hits),
-          ),
+          target: await target.measure(expectAble(target, run.scenario), (hits) => coverage?.add('target', run, hits)),
         }
       );
     },

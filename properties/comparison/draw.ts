@@ -36,7 +36,7 @@ export function scenariosFor(
     return (run) => ({ scenario: { ...chooser.scenarioOf(run), profile: profile.name } });
   // The opening runs of a campaign only serve its certificate.
   const ofCampaign = (nth: number, guide?: Guide): Scenario =>
-    chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixesFor(nth));
+    chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixes());
   const corpus = adapter.stepping?.seeds?.();
   if (corpus === undefined) return (run, guide) => ({ scenario: { ...ofCampaign(run, guide), profile: profile.name } });
   let stepped: Generator<Drawn, never> | undefined;

@@ -38,14 +38,18 @@ test('the seed nearest to the changed line comes first, and one for an unknown l
 });
 
 test('the first scenario is aimed at the changed method', () => {
-  const [first] = drawn(1, { changed: [changedAt('SystemInfoService.decommissionBackend', 0)], prefixesFor: () => [] });
+  const [first] = drawn(1, {
+    changed: [changedAt('SystemInfoService.decommissionBackend', 0)],
+    otherFiles: [],
+    prefixes: () => [],
+  });
   expect(first?.scenario.commands.map((command) => command.do)).toContain('decommissionBackend');
 });
 
 test('variations repeat with the seed, and give no load a name twice', () => {
   const prefixes = drawn(6).map(({ scenario }) => ({ scenario, length: 20, weight: 1 }));
   const variations = () =>
-    drawn(60, { changed: [], prefixesFor: () => prefixes }).filter(({ isVariation }) => isVariation);
+    drawn(60, { changed: [], otherFiles: [], prefixes: () => prefixes }).filter(({ isVariation }) => isVariation);
   expect(variations().length).toBeGreaterThan(10);
   expect(variations()).toEqual(variations());
   for (const { scenario } of variations()) {

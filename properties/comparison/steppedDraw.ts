@@ -5,9 +5,12 @@ import {
   excerpt,
   exploringSwarm,
   oneByWeight,
+  oneOf,
   type Prefix,
   type Random,
   seededForRun,
+  type Topic,
+  topicsOf,
   variation,
   type WalkOptions,
 } from '../campaign/index.ts';
@@ -16,8 +19,10 @@ import { seedsToward } from './seeds.ts';
 /** What is known of the code in which two builds differ. */
 export interface Guide {
   readonly changed: readonly ChangedMethod[];
+  /** The source files that differ, and have no probes. */
+  readonly otherFiles: readonly string[];
   /** The steps of earlier runs that have reached a rare part of it. */
-  prefixesFor(run: number): readonly Prefix[];
+  prefixes(): readonly Prefix[];
 }
 
 /** The scenario of a run. */
@@ -27,23 +32,14 @@ export interface Drawn {
   readonly isVariation?: true;
 }
 
+/** Variations are short, so several come in a row. */
+const focus = ['aimed', 'focused', 'focused', 'varied', 'varied', 'varied'] as const;
+
 /** Where scenarios come from, in turn. A source that has nothing is passed over. */
-const round = [
-  'aimed',
-  'swarm',
-  'scripted',
-  'aimed',
-  'corpus',
-  'scripted',
-  'varied',
-  'aimed',
-  'swarm',
-  'varied',
-  'corpus',
-  'varied',
-  'scripted',
-  'campaign',
-] as const;
+const round = (['corpus', 'scripted', 'swarm', 'corpus', 'scripted', 'campaign'] as const).flatMap((other) => [
+  ...focus,
+  other,
+]);
 
 /**
  * Draws the scenarios of successive runs for a stepped frontend with replicated tablets. It runs only some dozens in a minute, so many
@@ -60,16 +56,18 @@ export function* steppedScenarios(
   const aimed = seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options));
   const general = corpus.scenarios.filter((scenario) => fits(scenario, options));
   const scripted = combinations(options, seededForRun(seed, 0));
-  const counts = { run: 1, swarm: 0, campaign: 0 };
+  const [everything, concerned] = [topicsOf([]), topicsOf(codeOf(guide))];
+  const counts = { run: 1, focused: 0, swarm: 0, campaign: 0 };
   const sources: Record<(typeof round)[number], (random: Random) => Scenario | undefined> = {
     aimed: (random) => {
       const next = aimed.shift();
       return next && excerpt(next.scenario, next.length, options, random);
     },
-    varied: (random) => varied(guide?.prefixesFor(counts.run) ?? [], options, random),
+    varied: (random) => varied(guide?.prefixes() ?? [], oneOf(random, concerned), options, random),
     scripted: () => scripted.shift(),
     corpus: () => general.shift(),
-    swarm: () => exploringSwarm(options, seededForRun(seed, counts.swarm), counts.swarm++),
+    focused: (random) => exploringSwarm(inTurn(concerned, counts.focused++), options, random),
+    swarm: (random) => exploringSwarm(inTurn(everything, counts.swarm++), options, random),
     campaign: () => ofCampaign(++counts.campaign),
   };
   for (;;)
@@ -81,11 +79,19 @@ export function* steppedScenarios(
     }
 }
 
-function varied(prefixes: readonly Prefix[], options: WalkOptions, random: Random): Scenario | undefined {
+function codeOf(guide: Guide | undefined): string[] {
+  const methods = (guide?.changed ?? []).map(({ method }) => method.file.replace(/[^/]*$/, () => method.name));
+  return [...new Set(methods), ...(guide?.otherFiles ?? [])];
+}
+
+function inTurn(topics: readonly Topic[], turn: number): Topic {
+  return oneOf({ below: (count) => turn % count }, topics);
+}
+
+function varied(prefixes: readonly Prefix[], topic: Topic, options: WalkOptions, random: Random): Scenario | undefined {
   const short = prefixes.filter(({ length }) => length < options.length);
   if (short.length === 0) return undefined;
-  const { scenario, length } = oneByWeight(random, short);
-  return variation(scenario, length, options, random);
+  return variation(oneByWeight(random, short), topic, options, random);
 }
 
 function fits({ commands }: Scenario, options: WalkOptions): boolean {

@@ -10,7 +10,9 @@ import {
   exploringSwarm,
   OPENING_RUNS,
   oneByWeight,
+  oneOf,
   seededForRun,
+  topicsOf,
   variation,
   walkOptionsOf,
 } from '../../properties/campaign/index.ts';
@@ -42,12 +44,13 @@ export async function* search(adapter: Adapter, runs: number): AsyncGenerator<Sa
   ].filter((scenario) => isSmall(scenario) && scenario.commands.every((command) => carriesOut(adapter, command)));
   const drawn = (run: number): Scenario => {
     const random = seededForRun(SEED, -run);
-    if (run % 2 === 0) return exploringSwarm({ ...options, length: lengths.swarm }, random, run / 2);
+    const topic = oneOf(random, topicsOf([]));
+    if (run % 2 === 0) return exploringSwarm(topic, { ...options, length: lengths.swarm }, random);
     const prefix = oneByWeight(
       random,
       corpus.prefixes(run).filter(({ length }) => length <= lengths.prefix),
     );
-    return variation(prefix.scenario, prefix.length, options, random);
+    return variation(prefix, topic, options, random);
   };
   for (let run = 1; run <= runs; run += 1) {
     const scenario = given[run - 1] ?? drawn(run);

@@ -4,9 +4,6 @@ import type { Scenario } from '../../../model/scenario.ts';
 /** For each probe so many runs are kept: the first that have hit it. A probe with fewer is rare. */
 const RUNS_OF_A_PROBE = 8;
 
-/** A probe that is aimed at needs no help if chance hits it in one of so many runs. */
-const OFTEN_ONE_IN = 3;
-
 /** A run that is among the first to hit some probes. */
 export interface CorpusEntry {
   readonly run: number;
@@ -43,11 +40,6 @@ export class Corpus {
     return this.#hits.size;
   }
 
-  /** Whether any run has hit a probe. */
-  has(probe: number): boolean {
-    return this.#hits.has(probe);
-  }
-
   /** Adds what a run has hit of these probes. */
   add(run: number, scenario: Scenario, hits: Hits, probes: Iterable<number>): void {
     for (const probe of probes) this.#keep(probe, run, scenario, hits.get(probe));
@@ -72,14 +64,11 @@ export class Corpus {
     return [...entries.values()];
   }
 
-  /**
-   * The ways to the probes that are rare in the runs up to `lastRun`.
-   * @param aims probes that stay of interest however many runs have hit them, unless they are hit often
-   */
-  prefixes(lastRun: number, aims: ReadonlySet<number> = new Set()): readonly Prefix[] {
-    return this.#inOrder().flatMap(([probe, all]) => {
+  /** The ways to the probes that are rare in the runs up to `lastRun`. */
+  prefixes(lastRun: number): readonly Prefix[] {
+    return this.#inOrder().flatMap(([, all]) => {
       const hits = all.filter(({ run }) => run <= lastRun);
-      const weight = weightOf(hits, aims.has(probe));
+      const weight = weightOf(hits);
       return weight === 0 ? [] : hits.map(({ scenario, step }) => ({ scenario, length: step, weight }));
     });
   }
@@ -98,8 +87,6 @@ export class Corpus {
 }
 
 /** Of each of the hits of a probe. Together they weigh inversely to their number. */
-function weightOf(hits: readonly Hit[], isAimedAt: boolean): number {
-  const last = hits[RUNS_OF_A_PROBE - 1];
-  if (last !== undefined && (!isAimedAt || last.run <= OFTEN_ONE_IN * RUNS_OF_A_PROBE)) return 0;
-  return Math.round((RUNS_OF_A_PROBE / hits.length) ** 2) * (isAimedAt ? RUNS_OF_A_PROBE : 1);
+function weightOf({ length }: readonly Hit[]): number {
+  return length >= RUNS_OF_A_PROBE ? 0 : Math.round((RUNS_OF_A_PROBE / length) ** 2);
 }

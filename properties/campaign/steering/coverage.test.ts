@@ -72,14 +72,13 @@ test('merged shards have the branches that any of them has reached', async () =>
   expect(coverage?.corpus.size).toBe(new Set(shards.flatMap(({ reached }) => [...reached])).size);
 });
 
-test('a prefix weighs less with each run that hits its probe, and only an aim outlasts eight', () => {
+test('a prefix weighs less with each run that hits its probe, and nothing after eight', () => {
   const [corpus, scenario] = [new Corpus(), walk(drawing, seeded(1))];
   for (let run = 100; run > 0; run -= 1)
     corpus.add(run, scenario, new Map([[run % 10 === 0 ? 1 : 2, run % 10 === 0 ? 5 : 0]]), [1, 2]);
   expect(corpus.prefixes(19)).toEqual([{ scenario, length: 5, weight: 64 }]);
   expect(corpus.prefixes(20).map(({ weight }) => weight)).toEqual([16, 16]);
   expect(corpus.prefixes(80)).toEqual([]);
-  expect(corpus.prefixes(100, new Set([1, 2])).map(({ length }) => length)).toEqual(Array(8).fill(5));
 });
 
 test('a continuation repeats the prefix with its decisions, and then goes another way', () => {

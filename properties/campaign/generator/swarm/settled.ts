@@ -5,8 +5,8 @@ import { untilSettled } from '../../scripts/openings/steps.ts';
 import { oneIn, type Random } from '../random.ts';
 import type { WalkOptions } from '../walk.ts';
 import { settings } from './disturbances.ts';
-import { rareSettings } from './rareDisturbances.ts';
 import { swarm } from './swarm.ts';
+import { topics } from './topics.ts';
 
 /** Properties take all other settings from the profile. */
 const followedSettings = [
@@ -20,7 +20,9 @@ const followedSettings = [
 /** Whether it is a setting of swarm scenarios that properties do not follow. */
 export function isUnfollowedSetting(command: Command): boolean {
   if (command.do !== 'setConfig' || followedSettings.includes(command.name)) return false;
-  return [...settings, ...rareSettings].some(([name]) => name === command.name);
+  return [...settings, ...Object.values(topics).flatMap((topic) => topic.settings)].some(
+    ([name]) => name === command.name,
+  );
 }
 
 /** A swarm scenario for properties to check. Every other one ends with time for all repairs. */

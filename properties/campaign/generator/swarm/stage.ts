@@ -9,10 +9,14 @@ export class Stage {
   readonly table: string;
   /** Those that are in the cluster now. */
   backends: readonly string[];
+  readonly #isSticky: boolean;
+  #recent: readonly string[] = [];
   #added = 0;
   #loads = 0;
 
-  constructor(topology: Topology, creation: CreateTable, random: Random) {
+  /** @param isSticky faults often hit a backend that has just had one */
+  constructor(topology: Topology, creation: CreateTable, random: Random, isSticky = false) {
+    this.#isSticky = isSticky;
     this.random = random;
     this.topology = topology;
     this.creation = creation;
@@ -25,7 +29,7 @@ export class Stage {
     const kept = commands.slice(0, steps);
     const creation = kept.find((command) => command.do === 'createTable');
     if (creation === undefined || topology.sharedData !== undefined) return undefined;
-    const stage = new Stage(topology, creation, random);
+    const stage = new Stage(topology, creation, random, true);
     for (const command of kept) stage.#follow(command);
     return stage;
   }
@@ -33,12 +37,25 @@ export class Stage {
   /** No name may be given twice. */
   #follow(command: Command): void {
     if ('load' in command) this.#loads = Math.max(this.#loads, numberIn(command.load));
+    if ('backend' in command && command.backend !== undefined) this.#hit(command.backend);
     if (command.do !== 'addBackend') return;
     this.#added = Math.max(this.#added, numberIn(command.backend) - this.topology.backends.length);
   }
 
   backend(): string {
-    return oneOf(this.random, this.backends);
+    const recent = this.#recent.filter((name) => this.backends.includes(name));
+    const isAgain = this.#isSticky && recent.length > 0 && oneIn(this.random, 3);
+    return this.#hit(oneOf(this.random, isAgain ? recent : this.backends));
+  }
+
+  #hit(backend: string): string {
+    this.#recent = [...this.#recent.slice(-1), backend];
+    return backend;
+  }
+
+  /** One or two. */
+  someBackends(): string[] {
+    return [...new Set([this.backend(), ...(oneIn(this.random, 2) ? [this.backend()] : [])])];
   }
 
   added(): Command {

@@ -62,7 +62,7 @@ export function swarm(options: WalkOptions, random: Random, turn: number): Scena
 }
 
 /** Undefined if the suites have none. */
-export function themeOf(options: WalkOptions, turn: number): Theme | undefined {
+function themeOf(options: WalkOptions, turn: number): Theme | undefined {
   const fitting = themes.filter(({ suite }) => options.suite.split(',').includes(suite));
   return fitting[turn % fitting.length];
 }
@@ -80,7 +80,7 @@ export function scenarioOn(stage: Stage, drawn: readonly Command[], options: Wal
 }
 
 /** Draws the cluster and its table. */
-export function stageFor({ suite, topology, buckets }: Theme, random: Random): Stage {
+function stageFor({ suite, topology, buckets }: Theme, random: Random): Stage {
   const shape = {
     replicationNum: oneOf(random, suite === 'balancing' ? [1, 2, 3] : [3, 3, 3, 3, 3, 3, 2, 2, 1]),
     partitions: oneIn(random, 2) ? ['p1', 'p2'] : ['p1'],
