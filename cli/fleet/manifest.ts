@@ -25,7 +25,7 @@ export const thisKit = `${version}+${digest.digest('hex').slice(0, 8)}`;
  * Released kits whose shards and checkpoints this one can finish. They have the same laws, so they number their jobs alike, and this one
  * still has all their properties. `tools/released/parts.long.test.ts` fails when that is no longer so.
  */
-const releasedKits: readonly string[] = ['0.1.0+1a732bd4', '0.1.0+d7b01ff7'];
+const releasedKits: readonly string[] = ['0.1.0+1a732bd4', '0.1.0+d7b01ff7', '0.1.0+c755f54f'];
 
 /** The kit that some work must be of, given the one that it names: this one, or a released one. */
 export function expectedKit({ kit }: Manifest): string {

@@ -25,9 +25,12 @@ function merge(...shards: readonly string[]) {
   return tabletproof(['merge', ...paths, '--conventions', '--out', join(folder, 'merged')]);
 }
 
-test('released shards are merged to the findings and verdicts that they gave then', async () => {
-  expect(await merge(sample('shard-1'), sample('shard-2'))).toMatchObject({ code: 1 });
-  const then: Report = JSON.parse(sample('merged'));
+test.each([
+  { merged: 'merged', shards: ['shard-1', 'shard-2'] },
+  { merged: '83dad62/merged', shards: ['83dad62/shard-1'] },
+])('released shards give the findings and verdicts of $merged', async ({ merged, shards }) => {
+  expect(await merge(...shards.map(sample))).toMatchObject({ code: 1 });
+  const then: Report = JSON.parse(sample(merged));
   const { runs, commands, counterexamples, properties } = reportIn('merged');
   expect({ runs, commands, counterexamples }).toMatchObject({
     runs: then.runs,
@@ -48,8 +51,8 @@ test('there are as many laws as then, since a checkpoint counts one job for each
   expect(catalog.filter(({ form }) => form === 'law')).toHaveLength(42);
 });
 
-test('a released checkpoint is resumed, and every run and law is done once', async () => {
-  written('killed.checkpoint.json', sample('checkpoint'));
+test.each(['checkpoint', '83dad62/checkpoint'])('%s is resumed, and every run and law is done once', async (name) => {
+  written('killed.checkpoint.json', sample(name));
   const options = '--target memory:any-failure-fails-the-load --suite replication --runs 300 --length 40 --shrink 20';
   const said = await tabletproof(['certify', ...options.split(' '), '--resume', '--out', join(folder, 'killed')]);
   expect(said).toMatchObject({ code: 1, err: expect.stringContaining('resuming after') });
