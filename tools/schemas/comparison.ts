@@ -1,4 +1,20 @@
 import type { Code, Method, SourceLine } from '../../adapters/adapter.ts';
+import {
+  anything,
+  closed,
+  count,
+  described,
+  exactly,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  oneOf,
+  optional,
+  someOf,
+  words,
+} from '../../adapters/documents/schema.ts';
 import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
 import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
 import { profileNames } from '../../model/profile.ts';
@@ -21,23 +37,7 @@ import {
 } from '../../properties/comparison/index.ts';
 import { suites } from '../../properties/judging/index.ts';
 import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
-import {
-  anything,
-  closed,
-  count,
-  described,
-  exactly,
-  integer,
-  listOf,
-  mapOf,
-  matching,
-  named,
-  oneOf,
-  optional,
-  schemaFile,
-  someOf,
-  words,
-} from './typed.ts';
+import { schemaFile } from './file.ts';
 import { scenario } from './words.ts';
 
 const digest = described('Of the state after the last step.', matching('^[0-9a-f]{12}$'));

@@ -11,9 +11,9 @@ import {
   oneOf,
   optional,
   refined,
-  schemaFile,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import { schemaFile } from './file.ts';
 import { schemaLink } from './words.ts';
 
 const image = named('image', 'Name of an image.', matching('^[A-Za-z0-9{][A-Za-z0-9{}._:/@-]*$', 512));

@@ -1,4 +1,3 @@
-import type { DeviationsDocument, ListedDeviation } from '../../fixtures/deviations/document.ts';
 import {
   between,
   closed,
@@ -12,9 +11,10 @@ import {
   named,
   optional,
   refined,
-  schemaFile,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type { DeviationsDocument, ListedDeviation } from '../../fixtures/deviations/document.ts';
+import { schemaFile } from './file.ts';
 import { schemaLink } from './words.ts';
 
 const reason = named('reason', 'Why it is so and tolerated, in words.', matching('\\S', 2_000));

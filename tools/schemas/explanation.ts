@@ -1,6 +1,3 @@
-import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../cli/diagnosis/document.ts';
-import { acts, causes, harms, type Step } from '../../cli/diagnosis/problem.ts';
-import { profileNames } from '../../model/profile.ts';
 import {
   closed,
   count,
@@ -11,10 +8,13 @@ import {
   mapOf,
   oneOf,
   optional,
-  schemaFile,
   someOf,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../cli/diagnosis/document.ts';
+import { acts, causes, harms, type Step } from '../../cli/diagnosis/problem.ts';
+import { profileNames } from '../../model/profile.ts';
+import { schemaFile } from './file.ts';
 
 const words = text(10_000);
 

@@ -1,4 +1,3 @@
-import type { FaultHook, FaultHooks, RestoreHook } from '../../adapters/starrocks/live/hooks/faultHooks.ts';
 import {
   between,
   closed,
@@ -9,9 +8,10 @@ import {
   named,
   optional,
   refined,
-  schemaFile,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type { FaultHook, FaultHooks, RestoreHook } from '../../adapters/starrocks/live/hooks/faultHooks.ts';
+import { schemaFile } from './file.ts';
 
 const timeoutSeconds = named(
   'timeoutSeconds',

@@ -1,8 +1,4 @@
 import { lawNames } from '../../adapters/adapter.ts';
-import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
-import type { QuestionCase, ScenarioCase } from '../../fixtures/expected/cases.ts';
-import type { Bounds, Expectation, Match } from '../../fixtures/expected/expectation.ts';
-import type { Invariant } from '../../fixtures/expected/invariants.ts';
 import {
   anything,
   closed,
@@ -21,11 +17,15 @@ import {
   optional,
   ref,
   refined,
-  schemaFile,
   text,
   texts,
   words,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
+import type { QuestionCase, ScenarioCase } from '../../fixtures/expected/cases.ts';
+import type { Bounds, Expectation, Match } from '../../fixtures/expected/expectation.ts';
+import type { Invariant } from '../../fixtures/expected/invariants.ts';
+import { schemaFile } from './file.ts';
 import { clause, property, scenario, schemaLink } from './words.ts';
 
 /** A file of either version: what the second adds is optional. */

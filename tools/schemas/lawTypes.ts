@@ -1,16 +1,4 @@
 import type { LawArguments, LawName } from '../../adapters/adapter.ts';
-import type {
-  BackendFacts,
-  Diagnosis,
-  HealthRules,
-  ReplicaFacts,
-  TabletFacts,
-} from '../../model/replication/decisions/health.ts';
-import { replicaStates, tabletStatuses } from '../../model/replication/decisions/healthFacts.ts';
-import type { LoadFacts, LoadScore } from '../../model/replication/decisions/loadScore.ts';
-import { priorities, type QueuedTask } from '../../model/replication/decisions/priority.ts';
-import type { ReplicaVersions } from '../../model/replication/decisions/versions.ts';
-import type * as File from '../../model/snapshot/restoreFile/file.ts';
 import {
   type AnyMembers,
   described,
@@ -28,9 +16,21 @@ import {
   optional,
   refined,
   type SchemaOf,
-  schemaFile,
   words,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type {
+  BackendFacts,
+  Diagnosis,
+  HealthRules,
+  ReplicaFacts,
+  TabletFacts,
+} from '../../model/replication/decisions/health.ts';
+import { replicaStates, tabletStatuses } from '../../model/replication/decisions/healthFacts.ts';
+import type { LoadFacts, LoadScore } from '../../model/replication/decisions/loadScore.ts';
+import { priorities, type QueuedTask } from '../../model/replication/decisions/priority.ts';
+import type { ReplicaVersions } from '../../model/replication/decisions/versions.ts';
+import type * as File from '../../model/snapshot/restoreFile/file.ts';
+import { schemaFile } from './file.ts';
 
 const whole = integer();
 

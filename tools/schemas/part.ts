@@ -1,4 +1,25 @@
 import { allCapabilities } from '../../adapters/adapter.ts';
+import {
+  between,
+  both,
+  either,
+  exactly,
+  flag,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  natural,
+  number,
+  oneOf,
+  open,
+  optional,
+  ref,
+  someOf,
+  texts,
+  words,
+} from '../../adapters/documents/schema.ts';
 import type { CheckpointFile, Manifest, ShardFile, Terms } from '../../fixtures/parts/format.ts';
 import { profileNames } from '../../model/profile.ts';
 import {
@@ -17,28 +38,7 @@ import {
   type Witness,
 } from '../../properties/campaign/index.ts';
 import { suites } from '../../properties/judging/index.ts';
-import {
-  between,
-  both,
-  either,
-  exactly,
-  flag,
-  integer,
-  listOf,
-  mapOf,
-  matching,
-  named,
-  natural,
-  number,
-  oneOf,
-  open,
-  optional,
-  ref,
-  schemaFile,
-  someOf,
-  texts,
-  words,
-} from './typed.ts';
+import { schemaFile } from './file.ts';
 import { scenario } from './words.ts';
 
 const recorded = <T>(name: string) => ref<T>(`urn:tabletproof:schema:recording:1#/$defs/${name}`);

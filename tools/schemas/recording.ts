@@ -1,18 +1,5 @@
 import type { BackendView, DiskView, PartitionView, Sighting, TabletView, TableView } from '../../adapters/adapter.ts';
 import { allCapabilities, lawNames } from '../../adapters/adapter.ts';
-import type * as Format from '../../fixtures/runs/format.ts';
-import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
-import type { JsonType } from '../../model/views/columns.ts';
-import { hintsView, loadView, replicaStatusView, slotsView, tasksView } from '../../model/views/replication.ts';
-import type {
-  CatalogView,
-  SharedTableView,
-  SnapshotFileView,
-  SnapshotFolderView,
-} from '../../model/views/sharedData.ts';
-import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views/snapshot.ts';
-import type { View } from '../../model/views/view.ts';
-import { suites } from '../../properties/judging/index.ts';
 import {
   anything,
   between,
@@ -32,11 +19,24 @@ import {
   orNull,
   ref,
   type SchemaOf,
-  schemaFile,
   text,
   texts,
   words,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type * as Format from '../../fixtures/runs/format.ts';
+import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+import type { JsonType } from '../../model/views/columns.ts';
+import { hintsView, loadView, replicaStatusView, slotsView, tasksView } from '../../model/views/replication.ts';
+import type {
+  CatalogView,
+  SharedTableView,
+  SnapshotFileView,
+  SnapshotFolderView,
+} from '../../model/views/sharedData.ts';
+import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views/snapshot.ts';
+import type { View } from '../../model/views/view.ts';
+import { suites } from '../../properties/judging/index.ts';
+import { schemaFile } from './file.ts';
 import { command, medium, topology } from './words.ts';
 
 const index = between(0, 10_000_000);

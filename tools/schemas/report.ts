@@ -1,14 +1,3 @@
-import type {
-  JudgedDeviation,
-  JudgedDeviations,
-  Note,
-  PropertyResult,
-  SessionAccount,
-  SituationResult,
-} from '../../properties/campaign/index.ts';
-import type { Basis } from '../../properties/judging/index.ts';
-import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
-import { conditions } from './deviations.ts';
 import {
   between,
   closed,
@@ -25,9 +14,20 @@ import {
   natural,
   oneOf,
   optional,
-  schemaFile,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type {
+  JudgedDeviation,
+  JudgedDeviations,
+  Note,
+  PropertyResult,
+  SessionAccount,
+  SituationResult,
+} from '../../properties/campaign/index.ts';
+import type { Basis } from '../../properties/judging/index.ts';
+import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
+import { conditions } from './deviations.ts';
+import { schemaFile } from './file.ts';
 import { clause, property, schemaLink } from './words.ts';
 
 const word = text(64);

@@ -1,8 +1,3 @@
-import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
-import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
-import { backendActions, clusterActions, tableActions } from '../../model/unmodelled.ts';
-import { snapshotCommands } from './snapshotCommands.ts';
-import { denseCommands, tabletCommands } from './tabletCommands.ts';
 import {
   type Cases,
   closed,
@@ -14,10 +9,15 @@ import {
   named,
   oneOf,
   optional,
-  schemaFile,
   tagged,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
+import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
+import { backendActions, clusterActions, tableActions } from '../../model/unmodelled.ts';
+import { schemaFile } from './file.ts';
+import { snapshotCommands } from './snapshotCommands.ts';
+import { denseCommands, tabletCommands } from './tabletCommands.ts';
 import { host, location, medium, name, tableName } from './words.ts';
 
 const disk = definition<DiskSpec>('disk', 'One storage path of a backend.', {

@@ -1,8 +1,19 @@
+import {
+  count,
+  definition,
+  described,
+  flag,
+  listOf,
+  mapOf,
+  named,
+  oneOf,
+  optional,
+  orNull,
+} from '../../adapters/documents/schema.ts';
 import type { WireSharedData } from '../../adapters/stdio/wireTypes.ts';
 import type { FrontendView, SnapshotFileView, SnapshotFolderView, VolumeView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../model/views/snapshot.ts';
 import { cell, cellId, MANY, SOME, signed } from './cells.ts';
-import { count, definition, described, flag, listOf, mapOf, named, oneOf, optional, orNull } from './typed.ts';
 
 const clockTime = named(
   'clockTime',

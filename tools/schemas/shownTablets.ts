@@ -1,17 +1,4 @@
 import type { DiskView } from '../../adapters/adapter.ts';
-import type {
-  WireBackend,
-  WireLoad,
-  WireObservation,
-  WirePartition,
-  WireReplica,
-  WireSlots,
-  WireTable,
-  WireTablet,
-  WireTask,
-} from '../../adapters/stdio/wireTypes.ts';
-import type { HintRow } from '../../model/views/replication.ts';
-import { cellId, countOrNone, MANY, SOME, signed, time } from './cells.ts';
 import {
   closed,
   count,
@@ -26,7 +13,20 @@ import {
   optional,
   someOf,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type {
+  WireBackend,
+  WireLoad,
+  WireObservation,
+  WirePartition,
+  WireReplica,
+  WireSlots,
+  WireTable,
+  WireTablet,
+  WireTask,
+} from '../../adapters/stdio/wireTypes.ts';
+import type { HintRow } from '../../model/views/replication.ts';
+import { cellId, countOrNone, MANY, SOME, signed, time } from './cells.ts';
 
 const medium = named('medium', someOf<WireTask['Medium']>(['HDD', 'SSD']));
 

@@ -1,4 +1,16 @@
 import {
+  between,
+  type Cases,
+  definition,
+  flag,
+  listOf,
+  matching,
+  named,
+  oneOf,
+  optional,
+  tagged,
+} from '../../adapters/documents/schema.ts';
+import {
   type ClusterObject,
   type RestoredFrontend,
   type RestoredVolume,
@@ -8,7 +20,6 @@ import {
   snapshotParts,
 } from '../../model/snapshot/commands.ts';
 import type { SnapshotInterval } from '../../model/snapshot/interval.ts';
-import { between, type Cases, definition, flag, listOf, matching, named, oneOf, optional, tagged } from './typed.ts';
 import { host, location, name, word } from './words.ts';
 
 const ordinal = between(1, 100_000);

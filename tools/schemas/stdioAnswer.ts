@@ -1,9 +1,4 @@
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
-import { type Answers, PROTOCOL_VERSION, type WireChanges, type WireShown } from '../../adapters/stdio/wireTypes.ts';
-import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
-import { MANY } from './cells.ts';
-import { sharedData } from './shownSharedData.ts';
-import { shownTablets } from './shownTablets.ts';
 import {
   anyObjectOf,
   anything,
@@ -22,11 +17,16 @@ import {
   optional,
   orNull,
   requiredWithout,
-  schemaFile,
   someOf,
   tagged,
   text,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import { type Answers, PROTOCOL_VERSION, type WireChanges, type WireShown } from '../../adapters/stdio/wireTypes.ts';
+import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+import { MANY } from './cells.ts';
+import { schemaFile } from './file.ts';
+import { sharedData } from './shownSharedData.ts';
+import { shownTablets } from './shownTablets.ts';
 
 const content = definition<TabletContent>('content', 'The loads whose rows were read from one tablet, in any order.', {
   table: text(4_096),

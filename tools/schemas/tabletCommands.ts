@@ -1,5 +1,16 @@
+import {
+  between,
+  type Cases,
+  closed,
+  count,
+  flag,
+  listOf,
+  oneOf,
+  open,
+  optional,
+  text,
+} from '../../adapters/documents/schema.ts';
 import type { DenseCommand, OwnCommand, TabletCommand } from '../../model/scenario.ts';
-import { between, type Cases, closed, count, flag, listOf, oneOf, open, optional, text } from './typed.ts';
 import { medium, name, names, tableName, word } from './words.ts';
 
 const replicationNum = between(-32_768, 32_767);

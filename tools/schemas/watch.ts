@@ -1,4 +1,3 @@
-import type { LookEvent, Violation, WatchEvent } from '../../cli/watching/events.ts';
 import {
   closed,
   definition,
@@ -10,11 +9,12 @@ import {
   natural,
   oneOf,
   optional,
-  schemaFile,
   tagged,
   texts,
   words,
-} from './typed.ts';
+} from '../../adapters/documents/schema.ts';
+import type { LookEvent, Violation, WatchEvent } from '../../cli/watching/events.ts';
+import { schemaFile } from './file.ts';
 
 type Health = NonNullable<LookEvent['health']>;
 

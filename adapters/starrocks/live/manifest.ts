@@ -1,8 +1,8 @@
 import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import { TargetError } from '../../adapter.ts';
-import { schemaCompiler } from '../../documents/schemaCompiler.ts';
+import type { SchemaOf } from '../../documents/schema.ts';
+import { validatorOf } from '../../documents/schemaCompiler.ts';
 import { isRunning } from '../../processes.ts';
 
 /** What a run has changed on a target and has to put back, kept on disk so that a kill does not lose it. */
@@ -24,25 +24,24 @@ export interface ManifestPlace {
   readonly target: string;
 }
 
-const ajv = schemaCompiler();
 const ownerOnly = 0o600;
 
 /**
  * The manifest of one kind for one target. Its functions throw a TargetError when the disk does not play along, or when somebody
  * else has written to the file.
  */
-export function manifestFor<T>({ folder, target }: ManifestPlace, kind: string, form: JSONSchemaType<T>): Manifest<T> {
+export function manifestFor<T>({ folder, target }: ManifestPlace, kind: string, form: SchemaOf<T>): Manifest<T> {
   const path = join(folder, `${kind}-${target.replaceAll(/[^\w.-]+/g, '-')}.json`);
-  const isForm = ajv.compile(form);
+  const validate = validatorOf(form, 'data');
   return {
     path,
     read: () =>
       onDisk(path, () => {
         const text = textIn(path);
         if (text === undefined) return undefined;
-        const value: unknown = JSON.parse(text);
-        if (isForm(value)) return value;
-        throw new SyntaxError(ajv.errorsText(isForm.errors));
+        const read = validate(JSON.parse(text));
+        if ('malformed' in read) throw new SyntaxError(read.malformed);
+        return read.value;
       }),
     write: (value) => onDisk(path, () => replace(folder, path, `${JSON.stringify(value, null, 2)}\n`)),
     remove: () => onDisk(path, () => rmSync(path, { force: true })),

@@ -1,6 +1,6 @@
-import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
+import { closed, integer, listOf, mapOf, someOf, text } from '../../../documents/schema.ts';
 import type { FaultInjector, FaultyBackend } from '../faultInjector.ts';
 import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
 import { backendValues, changeBy, commandsOf, expectPlain, isSame, type PlacedFault, valuesOf } from './fault.ts';
@@ -20,29 +20,13 @@ const RESTORE_TIMEOUT_SECONDS = 600;
 
 interface FaultsInForce {
   readonly process: number;
-  readonly faults: PlacedFault[];
+  readonly faults: readonly PlacedFault[];
 }
 
-const form: JSONSchemaType<FaultsInForce> = {
-  type: 'object',
-  properties: {
-    process: { type: 'integer', minimum: 1 },
-    faults: {
-      type: 'array',
-      items: {
-        type: 'object',
-        properties: {
-          fault: { type: 'string', enum: hookedFaults },
-          values: { type: 'object', additionalProperties: { type: 'string', maxLength: 300 }, required: [] },
-        },
-        required: ['fault', 'values'],
-        additionalProperties: false,
-      },
-    },
-  },
-  required: ['process', 'faults'],
-  additionalProperties: false,
-};
+const form = closed<FaultsInForce>({
+  process: integer({ minimum: 1 }),
+  faults: listOf(closed<PlacedFault>({ fault: someOf(hookedFaults), values: mapOf(text(300)) })),
+});
 
 /**
  * Faults by programs of the user's, one for each fault and one that ends it. What is in force is on disk before it is made, so that

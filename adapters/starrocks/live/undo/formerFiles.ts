@@ -1,5 +1,5 @@
-import type { JSONSchemaType } from 'ajv/dist/2020.js';
 import { TargetError } from '../../../adapter.ts';
+import { closed, type Fitting, integer, listOf, matching, record, text } from '../../../documents/schema.ts';
 import { isRunning } from '../../../processes.ts';
 import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
 import type { Change } from './notes.ts';
@@ -7,60 +7,24 @@ import { type Duty, dutiesOf } from './putBack.ts';
 
 // Version 0.1.0 kept what must be undone in the user's state folder. Its files are read and removed here, and never written.
 
-interface TunedFile {
-  readonly process: number;
-  /** `previous` is what an item is still if the run was killed before it could set it. */
-  readonly items: { readonly name: string; readonly before: string; readonly set: string; readonly previous: string }[];
+interface TunedItem {
+  readonly name: string;
+  readonly before: string;
+  readonly set: string;
+  /** What it is still if the run was killed before it could set it. */
+  readonly previous: string;
 }
 
-interface BackendsFile {
-  readonly process: number;
-  readonly changes: Required<Change>[];
-}
+const value = text(200);
+const change = { name: matching('^\\w{1,100}$'), before: value, set: value };
+const owner = integer({ minimum: 1 });
 
-type RunsFile = { readonly process: number; readonly prefix: string }[];
-
-const text = { type: 'string', maxLength: 200 } as const;
-const name = { type: 'string', pattern: '^\\w{1,100}$' } as const;
-const owner = { type: 'integer', minimum: 1 } as const;
-
-const tunedForm: JSONSchemaType<TunedFile> = {
-  type: 'object',
-  properties: {
-    process: owner,
-    items: {
-      type: 'array',
-      items: {
-        type: 'object',
-        properties: { name, before: text, set: text, previous: text },
-        required: ['name', 'before', 'set', 'previous'],
-        additionalProperties: false,
-      },
-    },
-  },
-  required: ['process', 'items'],
-};
-
-const backendsForm: JSONSchemaType<BackendsFile> = {
-  type: 'object',
-  properties: {
-    process: owner,
-    changes: {
-      type: 'array',
-      items: {
-        type: 'object',
-        properties: { backendId: { type: 'string', pattern: '^\\d{1,20}$' }, name, before: text, set: text },
-        required: ['backendId', 'name', 'before', 'set'],
-      },
-    },
-  },
-  required: ['process', 'changes'],
-};
-
-const runsForm: JSONSchemaType<RunsFile> = {
-  type: 'array',
-  items: { type: 'object', properties: { process: owner, prefix: text }, required: ['process', 'prefix'] },
-};
+const tunedForm = record({ process: owner, items: listOf(closed<TunedItem>({ ...change, previous: value })) });
+const backendsForm = record({
+  process: owner,
+  changes: listOf(record({ backendId: matching('^\\d{1,20}$'), ...change })),
+});
+const runsForm = listOf(record({ process: owner, prefix: value }));
 
 /** What the files of a target say. */
 export interface Former {
@@ -86,7 +50,8 @@ export function readFormer(place: ManifestPlace | undefined): Former {
 }
 
 function formerDuties(place: ManifestPlace): readonly Duty[] {
-  const ofTuned = ({ items }: TunedFile) => items.flatMap((item) => [item, { ...item, set: item.previous }]);
+  const ofTuned = ({ items }: Fitting<typeof tunedForm>) =>
+    items.flatMap((item) => [item, { ...item, set: item.previous }]);
   return [
     ...dutiesIn(manifestFor(place, 'tuned', tunedForm), ofTuned),
     ...dutiesIn(manifestFor(place, 'backends', backendsForm), ({ changes }) => changes),

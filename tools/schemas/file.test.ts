@@ -1,6 +1,17 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, expectTypeOf, test } from 'vitest';
-import { type Cases, closed, count, type Members, named, oneOf, optional, schemaFile, tagged, text } from './typed.ts';
+import {
+  type Cases,
+  closed,
+  count,
+  type Members,
+  named,
+  oneOf,
+  optional,
+  tagged,
+  text,
+} from '../../adapters/documents/schema.ts';
+import { schemaFile } from './file.ts';
 
 interface Disk {
   readonly medium: 'HDD' | 'SSD';

@@ -2,7 +2,6 @@
  * JSON Schemas that the compiler holds against their types. A member that a type gains, loses or makes optional, and a word that
  * one of its unions gains, is an error until the schema follows. Bounds, patterns and descriptions are what a schema adds.
  */
-import { jsonText } from '../../fixtures/write.ts';
 
 /** A schema for values of type `T`. */
 export interface SchemaOf<T> {
@@ -13,7 +12,10 @@ export interface SchemaOf<T> {
   readonly fits?: (value: T) => void;
 }
 
-type Described<T> = [schema: SchemaOf<T>] | [description: string, schema: SchemaOf<T>];
+/** What fits a schema, where no type is written for it. */
+export type Fitting<Schema> = Schema extends SchemaOf<infer T> ? T : never;
+
+export type Described<T> = [schema: SchemaOf<T>] | [description: string, schema: SchemaOf<T>];
 
 /** A member that may be absent. */
 interface Optional<T> {
@@ -28,6 +30,8 @@ export type Members<T> = {
 };
 
 export type AnyMembers = Readonly<Record<string, SchemaOf<never> | Optional<never>>>;
+
+export type Fields<All> = { readonly [Key in keyof All]: Fitting<All[Key]> };
 
 /** For each value of the tag of a union: what it means, and its other members. */
 export type Cases<Union, Tag extends keyof Union> = {
@@ -112,10 +116,11 @@ export function anyObjectOf(schemas: readonly SchemaOf<never>[]): SchemaOf<never
   return { json: { type: 'object', anyOf: schemas.map(({ json }) => json) }, defs: defsOf(schemas) };
 }
 
-/** A text or a number, or null. */
-export function orNull<T extends string | number>({ json }: SchemaOf<T>): SchemaOf<T | null> {
-  if (!('type' in json)) throw new RangeError('only a schema that names its type can take null as well');
-  return { json: { ...json, type: [json.type, 'null'] } };
+export function orNull<T>(schema: SchemaOf<T>): SchemaOf<T | null> {
+  const { json } = schema;
+  return 'type' in json
+    ? { json: { ...json, type: [json.type, 'null'] }, defs: defsOf([schema]) }
+    : either(schema, nothing);
 }
 
 export function listOf<T>(item: SchemaOf<T>, maxItems?: number, minItems?: number): SchemaOf<readonly T[]> {
@@ -137,6 +142,11 @@ export function closed<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T
 
 /** An object with these members, and any others. Whatever `T` omits of a type passes unchecked. */
 export function open<T>(members: NoInfer<Members<T>> & AnyMembers): SchemaOf<T> {
+  return objectOf(members);
+}
+
+/** The same where no type is written: it follows from the members. */
+export function record<All extends Readonly<Record<string, SchemaOf<never>>>>(members: All): SchemaOf<Fields<All>> {
   return objectOf(members);
 }
 
@@ -185,20 +195,6 @@ export function tagged<Union, Tag extends keyof Union & string>(
   );
   const json = { type: 'object', discriminator: { propertyName: tag }, oneOf: all.map((each) => each.json) };
   return { json, defs: defsOf(all) };
-}
-
-/** The file of a schema, as `npm run docs` writes it. */
-export function schemaFile(name: string, title: string, ...schema: Described<never>) {
-  const { json, defs } = described(...schema);
-  const head = {
-    $schema: 'https://json-schema.org/draft/2020-12/schema',
-    $id: `urn:tabletproof:schema:${name}:1`,
-    $comment: 'Made by `npm run docs`.',
-  };
-  return {
-    path: `fixtures/schemas/${name}.schema.json`,
-    render: () => jsonText({ ...head, title, ...json, $defs: defs }),
-  };
 }
 
 /** An object whose members are computed, and so have no type. */
