@@ -1,6 +1,6 @@
 /** What others may use of this folder; the rest is private. */
 
-export { adoptedReplicas } from './adopted.ts';
+export { adoptedReplicas, mayHaveAdopted } from './adopted.ts';
 export {
   type Based,
   type Basis,

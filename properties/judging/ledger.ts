@@ -56,6 +56,10 @@ export interface Residue {
   readonly lostVersions: Map<string, boolean>;
   /** The tables of which a partition went to the recycle bin while a load may have been committed and not visible. */
   readonly droppedUnderLoad: Set<string>;
+  /** The versions of the copies that backends have not been told to drop, by tablet and backend. The catalog may lack them. */
+  readonly copies: Map<string, number>;
+  /** The tablets and backends for which a clone was ordered although the copy had its version. */
+  readonly needlessClones: Set<string>;
   /** The paths that have had clones ever since their slots were not listed. */
   unlistedPaths: readonly string[];
 }

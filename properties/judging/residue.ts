@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { pairKey } from '../../model/pairKey.ts';
 import { at } from '../../model/vector.ts';
 import * as Cluster from './cluster.ts';
 import { hasRoomOnEveryDisk } from './diskRoom.ts';
@@ -21,6 +22,8 @@ export function enterResidue(step: Step): void {
     caughtUp: new Set(),
     lostVersions: new Map(),
     droppedUnderLoad: new Set(),
+    copies: new Map(),
+    needlessClones: new Set(),
     unlistedPaths: [],
   };
   const { residue, crashed } = ledger;
@@ -28,6 +31,7 @@ export function enterResidue(step: Step): void {
   residue.abandonedTablets = abandonedTablets(step);
   residue.unlistedPaths = unlistedIn(after, residue.unlistedPaths);
   enterVersions(residue, step);
+  enterCopies(residue, step);
   enterLostVersion(residue, step);
   enterDrop(residue, step);
   if (crashed.size > 0 && (command.do === 'restartBackend' || command.do === 'heal')) residue.restartedMs = after.nowMs;
@@ -52,6 +56,15 @@ function enterVersions({ caughtUp }: Residue, { before, after }: Step): void {
         caughtUp.delete(was.ReplicaId);
       else caughtUp.add(was.ReplicaId);
     }
+  }
+}
+
+function enterCopies({ copies, needlessClones }: Residue, { before, after }: Step): void {
+  for (const sighting of after.witnessed === before.witnessed ? [] : (after.witnessed ?? [])) {
+    const key = pairKey(sighting.tabletId, sighting.backendId);
+    if (sighting.saw === 'holds') copies.set(key, sighting.version);
+    if (sighting.saw === 'dropped') copies.delete(key);
+    if (sighting.saw === 'cloneOrder' && (copies.get(key) ?? 0) >= sighting.version) needlessClones.add(key);
   }
 }
 

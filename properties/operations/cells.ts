@@ -1,5 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { grouped } from '../../model/lists.ts';
+import { pairKey } from '../../model/pairKey.ts';
 import { at } from '../../model/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../judging/index.ts';
@@ -166,6 +167,9 @@ function isPositive(cell: string): boolean {
 const isRateExcused = excuses<[Step, Shown]>({
   'what a row weighs is known of simulated disks only': ({ isRunning }) => isRunning === true,
   'the clone has taken no time': (_, row) => row.cell('LstSched') === row.cell('Finished'),
+  // An order is sent again when its answer was lost, and the task then shows the numbers of the second answer.
+  'the destination had nothing left to copy': ({ ledger }, row) =>
+    ledger.residue?.needlessClones.has(pairKey(row.cell('TabletId'), row.cell('DestBe'))) === true,
 });
 
 function judgeRates(step: Step, say: Say): void {

@@ -7,6 +7,7 @@ import {
   Faults,
   hasRoomOnEveryDisk,
   implied,
+  mayHaveAdopted,
   type Property,
   roomsIn,
   type Say,
@@ -139,10 +140,13 @@ function usableRows(step: Step, tablet: TabletView): readonly ReplicaStatusRow[]
   );
 }
 
+/** Beside an adopted replica the lagging one is redundant, and a repair of the adopted one looks like a full clone. */
+const mayHaveMetMore = excuses<[Step, TabletView]>({ 'a report may have added a replica': mayHaveAdopted });
+
 function judgeKindOfClone(step: Step, say: Say, memory: Memory, repair: Repair): void {
   const { task, was, is, lagging } = repair;
   const hasNoSurplus = was.replicas.length <= was.replicationNum;
-  if (!hasNoSurplus || mayNeedFullClone(step, say, memory, repair)) return;
+  if (!hasNoSurplus || mayHaveMetMore(say, step, was) || mayNeedFullClone(step, say, memory, repair)) return;
   say.exercised();
   const removed = lagging.find(({ ReplicaId }) => !Tablets.has(is, ReplicaId));
   const behind = (rows: readonly ReplicaStatusRow[]): string =>
@@ -158,7 +162,7 @@ function judgePile(step: Step, say: Say, memory: Memory, repair: Repair): void {
   const { task, was, lagging } = repair;
   const fresh = lagging.filter((row) => memory.fresh.has(stateOf(row)));
   const hasNewCopyBehind = was.replicas.length > was.replicationNum && fresh.length > 0;
-  if (!hasNewCopyBehind || mayNeedFullClone(step, say, memory, repair)) return;
+  if (!hasNewCopyBehind || mayHaveMetMore(say, step, was) || mayNeedFullClone(step, say, memory, repair)) return;
   if (lagging.some((row) => mayHaveBeenBusy(step, row))) return void say.skipped?.('no free slot on its backend');
   say.exercised();
   if (!makesCopy(repair)) return;
