@@ -31,13 +31,15 @@ function isCounted(row: ReplicaStatusRow): boolean {
   );
 }
 
-/** Whether a marked replica is missed, and the other backends live but cannot take a successor (scheduler.md#waiting-for-loads). */
+/** Whether a marked replica is missed, and no living backend can take a successor (scheduler.md#waiting-for-loads). */
 function needsMarkedReplica(step: Step, tablet: TabletView): boolean {
   const { replicas, replicationNum } = tablet;
   const others = step.after.backends.filter(({ id, alive }) => alive && Tablets.rowOn(tablet, id) === undefined);
   const isShort =
     replicas.some(({ State }) => State === 'DECOMMISSION') && replicas.filter(isCounted).length < replicationNum;
-  return isShort && others.length > 0 && others.every((each) => each.decommissioned || !hasRoomOnSomeDisk(step, each));
+  // With a replica on every living backend a release makes room by force, but never for a single replica.
+  const makesRoom = others.length === 0 && replicationNum > 1;
+  return isShort && !makesRoom && others.every((each) => each.decommissioned || !hasRoomOnSomeDisk(step, each));
 }
 
 /** Other files do not count toward the limit of a destination (scheduler.md#choosing-a-destination). */

@@ -7,6 +7,7 @@ import {
   declarable,
   excuses,
   Faults,
+  factsOfUnrepaired,
   implied,
   Limits,
   Loads,
@@ -86,7 +87,7 @@ function follow(step: Step, say: Say, known: ReadonlyMap<number, Surplus>): Map<
     if (!Tablets.haveSameReplicas(was, is)) continue;
     if (after.nowMs - sinceMs < ROUNDS * profile.checkerIntervalMs + 3 * profile.repairDelayMs)
       left.set(was.index, { tablet: was, sinceMs });
-    else tell(say, is, after.nowMs - sinceMs);
+    else tell(step, say, is, after.nowMs - sinceMs);
   }
   return left;
 }
@@ -115,11 +116,12 @@ function hasOnlySoundReplicas(step: Step, tablet: TabletView): boolean {
   return sound.length === tablet.replicas.length && staying.length >= tablet.replicationNum;
 }
 
-function tell(say: Say, tablet: TabletView, waitedMs: number): void {
+function tell(step: Step, say: Say, tablet: TabletView, waitedMs: number): void {
   say.exercised();
   say.violated(
     'waits for ever newer loads',
     `${Tablets.describe(tablet)} has had ${tablet.replicas.length} complete replicas for ${tablet.replicationNum} for ${Math.round(waitedMs / 1000)} s. ` +
       'Every load that was open at first has long ended, but no replica has gone',
+    factsOfUnrepaired(step, tablet),
   );
 }
