@@ -1,9 +1,12 @@
 import type { Sighting } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, type Say, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
+import { Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
 
-/** Played backends report every second. The rest is for a busy machine. */
-const RECOVERED_MS = 5_000;
+/** In real time played backends report every second, and the rest is for a busy machine. A stepped leader asks each in turn, after 5 s. */
+const reportedMs = { running: 5_000, stepped: 6_000 };
+
+/** A late report that was under way at the recovery still tells of the damage, and the interval begins when it has arrived. */
+const LATE_MS = 4_000;
 
 type Recovery = Extract<Sighting, { version: number }>;
 
@@ -11,8 +14,9 @@ type Recovery = Extract<Sighting, { version: number }>;
 export function recoveries(): Watcher {
   const sinceMs = new Map<Recovery, number>();
   return witnessing({
-    event: (sighting, soFar, { after }) => {
-      if (sighting.saw === 'recovered' && !soFar.marked.has(sighting.tabletId)) sinceMs.set(sighting, after.nowMs);
+    event: (sighting, soFar, step) => {
+      if (sighting.saw === 'recovered' && !soFar.marked.has(sighting.tabletId))
+        sinceMs.set(sighting, unhinderedMs(step));
     },
     look: (_, step, say) => {
       for (const [recovery, ms] of sinceMs) if (isSettled(step, say, recovery, ms)) sinceMs.delete(recovery);
@@ -20,20 +24,29 @@ export function recoveries(): Watcher {
   });
 }
 
+/** From when on no earlier report is under way. */
+function unhinderedMs({ after, ledger }: Step): number {
+  const delayedMs = Faults.areReportsLate(ledger) ? after.nowMs : ledger.residue?.delayedMs;
+  return delayedMs === undefined ? after.nowMs : Math.max(after.nowMs, delayedMs + LATE_MS);
+}
+
 /** Judges a recovery as soon as that can be done. */
 function isSettled(step: Step, say: Say, { tabletId, backendId, version }: Recovery, sinceMs: number): boolean {
-  const { after } = step;
+  const { after, isRunning } = step;
   const tablet = Cluster.tabletWithId(after, tabletId);
   const row = Tablets.rowOn(tablet, backendId);
   if (tablet === undefined || row?.Version !== version || mayStayBad(step, row)) return true;
-  if (Tablets.isBad(row) && after.nowMs - sinceMs < RECOVERED_MS) return false;
+  const dueMs = sinceMs + (isRunning === true ? reportedMs.running : reportedMs.stepped);
+  if (Tablets.isBad(row) && after.nowMs < dueMs) return false;
   say.exercised();
   const replica = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, backendId)}`;
   if (Tablets.isBad(row)) say.violated('replica stays bad', `${replica} is whole again, but stays bad`);
   return true;
 }
 
-function mayStayBad({ command }: Step, row: ReplicaStatusRow): boolean {
+function mayStayBad({ command, after }: Step, row: ReplicaStatusRow): boolean {
   const isHarmed = ['loseReplica', 'failDisk', 'crashBackend', 'changeLeader', 'setReplicaStatus'].includes(command.do);
-  return isHarmed || row.State !== 'NORMAL' || row.LastFailedVersion >= 0;
+  // Nobody hears from a backend that has left the cluster.
+  const isUnheard = command.do === 'delayReports' || Cluster.backendWithId(after, row.BackendId) === undefined;
+  return isHarmed || isUnheard || row.State !== 'NORMAL' || row.LastFailedVersion >= 0;
 }
