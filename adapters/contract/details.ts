@@ -12,7 +12,7 @@ export interface DetailedView {
 /** Something that the frontend has told a backend to do. */
 export interface Order {
   /** Such as `publish` or `write`. */
-  readonly kind: string;
+  readonly verb: string;
   readonly backendId: string;
   readonly tabletId?: string;
   readonly transactionId?: string;

@@ -5,8 +5,8 @@ import type { CanonicalRow } from './types.ts';
 
 type Cells = Readonly<Record<string, string>>;
 
-/** Prose, what names a row, and the backend that coordinates a load, which is a free choice. */
-const skipped = /^(Reason|Coordinator|Label|Status|IP|\w*(Port|Name)|Range|DistributionKey)$/;
+/** Prose, ids, what names a row, and the backend that coordinates a load, which is a free choice. */
+const skipped = /^(Reason|Coordinator|Label|VersionEpoch|Status|IP|\w*(Port|Name)|Range|DistributionKey)$/;
 
 /** The rows of the last views, and of all orders so far. */
 export function detailRows(all: readonly Details[], names: Aliases): CanonicalRow[] {
@@ -58,13 +58,14 @@ function labelsIn(all: readonly Details[]): ReadonlyMap<string, string> {
   );
 }
 
+/** Such as `order for b2 to write l1 to t1.p1[0]`. */
 function orderName(order: Order, names: Aliases, labels: ReadonlyMap<string, string>): string {
   const known = (noun: 'tablet' | 'backend', id: string): string =>
     names.of(noun, id) === id ? `an unlisted ${noun}` : names.of(noun, id);
-  const { kind, backendId, tabletId, transactionId } = order;
+  const { verb, backendId, tabletId, transactionId } = order;
   const load = transactionId && (labels.get(transactionId) ?? 'an unlisted load');
   const objects = [load, tabletId && known('tablet', tabletId)].filter((each) => each !== undefined);
-  return `order to ${known('backend', backendId)}: ${kind === 'clearTransaction' ? 'clear' : kind} ${objects.join(' to ')}`.trim();
+  return `order for ${known('backend', backendId)} to ${verb} ${objects.join(' to ')}`.trim();
 }
 
 function termsOf({ terms }: Order): Cells {

@@ -51,7 +51,7 @@ const compare = (base: Quirks, target: Quirks) =>
 function publishing(version: (schedule: number) => number, id = '7', cells: Record<string, string> = {}): Quirks {
   const row = { TransactionId: id, Label: 'l1', ErrorReplicasCount: '0', Reason: 'none', ...cells };
   const answer = { columns: Object.keys(row), rows: [Object.values(row)] };
-  const order = { kind: 'publish', backendId: '10001', transactionId: id };
+  const order = { verb: 'publish', backendId: '10001', transactionId: id };
   return {
     details: (command, schedule) =>
       command?.do === 'load'
@@ -64,7 +64,11 @@ const usual = publishing(() => 2);
 
 describe('details', () => {
   test.each([
-    ['an order', publishing(() => 3), { name: 'order to b1: publish l1', column: 'Version', base: '2', target: '3' }],
+    [
+      'an order',
+      publishing(() => 3),
+      { name: 'order for b1 to publish l1', column: 'Version', base: '2', target: '3' },
+    ],
     ['a column that no observation has', publishing(() => 2, '7', { ErrorReplicasCount: '1' }), { name: 'load l1' }],
   ])('%s can show a change', async (_, target, difference) => {
     const { verdict, changes } = await compare(usual, target);

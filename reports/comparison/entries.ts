@@ -105,10 +105,11 @@ function tableOf({ step, differences, base, target }: Example, states: Both<Stat
     column === EXISTS
       ? [name, briefOf(states.base.get(name)), briefOf(states.target.get(name))]
       : [`${name}: ${column}`, valueText(values.base), valueText(values.target)];
+  const [ofBase, ofTarget] = [base.ending.join('; '), target.ending.join('; ')];
   return [
     [step === 0 ? 'from the start' : `after step ${step}`, 'base', 'target'],
     ...differences.slice(0, ROWS_SHOWN).map(row),
-    ['in the end', base.ending.join('; '), target.ending.join('; ')],
+    ['in the end', ofBase, ofTarget === ofBase ? 'the same' : ofTarget],
   ];
 }
 

@@ -6,7 +6,7 @@ import {
   EXISTS,
   type State,
 } from '../../properties/comparison/index.ts';
-import { clip } from '../text.ts';
+import { clip, counted } from '../text.ts';
 
 const LONGEST_VALUE = 100;
 
@@ -39,12 +39,20 @@ function predicates(difference: Difference, states: Both<State>, command: Comman
   if (column === 'UnhealthyReads') return [reading(difference.base), reading(difference.target)];
   if (subject === 'answer') return [answering(base, noun), answering(target, 'it')];
   if (subject === 'listing') return [`lists ${column} ${was}`, `lists ${is}`];
+  if (subject === 'order') return ordering(difference);
   if (column === EXISTS)
     return base === undefined
       ? [`has no ${name}`, `has it${aside(target)}`]
       : [`has ${name}${aside(base)}`, 'does not'];
   if (column === 'State') return [`has ${name} ${was}${reason(base)}`, `has it ${is}${reason(target)}`];
   return [`shows ${column} ${was} for ${name}`, `shows ${is}`];
+}
+
+function ordering({ name, column, base, target }: Difference): [string, string] {
+  const order = name.replace('order for ', '');
+  if (column === EXISTS) return base === 'yes' ? [`tells ${order}`, 'does not'] : [`does not tell ${order}`, 'does'];
+  if (column === 'Sent') return [`tells ${order} ${counted(Number(base), 'time')}`, counted(Number(target), 'time')];
+  return [`tells ${order} with ${column} ${valueText(base)}`, `with ${valueText(target)}`];
 }
 
 function reading(flaws: string): string {

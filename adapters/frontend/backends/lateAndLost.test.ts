@@ -105,7 +105,7 @@ test('a publication that fails keeps its rows, and each attempt is told as an or
     [statusCodes.runtimeError, [7], 3],
     [statusCodes.ok, undefined, 4],
   ]);
-  expect(orders).toMatchObject(Array(2).fill({ kind: 'publish', transactionId: '5', terms: { Version: '4' } }));
+  expect(orders).toMatchObject(Array(2).fill({ verb: 'publish', transactionId: '5', terms: { Version: '4' } }));
 });
 
 test('only a load that has expired is reported', () => {

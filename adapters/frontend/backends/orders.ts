@@ -5,11 +5,12 @@ import { quorums, type TableSink } from '../messages/plans.ts';
 /** A task as a comparison sees it. The ends of a clone show in the scheduler's views. */
 export function orderOf(task: Task, backendId: number | undefined): Order {
   const { create, drop, clone, migrate, publish, clearTransaction } = task;
-  const [kind = `task of type ${task.type}`] = Object.entries(taskTypes).find(([, type]) => type === task.type) ?? [];
+  const [kind = `do a task of type ${task.type}`] =
+    Object.entries(taskTypes).find(([, type]) => type === task.type) ?? [];
   const [onTablet, onLoad] = [create ?? drop ?? clone ?? migrate, publish ?? clearTransaction];
   const versions = publish?.partitions.map(({ version }) => version).sort((one, other) => one - other);
   return {
-    kind,
+    verb: kind === 'clearTransaction' ? 'clear' : kind,
     backendId: String(backendId),
     ...(onTablet && { tabletId: String(onTablet.tabletId) }),
     ...(onLoad && { transactionId: String(onLoad.transactionId) }),
@@ -28,7 +29,7 @@ export function orderOf(task: Task, backendId: number | undefined): Order {
 export function ordersIn({ location, transactionId, replicationNum, quorum = 1 }: TableSink): Order[] {
   return location.tablets.flatMap(({ tabletId, backendIds }) =>
     backendIds.map((backendId) => ({
-      kind: 'write',
+      verb: 'write',
       backendId: String(backendId),
       tabletId: String(tabletId),
       transactionId: String(transactionId),

@@ -91,7 +91,7 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
       expect([action, await session.apply({ do: 'unmodelled', ...action }, [])]).toEqual([action, { kind: 'done' }]);
     const details = await session.details?.();
     expect(new Set(details?.views.map(({ of }) => of)).size).toBe(5);
-    expect(details?.orders.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['create', 'write', 'publish']));
+    expect(details?.orders.map(({ verb }) => verb)).toEqual(expect.arrayContaining(['create', 'write', 'publish']));
     await session.confirm?.([]);
   });
 });

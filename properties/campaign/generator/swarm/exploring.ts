@@ -25,11 +25,22 @@ export function exploringSwarm(topic: Topic, options: WalkOptions, random: Rando
   const stage = stageFor(topic, random);
   const names = [...topic.staples, ...Array.from({ length: KINDS }, () => oneOf(random, topic.disturbances))];
   const kinds = names.map((name) => underNewLeader(topic, interleaved(everyDisturbance[name])));
-  const settings = Array.from({ length: random.below(4) }, () => settingAmong(topic.settings)(stage)[0]).flat();
-  const opening = openingOn(stage).toSpliced(-1, 0, ...settings);
+  const opening = openingOn(stage).toSpliced(-1, 0, ...setupOn(stage, topic));
   const ending = endingOn(stage);
   const commands = disturbed(stage, kinds, options.length - ending.length, opening);
   return scenarioOn(stage, [...commands, ...ending].slice(0, options.length), options);
+}
+
+/** With replicated storage, a load fails as a whole when a primary replica cannot write, whatever the quorum. */
+function setupOn(stage: Stage, topic: Topic): Command[] {
+  const { random, table } = stage;
+  const delay: Command = { do: 'setConfig', name: 'tablet_sched_repair_delay_factor_second', value: '30' };
+  const direct: Command = { do: 'unmodelled', action: 'disableReplicatedStorage', table };
+  return [
+    ...(random.below(4) < topic.slowRepairs ? [delay] : []),
+    ...(topic === topics.loads && oneIn(random, 3) ? [direct] : []),
+    ...Array.from({ length: random.below(4) }, () => settingAmong(topic.settings)(stage)[0]).flat(),
+  ];
 }
 
 function stageFor(topic: Topic, random: Random): Stage {
@@ -39,7 +50,7 @@ function stageFor(topic: Topic, random: Random): Stage {
     do: 'createTable',
     table: 't1',
     replicationNum: Math.min(topology.backends.length, oneOf(random, topic.replicationNums)),
-    ...(oneIn(random, 2) && { writeQuorum: oneOf(random, ['ONE', 'ONE', 'ALL']) }),
+    ...(oneIn(random, 3) && { writeQuorum: oneOf(random, ['ONE', 'ONE', 'ALL']) }),
     partitions: oneIn(random, 3) ? ['p1', 'p2'] : ['p1'],
     buckets: oneOf(random, topic.buckets),
     ...(isHeavy && { rowBytes: oneOf(random, [2 ** 20, 2 ** 30, 2 ** 33]) }),

@@ -23,10 +23,12 @@ const causesOfClones = [
 
 /** What can befall a backend during a load: before the rows are written, before the commit, and what ends it. */
 const troubles: readonly ((backend: string) => Partial<Record<'before' | 'between' | 'after', Command>>)[] = [
-  ...(['stallPublish', 'stallPublish', 'failWrites', 'loseAnswers'] as const).map((kind) => (backend: string) => ({
-    before: { do: kind, backend, on: true },
-    after: { do: kind, backend, on: false },
-  })),
+  ...(['stallPublish', 'stallPublish', 'failWrites', 'failWrites', 'loseAnswers'] as const).map(
+    (kind) => (backend: string) => ({
+      before: { do: kind, backend, on: true },
+      after: { do: kind, backend, on: false },
+    }),
+  ),
   (backend) => ({ between: onBackend('forgetLoads', backend) }),
   (backend) => ({ between: { do: 'crashBackend', backend }, after: { do: 'restartBackend', backend } }),
   (backend) => ({ before: onBackend('failPublications', backend), after: onBackend('resumePublications', backend) }),
@@ -38,6 +40,12 @@ const ofLoads = {
     const at = (moment: 'before' | 'between' | 'after'): Command[] => all.flatMap((each) => each[moment] ?? []);
     const [begin, end = []] = disturbances.openLoad(stage);
     return [[...at('before'), ...begin, ...at('between'), ...end, stage.wait(1, 1, 2, 7), ...at('after')]];
+  },
+  /** A replica misses a load without any wait in which it could be repaired, and mostly takes the next one. */
+  gap: (stage) => {
+    const [begin, loss] = [stage.load('beginLoad'), onBackend('forgetLoads', stage.backend())];
+    const next = oneIn(stage.random, 3) ? [] : [stage.load('load')];
+    return [[begin, loss, { do: 'commitLoad', load: begin.load }, ...next]];
   },
   missedLoad: (stage) => {
     const [down, up] = disturbances.crash(stage);
@@ -87,7 +95,6 @@ const ofLoads = {
       [...end, ...undo],
     ];
   },
-  directWrites: (stage) => [[onTable('disableReplicatedStorage', stage)]],
 } satisfies Record<string, Disturbance>;
 
 const ofReplicas = {

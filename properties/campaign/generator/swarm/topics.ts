@@ -20,6 +20,8 @@ export interface Topic {
   /** Each takes some of these. One that stands twice is likelier. */
   readonly disturbances: readonly (keyof typeof everyDisturbance)[];
   readonly settings: typeof settings;
+  /** In so many of four scenarios repairs wait, so that damage lasts until more comes. */
+  readonly slowRepairs: number;
 }
 
 /** Three to six backends, now and then with a second disk. */
@@ -29,12 +31,9 @@ function cluster(random: Random): Topology {
   return plainCluster(oneOf(random, [3, 3, 4, 4, 4, 5, 5, 6]), () => disks);
 }
 
-const usual = { topology: cluster, replicationNums: [1, 2, 2, 3, 3, 3, 3, 3, 4, 5] };
+const usual = { topology: cluster, replicationNums: [1, 2, 2, 3, 3, 3, 3, 3, 3, 4, 5] };
 const among = (pattern: RegExp): typeof settings => settings.filter(([name]) => pattern.test(name));
 const GIB = 2 ** 30;
-
-/** Damage lasts until more comes. */
-const slowRepairs = ['tablet_sched_repair_delay_factor_second', '15', '40'] as const;
 
 const ofDisks: typeof settings = [
   ['storage_usage_soft_limit_percent', '50', '98'],
@@ -49,16 +48,16 @@ export const topics = {
     ...usual,
     code: /transaction\/|Txn|Publish|OlapTableSink|[qQ]uorum|Replica\.|[nN]ormalReplica|PhysicalPartition/,
     buckets: [1, 1, 2],
-    staples: ['troubledLoad', 'troubledLoad', 'troubledLoad', 'missedLoad', 'decommission'],
+    slowRepairs: 3,
+    staples: ['troubledLoad', 'troubledLoad', 'troubledLoad', 'gap', 'missedLoad', 'decommission'],
     disturbances: [
       ...['lag', 'lag', 'stalledPublish', 'stalledPublish', 'stuckLoad', 'openLoad', 'slowLoad', 'quorum'],
       ...['quorum', 'missedLoad', 'failingWrites', 'failingPublications', 'forgottenLoad', 'expiredLoad'],
       ...['loadAmidClone', 'loadAmidClone', 'crash', 'badMark', 'decommission', 'replicationNum'],
-      ...['directWrites', 'surplus', 'unreliableBackends', 'replacedBackend', 'truncation', 'fullDisk'],
+      ...['surplus', 'unreliableBackends', 'replacedBackend', 'truncation', 'fullDisk'],
     ],
     settings: [
       ['quorum_publish_wait_time_ms', '0', '2000', '5000', '8000'],
-      ...[slowRepairs, slowRepairs, slowRepairs],
       ['max_running_txn_num_per_db', '1', '2'],
       ['enable_new_publish_mechanism', 'true'],
       ['enable_sync_publish', 'false'],
@@ -70,7 +69,8 @@ export const topics = {
     ...usual,
     code: /clone\/(Tablet|Sched)|LocalTablet|CloneTask|DropReplica|Replica\.|finishClone|AgentTask/,
     buckets: [1, 2, 4, 6],
-    staples: ['troubledLoad', 'scatteredDamage'],
+    slowRepairs: 1,
+    staples: ['troubledLoad', 'gap', 'scatteredDamage'],
     disturbances: [
       ...['lag', 'unevenLag', 'crash', 'crash', 'missedLoad', 'badMark', 'lostReplica', 'scatteredDamage'],
       ...['decommission', 'decommission', 'replicationNum', 'surplus', 'surplus', 'hint', 'hint'],
@@ -91,6 +91,7 @@ export const topics = {
     topology: balancedTopology,
     replicationNums: [1, 1, 2, 3],
     buckets: [4, 6, 10],
+    slowRepairs: 0,
     staples: ['unevenDisks'],
     disturbances: [
       ...['newBackend', 'newBackend', 'unevenDisks', 'unevenDisks', 'unevenDisks', 'fullDisk', 'openLoad'],
@@ -108,6 +109,7 @@ export const topics = {
     ...usual,
     code: /leader\/|InvertedIndex|DiskInfo|[dD]isks|task\/|RecycleBin/,
     buckets: [1, 2, 3],
+    slowRepairs: 2,
     staples: ['troubledLoad'],
     disturbances: [
       ...['lostReplica', 'lostReplica', 'lostVersion', 'badMark', 'failedDisk', 'failedDisk', 'removedDisk'],
@@ -119,13 +121,13 @@ export const topics = {
       ['recover_with_empty_tablet', 'true'],
       ['tablet_report_drop_tablet_delay_sec', '0', '10'],
       ['agent_task_resend_wait_time_ms', '1000', '20000'],
-      slowRepairs,
     ],
   },
   backends: {
     ...usual,
     code: /system\/|SystemHandler|LocalMetastore|TabletTaskExecutor/,
     buckets: [1, 2, 4],
+    slowRepairs: 1,
     staples: ['decommission', 'crash'],
     disturbances: [
       ...['decommission', 'decommission', 'decommission', 'crash', 'crash', 'cautiousDrop', 'newBackend'],
@@ -145,25 +147,27 @@ export const topics = {
     ...usual,
     code: /[rR]eplay|persist\/|[gG]son|TxnLogApplier|\.(load|save|read|write)$/,
     buckets: [1, 2],
+    slowRepairs: 2,
     staples: ['troubledLoad'],
     disturbances: [
       ...['lag', 'stuckLoad', 'openLoad', 'badMark', 'badMark', 'lostReplica', 'lostVersion', 'surplus'],
       ...['decommission', 'crash', 'missedLoad', 'quorum', 'replicationNum', 'failedDisk', 'loadAmidClone'],
       ...['replacedBackend', 'inRecycleBin', 'truncation', 'unreliableBackends', 'otherMedium'],
     ],
-    settings: [slowRepairs],
+    settings: among(/slot|tolerate/),
   },
   views: {
     ...usual,
     code: /proc\/|MetadataViewer|Show|Admin|OlapScanNode|[qQ]ueryable|getBrief|Info$/,
     buckets: [2, 4],
+    slowRepairs: 2,
     staples: ['filteredListings', 'reads'],
     disturbances: [
       ...['filteredListings', 'filteredListings', 'filteredListings', 'reads', 'reads', 'hint', 'lag'],
       ...['crash', 'badMark', 'replacedBackend', 'decommission', 'badClones', 'stuckLoad', 'surplus'],
       ...['replicationNum', 'compactedGap', 'unevenDisks', 'newBackend', 'secondTable'],
     ],
-    settings: [slowRepairs],
+    settings: among(/slot|tolerate/),
   },
 } as const satisfies Record<string, Topic>;
 
