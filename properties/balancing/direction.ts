@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
+import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets, Tasks } from '../judging/index.ts';
 import { describeMove, endsOf, goesToLoss, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 
@@ -38,19 +38,31 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   if (isWrong(move))
     say.violated(
       kindByOrigin(step, move, 'moves from low to high', isWrong),
-      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${Tablets.countOn(neighbours, move.SrcBe)} replicas of the partition against ${surelyCountedOn(neighbours, move.DestBe)}`,
+      `${describeMove(move)}: the source has the lower score, no fuller disks, and ${Tablets.countOn(neighbours, move.SrcBe)} replicas of the partition against ${countedAtDestination(step, move, neighbours)}`,
     );
 }
 
 function isUphill(step: Step, move: TaskRow, neighbours: readonly TabletView[]): boolean {
   return (
-    Tablets.countOn(neighbours, move.SrcBe) < surelyCountedOn(neighbours, move.DestBe) &&
+    Tablets.countOn(neighbours, move.SrcBe) < countedAtDestination(step, move, neighbours) &&
     endsOf(step, move).every(
       ({ source, destination }) =>
         source.Score < destination.Score &&
         source.ReplicaNum < destination.ReplicaNum &&
         shareOf(source) <= shareOf(destination),
     )
+  );
+}
+
+/** A removal that was queued before the move may have marked its replica by then, and a balancer no longer counts that one. */
+function countedAtDestination({ after }: Step, { DestBe, Create }: TaskRow, neighbours: readonly TabletView[]): number {
+  const earlier = Tasks.allIn(after).filter((task) => task.Type === 'REPAIR' && (task.Create ?? 0) <= (Create ?? 0));
+  const mayBeMarked = ({ tabletId }: TabletView): boolean =>
+    earlier.some(({ TabletId }) => TabletId === tabletId) &&
+    Tablets.rowOn(Cluster.tabletWithId(after, tabletId), DestBe)?.State !== 'NORMAL';
+  return surelyCountedOn(
+    neighbours.filter((tablet) => !mayBeMarked(tablet)),
+    DestBe,
   );
 }
 
