@@ -1,5 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import type { Command, Outcome, ResultSet } from '../../model/scenario.ts';
+import type { Command, Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+import { grouped } from '../../model/lists.ts';
 import { toArray } from '../../model/vector.ts';
 import type { Aliases } from '../campaign/index.ts';
 import type { CanonicalRow } from './types.ts';
@@ -41,11 +42,16 @@ function outcomeCells(outcome: Outcome): CanonicalRow['cells'] {
   if (outcome.kind === 'loaded') return { Outcome: outcome.status };
   if ('message' in outcome) return { Outcome: outcome.kind, Error: outcome.message };
   if (outcome.kind !== 'answered') return { Outcome: outcome.kind };
-  const tablets = outcome.contents.map(
-    ({ table, partition, bucket, loads }) =>
-      `${loads.toSorted().join(' ') || 'nothing'} in ${table}.${partition}[${bucket}]`,
-  );
-  return { Outcome: outcome.kind, Content: tablets.sort().join(', ') };
+  return { Outcome: outcome.kind, Content: contentOf(outcome.contents) };
+}
+
+function contentOf(contents: readonly TabletContent[]): string {
+  const rowsIn = ({ loads }: TabletContent): string => loads.toSorted().join(' ') || 'nothing';
+  const groups = [...grouped(contents, rowsIn)].map(([rows, tablets]) => {
+    const names = tablets.map(({ table, partition, bucket }) => `${table}.${partition}[${bucket}]`).sort();
+    return `${rows} in ${names.length > 1 && names.length === contents.length ? `all ${names.length} tablets` : names.join(' ')}`;
+  });
+  return groups.sort().join(', ');
 }
 
 /** Which healthy replica a query reads is a free choice. Where the kit plays the backends, it sees any other read. */

@@ -3,6 +3,7 @@ import { aspectOf, cellOf, differencesOf, EXISTS } from './differences.ts';
 import { type Divergence, statesAt } from './divergence.ts';
 import type { Schedule } from './execute.ts';
 import type { Pair } from './pair.ts';
+import type { Side } from './promises.ts';
 import type { Trace } from './trace.ts';
 import type { Both, Difference, State } from './types.ts';
 import { endingWith, followedBy, lastWait } from './waits.ts';
@@ -21,6 +22,9 @@ export function schedulesFor(index: number, count: number): Schedule[] {
 /** A difference is luck unless the target shows it again under this share of the schedules that begin at its step. */
 const RECURRING_SHARE = 1 / 3;
 
+/** With fewer schedules on both builds, the scenario is not shrunk yet. Shrinking may still take the chance out of it. */
+const ENOUGH_SAMPLES = 8;
+
 /** A cell that differs after so many steps. */
 interface Mark {
   readonly cell: Difference;
@@ -30,7 +34,8 @@ interface Mark {
 /**
  * Whether the base can do what the target did: from the same state, each cell that differs gets the target's value under one of so many
  * schedules. The same rows are looked at again a little later, or else "never" would pass for "one round later".
- * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again.
+ * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again, or if chance decides
+ * how many rows have each value and the builds have some of those numbers in common.
  */
 export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
   if (!pair.base.hasSchedules || found.step === 0) return false;
@@ -42,24 +47,31 @@ export async function isWithinBase(pair: Pair, found: Divergence, count: number)
     ...chief(found, found).map((cell) => ({ cell, at: step })),
     ...later.map((cell) => ({ cell, at: step + 1 })),
   ];
-  const shownIn = (other: Trace, usual: Trace): Mark[] => {
-    const isSameStart = differencesOf(statesAt({ base: usual, target: other }, step - 1)).length === 0;
-    if (!isSameStart || totalsOf(other.at(step), found) !== totalsOf(found.target, found)) return [];
+  const totals = { base: new Set([totalsOf(found.base, found)]), target: new Set([totalsOf(found.target, found)]) };
+  const shownBy = (side: Side, other: Trace): Mark[] => {
+    if (differencesOf(statesAt({ base: traces[side], target: other }, step - 1)).length > 0) return [];
+    totals[side].add(totalsOf(other.at(step), found));
+    if (totalsOf(other.at(step), found) !== totalsOf(found.target, found)) return [];
     return open.filter(({ cell, at }) => cellOf(other.at(at), cell) === cell.target);
   };
   const repeats: Mark[][] = [];
   for (const schedule of schedulesFor(step - 1, count)) {
     const isOnBoth = pair.isStepped && schedule.number % 2 === 1;
     const others = isOnBoth ? await pair.both((build) => build.run(scenario, schedule)) : undefined;
-    const shown = shownIn(others?.base ?? (await pair.base.run(scenario, schedule)), traces.base);
+    const shown = shownBy('base', others?.base ?? (await pair.base.run(scenario, schedule)));
     open = open.filter((mark) => !shown.includes(mark));
     if (open.length === 0) return true;
-    if (others !== undefined) repeats.push(shownIn(others.target, traces.target));
+    if (others !== undefined) repeats.push(shownBy('target', others.target));
   }
-  return open.every(
-    (mark) =>
-      repeats.filter((marks) => marks.includes(mark)).length < Math.floor(RECURRING_SHARE * (repeats.length + 1)),
-  );
+  return (repeats.length >= ENOUGH_SAMPLES && overlap(totals)) || open.every((mark) => isSeldom(mark, repeats));
+}
+
+function overlap({ base, target }: Both<ReadonlySet<string>>): boolean {
+  return base.size > 1 && [...target].some((each) => base.has(each));
+}
+
+function isSeldom(mark: Mark, repeats: readonly (readonly Mark[])[]): boolean {
+  return repeats.filter((marks) => marks.includes(mark)).length < Math.floor(RECURRING_SHARE * (repeats.length + 1));
 }
 
 /** How often each value occurs, in whichever rows. Cell by cell, to move another tablet would pass for moving none. */

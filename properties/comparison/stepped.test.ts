@@ -84,6 +84,18 @@ describe('details', () => {
     const target = publishing((schedule) => (schedule === 0 ? 3 : 2));
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', freeChoices: 2 });
   });
+
+  test('where chance decides in the base too, only a target that never does the same has changed', async () => {
+    const chancy = publishing((schedule) => (schedule % 4 === 3 ? 4 : 2));
+    const verdictFor = async (now: number) =>
+      (
+        await compare(
+          chancy,
+          publishing((schedule) => (schedule % 4 === 3 ? now : 3)),
+        )
+      ).verdict;
+    expect([await verdictFor(4), await verdictFor(5)]).toEqual(['unchanged', 'changed']);
+  });
 });
 
 const losingRows = (isLost: (schedule: number) => boolean): Quirks => ({

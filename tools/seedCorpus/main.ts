@@ -14,6 +14,7 @@ try {
   if (code === undefined) throw new Error('this frontend does not list its code');
   const samples: Sample[] = [];
   for await (const sample of search(adapter, Number(runs))) samples.push(sample);
+  for (const remark of adapter.remarks()) process.stderr.write(`${remark}\n`);
   const corpus = distil(code, samples);
   writeFileSync(seedCorpusFile, gzipSync(JSON.stringify(corpus)));
   process.stdout.write(`kept ${corpus.scenarios.length} of ${runs} scenarios\n`);

@@ -27,7 +27,7 @@ export interface Sample {
 const SEED = 1_000_003;
 const suites = ['replication', 'operations', 'balancing'] as const;
 /** Short scenarios cost little, both to run and to shrink. */
-const lengths = { swarm: 30, prefix: 32, most: 60 };
+const lengths = { swarm: 34, prefix: 32, most: 60 };
 const MOST_TABLETS = 40;
 /** So many runs of `certify` hold all scripted scenarios. */
 const CERTIFYING_RUNS = 90;

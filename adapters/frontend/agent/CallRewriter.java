@@ -2,6 +2,7 @@ package tabletproof;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import jdk.internal.org.objectweb.asm.Handle;
 import jdk.internal.org.objectweb.asm.MethodVisitor;
 import jdk.internal.org.objectweb.asm.Opcodes;
@@ -12,6 +13,13 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     private static final String MILLIS = "java/lang/System.currentTimeMillis()J";
     private static final String NANOS = "java/lang/System.nanoTime()J";
     private static final String THRIFT_SOCKET = "org/apache/thrift/transport/TSocket";
+
+    /** Calls that copy their last argument in its order, each up to the end of its parameters. */
+    private static final Set<String> COPIES = Set.of("java/util/ArrayList.<init>(Ljava/util/Collection;",
+            "java/util/List.addAll(Ljava/util/Collection;",
+            "com/google/common/collect/ImmutableList.copyOf(Ljava/util/Collection;",
+            "com/google/common/collect/ImmutableMap.copyOf(Ljava/util/Map;",
+            "com/google/common/collect/Lists.newArrayList(Ljava/lang/Iterable;");
 
     /** By the start of the calling class's name, and by the call. */
     private static final Map<String, Map<String, Substitute>> SUBSTITUTES = new HashMap<>();
@@ -97,6 +105,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        reorderIfCopied(owner, name, descriptor);
         Substitute substitute = substituteFor(owner, name, descriptor);
         if (substitute != null && !isSuperOfCollection(opcode, owner)) {
             String all = opcode == INVOKESTATIC ? descriptor : "(Ljava/lang/Object;" + descriptor.substring(1);
@@ -108,6 +117,15 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         } else {
             boolean isParallel = name.equals("parallelStream") && Hooks.isOwn(type);
             mv.visitMethodInsn(opcode, owner, isParallel ? "stream" : name, descriptor, isInterface);
+        }
+    }
+
+    private void reorderIfCopied(String owner, String name, String descriptor) {
+        boolean isOfCollection = owner.contains("List") || owner.endsWith("Map");
+        if (isOfCollection && Hooks.isOwn(type)
+                && COPIES.contains(owner + "." + name + descriptor.substring(0, descriptor.indexOf(')')))) {
+            String anyToAny = "(Ljava/lang/Object;)Ljava/lang/Object;";
+            mv.visitMethodInsn(INVOKESTATIC, "tabletproof/HashOrder", "source", anyToAny, false);
         }
     }
 

@@ -45,6 +45,14 @@ public final class HashOrder {
         return ofSet((Set<Object>) set).stream();
     }
 
+    /** For what is about to be copied. */
+    public static Object source(Object original) {
+        if (original instanceof Map<?, ?> map) {
+            return ofMap((Map<Object, Object>) map);
+        }
+        return original instanceof Set<?> set ? ofSet((Set<Object>) set) : original;
+    }
+
     private static Set<Object> ofSet(Set<Object> set) {
         return Schedule.reordersTables() && set.getClass() == HashSet.class ? new Reordered<>(set, key -> key) : set;
     }

@@ -1,4 +1,3 @@
-import { newCopy } from '../../../model/replication/copies.ts';
 import { type CreateRequest, type Report, type Task, type TaskResult, taskTypes } from '../messages/agent.ts';
 import { ok, type Status, statusCodes } from '../messages/common.ts';
 import { wait } from './clock.ts';
@@ -129,10 +128,11 @@ export class Agent {
 
   #create({ tabletId, partitionId, schema, version, medium }: CreateRequest): TaskResult {
     const { storage } = this.#life.machine;
-    if (version !== 1) throw new NotOffered(`a tablet that begins with version ${version}`);
     if (storage.tablets.size >= MOST) throw new NotOffered(`more than ${MOST} tablets`);
     const identity = { tabletId, partitionId, schemaHash: schema.hash };
-    const tablet = storage.tablets.get(tabletId) ?? new Tablet(identity, storage.diskFor(medium), newCopy(0));
+    // One that stands in for a lost tablet begins with its version (storage/tablet_manager.cpp, _create_inital_rowset_unlocked).
+    const empty = { backendId: 0, version, rowsets: [{ first: 1, last: version, loads: [] }] };
+    const tablet = storage.tablets.get(tabletId) ?? new Tablet(identity, storage.diskFor(medium), empty);
     storage.tablets.set(tabletId, tablet);
     this.#life.surroundings.witness.holds(this.#life.machine, tablet);
     return { tablets: [tablet.info()] };

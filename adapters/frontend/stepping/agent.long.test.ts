@@ -91,6 +91,7 @@ test('another schedule changes luck or the order of hash tables, until the next 
   expect(await under(2)).toEqual(['abc', luck]);
   expect(await under(5)).toEqual(['cba', expect.not.stringContaining(luck ?? '')]);
   expect(await under(0)).toEqual(['cab', luck]);
+  expect([await play(toy, ['copy']), await play(toy, ['copy'], 10, 2)]).toEqual([['[16, 1, 3]'], ['[1, 3, 16]']]);
 });
 
 test('other schedules break the ties of a priority queue either way, and keep its order', async () => {

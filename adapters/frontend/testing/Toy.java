@@ -65,6 +65,7 @@ public final class Toy {
                 case "time" -> time();
                 case "luck" -> luck();
                 case "table" -> table();
+                case "copy" -> copy();
                 case "queue" -> queue();
                 case "count" -> List.of(STATE.add(++count), STATE, ++Late.count);
                 default -> waitFor(wish);
@@ -102,6 +103,10 @@ public final class Toy {
             Map<Long, String> table = new HashMap<>(Map.of(1L, "a", 2L, "gone", 3L, "b", 16L, "c"));
             table.values().remove("gone");
             return String.join("", table.values());
+        }
+
+        static Object copy() {
+            return new ArrayList<>(new HashSet<>(List.of(1L, 3L, 16L)));
         }
 
         static Object queue() {

@@ -69,14 +69,17 @@ function interleaved(kind: Disturbance): Disturbance {
 }
 
 const intruder: Disturbance = (stage) =>
-  oneIn(stage.random, 3) ? [[stage.load('load')]] : oneOf(stage.random, damages)(stage);
+  oneIn(stage.random, 3)
+    ? [[stage.load('load')]]
+    : oneOf(stage.random, [...damages, everyDisturbance.newLeader])(stage);
 
 /** What the journal lacks shows only under a new leader, and only until the backends have reported. */
 function underNewLeader(topic: Topic, kind: Disturbance): Disturbance {
   if (topic !== topics.journal) return kind;
   return (stage) => {
     const [begin, end = []] = kind(stage);
-    return [[...begin, stage.wait(1, 2, 6, 7), ...everyDisturbance.newLeader(stage)[0]], end];
+    const pause = oneIn(stage.random, 2) ? [stage.wait(1, 2, 6, 7)] : [];
+    return [[...begin, ...pause, ...everyDisturbance.newLeader(stage)[0]], end];
   };
 }
 
@@ -121,8 +124,9 @@ export function excerpt(scenario: Scenario, steps: number, options: WalkOptions,
     : scenarioOn(stage, [...scenario.commands.slice(0, steps + SEQUEL), ...endingOn(stage)], options);
 }
 
-/** Brings out what no view shows yet: a repair that can no longer start, and a journal that disagrees with memory. */
+/** Brings out what no view shows yet: a repair that can no longer start, and a journal that disagrees with memory, before or after that. */
 function endingOn(stage: Stage): readonly Command[] {
-  const recovery: readonly Command[] = [{ do: 'heal' }, stage.wait(12, 13, 24, 25)];
-  return [...recovery, { do: 'query', table: stage.table }, { do: 'changeLeader' }, stage.wait(4)];
+  const recovery: Command[] = [{ do: 'heal' }, stage.wait(12, 13, 24, 25), { do: 'query', table: stage.table }];
+  const election: Command[] = [{ do: 'changeLeader' }, stage.wait(4)];
+  return oneIn(stage.random, 2) ? [...recovery, ...election] : [...election, ...recovery];
 }

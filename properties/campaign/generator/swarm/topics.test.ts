@@ -9,7 +9,7 @@ import { everyDisturbance, topics, topicsOf } from './topics.ts';
 test.each([
   ['transaction/DatabaseTransactionMgr.canTxnFinished', [topics.loads]],
   ['clone/DiskAndTabletLoadReBalancer.balanceClusterDisk', [topics.balancing]],
-  ['server/LocalMetastore.replayDeleteReplica', [topics.backends, topics.journal]],
+  ['system/SystemInfoService.replayDropBackend', [topics.backends, topics.journal]],
   ['sql/parser/AstBuilder.java', Object.values(topics)],
 ])('the topics of %s', (code, expected) => {
   expect(topicsOf([`com/starrocks/${code}`])).toEqual(expected);

@@ -145,7 +145,7 @@ export const topics = {
   },
   journal: {
     ...usual,
-    code: /[rR]eplay|persist\/|[gG]son|TxnLogApplier|\.(load|save|read|write)$/,
+    code: /[rR]eplay|persist\/|[gG]son|TxnLogApplier|LocalMetastore|\.(load|save|read|write)$/,
     buckets: [1, 2],
     slowRepairs: 2,
     staples: ['troubledLoad'],
