@@ -5,7 +5,7 @@ import { seedCorpusFile } from '../../adapters/frontend/seedCorpus.ts';
 import { distil } from './distil.ts';
 import { type Sample, search } from './search.ts';
 
-const [folder, runs = '700'] = process.argv.slice(2);
+const [folder, runs = '800'] = process.argv.slice(2);
 if (folder === undefined || !/^[1-9]\d*$/.test(runs)) throw new Error('usage: npm run seeds -- FRONTEND_FOLDER [RUNS]');
 
 const adapter = await startFrontend(folder, { clock: 'virtual', frontends: 1 });
