@@ -7,6 +7,7 @@ import {
   convention,
   excuses,
   Faults,
+  factsOfStaleMark,
   implied,
   type Ledger,
   Loads,
@@ -93,7 +94,11 @@ function judgeWholeness(step: Step, say: Say, before: TabletView, after: TabletV
   say.exercised();
   const left = Tablets.completeRows(after).length;
   if (left < after.replicationNum)
-    say.violated('replica removed too early', `${Tablets.describe(after)} is moved and has ${left} complete replicas`);
+    say.violated(
+      'replica removed too early',
+      `${Tablets.describe(after)} is moved and has ${left} complete replicas`,
+      factsOfStaleMark(step, after),
+    );
 }
 
 /** Where no backend is free a lost replica makes room first (health.md#what-the-kit-demands). */

@@ -75,6 +75,9 @@ export function areReportsLate({ reportsLate }: Ledger): boolean {
   return reportsLate !== undefined && reportsLate.size > 0;
 }
 
+/** How long a late report is under way. */
+export const LATE_REPORT_MS = 4_000;
+
 /** Time for a heartbeat, a late report that is under way, and the next one. */
 const FIRST_REPORT_MS = 10_000;
 

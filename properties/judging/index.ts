@@ -71,6 +71,7 @@ export { hasOneLeader } from './sharedData/storyFaults.ts';
 export { mayTakeNeededData } from './sharedData/storyRestore.ts';
 export { holdsData } from './sharedData/volumeData.ts';
 export * as Slots from './slots.ts';
+export { factsOfStaleMark } from './staleMarks.ts';
 export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';

@@ -60,6 +60,8 @@ export interface Residue {
   readonly copies: Map<string, number>;
   /** The tablets and backends for which a clone was ordered although the copy had its version. */
   readonly needlessClones: Set<string>;
+  /** When a clone was last seen to have succeeded, by tablet and backend. */
+  readonly clonedMs: Map<string, number>;
   /** The paths that have had clones ever since their slots were not listed. */
   unlistedPaths: readonly string[];
 }

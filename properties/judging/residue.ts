@@ -24,6 +24,7 @@ export function enterResidue(step: Step): void {
     droppedUnderLoad: new Set(),
     copies: new Map(),
     needlessClones: new Set(),
+    clonedMs: new Map(),
     unlistedPaths: [],
   };
   const { residue, crashed } = ledger;
@@ -59,11 +60,12 @@ function enterVersions({ caughtUp }: Residue, { before, after }: Step): void {
   }
 }
 
-function enterCopies({ copies, needlessClones }: Residue, { before, after }: Step): void {
+function enterCopies({ copies, needlessClones, clonedMs }: Residue, { before, after }: Step): void {
   for (const sighting of after.witnessed === before.witnessed ? [] : (after.witnessed ?? [])) {
     const key = pairKey(sighting.tabletId, sighting.backendId);
     if (sighting.saw === 'holds') copies.set(key, sighting.version);
     if (sighting.saw === 'dropped') copies.delete(key);
+    if (sighting.saw === 'cloned') clonedMs.set(key, after.nowMs);
     if (sighting.saw === 'cloneOrder' && (copies.get(key) ?? 0) >= sighting.version) needlessClones.add(key);
   }
 }

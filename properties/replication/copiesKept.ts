@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, excuses, Faults, factsOfStaleMark, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
 
 /** Why the scheduler may have left a tablet without a complete replica although it had sound ones. */
 const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletView]>({
@@ -27,7 +27,11 @@ export function judgeLastCopy(step: Step, say: Say, before: TabletView, after: T
   if (sound === 0 || mayTakeTheLast(say, step, before, after)) return;
   say.exercised();
   if (Tablets.completeRows(after).length === 0)
-    say.violated('last copy removed', `${Tablets.describe(after)} had ${sound} complete replicas and has none now`);
+    say.violated(
+      'last copy removed',
+      `${Tablets.describe(after)} had ${sound} complete replicas and has none now`,
+      factsOfStaleMark(step, after),
+    );
 }
 
 /** How many replicas are complete, and on backends that run. */
@@ -68,6 +72,7 @@ export function judgeNeededCopies(step: Step, say: Say, before: TabletView, afte
     say.violated(
       'needed copy removed',
       `the complete replica of ${Tablets.describe(after)} on ${Cluster.backendName(step.before, gone.BackendId)} was removed, and ${left} of ${after.replicationNum} are left`,
+      factsOfStaleMark(step, after),
     );
 }
 

@@ -8,6 +8,7 @@ import {
   convention,
   excuses,
   Faults,
+  factsOfStaleMark,
   implied,
   Limits,
   type Property,
@@ -190,6 +191,7 @@ function judgeReplicas(step: Step, say: Say, harm: Harm, was?: TabletView, is?: 
       say.violated(
         'replica bad by itself',
         `the replica of ${Tablets.describe(is)} on ${backend.name} is bad, although nobody has harmed it`,
+        factsOfStaleMark(step, is),
       );
   }
 }

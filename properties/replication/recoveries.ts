@@ -5,9 +5,6 @@ import { Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing
 /** In real time played backends report every second, and the rest is for a busy machine. A stepped leader asks each in turn, after 5 s. */
 const reportedMs = { running: 5_000, stepped: 6_000 };
 
-/** A late report that was under way at the recovery still tells of the damage, and the interval begins when it has arrived. */
-const LATE_MS = 4_000;
-
 type Recovery = Extract<Sighting, { version: number }>;
 
 /** A replica that was bad by a report is good again when its backend reports it whole. */
@@ -24,10 +21,10 @@ export function recoveries(): Watcher {
   });
 }
 
-/** From when on no earlier report is under way. */
+/** A late report that is under way still tells of the damage, and the interval begins when it has arrived. */
 function unhinderedMs({ after, ledger }: Step): number {
   const delayedMs = Faults.areReportsLate(ledger) ? after.nowMs : ledger.residue?.delayedMs;
-  return delayedMs === undefined ? after.nowMs : Math.max(after.nowMs, delayedMs + LATE_MS);
+  return delayedMs === undefined ? after.nowMs : Math.max(after.nowMs, delayedMs + Faults.LATE_REPORT_MS);
 }
 
 /** Judges a recovery as soon as that can be done. */
