@@ -20,6 +20,15 @@ export function birthMs({ before, isRunning }: Step, { TabletId, Create }: TaskR
   return isSince ? Math.max(shownMs, before.nowMs + 1) : shownMs;
 }
 
+/**
+ * Whether a new repair was created together with moves. It may then have been one of them, which turned into a repair before anybody
+ * looked, and no checker has queued it (scheduler.md#outdated-tasks).
+ */
+export function wasBornWithMoves({ isReal, before, after }: Step, task: TaskRow): boolean {
+  if (isReal !== true || Tasks.isOpenIn(before, task)) return false;
+  return Tasks.allIn(after).some(({ Type, Create }) => Type === 'BALANCE' && Create === task.Create);
+}
+
 /** Why a new repair may be VERY_HIGH without a hint. A removal is, and a task that had to wait may have been born as one. */
 export const mayBeUrgentAnyway = excuses<[Step, TaskRow, TabletView, listsHints: boolean]>({
   'the task may have been born as a removal': (_, task) => task.FailedSched > 0,

@@ -16,7 +16,7 @@ import {
   type Watcher,
 } from '../judging/index.ts';
 import { holdsUnseen, isUnlisted, mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
-import { birthMs, newTasks } from './newTasks.ts';
+import { birthMs, newTasks, wasBornWithMoves } from './newTasks.ts';
 
 const described = { level: 'must', suite: 'operations', needs: ['advance', 'repairTable'] } as const;
 
@@ -75,7 +75,9 @@ function judgeHinted(step: Step, say: Say): void {
   const born = step.ledger.hints.size === 0 ? [] : newTasks(step);
   if (born.length === 0) return;
   for (const task of born) judgeBirth(step, say, task);
-  judgeRound(step, say, Math.min(...born.map((task) => task.Create ?? Number.POSITIVE_INFINITY)));
+  const queued = born.filter((task) => !wasBornWithMoves(step, task));
+  if (queued.length > 0)
+    judgeRound(step, say, Math.min(...queued.map((task) => task.Create ?? Number.POSITIVE_INFINITY)));
 }
 
 const isHintInDoubt = excuses<[Step, TabletView, number]>({
@@ -111,6 +113,21 @@ const mayHaveBeenPutOff = excuses<[Step, TaskRow]>({
     [before, after].some((seen) => hasOneTooMany(Cluster.tabletWithId(seen, TabletId))),
 });
 
+/** A move that turns into a repair takes the priority of its status, whatever is hinted. Only healthy tablets are picked for one. */
+const mayHaveBeenMove = excuses<[Step, TaskRow, TabletView]>({
+  'the task may have been born as a move': (step, task, tablet) =>
+    step.isReal === true &&
+    task.DynmPrio !== 'VERY_HIGH' &&
+    !Limits.isBalancingOff(step.ledger) &&
+    (seemedHealthy(step.before, tablet) || (wasBornWithMoves(step, task) && wasRepairedBefore(step, task))),
+});
+
+function wasRepairedBefore({ after }: Step, { TabletId, Create }: TaskRow): boolean {
+  return Tasks.endedFor(after, TabletId).some(
+    ({ State, Finished }) => State === 'FINISHED' && (Finished ?? 0) <= (Create ?? 0),
+  );
+}
+
 function hasOneTooMany(tablet: TabletView | undefined): boolean {
   return tablet !== undefined && tablet.replicas.filter((row) => row.State !== 'CLONE').length > tablet.replicationNum;
 }
@@ -123,7 +140,7 @@ function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const isInDoubt = isUnlisted(step, tablet)
     ? isUnlistedHintInDoubt(say, step, tablet, atMs, task)
     : isHintInDoubt(say, step, tablet, atMs);
-  if (isInDoubt || mayHaveBeenPutOff(say, step, task)) return;
+  if (isInDoubt || mayHaveBeenPutOff(say, step, task) || mayHaveBeenMove(say, step, task, tablet)) return;
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
     say.violated(
@@ -247,9 +264,10 @@ function isFull({ ledger, profile }: Step, { pending, running }: Observation): b
 }
 
 /** Whether a task has not come among the waiting repairs in another way: as a move that became one, or back from a failed clone. */
-function hasWaitedAsRepair({ before }: Step, task: TaskRow): boolean {
-  const was = Tasks.sameIn(before.pending, task);
-  return task.Type === 'REPAIR' && was?.Type !== 'BALANCE' && task.FailedRunning === (was?.FailedRunning ?? 0);
+function hasWaitedAsRepair(step: Step, task: TaskRow): boolean {
+  const was = Tasks.sameIn(step.before.pending, task);
+  const wasMove = was?.Type === 'BALANCE' || wasBornWithMoves(step, task);
+  return task.Type === 'REPAIR' && !wasMove && task.FailedRunning === (was?.FailedRunning ?? 0);
 }
 
 /** A release puts off a removal as NORMAL, also one that a hint has let in beyond the limit. */
