@@ -147,3 +147,6 @@ export const allCapabilities: readonly Capability[] = [
   'exclusive',
   'localFiles',
 ];
+
+/** All that a stored run may name: a stepped frontend can do more than the reference. */
+export const storedCapabilities: readonly Capability[] = [...allCapabilities, 'unmodelled'];

@@ -1,4 +1,4 @@
-import { allCapabilities } from '../../adapters/adapter.ts';
+import { storedCapabilities } from '../../adapters/adapter.ts';
 import {
   between,
   both,
@@ -103,7 +103,7 @@ const corpusEntry = open<NonNullable<Tally['coverage']>['corpus'][number]>({
   probes: listOf(natural),
   steps: listOf(natural),
 });
-const capabilities = listOf(oneOf(allCapabilities));
+const capabilities = listOf(oneOf(storedCapabilities));
 const knownDeviation = open<KnownDeviation>({
   property: words,
   kinds: texts,

@@ -1,5 +1,5 @@
 import type { BackendView, DiskView, PartitionView, Sighting, TabletView, TableView } from '../../adapters/adapter.ts';
-import { allCapabilities, lawNames } from '../../adapters/adapter.ts';
+import { lawNames, storedCapabilities } from '../../adapters/adapter.ts';
 import {
   anything,
   between,
@@ -209,7 +209,7 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
   ),
   capabilities: described(
     'What the target can do, and the numbers that it was checked against.',
-    open<Format.TargetLine>({ capabilities: listOf(oneOf(allCapabilities)), inForce: objectOf({}) }),
+    open<Format.TargetLine>({ capabilities: listOf(oneOf(storedCapabilities)), inForce: objectOf({}) }),
   ),
   law: described(
     'A question to a pure decision, and the answer if the target gave one.',
