@@ -35,7 +35,7 @@ interface Mark {
  * Whether the base can do what the target did: from the same state, each cell that differs gets the target's value under one of so many
  * schedules. The same rows are looked at again a little later, or else "never" would pass for "one round later".
  * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again, or if chance decides
- * how many rows have each value and the builds have some of those numbers in common.
+ * how many rows have each value and the target often has numbers that the base has too.
  */
 export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
   if (!pair.base.hasSchedules || found.step === 0) return false;
@@ -47,10 +47,10 @@ export async function isWithinBase(pair: Pair, found: Divergence, count: number)
     ...chief(found, found).map((cell) => ({ cell, at: step })),
     ...later.map((cell) => ({ cell, at: step + 1 })),
   ];
-  const totals = { base: new Set([totalsOf(found.base, found)]), target: new Set([totalsOf(found.target, found)]) };
+  const totals = { base: [totalsOf(found.base, found)], target: [totalsOf(found.target, found)] };
   const shownBy = (side: Side, other: Trace): Mark[] => {
     if (differencesOf(statesAt({ base: traces[side], target: other }, step - 1)).length > 0) return [];
-    totals[side].add(totalsOf(other.at(step), found));
+    totals[side].push(totalsOf(other.at(step), found));
     if (totalsOf(other.at(step), found) !== totalsOf(found.target, found)) return [];
     return open.filter(({ cell, at }) => cellOf(other.at(at), cell) === cell.target);
   };
@@ -66,8 +66,10 @@ export async function isWithinBase(pair: Pair, found: Divergence, count: number)
   return (repeats.length >= ENOUGH_SAMPLES && overlap(totals)) || open.every((mark) => isSeldom(mark, repeats));
 }
 
-function overlap({ base, target }: Both<ReadonlySet<string>>): boolean {
-  return base.size > 1 && [...target].some((each) => base.has(each));
+/** A few in common say nothing: under another order of daemons, neither build has decided yet. */
+function overlap({ base, target }: Both<readonly string[]>): boolean {
+  const common = target.filter((each) => base.includes(each));
+  return new Set(base).size > 1 && common.length >= RECURRING_SHARE * target.length;
 }
 
 function isSeldom(mark: Mark, repeats: readonly (readonly Mark[])[]): boolean {

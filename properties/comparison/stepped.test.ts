@@ -85,16 +85,12 @@ describe('details', () => {
     expect(await compare(usual, target)).toMatchObject({ verdict: 'unchanged', freeChoices: 2 });
   });
 
-  test('where chance decides in the base too, only a target that never does the same has changed', async () => {
-    const chancy = publishing((schedule) => (schedule % 4 === 3 ? 4 : 2));
-    const verdictFor = async (now: number) =>
-      (
-        await compare(
-          chancy,
-          publishing((schedule) => (schedule % 4 === 3 ? now : 3)),
-        )
-      ).verdict;
-    expect([await verdictFor(4), await verdictFor(5)]).toEqual(['unchanged', 'changed']);
+  test.each([
+    [4, 'unchanged'],
+    [8, 'changed'],
+  ])('builds that agree by chance under one schedule in %i are %s', async (period, verdict) => {
+    const chancy = (usually: number) => publishing((schedule) => (schedule % period === 3 ? 4 : usually));
+    expect((await compare(chancy(2), chancy(3))).verdict).toBe(verdict);
   });
 });
 
