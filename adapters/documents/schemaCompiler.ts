@@ -1,6 +1,8 @@
 import { createRequire } from 'node:module';
 import type { Ajv2020, Options, ValidateFunction } from 'ajv/dist/2020.js';
+import type { Flaw } from '../../model/flaw.ts';
 import type { SchemaOf } from './schema.ts';
+import { firstFlaw } from './schemaErrors.ts';
 
 /**
  * A compiler for the kit's own schemas. Most check only a few values in a process, so compiling is what costs: the code is not
@@ -13,13 +15,17 @@ export function schemaCompiler(options: Options = {}): Ajv2020 {
   return new ajv.Ajv2020({ strict: true, discriminator: true, verbose: true, ...quick, ...options });
 }
 
-/** For what programs write, where Ajv's own words will do. They call the value `dataVar`. Compiles at the first value. */
-export function validatorOf<T>({ json, defs }: SchemaOf<T>, dataVar: string) {
+/**
+ * Checks values against a schema, which is compiled at the first one. `malformed` has Ajv's own words, which call the value `dataVar`
+ * and will do for what programs write. `flaw` is for people.
+ */
+export function validatorOf<T>({ json, defs }: SchemaOf<T>, dataVar: string, options?: Options) {
   let ajv: Ajv2020 | undefined;
   let fits: ValidateFunction<T> | undefined;
-  return (value: unknown): { readonly value: T } | { readonly malformed: string } => {
-    ajv ??= schemaCompiler();
+  return (value: unknown): { readonly value: T } | { readonly malformed: string; readonly flaw: Flaw } => {
+    ajv ??= schemaCompiler(options);
     fits ??= ajv.compile<T>({ ...json, $defs: defs });
-    return fits(value) ? { value } : { malformed: ajv.errorsText(fits.errors, { dataVar }) };
+    if (fits(value)) return { value };
+    return { malformed: ajv.errorsText(fits.errors, { dataVar }), flaw: firstFlaw(fits.errors) };
   };
 }

@@ -57,14 +57,14 @@ describe('clusters', () => {
     ["drop_cluster('default')", "Unknown cluster 'default'"],
     ["use_cluster('new', '{')", 'The topology cannot be used: it is no JSON.'],
     ["use_cluster('new', '[]')", 'the topology must be an object'],
-    ["use_cluster('new', '{\"backends\":[]}')", 'backends must be a list of 1 to 64'],
+    ["use_cluster('new', '{\"backends\":[]}')", 'at /backends: [] is not allowed'],
     [
       'use_cluster(\'new\', \'{"backends":[{"name":"b1","disks":[{"medium":"TAPE","totalBytes":1}]}]}\')',
-      'must be "HDD" or "SSD"',
+      'at /backends/0/disks/0/medium: "TAPE" is unknown; expected one of HDD, SSD',
     ],
     [
       'use_cluster(\'new\', \'{"backends":[{"name":"b1","disks":[{"medium":"HDD","totalBytes":-1}]}]}\')',
-      'totalBytes must be',
+      'totalBytes: -1 is not allowed',
     ],
   ])('%s is refused', async (call, refusal) => {
     expect(await client.refusal(`CALL chaos.${call}`)).toContain(refusal);

@@ -28,7 +28,7 @@ test.each([
   ["CALL chaos.restore('', 'x')", /no JSON/],
   ["CALL chaos.restore('', '[]')", /must be an object/],
   [`CALL chaos.restore('', '{"source":{"from":"meta"},"killedAfter":-1}')`, /killedAfter/],
-  [`CALL chaos.restore('', '{"source":{"from":"meta"},"volumes":[{"name":"v1"}]}')`, /volumes\.location/],
+  [`CALL chaos.restore('', '{"source":{"from":"meta"},"volumes":[{"name":"v1"}]}')`, /volumes\/0, .*location/],
   [`CALL chaos.restore('', '{"source":{"from":"meta"}}')`, /no snapshot that could be restored/],
   ['CALL chaos.restart_frontend()', /running/],
   ["CALL chaos.crash_backend('1')", /Unknown backend/],

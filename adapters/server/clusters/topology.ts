@@ -1,64 +1,67 @@
-import { jsonIn } from '../../../model/json.ts';
-import type { BackendSpec, DiskSpec, Topology } from '../../../model/scenario.ts';
-import { sharedDataFrom } from './sharedDataTopology.ts';
-import { fieldOf, listIn, wrong } from './topologyParts.ts';
+import { isObject, jsonIn } from '../../../model/json.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import type { DiskSpec, Topology } from '../../../model/scenario.ts';
+import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
+import { lineOf } from '../../documents/document.ts';
+import { count, described, flag, listOf, matching, oneOf, open, optional, record } from '../../documents/schema.ts';
+import { validatorOf } from '../../documents/schemaCompiler.ts';
+import { refusal } from '../replies/index.ts';
 
-const maxBackends = 64;
-const maxDisks = 16;
+const MOST_PARTS = 64;
+const MOST_DISKS = 16;
+const UNUSABLE = 'The topology cannot be used';
+
+const name = described('A name such as "b1".', matching('^[\\w-]{1,64}$'));
+const hosts = listOf(described('A host such as "fe1".', matching('^[\\w.:-]{1,253}$')), MOST_PARTS, 1);
+const location = described('A folder such as "s3://bucket/cluster".', matching('^[a-z][a-z0-9+.-]*://[^/]+'));
+const volumes = listOf(record({ name, location }), MOST_PARTS, 1);
+const sharedData = open<SharedDataSpec>({ volumes, frontends: hosts, computeNodes: hosts, neighbour: optional(flag) });
+const disk = open<DiskSpec>({ medium: oneOf(['HDD', 'SSD']), totalBytes: count, usedBytes: optional(count) });
+const backends = listOf(record({ name, disks: listOf(disk, MOST_DISKS, 1) }), MOST_PARTS, 1);
+
+const validateShared = validatorOf(record({ sharedData }), 'topology');
+const validateBackends = validatorOf(record({ backends }), 'topology');
 
 /** Four backends with a disk of 1 TiB each: room for three replicas and one to spare. */
-export const defaultTopology: Topology = {
-  backends: ['b1', 'b2', 'b3', 'b4'].map((name) => ({
-    name,
-    disks: [{ medium: 'HDD', totalBytes: 1_099_511_627_776 }],
-  })),
-};
+export const defaultTopology: Topology = plainCluster(4);
 
 /**
  * Reads a topology such as `{"backends":[{"name":"b1","disks":[{"medium":"HDD","totalBytes":1099511627776}]}]}`, or one with
- * shared data instead of backends (S01).
+ * shared data instead of backends (S01). Topologies are compared as JSON, so the result has only known members, in a fixed order.
  * Throws a refusal that names the part that is wrong.
  */
 export function parseTopology(text: string): Topology {
-  const topology = parsed(text);
-  const sharedData = fieldOf(topology, 'sharedData', 'the topology');
-  if (sharedData !== undefined) return { backends: [], sharedData: sharedDataFrom(sharedData) };
-  const backends = listIn(fieldOf(topology, 'backends', 'the topology'), 'backends', maxBackends).map(backendFrom);
-  const names = backends.map((backend) => backend.name);
-  const twice = names.find((name, nth) => names.indexOf(name) !== nth);
-  if (twice !== undefined) throw wrong(`two backends are named '${twice}'; give each a name of its own`);
-  return { backends };
+  const value = jsonIn(text);
+  if (!isObject(value)) throw wrong(value === undefined ? 'it is no JSON' : 'the topology must be an object');
+  const read = 'sharedData' in value ? validateShared(value) : validateBackends(value);
+  if ('flaw' in read) throw refusal(`${lineOf(UNUSABLE, read.flaw)}.`);
+  if ('sharedData' in read.value) return { backends: [], sharedData: sharedDataFrom(read.value.sharedData) };
+  const named = unique('backends', read.value.backends);
+  return { backends: named.map(({ name, disks }) => ({ name, disks: disks.map((each) => diskFrom(each, name)) })) };
 }
 
-function backendFrom(value: unknown, nth: number): BackendSpec {
-  const where = `backends[${nth}]`;
-  const name = fieldOf(value, 'name', where);
-  if (typeof name !== 'string' || !/^[\w-]{1,64}$/.test(name)) {
-    throw wrong(`${where}.name must be 1 to 64 letters, digits, '_' or '-', such as "b1"`);
-  }
-  const disks = listIn(fieldOf(value, 'disks', where), `${where}.disks`, maxDisks);
-  return { name, disks: disks.map((disk, at) => diskFrom(disk, `${where}.disks[${at}]`)) };
-}
-
-function diskFrom(value: unknown, where: string): DiskSpec {
-  const medium = fieldOf(value, 'medium', where);
-  const totalBytes = fieldOf(value, 'totalBytes', where);
-  if (medium !== 'HDD' && medium !== 'SSD') throw wrong(`${where}.medium must be "HDD" or "SSD"`);
-  const usedBytes = fieldOf(value, 'usedBytes', where);
-  if (!isByteCount(totalBytes)) throw wrong(`${where}.totalBytes must be a whole number of bytes, 0 or more`);
+function diskFrom({ medium, totalBytes, usedBytes }: DiskSpec, backend: string): DiskSpec {
   if (usedBytes === undefined) return { medium, totalBytes };
-  if (!isByteCount(usedBytes) || usedBytes > totalBytes) {
-    throw wrong(`${where}.usedBytes must be a whole number of bytes, from 0 up to totalBytes`);
-  }
+  if (usedBytes > totalBytes) throw wrong(`a disk of '${backend}' has more usedBytes than totalBytes`);
   return { medium, totalBytes, usedBytes };
 }
 
-function isByteCount(value: unknown): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
+function sharedDataFrom({ neighbour, volumes, frontends, computeNodes }: SharedDataSpec): SharedDataSpec {
+  return {
+    ...(neighbour === undefined ? {} : { neighbour }),
+    volumes: unique('sharedData.volumes', volumes).map(({ name, location }) => ({ name, location })),
+    frontends: unique('sharedData.frontends', frontends),
+    computeNodes: unique('sharedData.computeNodes', computeNodes),
+  };
 }
 
-function parsed(text: string): unknown {
-  const value = jsonIn(text);
-  if (value === undefined) throw wrong('it is no JSON');
-  return value;
+function unique<T extends string | { readonly name: string }>(where: string, parts: readonly T[]): readonly T[] {
+  const names = parts.map((part) => (typeof part === 'string' ? part : part.name));
+  const twice = names.find((name, nth) => names.indexOf(name) !== nth);
+  if (twice !== undefined) throw wrong(`${where} has '${twice}' twice; give each a name of its own`);
+  return parts;
+}
+
+function wrong(what: string) {
+  return refusal(`${UNUSABLE}: ${what}.`);
 }

@@ -10,6 +10,19 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { isObject, jsonIn } from '../../../model/json.ts';
+import {
+  between,
+  either,
+  listOf,
+  matching,
+  nothing,
+  number,
+  oneOf,
+  record,
+  texts,
+  words,
+} from '../../documents/schema.ts';
+import { validatorOf } from '../../documents/schemaCompiler.ts';
 import type { Param } from '../protocol/index.ts';
 
 /** A value bound to a `?`, as JSON can hold it. */
@@ -59,6 +72,25 @@ const fileName = 'shared-data.journal';
 const format = 1;
 /** What clients have said is nobody else's business. */
 const ownerOnly = 0o600;
+
+const paramForm = either(words, number, nothing, record({ bigint: matching('^-?\\d+$') }), record({ bytes: words }));
+
+const entryForm = either(
+  record({ kind: oneOf(['made']), cluster: words, topology: words }),
+  record({ kind: oneOf(['dropped', 'cleared']), cluster: words }),
+  record({ kind: oneOf(['lost']), cluster: words, missing: texts, damaged: texts }),
+  record({
+    kind: oneOf(['statement']),
+    cluster: words,
+    database: either(words, nothing),
+    user: words,
+    sql: words,
+    params: listOf(paramForm),
+    choices: listOf(between(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)),
+  }),
+);
+
+const validateEntry = validatorOf<JournalEntry>(entryForm, 'entry');
 
 /**
  * Opens the journal in a directory, which is made when it is not there. An entry that was being written when the process
@@ -140,8 +172,8 @@ function parse(path: string, text: string, origin: string): readonly JournalEntr
 }
 
 function checkHead(path: string, line: string, origin: string): void {
-  const head = objectIn(line);
-  if (head?.tabletproof !== format) throw new JournalError(`${path} is no journal of this version`);
+  const head = jsonIn(line);
+  if (!isObject(head) || head.tabletproof !== format) throw new JournalError(`${path} is no journal of this version`);
   if (head.origin !== origin) {
     throw new JournalError(
       `${path} is of a server that was started otherwise (${String(head.origin)}, now ${origin}); ` +
@@ -151,62 +183,7 @@ function checkHead(path: string, line: string, origin: string): void {
 }
 
 function entryOf(path: string, line: string, number: number): JournalEntry {
-  const entry = objectIn(line);
-  if (entry !== undefined && isEntry(entry)) return entry;
+  const entry = validateEntry(jsonIn(line));
+  if ('value' in entry) return entry.value;
   throw new JournalError(`${path}:${number} is no entry of a journal; the file was changed by somebody else`);
-}
-
-function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
-  const value = jsonIn(line);
-  return isObject(value) ? value : undefined;
-}
-
-function isEntry(entry: object): entry is JournalEntry {
-  const {
-    kind,
-    cluster,
-    topology,
-    sql,
-    user,
-    database,
-    params,
-    choices,
-    missing,
-    damaged,
-  }: Readonly<Record<string, unknown>> = { ...entry };
-  if (typeof cluster !== 'string') return false;
-  switch (kind) {
-    case 'made':
-      return typeof topology === 'string';
-    case 'dropped':
-    case 'cleared':
-      return true;
-    case 'lost':
-      return isListOf(missing, isText) && isListOf(damaged, isText);
-    case 'statement':
-      return (
-        isText(sql) &&
-        isText(user) &&
-        (database === null || isText(database)) &&
-        isListOf(params, isStoredParam) &&
-        isListOf(choices, Number.isSafeInteger)
-      );
-    default:
-      return false;
-  }
-}
-
-function isText(value: unknown): value is string {
-  return typeof value === 'string';
-}
-
-function isListOf(value: unknown, isOne: (part: unknown) => boolean): boolean {
-  return Array.isArray(value) && value.every(isOne);
-}
-
-function isStoredParam(value: unknown): value is StoredParam {
-  if (value === null || typeof value === 'string' || typeof value === 'number') return true;
-  if (typeof value !== 'object') return false;
-  const { bigint, bytes }: Readonly<Record<string, unknown>> = { ...value };
-  return (isText(bigint) && /^-?\d+$/.test(bigint)) || isText(bytes);
 }
