@@ -6,7 +6,7 @@ import { type AsyncAdapter, allCapabilities, type Capability, type LawCall, Targ
 import { askText, askTexts, mustDo } from './connection/ask.ts';
 import { unreadable } from './connection/failures.ts';
 import { unlessLost } from './connection/lastingWire.ts';
-import { createPool, type Pool } from './connection/pool.ts';
+import { closingOnError, createPool, type Pool } from './connection/pool.ts';
 import { nameOfTarget, parseTarget } from './connection/target.ts';
 import { type OnAnswer, openWire, type Wire } from './connection/wire.ts';
 import { connectLive, type LiveOptions } from './live/adapter.ts';
@@ -88,15 +88,12 @@ function withoutSharedData(capabilities: ReadonlySet<Capability>): ReadonlySet<C
 /** What the target can do, undefined when it has no procedures for it; leftovers of an earlier run are removed. */
 async function prepare(pool: Pool, runName: string): Promise<ReadonlySet<Capability> | undefined> {
   const wire = await pool.take();
-  try {
+  return closingOnError(wire, async () => {
     const capabilities = await capabilitiesOf(wire);
     if (capabilities !== undefined) await removeLeftovers(wire, runName);
     pool.give(wire);
     return capabilities;
-  } catch (error) {
-    wire.close();
-    throw error;
-  }
+  });
 }
 
 function runNameFrom({ allowDestructive, runName }: ConnectOptions): string {

@@ -1,8 +1,9 @@
 import { type SlotsRow, slotsView, type TaskRow, tasksView } from '../../../model/views/replication.ts';
-import { askRows, askTexts } from '../connection/ask.ts';
+import { askTexts } from '../connection/ask.ts';
 import type { Wire } from '../connection/wire.ts';
 import { neededOfTasks } from '../views/needed.ts';
-import { createRowReader, createSpareReader, type RowReader } from '../views/rowCache.ts';
+import { balance } from '../views/reader.ts';
+import { createRowReader, createSpareReader } from '../views/rowCache.ts';
 
 /** What the scheduler shows of its tasks and slots. */
 export interface TaskLists {
@@ -23,28 +24,23 @@ export class TaskListReader {
   /** All lists: seven statements. Rejects with a TargetError when one cannot be had. */
   async lists(wire: Wire): Promise<TaskLists> {
     const history = await this.history(wire);
-    const pending = await list(wire, 'pending_tablets', this.#pending);
-    const running = await list(wire, 'running_tablets', this.#running);
+    const pending = await balance(wire, 'pending_tablets', this.#pending);
+    const running = await balance(wire, 'running_tablets', this.#running);
     const scheduled = await askTexts(wire, "SHOW PROC '/cluster_balance/all_tablets'");
     const slots = await this.slots(wire);
-    const runningThen = await list(wire, 'running_tablets', this.#running);
-    const pendingThen = await list(wire, 'pending_tablets', this.#pending);
+    const runningThen = await balance(wire, 'running_tablets', this.#running);
+    const pendingThen = await balance(wire, 'pending_tablets', this.#pending);
     const moved = movedBetween([...pending, ...running], [...pendingThen, ...runningThen]);
     return restingIn({ pending, running, history, scheduled, slots }, moved);
   }
 
   async history(wire: Wire): Promise<readonly TaskRow[]> {
-    return list(wire, 'history_tablets', this.#history);
+    return balance(wire, 'history_tablets', this.#history);
   }
 
   async slots(wire: Wire): Promise<readonly SlotsRow[]> {
-    return list(wire, 'working_slots', this.#slots);
+    return balance(wire, 'working_slots', this.#slots);
   }
-}
-
-async function list<Row>(wire: Wire, name: string, read: RowReader<Row>): Promise<readonly Row[]> {
-  const sql = `SHOW PROC '/cluster_balance/${name}'`;
-  return read(sql, await askRows(wire, sql));
 }
 
 /** Tasks that began, started to run, went back or ended between two readings. */

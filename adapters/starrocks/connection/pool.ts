@@ -46,3 +46,13 @@ export async function withWire<T>(pool: Pool, use: (wire: Wire) => Promise<T>): 
     pool.give(wire);
   }
 }
+
+/** Sets something up on a connection or a pool, and closes that if it fails: left open, it would keep the process from ending. */
+export async function closingOnError<T>(open: Wire | Pool, setUp: () => Promise<T>): Promise<T> {
+  try {
+    return await setUp();
+  } catch (error) {
+    open.close();
+    throw error;
+  }
+}

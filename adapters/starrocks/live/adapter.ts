@@ -2,7 +2,7 @@ import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Command, CommandKind, Topology } from '../../../model/scenario.ts';
 import { type AsyncAdapter, TargetError } from '../../adapter.ts';
 import { turns } from '../connection/inTurn.ts';
-import { createPool, type Pool, withWire } from '../connection/pool.ts';
+import { closingOnError, createPool, type Pool, withWire } from '../connection/pool.ts';
 import { sharedViews } from '../connection/sharedViews.ts';
 import { nameOfTarget, type Target } from '../connection/target.ts';
 import type { OnAnswer, Wire } from '../connection/wire.ts';
@@ -73,25 +73,7 @@ export interface LiveOptions {
  */
 export async function connectLive(target: Target, options: LiveOptions): Promise<AsyncAdapter> {
   const pool = createPool(leaderConnections(target), options.onAnswer);
-  try {
-    return await adapterFor(pool, target, options);
-  } catch (error) {
-    pool.close();
-    throw error;
-  }
-}
-
-async function adapterFor(pool: Pool, target: Target, options: LiveOptions): Promise<AsyncAdapter> {
-  const wire = await pool.take();
-  try {
-    const adapter = await adapterBy(wire, pool, target, options);
-    pool.give(wire);
-    return adapter;
-  } catch (error) {
-    // An open connection would keep the process from ending.
-    wire.close();
-    throw error;
-  }
+  return closingOnError(pool, () => withWire(pool, (wire) => adapterBy(wire, pool, target, options)));
 }
 
 async function adapterBy(wire: Wire, pool: Pool, target: Target, options: LiveOptions): Promise<AsyncAdapter> {

@@ -1,7 +1,7 @@
 import type { Outcome, Topology } from '../../../model/scenario.ts';
 import { mustDo } from '../connection/ask.ts';
 import { isLost, lastingWire, unlessLost } from '../connection/lastingWire.ts';
-import type { Pool } from '../connection/pool.ts';
+import { closingOnError, type Pool } from '../connection/pool.ts';
 import type { Wire } from '../connection/wire.ts';
 import { quotedText } from '../statements/quoting.ts';
 
@@ -30,13 +30,8 @@ export async function makeCluster(pool: Pool, name: string, topology: Topology):
   const placed = (place: (wire: Wire) => Promise<void>): Promise<Wire> =>
     unlessLost(async () => {
       const wire = await pool.take();
-      try {
-        await place(wire);
-        return wire;
-      } catch (error) {
-        wire.close();
-        throw error;
-      }
+      await closingOnError(wire, () => place(wire));
+      return wire;
     });
   const join = () => placed((wire) => mustDo(wire, `CALL chaos.use_cluster(${quotedText(name)})`));
   let open = await placed(async (wire) => {

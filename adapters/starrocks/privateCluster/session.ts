@@ -5,7 +5,7 @@ import { type AsyncSession, mayStayOpen, type Observation, showKinds } from '../
 import { type Memory, newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../connection/ask.ts';
 import { unlessLost } from '../connection/lastingWire.ts';
-import type { Pool } from '../connection/pool.ts';
+import { closingOnError, type Pool } from '../connection/pool.ts';
 import type { Wire } from '../connection/wire.ts';
 import { Names } from '../names.ts';
 import { carryOut } from '../outcomes/carryOut.ts';
@@ -21,14 +21,11 @@ import { makeCluster, type PrivateCluster } from './cluster.ts';
  */
 export async function openSession(pool: Pool, name: string, topology: Topology): Promise<AsyncSession> {
   const cluster = await makeCluster(pool, name, topology);
-  try {
+  return closingOnError(cluster.wire, async () => {
     await unlessLost(() => mustDo(cluster.wire, `CREATE DATABASE IF NOT EXISTS ${quoted(SCENARIO_DATABASE)}`));
     const reader = new Reader();
     return new StarrocksSession(pool, cluster, reader, new Names(topology, await reader.look(cluster.wire)));
-  } catch (error) {
-    cluster.wire.close();
-    throw error;
-  }
+  });
 }
 
 /** Kinds of commands after which a table may have other properties. */

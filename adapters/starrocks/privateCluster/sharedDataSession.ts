@@ -4,7 +4,7 @@ import type { AsyncSession, Observation } from '../../adapter.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import { withoutTablets } from '../../withoutTablets.ts';
 import { mustDo } from '../connection/ask.ts';
-import type { Pool } from '../connection/pool.ts';
+import { closingOnError, type Pool } from '../connection/pool.ts';
 import { sharedOutcome } from '../outcomes/sharedData.ts';
 import { createBucketReader } from '../sharedData/bucket.ts';
 import { createLocations, type Locations } from '../sharedData/locations.ts';
@@ -40,15 +40,12 @@ export async function openSharedSession(
   const locations = createLocations(bucket.name, name);
   const volumes = spec.volumes.map((volume) => ({ ...volume, location: locations.real(volume.location) }));
   const cluster = await makeCluster(pool, name, { backends: [], sharedData: { ...spec, volumes } });
-  try {
+  return closingOnError(cluster.wire, async () => {
     const reader = new SharedReader(locations, createBucketReader(bucket.store, locations));
     const session = new SharedDataSession(cluster, reader, new SharedNames(spec, locations), locations);
     await session.observe();
     return session;
-  } catch (error) {
-    cluster.wire.close();
-    throw error;
-  }
+  });
 }
 
 /** One scenario on a private cluster with shared data. */

@@ -169,7 +169,8 @@ async function databaseId(wire: Wire, home: string): Promise<string> {
   return id;
 }
 
-function balance<Row>(wire: Wire, list: string, read: RowReader<Row>): Promise<readonly Row[]> {
+/** Reads one list of the tablet scheduler. */
+export function balance<Row>(wire: Wire, list: string, read: RowReader<Row>): Promise<readonly Row[]> {
   return proc(wire, `/cluster_balance/${list}`, read);
 }
 

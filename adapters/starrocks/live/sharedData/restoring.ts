@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Restore } from '../../../../model/snapshot/commands.ts';
 import { TargetError } from '../../../adapter.ts';
-import type { Pool } from '../../connection/pool.ts';
+import { closingOnError, type Pool } from '../../connection/pool.ts';
 import type { Wire } from '../../connection/wire.ts';
 import { cell, rows } from '../../sharedData/catalog.ts';
 import { type RestoreFacts, restoreFileText } from '../../sharedData/restoreFile.ts';
@@ -92,11 +92,6 @@ async function returned(pool: Pool, before: ReadonlyMap<string, boolean>, heartb
 /** What was connected before the start is not any more, and does not know it yet. */
 async function answering(pool: Pool): Promise<Wire> {
   const wire = await pool.take();
-  try {
-    await nodesOf(wire);
-    return wire;
-  } catch (error) {
-    wire.close();
-    throw error;
-  }
+  await closingOnError(wire, () => nodesOf(wire));
+  return wire;
 }

@@ -6,6 +6,7 @@ import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import { type AsyncSession, type Observation, TargetError } from '../../../adapter.ts';
 import { withoutTablets } from '../../../withoutTablets.ts';
 import { askTexts, mustDo } from '../../connection/ask.ts';
+import { closingOnError } from '../../connection/pool.ts';
 import type { Wire } from '../../connection/wire.ts';
 import { sharedOutcome } from '../../outcomes/sharedData.ts';
 import type { TargetBucket } from '../../privateCluster/sharedDataSession.ts';
@@ -51,7 +52,7 @@ export async function openLiveSharedSession(
   bucket: TargetBucket,
 ): Promise<AsyncSession> {
   const wire = await patiently(() => site.pool.take());
-  try {
+  return closingOnError(wire, async () => {
     await site.homes.sign(wire, site.clock() / 1000);
     const home = site.homes.next();
     const databases = ownDatabases(home);
@@ -72,10 +73,7 @@ export async function openLiveSharedSession(
       { site, connection, bucket, databases, locations, reader, startMs },
       new Hidden(sharedData),
     );
-  } catch (error) {
-    wire.close();
-    throw error;
-  }
+  });
 }
 
 /** Locations mean what they say; only the folder of the cluster's volume is looked at when it has one volume. */
