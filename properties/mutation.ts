@@ -1,3 +1,4 @@
+import type { SyncAdapter } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import type { Mutant } from '../adapters/mutants/mutant.ts';
 import { type Profile, profileNamed } from '../model/profile.ts';
@@ -82,11 +83,7 @@ function profileOf({ profile }: Planting, mutant: Mutant): Profile {
 }
 
 /** The laws that speak for this fault and that it breaks. */
-async function brokenLaws(
-  options: Planting,
-  mutant: Mutant,
-  adapter: ReturnType<typeof memoryAdapter>,
-): Promise<Counterexample[]> {
+async function brokenLaws(options: Planting, mutant: Mutant, adapter: SyncAdapter): Promise<Counterexample[]> {
   const broken: Counterexample[] = [];
   for (const property of options.properties) {
     if (property.form !== 'law' || !mutant.expected.includes(property.id)) continue;
@@ -103,7 +100,7 @@ interface Hunt {
 }
 
 /** Draws scenarios until an expected property fails. */
-function hunt(options: Planting, mutant: Mutant, adapter: ReturnType<typeof memoryAdapter>): Hunt {
+function hunt(options: Planting, mutant: Mutant, adapter: SyncAdapter): Hunt {
   const judged = options.properties.filter((property) => property.form !== 'law');
   const scenarioOf = scenariosFor(
     options,
@@ -126,11 +123,7 @@ function hunt(options: Planting, mutant: Mutant, adapter: ReturnType<typeof memo
 }
 
 /** All properties that fail in a scenario. Asking them costs as much as running it, so the hunt itself does without. */
-function objectors(
-  { properties, profile }: Planting,
-  adapter: ReturnType<typeof memoryAdapter>,
-  scenario: Scenario,
-): string[] {
+function objectors({ properties, profile }: Planting, adapter: SyncAdapter, scenario: Scenario): string[] {
   const judge = newJudge(properties, profile);
   runSync(adapter, scenario, judge);
   return judge.failures.map(({ property }) => property);
@@ -146,7 +139,7 @@ const SHARED_RUNS = 300;
 /** Which scenarios reach a fault. */
 interface Focus {
   readonly suite: string;
-  readonly isDense: boolean;
+  readonly isDense?: boolean;
 }
 
 function scenariosFor(options: Planting, focus: Focus, judged: readonly Property[]): Scenarios {
@@ -156,18 +149,25 @@ function scenariosFor(options: Planting, focus: Focus, judged: readonly Property
   return scenarios;
 }
 
-/** The scenarios that a campaign runs on the reference: they know nothing of the fault. */
-function scenariosOnReference(
-  { profile, length, seed }: Planting,
+/**
+ * The scenarios that a campaign runs on the reference: they know nothing of a mutant. Ask for the opening runs in their order.
+ *
+ * @param sought the properties that the opening runs are chosen to exercise.
+ * @param runs how many the campaign has.
+ */
+export function scenariosOnReference(
+  { profile, length, seed }: Pick<Planting, 'profile' | 'length' | 'seed'>,
   focus: Focus,
-  judged: readonly Property[],
+  sought: readonly Property[],
+  runs?: number,
 ): Scenarios {
   const reference = memoryAdapter(profile);
-  const chooser = coverageFirst({ profile, ...focus, length, capabilities: reference.capabilities }, judged, seed);
+  const options = { profile, ...focus, length, capabilities: reference.capabilities };
+  const chooser = coverageFirst(options, sought, seed, profile, runs);
   const kept: Scenario[] = [];
   const draw: Scenarios = (run) => {
     const scenario = chooser.scenarioOf(run);
-    const judge = newJudge(judged, profile);
+    const judge = newJudge(sought, profile);
     if (run < OPENING_RUNS) runSync(reference, scenario, judge);
     chooser.note(judge);
     if (run <= SHARED_RUNS) kept[run] = scenario;

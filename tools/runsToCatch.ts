@@ -3,9 +3,10 @@ import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import { median } from '../bench/rounds.ts';
 import { type Profile, profileNamed, profiles } from '../model/profile.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { campaignDefaults, coverageFirst, OPENING_RUNS, runSync } from '../properties/campaign/index.ts';
+import { campaignDefaults, OPENING_RUNS, runSync } from '../properties/campaign/index.ts';
 import { properties } from '../properties/catalog.ts';
 import { newJudge, type Property, suites } from '../properties/judging/index.ts';
+import { scenariosOnReference } from '../properties/mutation.ts';
 
 /**
  * Measures what choosing the opening runs of a campaign is worth: `npx tsx tools/runsToCatch.ts [SEEDS]`. Every planted fault that
@@ -19,17 +20,8 @@ const faults = mutants.filter(({ expected }) => !expected.some((id) => laws.has(
 
 /** The opening scenarios of a campaign over all suites that seeks to exercise these properties. */
 function scenariosOf(profile: Profile, seed: number, sought: readonly Property[]): Scenario[] {
-  const reference = memoryAdapter(profile);
-  const { capabilities } = reference;
-  const options = { profile, suite: suites.join(), length: campaignDefaults.length, capabilities };
-  const chooser = coverageFirst(options, sought, seed);
-  return Array.from({ length: OPENING_RUNS }, (_, nth) => {
-    const scenario = chooser.scenarioOf(nth + 1);
-    const judge = newJudge(sought, profile);
-    runSync(reference, scenario, judge);
-    chooser.note(judge);
-    return scenario;
-  });
+  const scenarioOf = scenariosOnReference({ ...campaignDefaults, profile, seed }, { suite: suites.join() }, sought);
+  return Array.from({ length: OPENING_RUNS }, (_, nth) => scenarioOf(nth + 1));
 }
 
 function profileOf({ profile }: Mutant): Profile {
@@ -61,6 +53,6 @@ for (const [name, sought] of Object.entries({ chosen: judged, 'by chance': [] })
   const percent = Math.round((100 * all.filter(Number.isFinite).length) / all.length);
   process.stdout.write(
     `${name}: median ${median(all)} (by seed ${bySeed.map(median).join(', ')}), ` +
-      `${percent} % of ${faults.length} faults within ${OPENING_RUNS} runs\n`,
+      `${percent} % of ${faults.length} mutants within ${OPENING_RUNS} runs\n`,
   );
 }

@@ -1,10 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
-import { memoryAdapter } from '../../adapters/memory.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import { at } from '../../model/vector.ts';
-import { campaignDefaults, coverageFirst, judgeLaw, OPENING_RUNS, runSync } from '../../properties/campaign/index.ts';
+import { campaignDefaults, judgeLaw } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import {
   basisOf,
@@ -16,6 +15,7 @@ import {
   type Property,
   suites,
 } from '../../properties/judging/index.ts';
+import { scenariosOnReference } from '../../properties/mutation.ts';
 import type { Instrumented } from './instrument.ts';
 
 /**
@@ -65,7 +65,10 @@ export async function baselineOf(model: Instrumented, profile: Profile, count: n
     await judgeLaw(law, adapter, profile, campaignDefaults.seed, LAW_SAMPLES);
     laws.push({ law, felt: model.probe.takeFelt() });
   }
-  const runs = scenariosOf(profile, count).map((scenario) => {
+  const campaign = { ...campaignDefaults, profile };
+  const scenarioOf = scenariosOnReference(campaign, { suite: suites.join() }, judged, campaign.runs);
+  const runs = Array.from({ length: count }, (_, nth) => {
+    const scenario = scenarioOf(nth + 1);
     const steps = play(adapter, scenario);
     return { scenario, steps, felt: model.probe.takeFelt(), musts: mustsOf(judgeOf(steps, profile), profile) };
   });
@@ -85,20 +88,6 @@ function mustsOf({ exercised }: Judge, profile: Profile): readonly string[] {
 
 function bindsConventions({ name }: Profile): boolean {
   return name.startsWith('starrocks-');
-}
-
-function scenariosOf(profile: Profile, count: number): readonly Scenario[] {
-  const reference = memoryAdapter(profile);
-  const { length, seed, runs } = campaignDefaults;
-  const options = { profile, suite: suites.join(), length, capabilities: reference.capabilities };
-  const chooser = coverageFirst(options, judged, seed, profile, runs);
-  return Array.from({ length: count }, (_, nth) => {
-    const scenario = chooser.scenarioOf(nth + 1);
-    const judge = newJudge(judged, profile);
-    if (nth < OPENING_RUNS) runSync(reference, scenario, judge);
-    chooser.note(judge);
-    return scenario;
-  });
 }
 
 /** Each scenario gets a topology of its own, or the model would answer from the run that it remembers. */
