@@ -1,4 +1,4 @@
-import { alignedTable } from '../cli/table.ts';
+import { alignedTable, numeric } from '../cli/table.ts';
 import type { BenchDocument, StepCostNumbers, Target, VariantNumbers } from './document.ts';
 import type { ExploreSpeed } from './explore.ts';
 import type { PasteCost } from './pasteCosts.ts';
@@ -21,12 +21,7 @@ export function tablesOf(document: BenchDocument): string {
 
 function variantTable(variants: readonly VariantNumbers[]): string {
   return alignedTable(
-    [
-      { head: 'variant' },
-      { head: 'commands', align: 'right' },
-      { head: 'commands/s', align: 'right' },
-      { head: 'failures', align: 'right' },
-    ],
+    ['variant', ...numeric('commands', 'commands/s', 'failures')],
     variants.map(({ name, commands, commandsPerSecond, failures }) => [
       name,
       grouped(commands),
@@ -38,7 +33,7 @@ function variantTable(variants: readonly VariantNumbers[]): string {
 
 function targetTable(targets: readonly Target[]): string {
   return alignedTable(
-    [{ head: 'ratio' }, { head: 'is', align: 'right' }, { head: 'at least', align: 'right' }, { head: 'reached' }],
+    ['ratio', ...numeric('is', 'at least'), 'reached'],
     targets.map(({ name, ratio, atLeast, reached }) => [
       name,
       ratio.toFixed(2),
@@ -50,13 +45,7 @@ function targetTable(targets: readonly Target[]): string {
 
 function commandTable(times: readonly CommandTime[]): string {
   return alignedTable(
-    [
-      { head: 'whole command' },
-      { head: 'wall, s', align: 'right' },
-      { head: 'processor, s', align: 'right' },
-      { head: 'commands', align: 'right' },
-      { head: 'commands/s', align: 'right' },
-    ],
+    ['whole command', ...numeric('wall, s', 'processor, s', 'commands', 'commands/s')],
     times.map(({ name, wallS, processorS, commands, snapshots }) => [
       snapshots === undefined ? name : `${name}: ${grouped(snapshots.jobs)} jobs, ${snapshots.restores} restores`,
       wallS.toFixed(1),
@@ -70,7 +59,7 @@ function commandTable(times: readonly CommandTime[]): string {
 function pasteTable(pastes: readonly PasteCost[]): string {
   const heads = ['certify, s', 'certify, MB', 'explain, s', 'explain, MB'];
   return alignedTable(
-    [{ head: 'paste' }, ...heads.map((head) => ({ head, align: 'right' }) as const)],
+    ['paste', ...numeric(...heads)],
     pastes.map(({ name, certify, explain }) => [
       name,
       ...[certify, explain].flatMap(({ processorS, peakMb }) => [processorS.toFixed(1), peakMb.toFixed(0)]),
@@ -80,13 +69,7 @@ function pasteTable(pastes: readonly PasteCost[]): string {
 
 function stepCostTable(costs: readonly StepCostNumbers[]): string {
   return alignedTable(
-    [
-      { head: 'tablets', align: 'right' },
-      { head: 'step, us', align: 'right' },
-      { head: 'x smallest', align: 'right' },
-      { head: 'step + checks, us', align: 'right' },
-      { head: 'x smallest', align: 'right' },
-    ],
+    numeric('tablets', 'step, us', 'x smallest', 'step + checks, us', 'x smallest'),
     costs.map(({ tablets, stepUs, stepRatio, judgedUs, judgedRatio }) => [
       grouped(tablets),
       stepUs.toFixed(1),
@@ -100,13 +83,7 @@ function stepCostTable(costs: readonly StepCostNumbers[]): string {
 function exploreTable(speed: ExploreSpeed): string {
   const { scope, states, transitions, statesPerSecond, transitionsPerSecond } = speed;
   return alignedTable(
-    [
-      { head: 'search of' },
-      { head: 'states', align: 'right' },
-      { head: 'transitions', align: 'right' },
-      { head: 'states/s', align: 'right' },
-      { head: 'transitions/s', align: 'right' },
-    ],
+    ['search of', ...numeric('states', 'transitions', 'states/s', 'transitions/s')],
     [[scope, ...[states, transitions, statesPerSecond, transitionsPerSecond].map(grouped)]],
   );
 }

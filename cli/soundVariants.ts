@@ -48,7 +48,7 @@ export function listVariants(names: readonly string[], { format }: OutputOptions
   }));
   print(context, format, { variants }, () =>
     alignedTable(
-      [{ head: 'variant' }, { head: 'what it does otherwise' }],
+      ['variant', 'what it does otherwise'],
       variants.map(({ name, story }) => [name, story]),
     ),
   );

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { alignedTable } from './table.ts';
+import { alignedTable, numeric } from './table.ts';
 
 test('a table is aligned, and its cells cannot break it', () => {
   const table = alignedTable(
-    [{ head: 'name' }, { head: 'n', align: 'right' }],
+    ['name', ...numeric('n')],
     [
       ['a', '10'],
       ['long\nname\u001b[2J', '7'],

@@ -27,34 +27,27 @@ export function profileValue(name: string): Profile {
 
 /** The value of `--suite`: names with commas between. Throws a UsageError when one is unknown. */
 export function suitesValue(text: string): readonly Suite[] {
-  const names = text.split(',').map((name) => name.trim());
-  return [...new Set(names.map(suiteNamed))];
-}
-
-function suiteNamed(name: string): Suite {
-  const suite = suites.find((known) => known === name);
-  if (suite !== undefined) return suite;
-  throw unknownName('suite', name, suites);
+  return wordsAmong('suite', text, suites);
 }
 
 /** The value of `--without`: names of commands with commas between. Throws a UsageError when one is unknown. */
 export function commandsValue(text: string): readonly CommandKind[] {
-  const names = text.split(',').map((name) => name.trim());
-  return [...new Set(names.map(commandNamed))];
-}
-
-function commandNamed(name: string): CommandKind {
-  const kinds = [...commandKinds, ...laterKinds, ...denseKinds, 'unmodelled' as const];
-  const kind = kinds.find((known) => known === name);
-  if (kind !== undefined) return kind;
-  throw unknownName('command', name, kinds);
+  return wordsAmong('command', text, [...commandKinds, ...laterKinds, ...denseKinds, 'unmodelled']);
 }
 
 /** The value of `--format`. Throws a UsageError when it is neither. */
 export function formatValue(name: string): Format {
-  const format = formats.find((known) => known === name);
-  if (format === undefined) throw unknownName('format', name, formats);
-  return format;
+  return wordAmong('format', name, formats);
+}
+
+function wordsAmong<Word extends string>(what: string, text: string, known: readonly Word[]): readonly Word[] {
+  return [...new Set(text.split(',').map((name) => wordAmong(what, name.trim(), known)))];
+}
+
+function wordAmong<Word extends string>(what: string, name: string, known: readonly Word[]): Word {
+  const word = known.find((each) => each === name);
+  if (word === undefined) throw unknownName(what, name, known);
+  return word;
 }
 
 /**

@@ -13,17 +13,10 @@ import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
-import { alignedTable, type Column } from '../table.ts';
+import { alignedTable, numeric } from '../table.ts';
 import { type Colors, inert, wrapped, wrappedCommand } from '../terminal.ts';
 
-const columns: readonly Column[] = [
-  { head: 'property' },
-  { head: 'level' },
-  { head: 'verdict' },
-  { head: 'exercised', align: 'right' },
-  { head: 'clauses' },
-  { head: 'promise' },
-];
+const columns = ['property', 'level', 'verdict', ...numeric('exercised'), 'clauses', 'promise'];
 
 /** Without `--verbose`, so many causes are told in full. */
 const CAUSES_TOLD = 5;

@@ -103,7 +103,7 @@ function checksText(lines: readonly Line[]): string {
     titleOf(check),
     advice === undefined ? found : `${found} (${advice})`,
   ]);
-  return alignedTable([{ head: 'result' }, { head: 'check' }, { head: 'found' }], rows);
+  return alignedTable(['result', 'check', 'found'], rows);
 }
 
 function codeOf(lines: readonly Line[]): number {

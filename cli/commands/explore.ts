@@ -11,7 +11,7 @@ import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from
 import { progressLine } from '../progress.ts';
 import { searchAll, threadsFor } from '../searching/jobs.ts';
 import { allScopes } from '../searching/order.ts';
-import { alignedTable, type Column } from '../table.ts';
+import { alignedTable, numeric } from '../table.ts';
 import { withJobs } from '../threads/threads.ts';
 import { integerValue, profileValue } from '../values.ts';
 
@@ -51,15 +51,11 @@ interface ScopeReport {
 const DEFAULT_MAX_STATES = 500_000;
 const MOST_STATES = 50_000_000;
 
-const columns: readonly Column[] = [
-  { head: 'scope' },
-  { head: 'states', align: 'right' },
-  { head: 'transitions', align: 'right' },
-  { head: 'depth', align: 'right' },
-  { head: 'complete' },
-  { head: 'violations', align: 'right' },
-  { head: 'states/s', align: 'right' },
-  { head: 'transitions/s', align: 'right' },
+const columns = [
+  'scope',
+  ...numeric('states', 'transitions', 'depth'),
+  'complete',
+  ...numeric('violations', 'states/s', 'transitions/s'),
 ];
 
 /** `explore`: every run of a small world, with every way in which choices can fall. */
@@ -92,7 +88,7 @@ function list({ format }: ExploreOptions, context: Context): number {
   const document = { scopes: allScopes.map(({ name, title }) => ({ name, title })) };
   print(context, format, document, () =>
     alignedTable(
-      [{ head: 'scope' }, { head: 'about' }],
+      ['scope', 'about'],
       allScopes.map(({ name, title }) => [name, title]),
     ),
   );

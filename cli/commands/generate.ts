@@ -19,7 +19,7 @@ import { type OutputOptions, withDrawing, withFormat, withProfile } from '../opt
 import { chosenMutants, type PlantOptions } from '../plantedFaults.ts';
 import { progressLine } from '../progress.ts';
 import { narrowed, type SelectOptions, withSelection } from '../selecting.ts';
-import { alignedTable, type Column } from '../table.ts';
+import { alignedTable, numeric } from '../table.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import { expectAsOrdered } from '../threads/caseOrders.ts';
 import { mapInThreads, threadCount, withJobs } from '../threads/threads.ts';
@@ -39,13 +39,7 @@ interface Draft {
 /** So many cases are worth starting a thread for. */
 const CASES_OF_A_THREAD = 30;
 
-const columns: readonly Column[] = [
-  { head: 'mutant' },
-  { head: 'property' },
-  { head: 'commands', align: 'right' },
-  { head: 'caught by' },
-  { head: 'file' },
-];
+const columns = ['mutant', 'property', ...numeric('commands'), 'caught by', 'file'];
 
 /** `generate [MUTANT...]`: writes a pack of cases with expected results, or the cases of some planted faults. */
 export function defineGenerate(command: Command, context: Context): void {

@@ -6,7 +6,7 @@ import { exits } from '../exits.ts';
 import { type OutputOptions, withDrawing, withFormat, withProfile } from '../options.ts';
 import { chosenMutants, type PlantOptions, plant } from '../plantedFaults.ts';
 import { judgeVariants, listVariants } from '../soundVariants.ts';
-import { alignedTable, type Column } from '../table.ts';
+import { alignedTable, numeric } from '../table.ts';
 import { withJobs } from '../threads/threads.ts';
 
 type MutantsOptions = OutputOptions & PlantOptions & { readonly list?: true; readonly sound?: true };
@@ -14,16 +14,7 @@ type MutantsOptions = OutputOptions & PlantOptions & { readonly list?: true; rea
 /** Variants are judged to the end, not until somebody objects, so that each gets fewer scenarios unless told otherwise. */
 const VARIANT_RUNS = 20;
 
-const columns: readonly Column[] = [
-  { head: 'mutant' },
-  { head: 'clauses' },
-  { head: 'expected' },
-  { head: 'caught' },
-  { head: 'runs', align: 'right' },
-  { head: 'commands', align: 'right' },
-  { head: 'shortest', align: 'right' },
-  { head: 'by' },
-];
+const columns = ['mutant', 'clauses', 'expected', 'caught', ...numeric('runs', 'commands', 'shortest'), 'by'];
 
 /** `mutants [MUTANT...]`: plants faults in turn and says which property caught each. */
 export function defineMutants(command: Command, context: Context): void {
@@ -57,7 +48,7 @@ function listMutants(chosen: readonly Mutant[], { format }: MutantsOptions, cont
   }));
   print(context, format, { mutants: listed }, () =>
     alignedTable(
-      [{ head: 'mutant' }, { head: 'what is wrong' }],
+      ['mutant', 'what is wrong'],
       listed.map(({ name, story }) => [name, story]),
     ),
   );

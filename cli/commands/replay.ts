@@ -78,7 +78,7 @@ async function replayInputs(
 /** A table of the files, then traces where they were asked for, and all failures of a file that has several. */
 function replayText(fixtures: readonly ReplayedFile[]): string {
   const rows = fixtures.map(({ path, verdict, reason, notes }) => [verdict, path, reason ?? notesText(notes)]);
-  const table = alignedTable([{ head: 'verdict' }, { head: 'file' }, { head: 'reason' }], rows);
+  const table = alignedTable(['verdict', 'file', 'reason'], rows);
   return [table, ...fixtures.flatMap(detailsOf)].join('\n\n');
 }
 

@@ -46,7 +46,7 @@ function tellClauses(clauses: readonly ClauseCoverage[], { format }: SpecOptions
   const listed = clauses.map(({ id }) => ({ id, properties: properties.filter(speaksFor(id)).map(shown) }));
   print(context, format, { clauses: listed }, () => {
     const rows = listed.flatMap(({ id, properties: own }) => own.map((each) => [id, each.id, each.level, each.title]));
-    return alignedTable(heads('clause', 'property', 'level', 'promise'), rows);
+    return alignedTable(['clause', 'property', 'level', 'promise'], rows);
   });
 }
 
@@ -87,7 +87,7 @@ function clauseText({ id, suite, promise, rules, mutants, fixtures, wire }: Clau
   const own = properties.filter(speaksFor(id)).map((each) => [each.id, each.level, each.title]);
   return [
     `${id} (${suite}): ${promise}`,
-    alignedTable(heads('property', 'level', 'promise'), own),
+    alignedTable(['property', 'level', 'promise'], own),
     `rules: ${listOf(rules)}`,
     `mutants: ${listOf(mutants)}`,
     `fixtures: ${listOf(fixtures)}`,
@@ -106,8 +106,8 @@ function tellCoverage(clauses: readonly ClauseCoverage[], { format }: SpecOption
     ]);
     const reasons = unchecked.map(({ id, clauses: of, reason }) => [id, of.join(' ') || '-', reason]);
     return [
-      alignedTable(heads('clause', 'rules', 'properties', 'faults', 'fixtures', 'wire', 'promise'), rows),
-      alignedTable(heads('not checked', 'clauses', 'why'), reasons),
+      alignedTable(['clause', 'rules', 'properties', 'faults', 'fixtures', 'wire', 'promise'], rows),
+      alignedTable(['not checked', 'clauses', 'why'], reasons),
     ].join('\n\n');
   });
 }
@@ -122,8 +122,4 @@ function speaksFor(clause: string): (property: Property) => boolean {
 
 function shown({ id, title, level, suite }: Property): { id: string; title: string; level: string; suite: string } {
   return { id, title, level, suite };
-}
-
-function heads(...names: readonly string[]): readonly { head: string }[] {
-  return names.map((head) => ({ head }));
 }

@@ -71,7 +71,7 @@ function shownFlaw({ line, column, pointer, found, expected }: PlacedFlaw): obje
 /** A table of the files, then a line for each flaw that has a place of its own. */
 function validationText(files: readonly Validated[]): string {
   const rows = files.flatMap(rowOf);
-  const table = rows.length === 0 ? [] : [alignedTable([{ head: 'result' }, { head: 'file' }, { head: 'what' }], rows)];
+  const table = rows.length === 0 ? [] : [alignedTable(['result', 'file', 'what'], rows)];
   return [...table, ...files.flatMap(linesOf)].join('\n');
 }
 

@@ -5,16 +5,11 @@ import { plain } from '../../reports/text.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
-import { alignedTable, type Column } from '../table.ts';
+import { alignedTable, numeric } from '../table.ts';
 
 type VectorsOptions = OutputOptions & ProfileOptions;
 
-const columns: readonly Column[] = [
-  { head: 'file' },
-  { head: 'rows', align: 'right' },
-  { head: 'agree', align: 'right' },
-  { head: 'disagree', align: 'right' },
-];
+const columns = ['file', ...numeric('rows', 'agree', 'disagree')];
 
 /** `vectors DIR`: checks the rules of a profile against recorded behaviour. */
 export function defineVectors(command: Command, context: Context): void {
