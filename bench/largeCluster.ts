@@ -2,12 +2,12 @@ import type { SyncSession } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import type { Profile } from '../model/profile.ts';
-import type { Command, Topology } from '../model/scenario.ts';
+import type { Command } from '../model/scenario.ts';
+import { createTable } from '../model/script.ts';
 
 /** A session over a cluster with many healthy tablets, few of which a command ever touches. */
 export interface LargeCluster {
   readonly session: SyncSession;
-  readonly topology: Topology;
   readonly coldTables: number;
 }
 
@@ -34,18 +34,17 @@ export const hotBackend = 'b8';
  * others, so that what happens to those concerns a few tablets, however many there are.
  */
 export function largeCluster(profile: Profile, tablets: number): LargeCluster {
-  const topology = plainCluster(backends);
-  const session = memoryAdapter(profile).open(topology);
+  const session = memoryAdapter(profile).open(plainCluster(backends));
   session.apply(withoutMoves, []);
   const coldTables = Math.ceil(tablets / tabletsPerTable);
   const names = Array.from({ length: coldPartitions }, (_, nth) => `p${nth + 1}`);
   // The checker takes up a new table before the next one comes, as it would while a cluster grows.
   const seconds = profile.checkerIntervalMs / 1000;
   for (let nth = 0; nth < coldTables; nth += 1) {
-    session.apply(createTable(coldTable(nth), names), onBackendsFrom(0, names));
+    session.apply(createTable({ table: coldTable(nth), partitions: names, buckets }), onBackendsFrom(0, names));
     session.apply({ do: 'advance', seconds }, []);
   }
-  return { session, topology, coldTables };
+  return { session, coldTables };
 }
 
 /** The name of a cold table, which are counted from 0. */
@@ -58,13 +57,9 @@ export const withoutMoves: Command = { do: 'setConfig', name: 'tablet_sched_disa
 
 /** A new hot table, and the choices that put it on the second half of the backends. */
 export const newHotTable: { readonly command: Command; readonly choices: readonly number[] } = {
-  command: createTable(hotTable, hotPartitions),
+  command: createTable({ table: hotTable, partitions: hotPartitions, buckets }),
   choices: onBackendsFrom(backends / 2, hotPartitions),
 };
-
-function createTable(table: string, partitions: readonly string[]): Command {
-  return { do: 'createTable', table, replicationNum: 3, partitions, buckets };
-}
 
 /** With one disk a backend, creating a table asks once a partition: for the first of its backends. */
 function onBackendsFrom(first: number, partitions: readonly string[]): readonly number[] {

@@ -1,6 +1,6 @@
 import { TargetError } from '../adapters/adapter.ts';
 import { DataError, MissingInputError, OutputError } from '../fixtures/errors.ts';
-import { InvalidRecordingError, RecordingsNotFoundError } from '../fixtures/recorded/errors.ts';
+import { InvalidRecordingError } from '../fixtures/recorded/errors.ts';
 import { exits } from './exits.ts';
 
 /** The command line asks for something that does not exist or makes no sense. The message names what is allowed. */
@@ -26,7 +26,7 @@ export function exitOfError(error: unknown): number {
   // By its name, since its class would make even --help load all properties.
   if (error instanceof Error && error.name === 'CustomPropertyError') return exits.usage;
   if (error instanceof DataError || error instanceof InvalidRecordingError) return exits.data;
-  if (error instanceof MissingInputError || error instanceof RecordingsNotFoundError) return exits.noInput;
+  if (error instanceof MissingInputError) return exits.noInput;
   if (error instanceof TargetError) return exits.unavailable;
   if (error instanceof ConfigurationError || error instanceof OutputError) return exits.configuration;
   return exits.internal;

@@ -23,9 +23,8 @@ const fields: Fields = {
  */
 export function flawOfAdapter(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return `it is ${nameOf(value)}, expected an object`;
-  const given = new Map<string, unknown>(Object.entries(value));
   // An instance of a class has its functions in the prototype.
-  const read = (name: string): unknown => given.get(name) ?? Reflect.get(value, name);
+  const read = (name: string): unknown => Reflect.get(value, name);
   const wanted: Fields = read('mode') === 'async' ? { ...fields, close: aFunction } : fields;
   for (const [name, flaw] of Object.entries(wanted)) {
     const wrong = flaw(read(name));

@@ -28,21 +28,13 @@ type ExploreOptions = OutputOptions &
   };
 
 /** What the command says of one scope. */
-interface ScopeReport {
-  readonly scope: string;
-  readonly profile: string;
+interface ScopeReport extends Omit<SearchResult, 'exercised'> {
   readonly target: string;
-  readonly states: number;
-  readonly transitions: number;
-  readonly depth: number;
-  readonly complete: boolean;
-  readonly violations: readonly Violation[];
   /** Properties that never had anything to say there. */
   readonly silent: readonly string[];
   readonly maxStates: number;
   /** How large the scope is known to be under the reference; null where nothing is known. */
   readonly pinned: Extent | null;
-  readonly elapsedMs: number;
   readonly statesPerSecond: number;
   readonly transitionsPerSecond: number;
 }

@@ -2,7 +2,7 @@ import type { TraceStep, Witness } from '../../properties/campaign/index.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { timeText } from '../story/events.ts';
-import { relevance, type Topic } from '../story/relevance.ts';
+import { mostRelevant, type Topic } from '../story/relevance.ts';
 import { type Span, withJoinedWaits } from '../story/waits.ts';
 import { plainStyle } from '../style.ts';
 import { counted, plain } from '../text.ts';
@@ -74,14 +74,11 @@ function events(side: string, step: TraceStep | undefined): Content {
 
 function rowsAfter(step: number, course: Course, topic: Topic): Content {
   const rows = course.frames.findLast((frame) => frame.step === step)?.comparisons ?? [];
-  const ranked = rows
-    .map((row) => ({ row, rank: relevance(row, topic) }))
-    .filter(({ rank }) => rank > 0)
-    .sort((left, right) => right.rank - left.rank);
+  const ranked = mostRelevant(rows, topic, rows.length);
   const left = ranked.length - MOST_ROWS;
   return [
     comparisonTable(
-      ranked.slice(0, MOST_ROWS).map(({ row }) => ({ ...row, marked: row.differing })),
+      ranked.slice(0, MOST_ROWS).map((row) => ({ ...row, marked: row.differing })),
       isCompared(course),
     ),
     left > 0 && html`<p class="soft">and ${counted(left, 'less relevant row')}</p>`,

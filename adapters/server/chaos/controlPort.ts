@@ -35,7 +35,7 @@ interface Answer {
  */
 export async function openControlPort(session: Session, port: number): Promise<ControlPort> {
   const server = createServer(async (request, response) => {
-    const { status, text } = await answerTo(session, request);
+    const { status, text } = await answerTo(session, request).catch(refused);
     request.resume();
     const allow = status === 405 ? { allow: 'POST' } : {};
     response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...allow }).end(`${text}\n`);
@@ -44,7 +44,12 @@ export async function openControlPort(session: Session, port: number): Promise<C
   return { port: await listen(server, port), close: () => closeServer(server, closing) };
 }
 
-function answerTo(session: Session, request: IncomingMessage): Answer | Promise<Answer> {
+function refused(error: unknown): Answer {
+  if (error instanceof Refusal) return { status: 409, text: error.message };
+  throw error;
+}
+
+async function answerTo(session: Session, request: IncomingMessage): Promise<Answer> {
   const { method, url = '/', headers } = request;
   // A page in a browser on this machine is nobody who may break things.
   if (headers.origin !== undefined) return { status: 403, text: 'requests of web pages are not taken' };
@@ -69,14 +74,9 @@ function befall(session: Session, name: string, fault: Procedure, args: readonly
     return { status: 409, text: 'backends live as long as their processes here; end or start the process' };
   }
   catchUp(clusters);
-  try {
-    if (clusters.processes !== undefined && name === 'heal') change(session.cluster, byChance, endFaults);
-    else fault.run(session, args);
-    return { status: 200, text: 'done' };
-  } catch (error) {
-    if (error instanceof Refusal) return { status: 409, text: error.message };
-    throw error;
-  }
+  if (clusters.processes !== undefined && name === 'heal') change(session.cluster, byChance, endFaults);
+  else fault.run(session, args);
+  return { status: 200, text: 'done' };
 }
 
 /** The file may hold keys, so that nothing of it is repeated. */
@@ -91,13 +91,8 @@ async function restore(session: Session, request: IncomingMessage): Promise<Answ
     };
   }
   catchUp(session.clusters);
-  try {
-    const reply = await restartFrom(session, decoded.text);
-    return reply.kind === 'error' ? { status: 409, text: reply.message } : { status: 200, text: 'done' };
-  } catch (error) {
-    if (error instanceof Refusal) return { status: 409, text: error.message };
-    throw error;
-  }
+  const reply = await restartFrom(session, decoded.text);
+  return reply.kind === 'error' ? { status: 409, text: reply.message } : { status: 200, text: 'done' };
 }
 
 /** The body of a request; undefined when it is too long to be a cluster_snapshot.yaml, or broke off. */
