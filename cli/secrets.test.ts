@@ -42,6 +42,7 @@ describe('secrets', () => {
           evidence: {
             form: 'scenario',
             scenario: { profile: 'p', suite: 's', topology: { backends: [] }, commands: [], choices: [] },
+            timeline: { moments: [], aliases: [], isFine: false, isRealTime: true },
             trace: [
               {
                 command: { do: 'heal' },
@@ -57,6 +58,7 @@ describe('secrets', () => {
     };
     const hidden = withoutSecrets(result, redact);
     expect(JSON.stringify(hidden)).not.toContain(JSON.stringify(secret).slice(1, -1));
+    expect(hidden.counterexamples[1]?.evidence).toMatchObject({ timeline: { isRealTime: true } });
     expect(hidden.counterexamples[0]?.evidence).toEqual({
       form: 'law',
       calls: [{ law: 'x', args: [], answer: { '***': ['***', 1, null] } }],

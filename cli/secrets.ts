@@ -98,7 +98,7 @@ function witnessWithout<Seen extends Witness>(seen: Seen, redact: Redact): Seen 
   return { ...seen, trace: seen.trace.map((step) => stepWithout(step, redact)), ...timeline };
 }
 
-function timelineWithout({ moments, aliases, isFine }: Timeline, redact: Redact): Timeline {
+function timelineWithout({ moments, aliases, ...flags }: Timeline, redact: Redact): Timeline {
   const rowWithout = ({ subject, name, owners, cells }: Row): Row => ({
     subject,
     name: redact(name),
@@ -112,7 +112,7 @@ function timelineWithout({ moments, aliases, isFine }: Timeline, redact: Redact)
       gone: moment.gone.map(redact),
     })),
     aliases: aliases.map(({ noun, id, name }) => ({ noun, id: redact(id), name: redact(name) })),
-    isFine,
+    ...flags,
   };
 }
 
