@@ -5,7 +5,7 @@ export interface Unchecked {
   readonly reason: string;
 }
 
-const colocate = 'the documents say nothing of colocate tables, and no scenario can make one';
+const colocate = 'the documentation says nothing of colocate tables, and no scenario can make one';
 
 /** What is not judged although systems could get it wrong. */
 export const unchecked: readonly Unchecked[] = [
@@ -14,7 +14,7 @@ export const unchecked: readonly Unchecked[] = [
   {
     id: 'SQL-17',
     clauses: [],
-    reason: 'the documents say nothing of privileges; which user may run the statements is left to each system',
+    reason: 'the documentation says nothing of privileges; which user may run the statements is left to each system',
   },
   {
     id: 'SJ-16',
@@ -25,7 +25,7 @@ export const unchecked: readonly Unchecked[] = [
     id: 'RS-15',
     clauses: ['S12'],
     reason:
-      'every restore of a scenario names a snapshot; what a file without that section leads to the documents leave open',
+      'every restore of a scenario names a snapshot; what a file without that section leads to the documentation leaves open',
   },
   {
     id: 'RS-21',

@@ -16,7 +16,7 @@ export function defineSpec(command: Command, context: Context): void {
     .argument('[clause...]', 'show everything about these clauses, or about a property and its clauses: R05, SL-4')
     .option(
       '--coverage',
-      'count the rules, properties, known faults and fixtures of each clause, and say whether it is tested over MySQL',
+      'count the rules, properties, mutants and fixtures of each clause, and say whether it is tested over MySQL',
     );
   withFormat(command).action((named: readonly string[], options: SpecOptions) => {
     const clauses = named.length === 0 ? coverage().clauses : [...new Set(named.flatMap(clausesOf))];
@@ -106,7 +106,7 @@ function tellCoverage(clauses: readonly ClauseCoverage[], { format }: SpecOption
     ]);
     const reasons = unchecked.map(({ id, clauses: of, reason }) => [id, of.join(' ') || '-', reason]);
     return [
-      alignedTable(['clause', 'rules', 'properties', 'faults', 'fixtures', 'wire', 'promise'], rows),
+      alignedTable(['clause', 'rules', 'properties', 'mutants', 'fixtures', 'MySQL', 'promise'], rows),
       alignedTable(['not checked', 'clauses', 'why'], reasons),
     ].join('\n\n');
   });

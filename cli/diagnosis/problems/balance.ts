@@ -104,7 +104,7 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
     if (off[0] !== undefined) return hindered([off[0]], [...off.map(({ step }) => step), makeRoom]);
     return immovable(
       between === 'disks' && config.balanceBy === 'loadScore'
-        ? 'By the documents it moves nothing between the disks of one backend.'
+        ? 'According to the documentation it moves nothing between the disks of one backend.'
         : 'But no replica can be moved so that the difference gets smaller.',
     );
   }
