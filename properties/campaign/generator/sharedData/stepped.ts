@@ -11,6 +11,7 @@ import { faultLetters } from './faults.ts';
 import { objectLetters } from './objects.ts';
 import type { SharedDataLetter } from './places.ts';
 import { settling } from './settling.ts';
+import { garbageEpisode } from './steppedGarbage.ts';
 import { restoreEpisode } from './steppedRestores.ts';
 import { switchLetters } from './switches.ts';
 import { INTERVAL, timeLetters } from './time.ts';
@@ -35,16 +36,17 @@ const untilErased = [intoJob(25), intoJob(25), wait(310), wait(1)];
 export function steppedSharedData(run: number, options: WalkOptions, random: Random): Scenario | undefined {
   const { topology, profile, suite, capabilities } = options;
   if (options.isDense !== true || topology?.sharedData === undefined) return undefined;
-  const episode = capabilities.has('restore') ? restoreEpisode(run, random) : undefined;
+  const restores = capabilities.has('restore') ? restoreEpisode(run, random) : undefined;
   const usual = walkPlan(
     { ...topology, sharedData: { ...topology.sharedData, neighbour: run % 4 === 1 } },
     options,
     random,
   );
   const adapt = adapting(oneOf(random, intervals));
+  const episode = restores?.map(adapt) ?? garbageEpisode(run, random);
   const plan = episode === undefined ? usual : { ...usual, opening: [], length: 0, settles: true };
   const end = (course: Course<SharedDataState>): void => {
-    for (const letter of (episode ?? [...settling, ...untilErased]).map(adapt))
+    for (const letter of episode ?? [...settling, ...untilErased].map(adapt))
       if (letter.isEnabled(course.state)) course.take(letter.draw(course.state, random, course.commands.length + 1));
   };
   const adapted = { ...plan, opening: plan.opening.map(adapt), letters: plan.letters.map(adapt) };
