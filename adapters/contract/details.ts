@@ -13,7 +13,8 @@ export interface DetailedView {
 export interface Order {
   /** Such as `publish` or `write`. */
   readonly verb: string;
-  readonly backendId: string;
+  /** Absent for a compute node, since any of them will do. */
+  readonly backendId?: string;
   readonly tabletId?: string;
   readonly transactionId?: string;
   /** Its arguments, without ids and without those that are a free choice. */

@@ -65,7 +65,7 @@ function orderName(order: Order, names: Aliases, labels: ReadonlyMap<string, str
   const { verb, backendId, tabletId, transactionId } = order;
   const load = transactionId && (labels.get(transactionId) ?? 'an unlisted load');
   const objects = [load, tabletId && known('tablet', tabletId)].filter((each) => each !== undefined);
-  return `order for ${known('backend', backendId)} to ${verb} ${objects.join(' to ')}`.trim();
+  return `order for ${backendId === undefined ? 'a compute node' : known('backend', backendId)} to ${verb} ${objects.join(' to ')}`.trim();
 }
 
 function termsOf({ terms }: Order): Cells {

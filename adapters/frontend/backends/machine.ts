@@ -70,3 +70,6 @@ export async function callOn<Argument, Result>(
     cancel();
   }
 }
+
+/** Those who are told what a node does. */
+export type Listeners = Pick<Surroundings, 'log' | 'onNotOffered' | 'onOrder'>;

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import type { Order } from '../../adapter.ts';
 import { startObjectEndpoint } from '../../objects/endpoint/endpoint.ts';
 import { sendSigned } from '../../objects/signedRequest.ts';
 import * as Lake from '../messages/lake.ts';
@@ -37,7 +38,8 @@ async function node() {
   await call(Star.starMethods.heartbeat, Star.starHeartbeat.encode({ leader: `${HOST}:${manager}`, serviceId: '1' }));
   const tablet = await worker.tablet(TABLET);
   await tablet.create();
-  const service = new LakeService(worker, surroundings);
+  const orders: Order[] = [];
+  const service = new LakeService(worker, { ...surroundings, onOrder: (order) => orders.push(order) });
   const ask = async (method: string, body: Buffer) => (await service.answer(method, body)) ?? Buffer.of();
   const publish = async (id: number, newVersion: number, tabletIds = [TABLET]) => {
     const request = {
@@ -57,7 +59,7 @@ async function node() {
     await tablet.write(id, [`row ${id}`]);
     return publish(id, version);
   };
-  return { service, tablet, access, notOffered, call, ask, publish, load, stored };
+  return { service, orders, tablet, access, notOffered, call, ask, publish, load, stored };
 }
 
 test('a load is read from the store at its version, and not at the one before', async () => {
@@ -106,7 +108,7 @@ test.each([
 ])(
   'a vacuum with grace until %i s, of a version from 200 s, reaches version %i',
   async (graceSeconds, version, old) => {
-    const { tablet, load, ask } = await node();
+    const { tablet, load, ask, orders } = await node();
     await load(1, 2);
     await load(2, 3);
 
@@ -114,6 +116,7 @@ test.each([
 
     expect(Lake.vacuumResponse.decode(await ask('vacuum', request))).toMatchObject({ status: { code: 0 }, version });
     expect(await tablet.rowsAt(2).catch(() => undefined)).toEqual(old);
+    expect(orders).toEqual([{ verb: 'vacuum below version 3', terms: { GraceTimestamp: graceSeconds } }]);
     expect(await tablet.rowsAt(3)).toEqual(['row 1', 'row 2']);
   },
 );

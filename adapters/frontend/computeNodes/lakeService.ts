@@ -1,4 +1,5 @@
-import type { Surroundings } from '../backends/machine.ts';
+import type { Order } from '../../adapter.ts';
+import type { Listeners } from '../backends/machine.ts';
 import { NotOffered, refusalOf } from '../backends/refusal.ts';
 import { ROW_BYTES } from '../backends/tablet.ts';
 import { statusCodes } from '../messages/common.ts';
@@ -15,9 +16,9 @@ interface Ended {
 /** Publishes, vacuums and deletes what lies in the store (service/service_be/lake_service.cpp). */
 export class LakeService {
   readonly #worker: Worker;
-  readonly #surroundings: Pick<Surroundings, 'log' | 'onNotOffered'>;
+  readonly #surroundings: Listeners;
 
-  constructor(worker: Worker, surroundings: Pick<Surroundings, 'log' | 'onNotOffered'>) {
+  constructor(worker: Worker, surroundings: Listeners) {
     this.#worker = worker;
     this.#surroundings = surroundings;
   }
@@ -84,6 +85,7 @@ export class LakeService {
   }
 
   async #vacuum(request: Lake.VacuumRequest): Promise<Buffer> {
+    this.#surroundings.onOrder?.(orderOf(request));
     const oldest = new Map(request.tablets?.map(({ tabletId, minVersion = 0 }) => [tabletId, minVersion]));
     let version = request.minRetainVersion;
     const { status } = await this.#each(request.tabletIds ?? [...oldest.keys()], async (tablet, id) => {
@@ -111,6 +113,14 @@ export class LakeService {
       return { failed: [tabletId], status: { code: refusal.code, message: refusal.message } };
     }
   }
+}
+
+/** A wrong boundary seldom deletes another object, so a comparison sees the boundary itself. */
+function orderOf({ minRetainVersion, graceSeconds, retained }: Lake.VacuumRequest): Order {
+  return {
+    verb: `vacuum below version ${minRetainVersion}`,
+    terms: { GraceTimestamp: graceSeconds, Retained: retained?.join(', ') },
+  };
 }
 
 const fine: Ended = { failed: [], status: { code: statusCodes.ok } };

@@ -1,10 +1,11 @@
 import type { Duplex } from 'node:stream';
+import type { Order } from '../../adapter.ts';
 import type { StoreOperation } from '../../objects/endpoint/faults.ts';
 import { createMemoryStore } from '../../objects/memoryStore.ts';
 import { createShelf } from '../../objects/shelf.ts';
 import { Backends } from '../backends/backends.ts';
 import { wait } from '../backends/clock.ts';
-import type { Surroundings } from '../backends/machine.ts';
+import type { Listeners } from '../backends/machine.ts';
 import { StoreFaults } from '../sharedData/storeFaults.ts';
 import { SteppingError } from '../stepping/line.ts';
 import type { Simulation } from '../stepping/simulation.ts';
@@ -21,13 +22,13 @@ const FILE_MS = 1_000;
 /** Compute nodes neither clone nor report. */
 const pace = { cloneMs: 0, reportMs: Number.POSITIVE_INFINITY };
 
-type Listeners = Pick<Surroundings, 'log' | 'onNotOffered'>;
-
 /** The store and the compute nodes of a scenario, which outlast its frontends. */
 export class Outside {
   readonly #shelf = createShelf();
   readonly objects = createMemoryStore(this.#shelf);
   readonly faults = new StoreFaults();
+  /** What the nodes were told, until it is taken out. */
+  readonly orders: Order[] = [];
   readonly properties = properties;
   /** Awaited before the frontend gets a file. */
   beforeFetch: (() => Promise<unknown> | undefined) | undefined;
@@ -36,7 +37,7 @@ export class Outside {
   #attached: { readonly network: VirtualNetwork; readonly backends: Backends } | undefined;
 
   constructor(listeners: Listeners) {
-    this.#listeners = listeners;
+    this.#listeners = { ...listeners, onOrder: (order) => void this.orders.push(order) };
   }
 
   /** Lets a frontend reach the store. What an earlier one has asked for is never done, and the nodes are down. */

@@ -1,6 +1,6 @@
 import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
 import { type Restore, snapshotParts } from '../../../model/snapshot/commands.ts';
-import { type Observation, TargetError } from '../../adapter.ts';
+import { type Details, type Observation, TargetError } from '../../adapter.ts';
 import { sharedOutcome } from '../../starrocks/outcomes/sharedData.ts';
 import type { SharedLook } from '../../starrocks/sharedData/look.ts';
 import { SharedNames } from '../../starrocks/sharedData/names.ts';
@@ -77,6 +77,11 @@ export class SharedDataSession {
   /** What was seen after the last command. */
   async observe(): Promise<Observation> {
     return withoutTablets(this.#look.nowMs, { ...this.#look.sharedData, retentionMs: this.#retentionMs });
+  }
+
+  /** The orders since the last call. */
+  async details(): Promise<Details> {
+    return { views: [], orders: this.#parts.outside.orders.splice(0) };
   }
 
   /** @throws UnreliableError if SQL shows anything else than the last observation */

@@ -64,7 +64,7 @@ export class Instance {
     return {
       apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
-      ...(session instanceof SteppedSession && { details: () => explained(keeper, session.details()).catch(withCure) }),
+      details: () => explained(keeper, session.details()).catch(withCure),
       reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
