@@ -26,6 +26,7 @@ export { drawCommand, drawPlan } from './generator/plan.ts';
 export { oneByWeight, oneOf, type Random } from './generator/random.ts';
 export { seeded, seededForRun } from './generator/seeded.ts';
 export { settling } from './generator/settling.ts';
+export { restoresFirst } from './generator/sharedData/steppedRestores.ts';
 export { drawableSuites, isSharedDataSuite } from './generator/suites.ts';
 export { combinations } from './generator/swarm/combinations.ts';
 export { excerpt, exploringSwarm, variation } from './generator/swarm/exploring.ts';

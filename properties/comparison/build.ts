@@ -22,9 +22,10 @@ export class Build {
     this.#checked = properties.map(({ id }) => id);
   }
 
-  /** Whether it can be made to take its free choices in other ways. */
-  get hasSchedules(): boolean {
-    return this.adapter.stepping !== undefined || this.adapter.capabilities.has('choices');
+  /** Whether it can be made to take its free choices in other ways. A restore boots a JVM, which no schedule reaches. */
+  hasSchedulesFor({ commands }: Scenario): boolean {
+    if (this.adapter.stepping === undefined) return this.adapter.capabilities.has('choices');
+    return commands.every((command) => command.do !== 'restore');
   }
 
   /** Runs a scenario without judging it. */

@@ -6,12 +6,13 @@ import {
   cutAfter,
   drawableSuites,
   OPENING_RUNS,
+  restoresFirst,
   sampleFor,
   walkOptionsOf,
 } from '../campaign/index.ts';
 import { suites as allSuites } from '../judging/index.ts';
 import type { Build } from './build.ts';
-import { type Drawn, type Guide, steppedScenarios } from './steppedDraw.ts';
+import { codeOf, type Drawn, type Guide, steppedScenarios } from './steppedDraw.ts';
 import type { SearchOptions } from './types.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
@@ -31,9 +32,12 @@ export function scenariosFor(
   const drawing = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
   const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, drawing) : undefined;
   const chooser = coverageFirst(drawing, [], seed, undefined, undefined, sample && ((draw) => sample.choose(draw)));
-  // Stepped shared data has a sequence of its own, with its restores early on.
+  // Stepped shared data has a sequence of its own.
   if (adapter.stepping !== undefined && adapter.topology?.sharedData !== undefined)
-    return (run) => ({ scenario: { ...chooser.scenarioOf(run), profile: profile.name } });
+    return (nth, guide) => {
+      const run = codeOf(guide).some((name) => /restor|SnapshotConfig/i.test(name)) ? restoresFirst(nth) : nth;
+      return { scenario: { ...chooser.scenarioOf(run), profile: profile.name } };
+    };
   // The opening runs of a campaign only serve its certificate.
   const ofCampaign = (nth: number, guide?: Guide): Scenario =>
     chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixes());

@@ -134,7 +134,7 @@ export class LiveExaminer implements Examiner {
       const lists = await this.#pair.both((build) => brokenUnder(build, this.#settling(scenario), tried));
       const count = (of: Side, promise: Broken): number =>
         lists[of].filter((broken) => isAmong(broken, promise)).length;
-      const least = this.#pair.isStepped ? RECURRENCES : 0;
+      const least = this.#pair.isStepped ? Math.min(RECURRENCES, lists[side].length) : 0;
       return own.filter((each) => count(opposite[side], each) === 0 && count(side, each) >= least);
     };
     const promises = { breaks: await upheld('target'), fixes: await upheld('base') };

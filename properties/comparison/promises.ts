@@ -45,7 +45,7 @@ export async function brokenUnder(
   schedules: readonly Schedule[],
 ): Promise<(readonly Broken[])[]> {
   const lists = [];
-  for (const schedule of build.hasSchedules ? schedules : [])
+  for (const schedule of build.hasSchedulesFor(scenario) ? schedules : [])
     lists.push((await build.judge(scenario, schedule)).broken);
   return lists;
 }

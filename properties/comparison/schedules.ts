@@ -38,7 +38,7 @@ interface Mark {
  * how many rows have each value and the target often has numbers that the base has too.
  */
 export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
-  if (!pair.base.hasSchedules || found.step === 0) return false;
+  if (!pair.base.hasSchedulesFor(found.scenario) || found.step === 0) return false;
   const scenario = followedBy(withLastSecond(pair, found.scenario), [{ do: 'advance', seconds: pair.settlingSeconds }]);
   const step = scenario.commands.length - 1;
   const traces = await pair.both((build) => build.run(scenario));

@@ -124,3 +124,17 @@ test('no property is checked after an unmodelled command', async () => {
   expect(await brokenAfter()).toContain('DU-1');
   expect(await brokenAfter({ do: 'unmodelled', action: 'truncate', table: 't1' })).toEqual([]);
 });
+
+test('a stepped build tries no other schedules where each would boot a JVM', () => {
+  const build = new Build(stepped({}), profile, []);
+  const hasSchedules = (...commands: Command[]) =>
+    build.hasSchedulesFor({
+      profile: profile.name,
+      suite: 'restore',
+      topology: plainCluster(3),
+      commands,
+      choices: [],
+    });
+  expect(hasSchedules({ do: 'restartFrontend' })).toBe(true);
+  expect(hasSchedules({ do: 'restore', source: { from: 'meta' } })).toBe(false);
+});

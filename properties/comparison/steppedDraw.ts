@@ -79,7 +79,8 @@ export function* steppedScenarios(
     }
 }
 
-function codeOf(guide: Guide | undefined): string[] {
+/** The names of the changed methods and files, with their packages. */
+export function codeOf(guide: Guide | undefined): string[] {
   const methods = (guide?.changed ?? []).map(({ method }) => method.file.replace(/[^/]*$/, () => method.name));
   return [...new Set(methods), ...(guide?.otherFiles ?? [])];
 }

@@ -4,6 +4,7 @@ import { sharedDataAbilities } from '../../../../adapters/frontend/steppedShared
 import { profiles } from '../../../../model/profile.ts';
 import { seededForRun } from '../seeded.ts';
 import { steppedSharedData } from './stepped.ts';
+import { restoresFirst } from './steppedRestores.ts';
 
 const options = {
   ...sharedDataAbilities,
@@ -17,6 +18,21 @@ const commandsOf = (run: number) => steppedSharedData(run, options, seededForRun
 
 test('only a few runs have restores', () => {
   expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 10, 21]);
+});
+
+test('restores can go first, and no run is lost', () => {
+  const order = runs.map(restoresFirst);
+
+  expect(order.slice(0, 6)).toEqual([2, 6, 21, 10, 1, 3]);
+  expect(order.toSorted((one, other) => one - other)).toEqual(runs);
+});
+
+test.each([3, 11])('in run %i no job can finish until the recycle bin is due', (run) => {
+  const commands = commandsOf(run);
+  const last = (kind: string) => commands.findLastIndex((command) => command.do === kind);
+  const waits = commands.slice(last('dropObject'), last('breakStore')).filter((command) => command.do === 'advance');
+
+  expect(waits.reduce((sum, { seconds }) => sum + seconds, 0)).toBeGreaterThan(900);
 });
 
 test('tables are dropped in every way, and the frontend takes all commands', () => {

@@ -114,3 +114,9 @@ const episodes = [twice, elsewhere, secondGeneration, damaged];
 export function restoreEpisode(run: number, random: Random): readonly SharedDataLetter[] | undefined {
   return episodes[run % EVERY === 0 ? (run / EVERY) % episodes.length : FIRST_RUNS.indexOf(run)]?.(random);
 }
+
+/** The run that comes nth, from 1, if the first of each episode goes before all others. */
+export function restoresFirst(nth: number): number {
+  const others = Array.from({ length: nth }, (_, index) => index + 1).filter((run) => !FIRST_RUNS.includes(run));
+  return [...FIRST_RUNS, ...others][nth - 1] ?? nth;
+}
