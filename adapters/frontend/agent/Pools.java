@@ -50,7 +50,7 @@ public final class Pools {
             super(task);
             this.task = task;
             this.periodMs = periodMs;
-            arm(Math.max(0, delayMs));
+            arm(delayMs);
         }
 
         private void arm(long ms) {
@@ -125,6 +125,9 @@ public final class Pools {
     /** Computing takes no virtual time, so a fixed rate is taken for a fixed delay. */
     public static ScheduledFuture<?> repeat(Object executor, Object task, long delay, long period, TimeUnit unit) {
         Callable<?> callable = task instanceof Runnable ? Executors.callable((Runnable) task) : (Callable<?>) task;
-        return OWN.containsKey(executor) ? new Scheduled<>(callable, unit.toMillis(delay), unit.toMillis(period)) : null;
+        if (!OWN.containsKey(executor)) {
+            return null;
+        }
+        return new Scheduled<>(callable, Waits.wholeMs(delay, unit), Waits.wholeMs(period, unit));
     }
 }

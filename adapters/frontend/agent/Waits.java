@@ -6,6 +6,14 @@ import java.util.concurrent.TimeUnit;
 public final class Waits {
     private Waits() {}
 
+    /** Rounds up. Otherwise a task that tries again after some microseconds would keep the clock from ever moving. */
+    static long wholeMs(long count, TimeUnit unit) {
+        if (count <= 0) {
+            return 0;
+        }
+        return unit.compareTo(TimeUnit.MILLISECONDS) < 0 ? unit.toMillis(count - 1) + 1 : unit.toMillis(count);
+    }
+
     /** For Thread.sleep. */
     public static void sleep(long ms, String site) throws InterruptedException {
         Actor me = Scheduler.me();
@@ -20,7 +28,7 @@ public final class Waits {
 
     /** For TimeUnit.sleep. */
     public static void sleep(Object unit, long count, String site) throws InterruptedException {
-        sleep(Math.max(0, ((TimeUnit) unit).toMillis(count)), site);
+        sleep(wholeMs(count, (TimeUnit) unit), site);
     }
 
     static void throwIfInterrupted() throws InterruptedException {

@@ -65,9 +65,9 @@ async function play(
   return answers;
 }
 
-test('waits take exactly their virtual time', async () => {
+test('waits take their virtual time, rounded up to milliseconds', async () => {
   const toy = await startToy();
-  expect(await play(toy, ['time'], 3_610)).toEqual(['[3602003, 3602003]']);
+  expect(await play(toy, ['time'], 3_610)).toEqual(['[3602005, 3602005]']);
   // The third task waits for one of two threads.
   expect(await play(toy, ['pool'])).toEqual(['[30, 10, 15]']);
   expect(await play(toy, ['monitor'])).toEqual(['[30, 40]']);

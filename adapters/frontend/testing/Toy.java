@@ -88,6 +88,8 @@ public final class Toy {
             TimeUnit.HOURS.sleep(1);
             new CountDownLatch(1).await(2, TimeUnit.SECONDS);
             Executors.newScheduledThreadPool(1).schedule(() -> 0, 3, TimeUnit.MILLISECONDS).get();
+            Executors.newScheduledThreadPool(1).schedule(() -> 0, 100, TimeUnit.MICROSECONDS).get();
+            TimeUnit.NANOSECONDS.sleep(1);
             return List.of(new Date().getTime() - startMs, java.time.Clock.systemUTC().instant().toEpochMilli() - startMs);
         }
 
