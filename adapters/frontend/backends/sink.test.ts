@@ -45,3 +45,9 @@ test.each<[(typeof quorums)[number], Harm[], { stored: number[]; blocked: number
   expect(tablets.flatMap(({ pending }, nth) => (pending.has(5) ? [nth + 1] : []))).toEqual(expected.stored);
   expect(refusal === undefined).toBe(expected.stored.length > 0);
 });
+
+test('a row that fits no partition fails the load, not the backend', () => {
+  const sink = { ...sinkWith('ALL'), layout: { bucketColumns: ['k'], partitions: [] } };
+
+  expect(write(threeMachines().surroundings, sink, [[4]]).refusal?.message).toBe('The row is out of partition ranges');
+});

@@ -39,6 +39,7 @@ export function write(surroundings: Surroundings, sink: TableSink, values: reado
   const { peers, clock, onOrder } = surroundings;
   if (onOrder !== undefined) ordersIn(sink).forEach(onOrder);
   const rows = rowsByTablet(sink, values);
+  if (rows instanceof Refusal) return { stored: [], failed: [], refusal: rows };
   const writers = writersOf(sink, [...peers.values()], rows);
   const broken = writers.filter((writer) => breaksChannel(sink, writer));
   const channels = new Set(broken.map(({ backendId }) => backendId));
@@ -65,17 +66,22 @@ export async function writeToStore(
   values: readonly (readonly Value[])[],
 ): Promise<Written> {
   const rows = rowsByTablet(sink, values);
+  if (rows instanceof Refusal) throw rows;
   for (const [tabletId, own] of rows) await (await worker.tablet(tabletId)).write(sink.transactionId, own);
   const touched = sink.location.tablets.filter(({ tabletId }) => rows.has(tabletId));
   return { stored: touched.map(({ tabletId, backendIds: [backendId = 0] }) => ({ tabletId, backendId })), failed: [] };
 }
 
-function rowsByTablet(sink: TableSink, values: readonly (readonly Value[])[]): ReadonlyMap<number, readonly string[]> {
+function rowsByTablet(
+  sink: TableSink,
+  values: readonly (readonly Value[])[],
+): ReadonlyMap<number, readonly string[]> | Refusal {
   const { partitionColumns = [], bucketColumns = [] } = sink.layout;
   const rows = new Map<number, string[]>();
   for (const cells of values) {
     const row: Row = Object.fromEntries(sink.schema.slots.map(({ column = '' }, nth) => [column, cells[nth] ?? null]));
     const tablets = tabletsFor(sink, partitionColumns.length === 0 ? 0 : keyOf(row, partitionColumns));
+    if (tablets === undefined) return new Refusal('The row is out of partition ranges');
     for (const id of tablets) if (!rows.has(id)) rows.set(id, []);
     const bucket = bucketOfKey(keyOf(row, bucketColumns), tablets.length);
     rows.get(given(tablets[bucket], 'tablets'))?.push(JSON.stringify(row));
@@ -90,12 +96,12 @@ function keyOf(row: Row, [column = '', ...others]: readonly string[]): number {
 }
 
 /** exec/tablet_info.cpp, find_tablets */
-function tabletsFor({ layout }: TableSink, key: number): readonly number[] {
+function tabletsFor({ layout }: TableSink, key: number): readonly number[] | undefined {
   const bound = (terms: readonly Term[] | undefined, open: number): number => terms?.[0]?.integer?.value ?? open;
   const partition = layout.partitions.find(
     ({ from, below }) => bound(from, Number.NEGATIVE_INFINITY) <= key && key < bound(below, Number.POSITIVE_INFINITY),
   );
-  if (partition === undefined) throw new Refusal('The row is out of partition ranges');
+  if (partition === undefined) return undefined;
   const [index, ...rollups] = partition.indexes;
   if (rollups.length > 0) throw new NotOffered('a table with several indexes');
   return given(index, 'an index').tabletIds;

@@ -12,6 +12,7 @@ import { askRows } from '../connection/ask.ts';
 import { unreadable } from '../connection/failures.ts';
 import type { Wire } from '../connection/wire.ts';
 import { partitionList, tableOf } from '../statements/quoting.ts';
+import { comparePartitions } from './partitionOrder.ts';
 import { askStatus } from './replicaStatus.ts';
 import { createRowReader } from './rowCache.ts';
 import { mediumNamed, type TableProperties, tablePropertiesIn } from './tableProperties.ts';
@@ -105,7 +106,7 @@ export class TableReader {
   async #lookAtPartitions(wire: Wire): Promise<PartitionRow[]> {
     const sql = `SHOW PARTITIONS FROM ${tableOf(this.#name, this.#home)}`;
     const rows = this.#partitionRows(sql, await askRows(wire, sql));
-    return [...rows].sort((left, right) => compareIds(left.PartitionId, right.PartitionId));
+    return [...rows].sort(comparePartitions);
   }
 
   async #lookAtProperties(wire: Wire): Promise<TableProperties> {
