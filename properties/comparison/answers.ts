@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import type { Command, Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
 import { grouped } from '../../model/lists.ts';
+import type { Command, Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
 import { toArray } from '../../model/vector.ts';
 import type { Aliases } from '../campaign/index.ts';
 import type { CanonicalRow } from './types.ts';
