@@ -15,8 +15,9 @@ final class Frontend {
     /** Then the star manager, which runs in the same JVM, counts as a part of the frontend. */
     static final boolean HAS_SHARED_DATA = Boolean.getBoolean("tabletproof.sharedData");
     static final String STAR_MANAGER = "com.staros.";
-    /** They wait on behalf of whoever calls them, as the JDK does. */
-    private static final String[] UTILITIES = {"com.google.common.", "com.github.benmanes."};
+    /** They wait on behalf of whoever calls them, as the JDK does. Vacuum runs in Hadoop's executor. */
+    private static final String[] UTILITIES = {"com.google.common.", "com.github.benmanes.",
+        "org.apache.hadoop.util.BlockingThreadPoolExecutorService", "org.apache.hadoop.util.SemaphoredDelegatingExecutor"};
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final Map<String, Class<?>> TYPES = new HashMap<>();
     private static final Map<Class<?>, Map<String, Method>> METHODS = new HashMap<>();

@@ -35,6 +35,7 @@ async function traceOn(open: AsyncAdapter['open']) {
       outcome,
       jobs: jobs.map(({ JOB_ID: _, ...row }) => row),
       objects: [bucket.data.size, ...bucket.folders.map(({ files }) => files.length)],
+      orders: [...new Set((await session.details?.())?.orders.map(({ verb }) => verb))],
       loads: catalog.tables.map(({ loads }) => loads),
     });
   }
@@ -49,6 +50,7 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     const trace = await traceOn(adapter.open);
 
     expect([trace[6], trace[7]].map((step) => step?.jobs.at(-1)?.STATE)).toEqual(['UPLOADING', 'ERROR']);
+    expect(trace[4]?.orders).toEqual(['vacuum below version 2']);
     expect(trace.at(-1)?.loads).toEqual([['l2']]);
     expect((await adapter.stepping?.afresh(traceOn))?.result).toEqual(trace);
   }, 900_000);
