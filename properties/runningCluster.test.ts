@@ -272,10 +272,11 @@ test.each([
 });
 
 test.each([
-  ['has waited, and its tablet has a replica too many', 2, 1, []],
-  ['has not waited', 2, 0, ['born without urgency']],
-  ['has waited, and its tablet has none too many', 3, 1, ['born without urgency']],
-])('CK-5: a hinted repair is NORMAL and %s', (_, replicationNum, FailedSched, expected) => {
+  ['has waited, and its tablet has a replica too many', 2, 1, 'true', []],
+  ['has not waited', 2, 0, 'true', ['born without urgency']],
+  ['has waited, and its tablet has none too many', 3, 1, 'true', ['born without urgency']],
+  ['may have begun as a move of its healthy tablet', 3, 1, 'false', []],
+])('CK-5: a hinted repair is NORMAL and %s', (_, replicationNum, FailedSched, value, expected) => {
   const hint: Command = { do: 'repairTable', table: 't1' };
   const small = { ...table, buckets: 1 };
   const start: Command[] = [small, { do: 'alterReplicationNum', table: 't1', replicationNum }];
@@ -285,6 +286,7 @@ test.each([
   const born = { ...task, Create: 1_000, OrigPrio: 'NORMAL', DynmPrio: 'NORMAL', FailedSched } as const;
   const failures = failuresOf('CK-5', (judge) => {
     judge.pass(before, before);
+    judge.feed({ do: 'setConfig', name: 'tablet_sched_disable_balance', value }, { kind: 'done' }, before, before);
     judge.feed(hint, { kind: 'done' }, before, given);
     judge.pass(given, { ...given, nowMs: 2_600, running: [born] });
   });

@@ -210,7 +210,7 @@ describe('a restore', () => {
     expect(refused).not.toContain('TopSecret');
     const args = '{"source":{"from":"meta","job":1}}';
     expect(await client.refusal(`CALL chaos.restore('${yaml(path, location)}', '${args}')`)).toMatch(/path/);
-    expect(await client.refusal(`CALL chaos.restore('', '{"source":{"from":"moon"}}')`)).toMatch(/source\.from/);
+    expect(await client.refusal(`CALL chaos.restore('', '{"source":{"from":"moon"}}')`)).toMatch(/source\/from/);
     expect(await client.column('SELECT v FROM d1.t1')).toEqual(['one', 'two']);
   });
 
@@ -254,7 +254,7 @@ describe('a private cluster', () => {
   test('needs a topology that can be used', async () => {
     client = await openClient(server);
     for (const [part, text] of [
-      ['sharedData.volumes', '{"sharedData":{"volumes":[],"frontends":["a"],"computeNodes":["b"]}}'],
+      ['sharedData/volumes', '{"sharedData":{"volumes":[],"frontends":["a"],"computeNodes":["b"]}}'],
       ['location', '{"sharedData":{"volumes":[{"name":"v","location":"b"}],"frontends":["a"],"computeNodes":["b"]}}'],
       [
         "'a' twice",
