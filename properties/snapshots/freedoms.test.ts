@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { profiles } from '../../model/profile.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { basisOf } from '../judging/index.ts';
 import { restoreProperties, snapshotProperties } from './index.ts';
@@ -263,6 +264,18 @@ describe('an excuse lasts as long as its cause', () => {
     expect(judged('SJ-5', [setBack, wait(61, ''), wait(200, '', backwards)]).kinds).toEqual([
       'finished before created',
     ]);
+  });
+
+  test('3.5 may leave an upload on the former volume, also if its first file comes after ON', () => {
+    const left = { bucket: { folders: [folder(1)] } };
+    const kindsAfterOn = (volume: string, release: keyof typeof profiles) => {
+      const switched = [off('1:UPLOADING'), act({ do: 'enableSnapshots', volume }, '1:UPLOADING')];
+      const moves = [on, wait(100, '1:UPLOADING'), ...switched, wait(200, '1:DELETED', left), off('1:DELETED', left)];
+      return judged('SJ-9', [...moves, wait(1, '1:DELETED', left)], look(''), profiles[release]).kinds;
+    };
+    expect(kindsAfterOn('v2', 'starrocks-3.5')).toEqual([]);
+    expect(kindsAfterOn('v1', 'starrocks-3.5')).toEqual(['deleted but there']);
+    expect(kindsAfterOn('v2', 'starrocks-main')).toEqual(['deleted but there']);
   });
 
   test('only the objects that a restore has found may be overwritten', () => {

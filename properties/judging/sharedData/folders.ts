@@ -53,12 +53,19 @@ export function ownNamed(step: SharedDataStep, name: string): readonly SnapshotF
   return step.after.bucket.folders.filter((folder) => folder.name === name && isOwn(folder));
 }
 
-function isOwnAfter({ before, after, story, command }: SharedDataStep): (folder: SnapshotFolderView) => boolean {
+/** Whether a job that was under way at ON has written this to the former volume, on a release that never looks there again. */
+export function isLateOnOldVolume({ story, profile }: SharedDataStep, { name, volume }: SnapshotFolderView): boolean {
+  if (profile.deletesOn === 'ownVolume' || story.automation.state !== 'on') return false;
+  return story.runningAtOn?.includes(name) === true && volume !== story.automation.volume;
+}
+
+function isOwnAfter(step: SharedDataStep): (folder: SnapshotFolderView) => boolean {
+  const { before, after, story, command } = step;
   // The story enters copies only after the step that makes them, so here they are what was not there before.
   const known = command.do === 'copyVolume' ? keysOf(before) : undefined;
   return (folder) => {
     const key = identity(after, folder);
-    return !story.foreign.has(key) && known?.has(key) !== false;
+    return !story.foreign.has(key) && known?.has(key) !== false && !isLateOnOldVolume(step, folder);
   };
 }
 

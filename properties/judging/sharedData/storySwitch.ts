@@ -7,7 +7,9 @@ import type { Automation, Story } from './story.ts';
 
 /** Enters that automated snapshots were switched on or off. */
 export function enterSwitch(story: Story, step: SharedDataStep): void {
-  const { command, outcome, before, afterMs } = step;
+  const { command, outcome, before, after, afterMs } = step;
+  for (const folder of after.bucket.folders)
+    if (Folders.isLateOnOldVolume(step, folder)) story.foreign.add(Folders.identity(after, folder));
   if (outcome.kind !== 'done') return;
   if (command.do === 'disableSnapshots') {
     if (story.automation.state === 'off') return;

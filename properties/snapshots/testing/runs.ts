@@ -1,4 +1,4 @@
-import { profiles } from '../../../model/profile.ts';
+import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
@@ -58,13 +58,17 @@ export function captured(patch?: Patch): readonly Move[] {
 }
 
 /** What the property with this id says of a run that begins with `first`. */
-export function judged(id: string, moves: readonly Move[], first: SharedDataView = look('')): Said {
+export function judged(
+  id: string,
+  moves: readonly Move[],
+  first: SharedDataView = look(''),
+  profile: Profile = profiles['documented-3.4'],
+): Said {
   const property = [...snapshotProperties, ...restoreProperties].find((candidate) => candidate.id === id);
   if (property === undefined) throw new RangeError(`there is no property ${id}`);
   const kinds: string[] = [];
   const reasons = new Set<string>();
   let exercised = 0;
-  const profile = profiles['documented-3.4'];
   const plan = sharedDataPlan(
     [property],
     () => ({
