@@ -41,6 +41,9 @@ final class Network {
             while (OPEN.containsKey(id)) {
                 Scheduler.block(call.caller, Scheduler.FOREVER, Network.class.getName());
             }
+        } else if (Baseline.isBooted()) {
+            // A mere refusal would hide a part of the frontend from all checks.
+            Driver.fail("a thread that is not stepped calls " + host + ":" + port + Watchdog.stackOf(Thread.currentThread()));
         }
         if (call.reply == null) {
             throw new ConnectException("Connection refused");
@@ -71,7 +74,8 @@ final class Network {
     /** The frontend calls itself where a follower would call the leader. */
     private static byte[] ownReply(byte[] request) {
         try {
-            return request.length == 0 ? null : serve(request);
+            boolean isHeard = request.length > 0 && (request[0] == Grpc.FIRST_BYTE || Thrift.isListening());
+            return isHeard ? serve(request) : null;
         } catch (Exception e) {
             e.printStackTrace();
             return null;

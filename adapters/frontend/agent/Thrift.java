@@ -28,6 +28,10 @@ public final class Thrift {
         events = handler;
     }
 
+    static boolean isListening() {
+        return events != null;
+    }
+
     static byte[] serve(byte[] request) throws Exception {
         ByteArrayOutputStream reply = new ByteArrayOutputStream();
         Object transport = Frontend.type(LIBRARY + "transport.TIOStreamTransport")

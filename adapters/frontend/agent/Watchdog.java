@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 final class Watchdog {
     /** 0 under a debugger. */
     private static final long LIMIT_SECONDS = Long.getLong("tabletproof.hangSeconds", 0);
-    private static final int FRAMES = 12;
+    private static final int FRAMES = 20;
 
     /** Counted, not read off a clock, so that a machine that was suspended does not look like a hang. */
     private static volatile long seconds;
@@ -42,8 +42,12 @@ final class Watchdog {
         if (actor == null) {
             return "a statement has not reached ConnectProcessor.processOnce, or threads wake each other without end";
         }
-        StringBuilder text = new StringBuilder("the thread '" + actor.name + "' is " + actor.thread.getState());
-        StackTraceElement[] stack = actor.thread.getStackTrace();
+        return "the thread '" + actor.name + "' is " + actor.thread.getState() + stackOf(actor.thread);
+    }
+
+    static String stackOf(Thread thread) {
+        StringBuilder text = new StringBuilder();
+        StackTraceElement[] stack = thread.getStackTrace();
         for (int i = 0; i < Math.min(FRAMES, stack.length); i++) {
             text.append("\n  at ").append(stack[i]);
         }

@@ -123,6 +123,10 @@ test('hooks that a program lacks are named, and this JDK has all of its own', as
   expect(missing.filter((name) => name.startsWith('java.'))).toEqual([]);
 });
 
+test('a call from a thread that is not stepped ends the simulation, and is named', async () => {
+  await expect(play(await startToy(), ['stray'])).rejects.toThrow(/not stepped calls 127\.0\.0\.2:7.*Toy\.tell/s);
+});
+
 test('the agent is compiled once, and a Java without a compiler is told the cure', () => {
   const [cached = ''] = readdirSync(cache);
   writeFileSync(join(cache, cached), 'from the cache');

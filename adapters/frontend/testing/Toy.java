@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -78,6 +80,7 @@ public final class Toy {
                 case "monitor" -> inPool(() -> locked(30), () -> locked(10));
                 case "notify" -> inPool(Wishes::awaitSignal, Wishes::signal);
                 case "interrupt" -> interrupt();
+                case "stray" -> callFromLibrary();
                 case "block" -> new CountDownLatch(1).await(1000, TimeUnit.DAYS);
                 default -> new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).accept();
             };
@@ -150,6 +153,17 @@ public final class Toy {
                 STATE.notify();
                 return after(7);
             }
+        }
+
+        static Object callFromLibrary() throws InterruptedException {
+            new Timer().schedule(new TimerTask() {
+                @Override
+                public void run() {
+                    tell("astray");
+                }
+            }, 0);
+            Thread.currentThread().join();
+            return "";
         }
 
         static Object interrupt() throws Exception {
