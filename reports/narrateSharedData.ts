@@ -159,9 +159,10 @@ function intervalWords({ value, unit }: SnapshotInterval): string {
 }
 
 function dropping(
-  { truncatedFirst, partitionFirst, force }: Extract<SnapshotCommand, { do: 'dropObject' }>,
+  { truncatedFirst, partitionFirst, partitionOnly, force }: Extract<SnapshotCommand, { do: 'dropObject' }>,
   what: string,
 ): string {
-  const dropped = partitionFirst === true ? `the partition of ${what} and then the table` : what;
+  const whole = partitionFirst === true ? `the partition of ${what} and then the table` : what;
+  const dropped = partitionOnly === true ? `the partition of ${what}` : whole;
   return `${truncatedFirst === true ? 'truncate and ' : ''}drop ${dropped}${force === true ? ' by force' : ''}`;
 }

@@ -130,6 +130,8 @@ export type SnapshotCommand =
       readonly truncatedFirst?: boolean;
       /** Likewise, a stepped frontend drops its partition first. */
       readonly partitionFirst?: boolean;
+      /** For a table that is never named again: a stepped frontend drops only its partition, without which no observation shows it. */
+      readonly partitionOnly?: boolean;
       /** For a table or database that is never recovered: a stepped frontend drops it with FORCE. */
       readonly force?: boolean;
     }

@@ -92,6 +92,10 @@ export const snapshotCommands: Cases<SnapshotCommand, 'do'> = {
       object: clusterObject,
       truncatedFirst: optional('For a table that is never recovered: a real frontend truncates it first.', flag),
       partitionFirst: optional('Likewise, a stepped frontend drops its partition first.', flag),
+      partitionOnly: optional(
+        'For a table that is never named again: a stepped frontend drops only its partition.',
+        flag,
+      ),
       force: optional('For a table or database that is never recovered: a stepped frontend drops it with FORCE.', flag),
     },
   ],

@@ -14,6 +14,8 @@ export function statementOf(command: Command, places: SharedPlaces): string {
   if (command.do === 'createVolume')
     return volumeStatement(command.volume, locations.real(command.location), properties);
   if (!isSnapshotCommand(command)) return sharedPlainStatement(command) ?? '';
+  if (command.do === 'dropObject' && command.object.kind === 'table' && command.partitionOnly === true)
+    return dropPartition(qualified(command.object.name, places), command.force);
   const statement = sharedDataStatement(command, places);
   if (command.do === 'createObject') return statement.replace(' DISTRIBUTED BY', ` ${ONE_PARTITION}$&`);
   return command.do === 'dropObject' && command.force === true ? `${statement} FORCE` : statement;
@@ -23,9 +25,17 @@ export function statementOf(command: Command, places: SharedPlaces): string {
 export function statementsBefore(command: Command, places: SharedPlaces): readonly string[] {
   if (command.do !== 'dropObject' || command.object.kind !== 'table') return [];
   const { object, truncatedFirst, partitionFirst, force } = command;
-  const table = `${quoted(places.databaseOf(object.name))}.${quoted(object.name)}`;
+  const table = qualified(object.name, places);
   return [
     ...(truncatedFirst === true ? [`TRUNCATE TABLE ${table}`] : []),
-    ...(partitionFirst === true ? [`ALTER TABLE ${table} DROP PARTITION p1${force === true ? ' FORCE' : ''}`] : []),
+    ...(partitionFirst === true ? [dropPartition(table, force)] : []),
   ];
+}
+
+function qualified(table: string, places: SharedPlaces): string {
+  return `${quoted(places.databaseOf(table))}.${quoted(table)}`;
+}
+
+function dropPartition(table: string, force = false): string {
+  return `ALTER TABLE ${table} DROP PARTITION p1${force ? ' FORCE' : ''}`;
 }

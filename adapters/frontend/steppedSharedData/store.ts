@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import type { BucketAccess } from '../../objects/signedRequest.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import { createLocations } from '../../starrocks/sharedData/locations.ts';
@@ -37,6 +38,8 @@ export function opensStore(access: Readonly<Record<(typeof checked)[number], str
 /** Puts what looks like the snapshot of another cluster into the location of the built-in volume. */
 export async function addNeighbour(objects: ObjectStore): Promise<void> {
   const folder = `${BUILTIN_LOCATION.replace('s3://', locations.prefix)}/neighbour/meta/image/automated_cluster_snapshot_1700000000000`;
-  for (const path of ['ROLE', 'VERSION', 'starmgr/image.1', 'v2/checksum.1', 'v2/image.1'])
-    await objects.put(`${folder}/${path}`, Buffer.from('of the neighbour\n'));
+  const content = Buffer.from('of the neighbour\n');
+  for (const path of ['ROLE', 'VERSION', 'starmgr/image.1', 'v2/image.1'])
+    await objects.put(`${folder}/${path}`, content);
+  await objects.put(`${folder}/v2/checksum.1`, Buffer.from(String(crc32(content))));
 }

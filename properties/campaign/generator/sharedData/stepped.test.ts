@@ -38,7 +38,9 @@ test.each([3, 11])('in run %i no job can finish until the recycle bin is due', (
 test('tables are dropped in every way, and the frontend takes all commands', () => {
   const commands = runs.flatMap(commandsOf);
 
-  expect(commands.flatMap(Object.keys)).toEqual(expect.arrayContaining(['force', 'truncatedFirst', 'partitionFirst']));
+  expect(commands.flatMap(Object.keys)).toEqual(
+    expect.arrayContaining(['force', 'truncatedFirst', 'partitionFirst', 'partitionOnly']),
+  );
   expect(commands.filter((command) => !carriesOut(options, command))).toEqual([]);
 });
 

@@ -31,8 +31,14 @@ function drops(turn: number): readonly Command[] {
   return [
     { do: 'writeTable', table: 't1', load: 'later' },
     { do: 'dropObject', object: tableNamed('t2'), ...others },
-    { do: 'dropObject', object: tableNamed('t3'), partitionFirst: true, ...some },
-    { do: 'dropObject', object: tableNamed('t4'), truncatedFirst: true, ...others },
+    { do: 'dropObject', object: tableNamed('t3'), partitionOnly: true, ...some },
+    {
+      do: 'dropObject',
+      object: tableNamed('t4'),
+      truncatedFirst: true,
+      ...(turn % 3 !== 1 && { partitionOnly: true }),
+      ...others,
+    },
     { do: 'dropObject', object: { kind: 'database', name: 'd2' }, ...some },
   ];
 }
