@@ -19,8 +19,14 @@ export function coresForTwo(): number[] {
 export function pinTo(cores: readonly number[]): void {
   if (cores.length === 0) return;
   const [thread = ''] = textOf('/proc/thread-self/stat').split(' ');
-  for (const id of descendantsOf('/proc/thread-self')) spawnSync('taskset', ['-apc', cores.join(), id]);
-  spawnSync('taskset', ['-pc', cores.join(), thread]);
+  for (const id of descendantsOf('/proc/thread-self')) pin(id, '-ap', cores);
+  pin(thread, '-p', cores);
+}
+
+function pin(id: string, scope: '-p' | '-ap', cores: readonly number[]): void {
+  spawnSync('taskset', [`${scope}c`, cores.join(), id]);
+  // Otherwise a thread that gets its turn preempts the one that is still handing it over.
+  if (cores.length === 1) spawnSync('chrt', ['--batch', scope, '0', id]);
 }
 
 function descendantsOf(task: string): readonly string[] {

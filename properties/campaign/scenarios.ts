@@ -58,16 +58,13 @@ export function walkOptionsOf({
   return { profile, suite: suites.join(','), length, ...target, ...played };
 }
 
-/** When shrinking must end: the more has failed, the longer the report takes. A stepped target confirms what is new on a fresh process. */
+/** When shrinking must end: the more has failed, the longer the report takes. A stepped target runs only what is new again, on a fresh process. */
 export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
   const { stepping } = options.adapter;
-  const confirms =
-    stepping !== undefined &&
-    options.pool !== undefined &&
-    [...gathered.found.values()].some((found) => isNew(options, found));
-  return (
-    endMs - (options.reportMs?.(gathered.found.size) ?? 0) - (confirms ? STARTS_FOR_CONFIRMING * stepping.startMs : 0)
-  );
+  if (stepping === undefined) return endMs - (options.reportMs?.(gathered.found.size) ?? 0);
+  const news = [...gathered.found.values()].filter((found) => isNew(options, found)).length;
+  const confirms = options.pool !== undefined && news > 0;
+  return endMs - (options.reportMs?.(news) ?? 0) - (confirms ? STARTS_FOR_CONFIRMING * stepping.startMs : 0);
 }
 
 /** When scenarios must end; long ago once a finding has ended the search. */

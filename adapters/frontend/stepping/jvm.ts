@@ -60,6 +60,8 @@ export function agentOptions(jar: string, socket: string, bootMs: number, hangSe
     ...['-XX:ActiveProcessorCount=2', '-Djava.util.concurrent.ForkJoinPool.common.parallelism=2'],
     ...['-Duser.timezone=Asia/Shanghai', '-XX:-OmitStackTraceInFastThrow'],
     ...['-XX:-UseG1GC', '-XX:+UseSerialGC', '-Xms500m', '-Xmn200m', '-XX:ReservedCodeCacheSize=200m'],
+    // Time is spread over thousands of methods, and probes make some of them huge.
+    ...['-XX:CompileThresholdScaling=0.3', '-XX:-DontCompileHugeMethods'],
     ...(process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : []),
   ];
 }

@@ -28,18 +28,18 @@ export class Cursor {
 
   /** The next bytes. */
   take(count: number): Buffer {
-    const from = this.#pass(count);
+    const from = this.skip(count);
     return this.#bytes.subarray(from, this.#at);
   }
 
   /** The next byte. */
   byte(): number {
-    return this.#bytes.readUInt8(this.#pass(1));
+    return this.#bytes.readUInt8(this.skip(1));
   }
 
   /** The next bytes as a number with a sign, the highest first. */
   integer(width: 2 | 4): number {
-    return this.#bytes.readIntBE(this.#pass(width), width);
+    return this.#bytes.readIntBE(this.skip(width), width);
   }
 
   /** Makes sure that so many bytes follow, before anything is made that has so many parts. */
@@ -58,7 +58,8 @@ export class Cursor {
     return value;
   }
 
-  #pass(count: number): number {
+  /** Passes over the next bytes, and gives the place of the first. */
+  skip(count: number): number {
     this.#at += this.expect(count);
     return this.#at - count;
   }

@@ -9,7 +9,7 @@ import { Malformed, MOST_BYTES } from './fields.ts';
 export function onMessages(connection: Duplex, take: (cursor: Cursor) => void): void {
   let pending: Buffer = Buffer.alloc(0);
   connection.on('data', (chunk: Buffer) => {
-    pending = Buffer.concat([pending, chunk]);
+    pending = pending.length === 0 ? chunk : Buffer.concat([pending, chunk]);
     try {
       while (pending.length > 0) {
         const cursor = new Cursor(pending);

@@ -1,5 +1,5 @@
 import { Cursor } from './cursor.ts';
-import { byNumber, expectWhole, Malformed, type Message, present, type Table } from './fields.ts';
+import { byNumber, expectWhole, Malformed, type Message, type Table } from './fields.ts';
 import { Output } from './output.ts';
 
 /** A type in Thrift's binary protocol. */
@@ -49,7 +49,7 @@ export const big: ThriftType<bigint> = {
 /** A number of 64 bits that is small enough for JavaScript, such as the id of a tablet. */
 export const i64: ThriftType<number> = {
   code: codes.i64,
-  read: (cursor) => Number(big.read(cursor)),
+  read: (cursor) => cursor.integer(4) * 2 ** 32 + (cursor.integer(4) >>> 0),
   write: (out, value) => {
     out.integer(Math.floor(value / 2 ** 32), 4);
     out.integer(value, 4);
@@ -136,7 +136,9 @@ export function struct<Fields extends Table<ThriftType<unknown>>>(fields: Fields
       return values;
     },
     write: (out, message) => {
-      for (const [{ number, type }, value] of present<ThriftType<unknown>>(fields, message)) {
+      for (const { name, number, type } of numbered.values()) {
+        const value: unknown = Reflect.get(message, name);
+        if (value === undefined) continue;
         out.integer(type.code, 1);
         out.integer(number, 2);
         type.write(out, value);
@@ -171,8 +173,8 @@ function countOf(cursor: Cursor, parts: readonly ThriftType<unknown>[]): number 
 
 function skip(cursor: Cursor, code: number): void {
   const width = widths.get(code);
-  if (width !== undefined) cursor.take(width);
-  else if (code === codes.binary) binary.read(cursor);
+  if (width !== undefined) cursor.skip(width);
+  else if (code === codes.binary) cursor.skip(cursor.integer(4));
   else if (code === codes.struct) cursor.nested(() => anyStruct.read(cursor));
   else if (code === codes.map) cursor.nested(() => skipEntries(cursor, 2));
   else if (code === codes.list || code === codes.set) cursor.nested(() => skipEntries(cursor, 1));

@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream';
 import type { Cursor } from './cursor.ts';
 import { Malformed, needed, optional } from './fields.ts';
+import { Output } from './output.ts';
 import { onMessages } from './stream.ts';
 import { encode, i32, struct, type ThriftType, text } from './thrift.ts';
 
@@ -105,5 +106,9 @@ function readHead(cursor: Cursor): { readonly kind: number; readonly name: strin
 }
 
 function message(kind: number, name: string, sequence: number, body: Buffer): Buffer {
-  return Buffer.concat([encode(i32, STRICT | kind), encode(text, name), encode(i32, sequence), body]);
+  const out = new Output();
+  i32.write(out, STRICT | kind);
+  text.write(out, name);
+  i32.write(out, sequence);
+  return Buffer.concat([out.bytes, body]);
 }
