@@ -16,9 +16,11 @@ import {
   stated,
   Tablets,
   Tasks,
+  together,
   type Watcher,
 } from '../judging/index.ts';
 import { MINUTE_MS } from './counts.ts';
+import { watchFullDisks } from './fullDisks.ts';
 import {
   bytesOfOne,
   countedOn,
@@ -46,7 +48,7 @@ export const gapProperties: readonly Property[] = [
       'scheduler_interval_ms',
     ),
     level: 'should',
-    witness: watchCancelledMoves,
+    witness: () => together(watchCancelledMoves(), watchFullDisks()),
     conclusive: ['moves never start'],
     form: 'eventually',
     start: watchGaps,

@@ -1,4 +1,4 @@
-import type { Say } from './property.ts';
+import type { Say, Watcher } from './property.ts';
 
 /**
  * Holds back what a property counts until the case is over, so that a case which it excuses does not count, in whichever order it says
@@ -49,4 +49,11 @@ function* oneByOne<T>(say: Say, subjects: Iterable<T>): Iterable<T> {
     yield subject;
     say.endCase?.();
   }
+}
+
+/** Several watchers as one. */
+export function together<S>(...watchers: readonly Watcher<S>[]): Watcher<S> {
+  return (step, say) => {
+    for (const watch of cases(say, watchers)) watch(step, say);
+  };
 }

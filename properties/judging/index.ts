@@ -15,13 +15,14 @@ export {
   whileRepairing,
 } from './basis.ts';
 export { enter } from './bookkeeping.ts';
-export { CaseCounter, cases } from './cases.ts';
+export { CaseCounter, cases, together } from './cases.ts';
 export * as Cluster from './cluster.ts';
 export { conventionsBind } from './conventions.ts';
 export { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
 export { declines, type Excuses, excuses } from './excuses.ts';
 export * as Faults from './faults.ts';
 export { type Failure, type Judge, newJudge } from './judge.ts';
+export { leastBytesOf, whenBytesAreKnown } from './knownBytes.ts';
 export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
 export * as Limits from './limits.ts';
 export * as ListedHints from './listedHints.ts';

@@ -14,6 +14,7 @@ import {
   settleBoundMs,
   Tablets,
   type Watcher,
+  whenBytesAreKnown,
 } from '../judging/index.ts';
 
 const described = { level: 'must', suite: 'operations' } as const;
@@ -89,6 +90,10 @@ export const decommissionProperties: readonly Property[] = [
     title: 'a decommission that would leave too few backends for some table is refused',
     clauses: ['R01'],
     basis: convention('SystemHandler', 'a decommission is checked against the replication_num of every table'),
+    basisOfKinds: {
+      'no room for its data': convention('SystemInfoService', 'the other backends must have room for the data'),
+    },
+    witness: whenBytesAreKnown(judgeRoom),
     level: 'should',
     needs: ['decommissionBackend'],
     form: 'outcome',
@@ -141,6 +146,20 @@ function judgeHopeless(step: Step, say: Say): void {
     say.violated(
       'can never end',
       `${backend.name} is being decommissioned, but ${left} backends are left for ${needed} replicas`,
+    );
+}
+
+function judgeRoom(step: Step, say: Say): void {
+  const { command, outcome, before } = step;
+  const backend = namedBackend(step);
+  if (command.do !== 'decommissionBackend' || outcome.kind !== 'done' || backend?.decommissioned !== false) return;
+  const own = [...before.load.HDD, ...before.load.SSD].filter(({ BeId }) => BeId === backend.id);
+  const used = own.reduce((sum, { UsedCapacity }) => sum + UsedCapacity, 0);
+  const free = before.backends.reduce((sum, { freeBytes }) => sum + freeBytes, -backend.freeBytes);
+  if (used > free)
+    say.violated(
+      'no room for its data',
+      `${backend.name} is being decommissioned with ${used} bytes, but the others have only ${free} free`,
     );
 }
 

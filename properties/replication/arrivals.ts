@@ -2,6 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
+  convention,
   excuses,
   Faults,
   implied,
@@ -13,6 +14,7 @@ import {
   Tasks,
   type Watcher,
 } from '../judging/index.ts';
+import { discardedClones } from './discardedClones.ts';
 
 /** That a task which says FINISHED has done its work (R10, R11, R23). */
 export const arrivalProperties: readonly Property[] = [
@@ -21,6 +23,10 @@ export const arrivalProperties: readonly Property[] = [
     title: 'a clone that is FINISHED has left a replica on its destination',
     clauses: ['R10', 'R11', 'R23'],
     basis: implied('Automatic replica repair', 'a task is done when its destination has copied the replica'),
+    basisOfKinds: {
+      'good clone discarded': convention('TabletSchedCtx', 'a clone counts if it has the version of its task'),
+    },
+    witness: discardedClones,
     level: 'should',
     suite: 'replication',
     needs: ['advance'],

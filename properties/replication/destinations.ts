@@ -1,7 +1,18 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, cases, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import {
+  Cluster,
+  cases,
+  excuses,
+  leastBytesOf,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+  type Watcher,
+  whenBytesAreKnown,
+} from '../judging/index.ts';
 
 /**
  * Watches where new replicas are put (SC-11). What a disk holds is only told when load statistics are made, so a backend
@@ -129,3 +140,19 @@ function judgeBackend(step: Step, say: Say, after: TabletView, row: ReplicaStatu
     );
   }
 }
+
+/** No tablet is sent to a backend that has less room than it takes (SC-11). */
+export const fittingDestinations = whenBytesAreKnown((step, say) => {
+  const { before, after } = step;
+  if (after.witnessed?.some(({ saw }) => saw === 'dropped') === true) return;
+  for (const task of after.running.filter(Tasks.addsReplica)) {
+    const [tablet, backend] = [Cluster.tabletWithId(before, task.TabletId), Cluster.backendWithId(before, task.DestBe)];
+    if (tablet === undefined || backend === undefined || Tablets.rowOn(tablet, backend.id) !== undefined) continue;
+    const bytes = leastBytesOf(step, tablet);
+    if (bytes > backend.freeBytes)
+      say.violated(
+        'destination too small',
+        `${Tablets.describe(tablet)} takes ${bytes} bytes, but is sent to ${backend.name}, which has ${backend.freeBytes} free`,
+      );
+  }
+});

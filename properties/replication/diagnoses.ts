@@ -26,6 +26,9 @@ import {
 /** The other statuses rest on what no view shows. */
 const judgedStatuses = ['REPLICA_MISSING', 'VERSION_INCOMPLETE', 'REPLICA_RELOCATING', 'REDUNDANT', 'FORCE_REDUNDANT'];
 
+/** Too short for one report to change a tablet and the next to change it back. */
+const BRIEF_MS = 4_000;
+
 /** Each doubt doubles the readings of a tablet. */
 const MOST_DOUBTS = 4;
 
@@ -42,7 +45,10 @@ export const diagnosisProperties: readonly Property[] = [
     form: 'eventually',
     start: (): Watcher => (step, say) => {
       if (Tasks.areUnchanged(step)) return;
-      for (const task of cases(say, Tasks.openIn(step.after)))
+      for (const task of cases(say, [
+        ...Tasks.openIn(step.after),
+        ...step.after.ended.filter((task) => wasGivenUp(step, task)),
+      ]))
         if (isNewRepair(step, task)) judgeRepair(step, say, task);
     },
   },
@@ -53,10 +59,16 @@ function isNewRepair({ before }: Step, { Type, Status, TabletId }: TaskRow): boo
   return Type === 'REPAIR' && judgedStatuses.includes(Status) && !hadTask;
 }
 
+/** A stepped frontend cancels a hopeless task in the round that queues it, so only the history shows a wrong diagnosis. */
+function wasGivenUp({ isReal, isRunning, before, after }: Step, task: TaskRow): boolean {
+  const isClose = isReal === true && isRunning !== true && after.nowMs - before.nowMs <= BRIEF_MS;
+  return isClose && task.State === 'CANCELLED' && task.DestBe === '-1';
+}
+
 /** Why the checker may have met another tablet than the look before it. */
 const mayHaveDiffered = excuses<[Step, was: TabletView, is: TabletView]>({
-  'the tablet has changed meanwhile': ({ after }, was, is) =>
-    standing(was) !== standing(is) || Tasks.endedFor(after, is.tabletId).length > 0,
+  'the tablet has changed meanwhile': (step, was, is) =>
+    standing(was) !== standing(is) || !Tasks.endedFor(step.after, is.tabletId).every((task) => wasGivenUp(step, task)),
   'the backends have changed meanwhile': ({ before, after }) => !Cluster.hasSameBackends(before, after),
   'a replica may have been lost': ({ before, ledger }, was) =>
     was.replicas.some((row) => Faults.mayBeLost(ledger, was, Cluster.backendName(before, row.BackendId))),

@@ -53,14 +53,13 @@ export const outageProperties: readonly Property[] = [
 function watchDeadEnds(): Watcher {
   const deadSinceMs = new Map<string, number>();
   return (step, say) => {
-    const { after, ledger, profile } = step;
+    const { after, ledger } = step;
     // On a running system a clone can follow a restart before the command has ended.
     if (mayRevive(step)) return deadSinceMs.clear();
     if (deadSinceMs.size + ledger.crashed.size === 0) return;
-    const graceMs = profile.backendDownToleranceMs + profile.statisticsIntervalMs + profile.checkerIntervalMs;
     for (const task of deadSinceMs.size === 0 ? [] : [...after.running, ...after.ended].filter(wasSent)) {
       const deadMs = (task.LstSched ?? 0) - (deadSinceMs.get(task.DestBe) ?? Number.POSITIVE_INFINITY);
-      if (deadMs <= graceMs) continue;
+      if (deadMs <= graceMs(step, task)) continue;
       say.exercised();
       const backend = `${Cluster.backendName(after, task.DestBe)}, which had been dead for ${Math.floor(deadMs / 1000)} s`;
       say.violated('clone to a dead backend', `a repair of tablet ${task.TabletId} was sent to ${backend}`);
@@ -70,6 +69,12 @@ function watchDeadEnds(): Watcher {
       else if (!deadSinceMs.has(id)) deadSinceMs.set(id, after.nowMs);
     }
   };
+}
+
+/** A stepped frontend repairs in place by the state of backends that it shows. Other choices may rest on older knowledge. */
+function graceMs({ isReal, isRunning, profile }: Step, { Status }: TaskRow): number {
+  if (isReal === true && isRunning !== true && Status === 'VERSION_INCOMPLETE') return 0;
+  return profile.backendDownToleranceMs + profile.statisticsIntervalMs + profile.checkerIntervalMs;
 }
 
 function wasSent(task: TaskRow): boolean {

@@ -21,6 +21,7 @@ import {
 } from '../judging/index.ts';
 import { judgeRoom } from './forcedRemoval.ts';
 import { isPresent, judgeLeaving, leavingBackends } from './loads/leaving.ts';
+import { relievedBackends } from './relief.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 
@@ -33,6 +34,7 @@ export const removalProperties: readonly Property[] = [
       'of redundant replicas the least useful goes first: dropped, bad, dead, lagging or decommissioned, then the others',
     clauses: ['R11'],
     basis: convention('TabletScheduler', 'reasons for a removal are tried in a fixed order'),
+    witness: relievedBackends,
     form: 'step',
     of: 'tablet',
     only: ['advance'],

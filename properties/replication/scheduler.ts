@@ -24,7 +24,7 @@ import {
   whileRepairing,
 } from '../judging/index.ts';
 import { judgeLastCopy, judgeNeededCopies, judgeRemovals } from './copiesKept.ts';
-import { watchDestinations } from './destinations.ts';
+import { fittingDestinations, watchDestinations } from './destinations.ts';
 import { orphans } from './orphans.ts';
 import { cloneOrders, dropOrders } from './witnesses.ts';
 
@@ -102,7 +102,12 @@ export const schedulerProperties: readonly Property[] = [
     basisOfKinds: {
       'decommissioned destination': convention('the page ALTER SYSTEM', 'a decommissioned backend gets no replicas'),
       'full destination': convention('TabletScheduler', 'no clone is sent to a disk without room'),
+      'destination too small': convention(
+        'RootPathLoadStatistic',
+        'the size of a tablet counts against the room on a disk',
+      ),
     },
+    witness: fittingDestinations,
     form: 'eventually',
     start: watchDestinations,
   },

@@ -152,5 +152,8 @@ function mayHaveStarted({ before, isRunning }: Step, { LstSched, State }: TaskRo
 
 /** Whether the path had a free slot at that moment: it has one now, or could not be full at any moment of the step. */
 function hadSlot(step: Step, { is }: Slots.Change, atMs: number | null): boolean {
-  return atMs === step.after.nowMs ? is.AvailSlots > 0 : Slots.wasNeverFull(step, is);
+  if (atMs !== step.after.nowMs) return Slots.wasNeverFull(step, is);
+  // On a real system a clone may report just after the round, within the same second.
+  const late = step.after.ended.filter((task) => step.isReal && task.Finished === atMs && Slots.areUsedBy(task, is));
+  return is.AvailSlots > late.length;
 }

@@ -10,6 +10,7 @@ import {
   type SharedDataProperty,
   type SharedDataStep,
   stated,
+  together,
   type Watcher,
 } from '../judging/index.ts';
 import { followerBoundMs, isSeenThroughout, leaderAnswers, staysOn } from './conditions.ts';
@@ -65,13 +66,6 @@ export const volumeProperties: readonly SharedDataProperty[] = [
     start: () => together(judgeDrop, judgeRefusedOff, watchAfterDrop()),
   },
 ];
-
-/** Several watchers as one. */
-export function together(...watchers: readonly Watcher<SharedDataStep>[]): Watcher<SharedDataStep> {
-  return (step, say) => {
-    for (const watch of cases(say, watchers)) watch(step, say);
-  };
-}
 
 /** Jobs remember the volume that was in force when they were created. */
 function watchVolumes(): Watcher<SharedDataStep> {

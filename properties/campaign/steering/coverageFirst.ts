@@ -12,6 +12,7 @@ import { settledSwarm } from '../generator/swarm/settled.ts';
 import { type WalkOptions, walk, walkDrill, walkOn } from '../generator/walk.ts';
 import { OPENING_RUNS } from '../jobs.ts';
 import { scriptedScenario } from '../scripts/goals/episodes.ts';
+import { steppedDrill } from '../scripts/openings/steppedDrills.ts';
 import { ranked } from './candidates.ts';
 import type { Prefix } from './corpus.ts';
 import { type Preview, previewOf } from './preview.ts';
@@ -128,11 +129,12 @@ function drillIn(run: number, options: WalkOptions, random: Random): Scenario | 
   return drawn && { profile: options.profile.name, suite: options.suite, ...drawn };
 }
 
-/** After each drill a stepped target gets two scripted scenarios and a swarm scenario; once all scripts have run, two swarm scenarios. */
+/** After each drill a stepped target gets two scripted scenarios and a swarm scenario; once all scripts have run, two swarm scenarios. Drills of its own follow the first few. */
 function denseIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {
   const since = run - OPENING_RUNS - 2;
   const [turn, place] = [Math.floor(since / DRILL_EVERY), since % DRILL_EVERY];
-  if (options.isDense !== true || place > 2) return undefined;
+  if (options.isDense !== true) return undefined;
+  if (place > 2) return place === 3 ? steppedDrill(turn, options, random) : undefined;
   const scripted = place < 2 ? scriptedScenario(2 * turn + place, options, random) : undefined;
   return scripted ?? (place === 1 ? undefined : settledSwarm(options, random, turn + place));
 }
