@@ -25,6 +25,14 @@ const filled: readonly Command[] = [
   ]),
 ];
 
+/** No table and no snapshot keeps this volume, only that it is in use. It comes last, since some releases let it go. */
+const volumeInUse: readonly Command[] = [
+  { do: 'disableSnapshots' },
+  { do: 'createVolume', volume: 'v3', location: 's3://lake/v3' },
+  { do: 'enableSnapshots', volume: 'v3' },
+  { do: 'dropVolume', volume: 'v3' },
+];
+
 /** Garbage of every kind. Each turn takes the other way for half of the drops. */
 function drops(turn: number): readonly Command[] {
   const [some, others] = turn % 2 === 0 ? [{}, { force: true }] : [{ force: true }, {}];
@@ -61,6 +69,7 @@ export function garbageEpisode(run: number, random: Random): readonly SharedData
     ...[oneJob, dropVolume, oneIn(random, 3) ? ({ do: 'disableSnapshots' } as const) : oneJob],
     ...[advance(310), advance(310), dropVolume],
     { do: 'readTable', table: 't1' },
+    ...volumeInUse,
   ];
   return commands.map(just);
 }
