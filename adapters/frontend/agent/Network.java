@@ -43,7 +43,8 @@ final class Network {
             }
         } else if (Baseline.isBooted()) {
             // A mere refusal would hide a part of the frontend from all checks.
-            Driver.fail("a thread that is not stepped calls " + host + ":" + port + Watchdog.stackOf(Thread.currentThread()));
+            String stack = Watchdog.stackOf(Thread.currentThread());
+            Driver.fail("a thread that is not stepped calls " + host + ":" + port + stack);
         }
         if (call.reply == null) {
             throw new ConnectException("Connection refused");
