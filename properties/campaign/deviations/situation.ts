@@ -1,6 +1,7 @@
 import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { type Facts, type Failure, Folders } from '../../judging/index.ts';
+import { DisplacedDatabases } from './displaced.ts';
 import { watchMiscounted } from './miscounted.ts';
 import { mayConcern, watchReplaced } from './replaced.ts';
 import { watchRevived } from './revived.ts';
@@ -11,6 +12,7 @@ export const situations: readonly string[] = [
   'onlySourceRevived',
   'replacedUnderLoad',
   'afterDoubtfulRestore',
+  'databaseDisplaced',
   'miscountedPath',
   'pathWithoutSlots',
 ];
@@ -26,11 +28,13 @@ export function watchSituation(): SituationWatcher {
   const revivedIn = watchRevived();
   const replacedIn = watchReplaced();
   const miscountedIn = watchMiscounted();
+  const displaced = new DisplacedDatabases();
   let wasDamaged = false;
   let afterDoubtfulRestore = false;
   return (before, after, command) => {
     wasDamaged ||= command !== undefined && mayDamageSnapshots(command);
     afterDoubtfulRestore ||= command?.do === 'restore' && (wasDamaged || isDoubtful(command, before));
+    displaced.follow(command, before.sharedData, after.sharedData);
     const replaced = replacedIn(before, after, command);
     const revived = revivedIn(before, after);
     const facts = {
@@ -40,6 +44,7 @@ export function watchSituation(): SituationWatcher {
     };
     return ({ message }) => ({
       ...facts,
+      databaseDisplaced: displaced.concern(message),
       replacedUnderLoad: mayConcern(message, replaced),
       onlySourceRevived: mayConcern(message, revived.withoutSource),
     });
