@@ -1,8 +1,9 @@
 import { getPartitionsMeta } from '../messages/frontendService.ts';
 import type { PlanNode } from '../messages/plans.ts';
 import * as Views from '../messages/views.ts';
+import { RemoteFailure } from '../wire/thriftCalls.ts';
 import type { Life } from './machine.ts';
-import { NotOffered } from './refusal.ts';
+import { NotOffered, Refusal } from './refusal.ts';
 import type { Row, Value } from './sink.ts';
 
 type View = Pick<NonNullable<PlanNode['view']>, 'name' | 'user'>;
@@ -11,7 +12,10 @@ type Told = Readonly<Record<string, Value | boolean | undefined>>;
 
 /** The frontend has a backend read a view, and the backend asks the frontend (exec/schema_scanner). */
 export async function viewRows(view: View, life: Caller): Promise<readonly Row[]> {
-  const { rows = [] } = await ask(view, life);
+  const { rows = [] } = await ask(view, life).catch((error: unknown) => {
+    // A real backend fails the query too, as after a restore from a damaged snapshot.
+    throw error instanceof RemoteFailure ? new Refusal(error.message) : error;
+  });
   return rows.map((row) => Object.fromEntries(Object.entries(row).map(asCell)));
 }
 

@@ -23,6 +23,10 @@ const kinds = { call: 1, reply: 2, exception: 3 } as const;
 /** The first two bytes of a message in the strict protocol. */
 const STRICT = 0x8001_0000 | 0;
 const UNKNOWN_METHOD = 1;
+const INTERNAL_ERROR = 6;
+
+/** The other side has understood a call, and failed at it. */
+export class RemoteFailure extends Error {}
 
 const nothing = struct({});
 const exception = struct({ message: optional(1, text), type: optional(2, i32) });
@@ -92,11 +96,16 @@ export function callThrift<Arguments, Result>(
     connection.on('error', reject).on('close', () => reject(new Error(`${name}: the connection was closed`)));
     onMessages(connection, (cursor) => {
       if (readHead(cursor).kind === kinds.reply) resolve(result.read(cursor).result);
-      else reject(new Error(`${name}: ${exception.read(cursor).message}`));
+      else reject(readException(name, cursor));
       connection.end();
     });
     connection.write(message(kinds.call, name, 1, encode(type, given)));
   });
+}
+
+function readException(name: string, cursor: Cursor): Error {
+  const { message: why, type } = exception.read(cursor);
+  return new (type === INTERNAL_ERROR ? RemoteFailure : Error)(`${name}: ${why}`);
 }
 
 function readHead(cursor: Cursor): { readonly kind: number; readonly name: string; readonly sequence: number } {
