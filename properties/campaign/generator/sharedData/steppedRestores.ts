@@ -99,8 +99,10 @@ const secondGeneration: Episode = (random) => [
 ];
 
 /** Which job has made the snapshot depends on the release, so each is damaged. */
-const damaged: Episode = (random) => {
-  const part = oneOf(random, snapshotParts);
+const damaged = (random: Random, run: number): readonly SharedDataLetter[] => {
+  const drawn = oneOf(random, snapshotParts);
+  // Without that image a frontend may come up too broken to be observed, and a certificate needs a verdict from the first run.
+  const part = drawn === 'starmgrImage' && FIRST_RUNS.includes(run) ? 'VERSION' : drawn;
   return [
     ...snapshotted(random),
     ...[1, 2, 3, 4].map((job) => just({ do: 'damageSnapshot', job, part, how: 'remove' })),
@@ -112,7 +114,7 @@ const episodes = [twice, elsewhere, secondGeneration, damaged];
 
 /** The whole scenario of a run that has restores; undefined for the others. */
 export function restoreEpisode(run: number, random: Random): readonly SharedDataLetter[] | undefined {
-  return episodes[run % EVERY === 0 ? (run / EVERY) % episodes.length : FIRST_RUNS.indexOf(run)]?.(random);
+  return episodes[run % EVERY === 0 ? (run / EVERY) % episodes.length : FIRST_RUNS.indexOf(run)]?.(random, run);
 }
 
 /** The run that comes nth, from 1, if the first of each episode goes before all others. */
