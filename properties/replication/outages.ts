@@ -17,6 +17,7 @@ import {
   stated,
   Tablets,
   Tasks,
+  together,
   type Watcher,
   whileRepairing,
 } from '../judging/index.ts';
@@ -40,12 +41,7 @@ export const outageProperties: readonly Property[] = [
     suite: 'replication',
     needs: ['advance', 'crashBackend'],
     form: 'eventually',
-    start: (): Watcher => {
-      const watchers = [watchOutages(), watchDeadEnds()];
-      return (step, say) => {
-        for (const watch of watchers) watch(step, say);
-      };
-    },
+    start: () => together(watchOutages(), watchDeadEnds()),
   },
 ];
 
