@@ -3,22 +3,22 @@ package tabletproof;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.security.ProtectionDomain;
-import jdk.internal.org.objectweb.asm.ClassReader;
-import jdk.internal.org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
 
 /** Runs an unmodified frontend one thread at a time, on a virtual clock. See docs/internals/stepping.md. */
 public final class Agent implements ClassFileTransformer {
     private Agent() {}
 
-    /** Connects to the kit, whose socket is the agent's option, and installs the hooks. */
-    public static void premain(String socket, Instrumentation instrumentation) throws Exception {
+    /** Connects to the kit, on the file descriptor that is the agent's option, and installs the hooks. */
+    public static void premain(String descriptor, Instrumentation instrumentation) throws Exception {
         // What a hook needs must be loaded before the first hook runs, or loading it would call that hook.
         Class<?>[] parts = {Scheduler.class, Pools.class, Dice.class, Hooks.class, CallRewriter.class, MethodRewriter.class};
         for (Class<?> part : parts) {
             Class.forName(part.getName());
         }
         Frontend.caller();
-        Driver.connect(socket);
+        Driver.connect(Integer.parseInt(descriptor));
         Watchdog.start();
         instrumentation.addTransformer(new Agent(), true);
         for (Class<?> type : instrumentation.getAllLoadedClasses()) {
@@ -38,7 +38,7 @@ public final class Agent implements ClassFileTransformer {
             return null;
         }
         try {
-            ClassReader reader = new ClassReader(Subjects.include(name) ? Probes.insertInto(bytes) : bytes);
+            ClassReader reader = ClassFiles.reader(Subjects.include(name) ? Probes.insertInto(bytes) : bytes);
             ClassWriter writer = new ClassWriter(reader, 0);
             reader.accept(new ClassRewriter(writer, name), 0);
             return writer.toByteArray();

@@ -10,7 +10,15 @@ import java.util.WeakHashMap;
 public final class Brpc {
     private static final Map<Object, Peer> PEERS = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private record Peer(String host, int port) {}
+    private static final class Peer {
+        final String host;
+        final int port;
+
+        Peer(String host, int port) {
+            this.host = host;
+            this.port = port;
+        }
+    }
 
     private Brpc() {}
 
@@ -32,7 +40,7 @@ public final class Brpc {
             Object bytes = Network.call(peer.host, peer.port, (byte[]) Frontend.call(request, "write"));
             Frontend.call(response, "read", bytes);
         } catch (ConnectException e) {
-            throw new RuntimeException("Unable to validate object", new NoSuchElementException(e));
+            throw new RuntimeException("Unable to validate object", new NoSuchElementException().initCause(e));
         }
         Frontend.call(callback, "run", response);
         return Hooks.SKIP;

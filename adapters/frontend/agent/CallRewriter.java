@@ -3,9 +3,9 @@ package tabletproof;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import jdk.internal.org.objectweb.asm.Handle;
-import jdk.internal.org.objectweb.asm.MethodVisitor;
-import jdk.internal.org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
 /** Replaces the calls by which time, chance, waiting and the network come into the frontend. */
 final class CallRewriter extends MethodVisitor implements Opcodes {
@@ -25,7 +25,17 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     private static final Map<String, Map<String, Substitute>> SUBSTITUTES = new HashMap<>();
 
     /** A static method of the agent. It takes the receiver first, and perhaps the name of the calling class last. */
-    private record Substitute(String owner, String name, boolean takesSite) {}
+    private static final class Substitute {
+        final String owner;
+        final String name;
+        final boolean takesSite;
+
+        Substitute(String owner, String name, boolean takesSite) {
+            this.owner = owner;
+            this.name = name;
+            this.takesSite = takesSite;
+        }
+    }
 
     static {
         String[] tickers = {Hooks.OWN, "com/google/common/base/Ticker", "com/google/common/base/Platform",
@@ -74,7 +84,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     private int unconstructed;
 
     CallRewriter(MethodVisitor next, String type) {
-        super(ClassRewriter.API, next);
+        super(ASM9, next);
         this.type = type;
         substitutes = SUBSTITUTES.getOrDefault(prefixOf(type), Map.of());
     }

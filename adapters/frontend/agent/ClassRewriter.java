@@ -1,15 +1,12 @@
 package tabletproof;
 
-import jdk.internal.org.objectweb.asm.ClassVisitor;
-import jdk.internal.org.objectweb.asm.FieldVisitor;
-import jdk.internal.org.objectweb.asm.MethodVisitor;
-import jdk.internal.org.objectweb.asm.Opcodes;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
 /** Rewrites the methods of a class. One of the frontend also gets a repeatable hash code and a static initialiser. */
 final class ClassRewriter extends ClassVisitor implements Opcodes {
-    /** The copy of ASM in JDK 17 has no constant for its version 9. */
-    static final int API = Runtime.version().feature() < 19 ? ASM8 : 9 << 16;
-
     private static final String HASH = "tabletproof$hash";
     private final String type;
     private final boolean isOwn;
@@ -18,7 +15,7 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
     private boolean hasInitialiser;
 
     ClassRewriter(ClassVisitor next, String type) {
-        super(API, next);
+        super(ASM9, next);
         this.type = type;
         isOwn = Hooks.isOwn(type);
     }
@@ -30,10 +27,6 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
         needsHash = isOwn && !isMessage && (access & ACC_INTERFACE) == 0 && parent.equals("java/lang/Object");
         super.visit(version, access, name, signature, parent, interfaces);
     }
-
-    /** Unseals the class, since the ASM of JDK 17 refuses sealed ones. Later JDKs do not have this method. */
-    @SuppressWarnings("deprecation")
-    public void visitPermittedSubclassExperimental(String name) {}
 
     @Override
     public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {

@@ -15,7 +15,17 @@ public final class Coverage {
     private static int reserved;
     private static long turn;
 
-    private record Range(String type, int first, int count) {}
+    private static final class Range {
+        final String type;
+        final int first;
+        final int count;
+
+        Range(String type, int first, int count) {
+            this.type = type;
+            this.first = first;
+            this.count = count;
+        }
+    }
 
     private Coverage() {}
 

@@ -3,9 +3,10 @@ package tabletproof;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
-import jdk.internal.org.objectweb.asm.tree.AnnotationNode;
-import jdk.internal.org.objectweb.asm.tree.ClassNode;
-import jdk.internal.org.objectweb.asm.tree.FieldNode;
+import java.util.stream.Collectors;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
 
 /** What a class has beside its methods. Supertypes, fields and annotations decide what an image keeps, for example. */
 final class Declaration {
@@ -21,10 +22,11 @@ final class Declaration {
     }
 
     private static String textOf(Object value) {
-        if (value instanceof AnnotationNode annotation) {
+        if (value instanceof AnnotationNode) {
+            AnnotationNode annotation = (AnnotationNode) value;
             return annotation.desc + textOf(annotation.values);
-        } else if (value instanceof List<?> items) {
-            return items.stream().map(Declaration::textOf).toList().toString();
+        } else if (value instanceof List<?>) {
+            return ((List<?>) value).stream().map(Declaration::textOf).collect(Collectors.toList()).toString();
         }
         return Arrays.deepToString(new Object[] {value});
     }

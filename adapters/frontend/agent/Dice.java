@@ -18,7 +18,15 @@ public final class Dice extends Random {
     private static final long THREAD_SEED = Scheduler.UNSAFE.objectFieldOffset(Thread.class, "threadLocalRandomSeed");
     private static final Map<String, Source> SOURCES = new HashMap<>();
 
-    private record Source(long second, SplittableRandom numbers) {}
+    private static final class Source {
+        final long second;
+        final SplittableRandom numbers;
+
+        Source(long second, SplittableRandom numbers) {
+            this.second = second;
+            this.numbers = numbers;
+        }
+    }
 
     private final String site;
 

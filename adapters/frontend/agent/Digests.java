@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
-import jdk.internal.org.objectweb.asm.tree.AbstractInsnNode;
-import jdk.internal.org.objectweb.asm.tree.FieldInsnNode;
-import jdk.internal.org.objectweb.asm.tree.IincInsnNode;
-import jdk.internal.org.objectweb.asm.tree.IntInsnNode;
-import jdk.internal.org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import jdk.internal.org.objectweb.asm.tree.JumpInsnNode;
-import jdk.internal.org.objectweb.asm.tree.LabelNode;
-import jdk.internal.org.objectweb.asm.tree.LdcInsnNode;
-import jdk.internal.org.objectweb.asm.tree.LocalVariableNode;
-import jdk.internal.org.objectweb.asm.tree.LookupSwitchInsnNode;
-import jdk.internal.org.objectweb.asm.tree.MethodInsnNode;
-import jdk.internal.org.objectweb.asm.tree.MethodNode;
-import jdk.internal.org.objectweb.asm.tree.MultiANewArrayInsnNode;
-import jdk.internal.org.objectweb.asm.tree.TableSwitchInsnNode;
-import jdk.internal.org.objectweb.asm.tree.TryCatchBlockNode;
-import jdk.internal.org.objectweb.asm.tree.TypeInsnNode;
-import jdk.internal.org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LocalVariableNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.MultiANewArrayInsnNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Digests of a method and of its lines. They ignore line numbers, the constant pool, and the numbers of lambdas. */
 final class Digests {
@@ -34,7 +34,17 @@ final class Digests {
     private final Place[] places;
 
     /** An instruction, by the index of its line, its index in that line, and its index in the method. */
-    private record Place(int line, int inLine, int inMethod) {}
+    private static final class Place {
+        final int line;
+        final int inLine;
+        final int inMethod;
+
+        Place(int line, int inLine, int inMethod) {
+            this.line = line;
+            this.inLine = inLine;
+            this.inMethod = inMethod;
+        }
+    }
 
     Digests(MethodNode method) {
         this.method = method;
@@ -44,7 +54,7 @@ final class Digests {
         int count = 0;
         for (int line = 0; line < lines.size(); line++) {
             int inLine = 0;
-            for (AbstractInsnNode node : lines.get(line).instructions()) {
+            for (AbstractInsnNode node : lines.get(line).instructions) {
                 int to = method.instructions.indexOf(node) + 1;
                 Arrays.fill(places, from, to, new Place(line, inLine++, count++));
                 from = to;
@@ -68,7 +78,7 @@ final class Digests {
     long ofMethod() {
         StringBuilder text = new StringBuilder(unnumbered(method.desc)).append(method.access);
         for (SourceLine line : lines) {
-            for (AbstractInsnNode node : line.instructions()) {
+            for (AbstractInsnNode node : line.instructions) {
                 append(text, node).append(slotOf(node));
                 labelsOf(node).forEach(label -> text.append(' ').append(placeOf(label).inMethod));
             }
@@ -82,7 +92,7 @@ final class Digests {
     /** It does not depend on other lines: a new variable shifts the slots of others, so it takes their names. */
     long ofLine(SourceLine line) {
         StringBuilder text = new StringBuilder();
-        for (AbstractInsnNode node : line.instructions()) {
+        for (AbstractInsnNode node : line.instructions) {
             append(text, node).append(slotOf(node) < 0 ? "" : variableOf(node));
             for (LabelNode label : labelsOf(node)) {
                 text.append(' ').append(placeOf(label).line == placeOf(node).line ? placeOf(label).inLine : -1);
@@ -94,7 +104,7 @@ final class Digests {
     /** The indices of the lines that it jumps to. */
     String targetsOf(SourceLine line) {
         StringJoiner targets = new StringJoiner(" ");
-        for (AbstractInsnNode node : line.instructions()) {
+        for (AbstractInsnNode node : line.instructions) {
             labelsOf(node).forEach(label -> targets.add(String.valueOf(placeOf(label).line)));
         }
         return targets.toString();
@@ -126,43 +136,55 @@ final class Digests {
     }
 
     private static int slotOf(AbstractInsnNode node) {
-        if (node instanceof IincInsnNode increment) {
-            return increment.var;
+        if (node instanceof IincInsnNode) {
+            return ((IincInsnNode) node).var;
         }
-        return node instanceof VarInsnNode access ? access.var : -1;
+        return node instanceof VarInsnNode ? ((VarInsnNode) node).var : -1;
     }
 
     private static Object constantOf(AbstractInsnNode node) {
-        return switch (node.getType()) {
-            case AbstractInsnNode.INT_INSN -> ((IntInsnNode) node).operand;
-            case AbstractInsnNode.LDC_INSN -> ((LdcInsnNode) node).cst;
-            case AbstractInsnNode.IINC_INSN -> ((IincInsnNode) node).incr;
-            case AbstractInsnNode.TABLESWITCH_INSN -> ((TableSwitchInsnNode) node).min;
-            case AbstractInsnNode.LOOKUPSWITCH_INSN -> ((LookupSwitchInsnNode) node).keys;
-            default -> "";
-        };
+        switch (node.getType()) {
+            case AbstractInsnNode.INT_INSN:
+                return ((IntInsnNode) node).operand;
+            case AbstractInsnNode.LDC_INSN:
+                return ((LdcInsnNode) node).cst;
+            case AbstractInsnNode.IINC_INSN:
+                return ((IincInsnNode) node).incr;
+            case AbstractInsnNode.TABLESWITCH_INSN:
+                return ((TableSwitchInsnNode) node).min;
+            case AbstractInsnNode.LOOKUPSWITCH_INSN:
+                return ((LookupSwitchInsnNode) node).keys;
+            default:
+                return "";
+        }
     }
 
     private static String symbolOf(AbstractInsnNode node) {
-        if (node instanceof FieldInsnNode field) {
+        if (node instanceof FieldInsnNode) {
+            FieldInsnNode field = (FieldInsnNode) node;
             return field.owner + "." + field.name + field.desc;
-        } else if (node instanceof MethodInsnNode call) {
+        } else if (node instanceof MethodInsnNode) {
+            MethodInsnNode call = (MethodInsnNode) node;
             return call.owner + "." + call.name + call.desc;
-        } else if (node instanceof InvokeDynamicInsnNode call) {
+        } else if (node instanceof InvokeDynamicInsnNode) {
+            InvokeDynamicInsnNode call = (InvokeDynamicInsnNode) node;
             return call.name + call.desc + Arrays.toString(call.bsmArgs);
-        } else if (node instanceof MultiANewArrayInsnNode array) {
+        } else if (node instanceof MultiANewArrayInsnNode) {
+            MultiANewArrayInsnNode array = (MultiANewArrayInsnNode) node;
             return array.desc + array.dims;
         }
-        return node instanceof TypeInsnNode type ? type.desc : "";
+        return node instanceof TypeInsnNode ? ((TypeInsnNode) node).desc : "";
     }
 
     private static List<LabelNode> labelsOf(AbstractInsnNode node) {
-        if (node instanceof TableSwitchInsnNode table) {
+        if (node instanceof TableSwitchInsnNode) {
+            TableSwitchInsnNode table = (TableSwitchInsnNode) node;
             return withDefault(table.labels, table.dflt);
-        } else if (node instanceof LookupSwitchInsnNode lookup) {
+        } else if (node instanceof LookupSwitchInsnNode) {
+            LookupSwitchInsnNode lookup = (LookupSwitchInsnNode) node;
             return withDefault(lookup.labels, lookup.dflt);
         }
-        return node instanceof JumpInsnNode jump ? List.of(jump.label) : List.of();
+        return node instanceof JumpInsnNode ? List.of(((JumpInsnNode) node).label) : List.of();
     }
 
     private static List<LabelNode> withDefault(List<LabelNode> cases, LabelNode otherwise) {

@@ -1,12 +1,15 @@
 package tabletproof;
 
-import java.io.EOFException;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
+import sun.nio.ch.IOUtil;
 
 /** The line to the kit. The two sides speak in turn; stepping/frames.ts describes the frames. */
 final class Driver {
@@ -15,20 +18,25 @@ final class Driver {
 
     private static final Kind[] KINDS = Kind.values();
     private static final int HEAD_BYTES = 9;
-    private static final ByteBuffer IN = ByteBuffer.allocateDirect(1 << 16).flip();
 
-    private static ByteBuffer out = ByteBuffer.allocateDirect(1 << 16);
-    private static SocketChannel line;
+    private static ByteBuffer out = ByteBuffer.allocate(1 << 16);
+    private static DataInputStream fromKit;
+    private static FileOutputStream toKit;
 
     private Driver() {}
 
-    static void connect(String path) throws IOException {
-        line = SocketChannel.open(UnixDomainSocketAddress.of(path));
+    /** JDK 11 cannot open a Unix socket, so the JVM inherits an open one. A first byte says that the agent is loaded. */
+    static void connect(int descriptor) throws IOException {
+        FileDescriptor line = IOUtil.newFD(descriptor);
+        IOUtil.configureBlocking(line, true);
+        fromKit = new DataInputStream(new BufferedInputStream(new FileInputStream(line)));
+        toKit = new FileOutputStream(line);
+        toKit.write(0);
     }
 
     static synchronized void send(Kind kind, int id, byte[] payload) {
         if (out.remaining() < HEAD_BYTES + payload.length) {
-            out = ByteBuffer.allocateDirect(2 * out.capacity() + payload.length).put(out.flip());
+            out = ByteBuffer.allocate(2 * out.capacity() + payload.length).put(out.flip());
         }
         out.put((byte) kind.ordinal()).putInt(id).putInt(payload.length).put(payload);
     }
@@ -49,7 +57,7 @@ final class Driver {
 
     /** Says that the frontend is quiet, and takes in what the kit sends until it gives the turn back. */
     static void exchange() {
-        // An interrupt that is meant for the frontend's code would close the channel.
+        // An interrupt that is meant for the frontend's code would end the wait for a statement.
         final boolean wasInterrupted = Thread.interrupted();
         Watchdog.pause();
         try {
@@ -71,11 +79,20 @@ final class Driver {
 
     private static void take(Kind kind, int id, byte[] payload) throws InterruptedException {
         switch (kind) {
-            case TURN -> runUntil(ByteBuffer.wrap(payload).getLong(), id == 1);
-            case CALL -> answer("thrift", id, () -> Network.serve(payload));
-            case ORDER -> answer("order", id, () -> bytes(Orders.obey(new String(payload, StandardCharsets.UTF_8))));
-            case STATEMENT -> Statements.admit(id);
-            default -> Network.answered(id, kind == Kind.REPLY ? payload : null);
+            case TURN:
+                runUntil(ByteBuffer.wrap(payload).getLong(), id == 1);
+                break;
+            case CALL:
+                answer("thrift", id, () -> Network.serve(payload));
+                break;
+            case ORDER:
+                answer("order", id, () -> bytes(Orders.obey(new String(payload, StandardCharsets.UTF_8))));
+                break;
+            case STATEMENT:
+                Statements.admit(id);
+                break;
+            default:
+                Network.answered(id, kind == Kind.REPLY ? payload : null);
         }
     }
 
@@ -98,25 +115,13 @@ final class Driver {
     }
 
     private static synchronized void flush() throws IOException {
-        for (out.flip(); out.hasRemaining(); ) {
-            line.write(out);
-        }
+        toKit.write(out.array(), 0, out.position());
         out.clear();
     }
 
     private static byte[] read(int length) throws IOException {
         byte[] bytes = new byte[length];
-        for (int done = 0; done < length; ) {
-            if (!IN.hasRemaining()) {
-                if (line.read(IN.clear()) < 0) {
-                    throw new EOFException();
-                }
-                IN.flip();
-            }
-            int count = Math.min(IN.remaining(), length - done);
-            IN.get(bytes, done, count);
-            done += count;
-        }
+        fromKit.readFully(bytes);
         return bytes;
     }
 

@@ -47,10 +47,10 @@ public final class HashOrder {
 
     /** For what is about to be copied. */
     public static Object source(Object original) {
-        if (original instanceof Map<?, ?> map) {
-            return ofMap((Map<Object, Object>) map);
+        if (original instanceof Map<?, ?>) {
+            return ofMap((Map<Object, Object>) original);
         }
-        return original instanceof Set<?> set ? ofSet((Set<Object>) set) : original;
+        return original instanceof Set<?> ? ofSet((Set<Object>) original) : original;
     }
 
     private static Set<Object> ofSet(Set<Object> set) {

@@ -36,7 +36,17 @@ public final class Heap {
 
     private static boolean isSaved;
 
-    private record SavedArray(Object array, Object copy, int length) {}
+    private static final class SavedArray {
+        final Object array;
+        final Object copy;
+        final int length;
+
+        SavedArray(Object array, Object copy, int length) {
+            this.array = array;
+            this.copy = copy;
+            this.length = length;
+        }
+    }
 
     private Heap() {}
 

@@ -35,7 +35,11 @@ final class Hooks {
         on("java/lang/Thread", "run()", Threads.class, "running");
         on("java/lang/Thread", "exit()", Threads.class, "ending");
         on("java/lang/Thread", "interrupt()", Waits.class, "interrupting");
-        on("java/time/Clock", "currentInstant()", Clock.class, "instantIfSimulated");
+        if (Runtime.version().feature() < 17) {
+            on("java/time/Clock$SystemClock", "instant()", Clock.class, "instantIfSimulated");
+        } else {
+            on("java/time/Clock", "currentInstant()", Clock.class, "instantIfSimulated");
+        }
         on(CONCURRENT + "ThreadPoolExecutor", "<init>(", Pools.class, "created");
         on(CONCURRENT + "ThreadPoolExecutor", "execute(", Pools.class, "execute");
         on(CONCURRENT + "ThreadPoolExecutor", "prestartAllCoreThreads(", Pools.class, "prestart");

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files in the frontend's folder of images at one moment. */
@@ -40,7 +41,7 @@ public final class Images {
 
     private static List<Path> files() throws IOException {
         try (Stream<Path> all = Files.walk(Path.of(System.getenv("STARROCKS_HOME"), "meta/image"))) {
-            return all.filter(Files::isRegularFile).toList();
+            return all.filter(Files::isRegularFile).collect(Collectors.toList());
         }
     }
 }

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import jdk.internal.org.objectweb.asm.tree.ClassNode;
-import jdk.internal.org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Lists the frontend's code on the class path, loaded or not, for stepping/listing.ts. */
 final class Listing {
@@ -47,7 +48,7 @@ final class Listing {
             return;
         }
         try (Stream<Path> files = Files.walk(root.resolve(Hooks.OWN))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(Files::isRegularFile).collect(Collectors.toList())) {
                 add(root.relativize(file).toString(), Digests.checksum(Files.readAllBytes(file)));
             }
         }
@@ -81,7 +82,7 @@ final class Listing {
                 Digests digests = new Digests(method);
                 appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
                 for (SourceLine line : digests.lines) {
-                    appendRow(text, "line", line.number(), line.probes(), digests.ofLine(line), digests.targetsOf(line));
+                    appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line));
                 }
             }
         }

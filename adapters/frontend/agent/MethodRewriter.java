@@ -2,10 +2,10 @@ package tabletproof;
 
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
-import jdk.internal.org.objectweb.asm.Label;
-import jdk.internal.org.objectweb.asm.MethodVisitor;
-import jdk.internal.org.objectweb.asm.Opcodes;
-import jdk.internal.org.objectweb.asm.Type;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Adds calls of the agent where a method begins and ends, and where it takes a monitor. */
 final class MethodRewriter extends MethodVisitor implements Opcodes {
@@ -26,7 +26,7 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
     private final ArrayDeque<Method> atExit = new ArrayDeque<>(2);
 
     MethodRewriter(MethodVisitor next, String type, int access, String name, String descriptor) {
-        super(ClassRewriter.API, next);
+        super(ASM9, next);
         this.type = type;
         this.access = access;
         this.name = name;

@@ -24,24 +24,46 @@ final class Orders {
 
     private static void change(String order, String argument) throws Exception {
         switch (order) {
-            case "save" -> save(Long.parseLong(argument));
-            case "mute" -> Baseline.mute(argument);
-            case "reset" -> reset(Long.parseLong(argument));
-            case "schedule" -> Schedule.change(Long.parseLong(argument));
-            case "changeLeader" -> Journal.changeLeader(argument.equals("image"));
-            default -> restart(order, argument);
+            case "save":
+                save(Long.parseLong(argument));
+                break;
+            case "mute":
+                Baseline.mute(argument);
+                break;
+            case "reset":
+                reset(Long.parseLong(argument));
+                break;
+            case "schedule":
+                Schedule.change(Long.parseLong(argument));
+                break;
+            case "changeLeader":
+                Journal.changeLeader(argument.equals("image"));
+                break;
+            default:
+                restart(order, argument);
         }
     }
 
     /** The steps by which a frontend with shared data starts again. */
     private static void restart(String order, String argument) throws Exception {
         switch (order) {
-            case "crash" -> SharedJournals.crash(Long.parseLong(argument));
-            case "recover" -> SharedJournals.recover();
-            case "saveTimers" -> Baseline.saveTimers();
-            case "restoreTimers" -> Baseline.restoreTimers(Long.parseLong(argument));
-            case "wake" -> Timers.wake(argument);
-            default -> throw new IllegalArgumentException(order);
+            case "crash":
+                SharedJournals.crash(Long.parseLong(argument));
+                break;
+            case "recover":
+                SharedJournals.recover();
+                break;
+            case "saveTimers":
+                Baseline.saveTimers();
+                break;
+            case "restoreTimers":
+                Baseline.restoreTimers(Long.parseLong(argument));
+                break;
+            case "wake":
+                Timers.wake(argument);
+                break;
+            default:
+                throw new IllegalArgumentException(order);
         }
     }
 

@@ -1,26 +1,27 @@
 package tabletproof;
 
-import jdk.internal.org.objectweb.asm.ClassReader;
-import jdk.internal.org.objectweb.asm.ClassWriter;
-import jdk.internal.org.objectweb.asm.Opcodes;
-import jdk.internal.org.objectweb.asm.tree.AbstractInsnNode;
-import jdk.internal.org.objectweb.asm.tree.ClassNode;
-import jdk.internal.org.objectweb.asm.tree.InsnList;
-import jdk.internal.org.objectweb.asm.tree.InsnNode;
-import jdk.internal.org.objectweb.asm.tree.LdcInsnNode;
-import jdk.internal.org.objectweb.asm.tree.MethodInsnNode;
-import jdk.internal.org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Inserts calls of {@link Coverage}. They add no jump, so the stack map frames stay valid. */
 final class Probes implements Opcodes {
     /** Two operands and an id. */
     private static final int MORE_STACK = 3;
+    /** In the order of the opcodes, which come in pairs: first those with one operand, then those with two. */
+    private static final String[] COMPARISONS = {"equal", "less", "greater"};
 
     private Probes() {}
 
     static ClassNode parse(byte[] bytes) {
         ClassNode type = new ClassNode();
-        new ClassReader(bytes).accept(type, 0);
+        ClassFiles.reader(bytes).accept(type, 0);
         return type;
     }
 
@@ -50,7 +51,7 @@ final class Probes implements Opcodes {
     }
 
     private static void insert(InsnList code, SourceLine line, int firstId) {
-        AbstractInsnNode first = line.instructions().get(0);
+        AbstractInsnNode first = line.instructions.get(0);
         // Frames name a new object by the label of its NEW, so nothing may come between the two.
         code.insertBefore(first.getOpcode() == NEW ? first.getNext() : first, call("hit", "(I)V", firstId));
         int id = firstId + 1;
@@ -62,18 +63,12 @@ final class Probes implements Opcodes {
 
     /** Repeats the comparison of a jump on a copy of its operands. */
     private static InsnList before(int jump, int id) {
-        String ofNumbers = "(III)V";
-        String ofReferences = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
-        return switch (jump) {
-            case IFEQ, IFNE -> call("equal", ofNumbers, id, DUP, ICONST_0);
-            case IFLT, IFGE -> call("less", ofNumbers, id, DUP, ICONST_0);
-            case IFGT, IFLE -> call("greater", ofNumbers, id, DUP, ICONST_0);
-            case IF_ICMPEQ, IF_ICMPNE -> call("equal", ofNumbers, id, DUP2);
-            case IF_ICMPLT, IF_ICMPGE -> call("less", ofNumbers, id, DUP2);
-            case IF_ICMPGT, IF_ICMPLE -> call("greater", ofNumbers, id, DUP2);
-            case IF_ACMPEQ, IF_ACMPNE -> call("same", ofReferences, id, DUP2);
-            default -> call("same", ofReferences, id, DUP, ACONST_NULL);
-        };
+        if (jump >= IF_ACMPEQ) {
+            int[] operands = jump <= IF_ACMPNE ? new int[] {DUP2} : new int[] {DUP, ACONST_NULL};
+            return call("same", "(Ljava/lang/Object;Ljava/lang/Object;I)V", id, operands);
+        }
+        int[] operands = jump >= IF_ICMPEQ ? new int[] {DUP2} : new int[] {DUP, ICONST_0};
+        return call(COMPARISONS[(jump - IFEQ) / 2 % COMPARISONS.length], "(III)V", id, operands);
     }
 
     private static InsnList call(String name, String descriptor, int id, int... operands) {

@@ -23,30 +23,48 @@ final class SavedField {
         owner = isStatic ? UNSAFE.staticFieldBase(field) : object;
         offset = isStatic ? UNSAFE.staticFieldOffset(field) : UNSAFE.objectFieldOffset(field);
         bytes = BYTES.getOrDefault(field.getType(), REFERENCE);
-        reference = bytes == REFERENCE ? UNSAFE.getReference(owner, offset) : null;
-        bits = switch (bytes) {
-            case Long.BYTES -> UNSAFE.getLong(owner, offset);
-            case Integer.BYTES -> UNSAFE.getInt(owner, offset);
-            case Short.BYTES -> UNSAFE.getShort(owner, offset);
-            case Byte.BYTES -> UNSAFE.getByte(owner, offset);
-            default -> 0;
-        };
+        reference = bytes == REFERENCE ? References.get(owner, offset) : null;
+        bits = readBits();
+    }
+
+    private long readBits() {
+        switch (bytes) {
+            case Long.BYTES:
+                return UNSAFE.getLong(owner, offset);
+            case Integer.BYTES:
+                return UNSAFE.getInt(owner, offset);
+            case Short.BYTES:
+                return UNSAFE.getShort(owner, offset);
+            case Byte.BYTES:
+                return UNSAFE.getByte(owner, offset);
+            default:
+                return 0;
+        }
     }
 
     void restore() {
         switch (bytes) {
-            case Long.BYTES -> UNSAFE.putLong(owner, offset, bits);
-            case Integer.BYTES -> UNSAFE.putInt(owner, offset, (int) bits);
-            case Short.BYTES -> UNSAFE.putShort(owner, offset, (short) bits);
-            case Byte.BYTES -> UNSAFE.putByte(owner, offset, (byte) bits);
-            default -> restoreReference();
+            case Long.BYTES:
+                UNSAFE.putLong(owner, offset, bits);
+                break;
+            case Integer.BYTES:
+                UNSAFE.putInt(owner, offset, (int) bits);
+                break;
+            case Short.BYTES:
+                UNSAFE.putShort(owner, offset, (short) bits);
+                break;
+            case Byte.BYTES:
+                UNSAFE.putByte(owner, offset, (byte) bits);
+                break;
+            default:
+                restoreReference();
         }
     }
 
     /** Each write of a reference is work for the next garbage collection, and few have changed. */
     private void restoreReference() {
-        if (UNSAFE.getReference(owner, offset) != reference) {
-            UNSAFE.putReference(owner, offset, reference);
+        if (References.get(owner, offset) != reference) {
+            References.put(owner, offset, reference);
         }
     }
 }

@@ -44,8 +44,8 @@ final class Schedule {
 
     /** The first schedules put ids in ascending order, as sorted and linked tables mostly have them, and then descending. */
     static long placeOf(Object key) {
-        if (number <= 6 && key instanceof Long id) {
-            return number <= 3 ? id : -id;
+        if (number <= 6 && key instanceof Long) {
+            return number <= 3 ? (Long) key : -(Long) key;
         }
         return scrambled(Objects.hashCode(key));
     }

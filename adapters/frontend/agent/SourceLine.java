@@ -2,20 +2,27 @@ package tabletproof;
 
 import java.util.ArrayList;
 import java.util.List;
-import jdk.internal.org.objectweb.asm.Opcodes;
-import jdk.internal.org.objectweb.asm.tree.AbstractInsnNode;
-import jdk.internal.org.objectweb.asm.tree.JumpInsnNode;
-import jdk.internal.org.objectweb.asm.tree.LineNumberNode;
-import jdk.internal.org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Consecutive instructions of one line. The head of a loop has two such parts. Without debug data the number is 0. */
-record SourceLine(int number, List<AbstractInsnNode> instructions) {
+final class SourceLine {
+    final int number;
+    final List<AbstractInsnNode> instructions = new ArrayList<>();
+
+    private SourceLine(int number) {
+        this.number = number;
+    }
+
     static List<SourceLine> allOf(MethodNode method) {
         List<SourceLine> lines = new ArrayList<>();
-        SourceLine line = new SourceLine(0, new ArrayList<>());
+        SourceLine line = new SourceLine(0);
         for (AbstractInsnNode node : method.instructions) {
-            if (node instanceof LineNumberNode start) {
-                line = new SourceLine(start.line, new ArrayList<>());
+            if (node instanceof LineNumberNode) {
+                line = new SourceLine(((LineNumberNode) node).line);
             } else if (node.getOpcode() >= 0) {
                 if (line.instructions.isEmpty()) {
                     lines.add(line);

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 
 /** A file system of Hadoop on the kit's object store. steppedSharedData/fileService.ts describes the requests. */
 public final class Store {
@@ -21,7 +22,15 @@ public final class Store {
     private static final byte DENIED = 2;
     private static final Map<Object, Access> ACCESS = new WeakHashMap<>();
 
-    private record Access(URI bucket, String login) {}
+    private static final class Access {
+        final URI bucket;
+        final String login;
+
+        Access(URI bucket, String login) {
+            this.bucket = bucket;
+            this.login = login;
+        }
+    }
 
     private Store() {}
 
@@ -118,15 +127,18 @@ public final class Store {
 
     private static byte[] ask(String head, byte... body) throws IOException {
         byte[] reply = Network.call("store", 1, Network.headed(head, body));
-        return switch (reply[0]) {
-            case MISSING -> throw new FileNotFoundException(head.split("\t")[1]);
-            case DENIED -> throw new AccessDeniedException(head.split("\t")[1]);
-            default -> Arrays.copyOfRange(reply, 1, reply.length);
-        };
+        switch (reply[0]) {
+            case MISSING:
+                throw new FileNotFoundException(head.split("\t")[1]);
+            case DENIED:
+                throw new AccessDeniedException(head.split("\t")[1]);
+            default:
+                return Arrays.copyOfRange(reply, 1, reply.length);
+        }
     }
 
     private static Object statusesIn(Object self, byte[] reply) throws Exception {
-        List<String> lines = new String(reply, StandardCharsets.UTF_8).lines().toList();
+        List<String> lines = new String(reply, StandardCharsets.UTF_8).lines().collect(Collectors.toList());
         Object statuses = Array.newInstance(type("FileStatus"), lines.size());
         for (int i = 0; i < lines.size(); i++) {
             String[] cells = lines.get(i).split("\t");

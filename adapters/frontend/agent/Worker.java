@@ -50,7 +50,7 @@ final class Worker extends Thread {
             getUncaughtExceptionHandler().uncaughtException(this, e);
         }
         // Which worker a task gets depends on earlier scenarios, so none may leave a trace.
-        Scheduler.UNSAFE.putReference(this, LOCALS, null);
+        References.put(this, LOCALS, null);
         Thread.interrupted();
     }
 }

@@ -1,17 +1,48 @@
 import { spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const sourceFolder = fileURLToPath(new URL('../agent', import.meta.url));
 const JAR = 'agent.jar';
-const MANIFEST = `Premain-Class: tabletproof.Agent\nCan-Retransform-Classes: true\nBoot-Class-Path: ${JAR}\n`;
+const libraries = ['asm', 'asm-tree'];
+const MANIFEST = `Premain-Class: tabletproof.Agent
+Can-Retransform-Classes: true
+Boot-Class-Path: ${[JAR, ...libraries.map((name) => `${name}.jar`)].join(' ')}
+`;
 
-/** The agent uses the JDK's own copy of ASM, and so needs no library. */
-export const agentExports = ['misc', 'org.objectweb.asm', 'org.objectweb.asm.tree'].map(
-  (name) => `--add-exports=java.base/jdk.internal.${name}=ALL-UNNAMED`,
+/** Where Debian and Ubuntu install libraries. */
+const SYSTEM_LIBRARIES = '/usr/share/java';
+
+/** The file descriptor on which the JVM inherits its line to the kit. */
+export const LINE_DESCRIPTOR = 3;
+
+/** The internal packages of the JDK that the agent uses. */
+export const agentExports = ['jdk.internal.misc', 'sun.nio.ch'].map(
+  (name) => `--add-exports=java.base/${name}=ALL-UNNAMED`,
 );
+
+/**
+ * The jars of ASM 9 in the first of these folders that has them all. The frontend's `lib` should come first, since the frontend gets
+ * the agent's copy too.
+ * @throws Error with the cure when none has
+ */
+export function asmJars(...folders: readonly string[]): readonly string[] {
+  for (const folder of [...folders, SYSTEM_LIBRARIES].filter((each) => existsSync(each))) {
+    const files = readdirSync(folder).sort();
+    const jars = libraries.flatMap((name) => files.findLast((file) => isJarOf(name, file)) ?? []);
+    if (jars.length === libraries.length) return jars.map((jar) => join(folder, jar));
+  }
+  const places = [...folders, SYSTEM_LIBRARIES].join(' or ');
+  throw new Error(
+    `the agent needs the jars asm and asm-tree of ASM 9, which are not in ${places}: install libasm-java`,
+  );
+}
+
+function isJarOf(library: string, file: string): boolean {
+  return new RegExp(`^${library}-9[.\\d]*\\.jar$`).test(file);
+}
 
 /** The Java files of the agent. */
 export function agentSources(): readonly string[] {
@@ -22,31 +53,33 @@ export function agentSources(): readonly string[] {
 }
 
 /**
- * Puts the agent's jar into a folder. It is compiled once for each JDK and each version of its source.
+ * Puts the agent's jar into a folder, beside copies of these {@link asmJars}. It is compiled once for each JDK and each version of its source.
  * @returns its path
  * @throws Error with the cure when this Java cannot compile it
  */
-export function buildAgent(javaHome: string, folder: string, cache: string): string {
+export function buildAgent(javaHome: string, folder: string, cache: string, asm: readonly string[]): string {
   const [jar, cached] = [join(folder, JAR), join(cache, `agent-${fingerprint(javaHome)}.jar`)];
+  for (const [nth, file] of asm.entries()) writeFileSync(join(folder, `${libraries[nth]}.jar`), readFileSync(file));
   if (existsSync(cached)) copyFileSync(cached, jar);
   else {
-    compile(javaHome, jar);
+    compile(javaHome, jar, asm);
     keep(jar, cached);
   }
   return jar;
 }
 
 function fingerprint(javaHome: string): string {
-  const hash = createHash('sha256').update(javaHome);
+  const hash = createHash('sha256').update(javaHome).update(MANIFEST);
   for (const file of [join(javaHome, 'release'), ...agentSources()])
     if (existsSync(file)) hash.update(readFileSync(file));
   return hash.digest('hex').slice(0, 16);
 }
 
-function compile(javaHome: string, jar: string): void {
+function compile(javaHome: string, jar: string, asm: readonly string[]): void {
   const [classes, manifest] = [join(dirname(jar), 'agent-classes'), join(dirname(jar), 'agent-manifest')];
   // Code that runs while a class is being loaded must not need invokedynamic.
-  runTool(javaHome, 'javac', ['-XDstringConcat=inline', '-nowarn', ...agentExports, '-d', classes, ...agentSources()]);
+  const options = ['-XDstringConcat=inline', '-nowarn', ...agentExports, '-cp', asm.join(delimiter)];
+  runTool(javaHome, 'javac', [...options, '-d', classes, ...agentSources()]);
   writeFileSync(manifest, MANIFEST);
   runTool(javaHome, 'jar', ['cfm', jar, manifest, '-C', classes, '.']);
 }

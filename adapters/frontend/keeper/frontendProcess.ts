@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Login } from '../backends/streamLoads.ts';
-import { buildAgent } from './agent.ts';
+import { asmJars, buildAgent, LINE_DESCRIPTOR } from './agent.ts';
 import { configure, frontendIn, furnish, plainJava, START_SCRIPT } from './home.ts';
 import { javaHome } from './java.ts';
 import type { Boot } from './orders.ts';
@@ -12,7 +13,7 @@ import type { Ports } from './ports.ts';
 const PROBE_MS = 30_000;
 
 /** Kills the program as soon as its input is closed, which the kernel does also when the keeper is killed. */
-const TETHER = 'exec 3<&0; (read -r _ <&3; kill -9 $$ 2>/dev/null) & exec bash "$@" 3<&-';
+const TETHER = `exec 4<&0; (exec ${LINE_DESCRIPTOR}<&-; read -r _ <&4; kill -9 $$ 2>/dev/null) & exec bash "$@" 4<&-`;
 
 /** The process of a frontend, in a home that outlasts it. */
 export class FrontendProcess {
@@ -42,7 +43,7 @@ export class FrontendProcess {
    */
   async start(boot: Boot): Promise<void> {
     await this.kill();
-    const folder = frontendIn([boot.folder, ...(boot.otherFolders ?? [])].find(existsSync) ?? boot.folder);
+    const folder = folderOf(boot);
     const java = plainJava(this.#home, javaHome(process.env));
     // Its connectors would otherwise ask a cloud for credentials.
     const env = { ...process.env, JAVA_HOME: java, AWS_EC2_METADATA_DISABLED: 'true' };
@@ -53,11 +54,13 @@ export class FrontendProcess {
     this.howEnded = undefined;
     if (boot.isFresh === true) this.#forget();
     const script = [join(this.#home, START_SCRIPT), '--logconsole', ...this.#restoring(boot)];
+    const line = boot.agentSocket === undefined ? undefined : await connected(boot.agentSocket);
     const child = spawn('sh', ['-c', TETHER, 'sh', ...script], {
       cwd: this.#home,
       env,
-      stdio: ['pipe', this.#log, this.#log],
+      stdio: ['pipe', this.#log, this.#log, line ?? 'ignore'],
     });
+    line?.destroy();
     this.#child = child.on('exit', (code, signal) => {
       if (this.#child !== child) return;
       this.#child = undefined;
@@ -71,8 +74,8 @@ export class FrontendProcess {
    * Puts the agent that steps it into its home, and gives the path.
    * @throws Error when its Java cannot compile that
    */
-  buildAgent(cache: string): string {
-    return buildAgent(javaHome(process.env), this.#home, cache);
+  buildAgent(boot: Boot, cache: string): string {
+    return buildAgent(javaHome(process.env), this.#home, cache, asmJars(join(folderOf(boot), 'lib')));
   }
 
   /** Ends it as `kill -9` does, and waits until it is gone. */
@@ -106,4 +109,14 @@ export class FrontendProcess {
     writeFileSync(path, restoreFile);
     return ['--cluster_snapshot'];
   }
+}
+
+function folderOf({ folder, otherFolders = [] }: Boot): string {
+  return frontendIn([folder, ...otherFolders].find(existsSync) ?? folder);
+}
+
+async function connected(path: string): Promise<Socket> {
+  const socket = connect(path);
+  await once(socket, 'connect');
+  return socket;
 }

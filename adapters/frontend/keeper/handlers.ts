@@ -15,7 +15,7 @@ export function handlersFor(
   const nothing = (): null => null;
   return {
     boot: (boot) => frontend.start(boot).then(nothing),
-    buildAgent: async (cache) => frontend.buildAgent(cache),
+    buildAgent: async ({ boot, cache }) => frontend.buildAgent(boot, cache),
     kill: () => frontend.kill().then(nothing),
     howEnded: async () => frontend.howEnded ?? null,
     restoreState: (login) => frontend.restoreState(login),

@@ -16,6 +16,8 @@ export interface Boot {
   readonly configuration: readonly string[];
   /** Tells the agent what to hook, if it is stepped. */
   readonly hasSharedData?: boolean;
+  /** The socket on which the kit waits for the agent, if it is stepped. */
+  readonly agentSocket?: string;
   /** More options for Java. */
   readonly javaOptions?: readonly string[];
   /** Whether a debugger may attach. */
@@ -33,7 +35,7 @@ export interface Orders {
   /** Starts the frontend, and kills the one before, if there is one. Its journal stays. */
   boot(boot: Boot): null;
   /** Compiles the agent that steps a frontend, unless this cache has it. @returns its jar */
-  buildAgent(cache: string): string;
+  buildAgent(given: { readonly boot: Boot; readonly cache: string }): string;
   kill(nothing: null): null;
   /** @returns how the frontend has ended by itself; null when it has not */
   howEnded(nothing: null): string | null;

@@ -9,7 +9,7 @@ import type { Choice } from './choice.ts';
 type Use = Pick<FrontendOptions, 'clock' | 'hasSharedData' | 'configuration'>;
 
 /** The agent uses internal classes of the JDK. */
-const agentVersions = { from: 17, to: 21 };
+const agentVersions = { from: 11, to: 21 };
 
 /** Hadoop before 3.4.3 calls `Subject.getSubject`, which throws from Java 23 on. The frontend starts all the same. */
 const oldHadoop = { jar: /^hadoop-(?:common|client-api)-3\.(?:[0-3]\.\d+|4\.[0-2])\.jar$/, newestJava: 22 };

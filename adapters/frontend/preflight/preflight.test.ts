@@ -69,7 +69,7 @@ describe('Java', () => {
   test.each<[string, FrontendOptions, string]>([
     ['jdk1.8', {}, 'is Java 8, and this frontend needs at least 17'],
     ['jdk25', { hasSharedData: true }, 'hadoop-common-3.4.1.jar uploads snapshots only up to Java 22'],
-    ['jdk25', { clock: 'virtual' }, 'the virtual clock needs 17 to 21'],
+    ['jdk25', { clock: 'virtual' }, 'the virtual clock needs 11 to 21'],
     ['jre17', { clock: 'virtual' }, 'has no javac'],
   ])('%s is replaced for %j, or else refused', (name, use, why) => {
     const env = { JAVA_HOME: join(installed(name), name) };

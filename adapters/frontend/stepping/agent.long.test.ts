@@ -1,16 +1,15 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { changedMethods, otherChangedFiles } from '../../adapter.ts';
-import { agentExports, agentSources, buildAgent } from '../keeper/agent.ts';
+import { agentExports, agentSources, asmJars, buildAgent, LINE_DESCRIPTOR } from '../keeper/agent.ts';
 import { javaHome } from '../keeper/java.ts';
 import { agentOptions } from './jvm.ts';
-import { Line } from './line.ts';
+import { greeted, Line } from './line.ts';
 import { Listing } from './listing.ts';
 import { Simulation } from './simulation.ts';
 
@@ -20,23 +19,23 @@ const folder = (): string => mkdtempSync(join(root, 'f'));
 const tool = (name: string): string => join(javaHome(process.env), 'bin', name);
 const sourceOf = (name: string): string => fileURLToPath(new URL(`../testing/${name}.java`, import.meta.url));
 const cache = join(root, 'cache');
+const asm = asmJars();
 let jar = '';
 
 beforeAll(() => {
-  jar = buildAgent(javaHome(process.env), root, cache);
+  jar = buildAgent(javaHome(process.env), root, cache, asm);
   execFileSync(tool('javac'), ['-g', '-d', root, sourceOf('Toy'), sourceOf('Quorum')]);
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
 async function startToy(bootMs = 0, hangSeconds = 100, classPath = root): Promise<Simulation> {
-  const path = join(folder(), 'line');
-  const server = createServer().listen(path);
-  await once(server, 'listening');
-  const options = [...agentOptions(jar, path, bootMs, hangSeconds), '-cp', classPath];
-  const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy'], { stdio: 'ignore' });
+  const options = [...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath];
+  const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy'], {
+    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+  });
   onTestFinished(() => void java.kill('SIGKILL'));
-  const line = new Line(await new Promise<Socket>((resolve) => server.once('connection', resolve)), 200_000);
-  server.close();
+  const socket = java.stdio[LINE_DESCRIPTOR];
+  const line = new Line(await greeted(socket instanceof Duplex ? socket : expect.unreachable()), 200_000);
   const simulation = new Simulation(line, (await line.opened).nowMs);
   await simulation.order('save', START_MS / 2);
   return simulation;
@@ -71,7 +70,7 @@ test('waits take their virtual time, rounded up to milliseconds', async () => {
   // The third task waits for one of two threads.
   expect(await play(toy, ['pool'])).toEqual(['[30, 10, 15]']);
   expect(await play(toy, ['monitor'])).toEqual(['[30, 40]']);
-  expect(await play(toy, ['notify'])).toEqual(['[7, 7]']);
+  expect(await play(toy, ['signals'])).toEqual(['[7, 7]']);
   expect(await play(toy, ['interrupt'])).toEqual(['21']);
 });
 
@@ -114,7 +113,7 @@ test('a reset lets work end that is under way, and names a thread that never end
 });
 
 test('a step that hangs is told with its thread and stack', async () => {
-  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'main'.*Wishes.waitFor/s);
+  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'main'.*Wishes.hang/s);
 });
 
 test('hooks that a program lacks are named, and this JDK has all of its own', async () => {
@@ -130,13 +129,23 @@ test('a call from a thread that is not stepped ends the simulation, and is named
 test('the agent is compiled once, and a Java without a compiler is told the cure', () => {
   const [cached = ''] = readdirSync(cache);
   writeFileSync(join(cache, cached), 'from the cache');
-  expect(readFileSync(buildAgent(javaHome(process.env), folder(), cache), 'utf8')).toBe('from the cache');
-  expect(() => buildAgent(root, folder(), cache)).toThrow(/it has no javac.*JDK 17 or 21/);
+  expect(readFileSync(buildAgent(javaHome(process.env), folder(), cache, asm), 'utf8')).toBe('from the cache');
+  expect(() => buildAgent(root, folder(), cache, asm)).toThrow(/it has no javac.*JDK 17 or 21/);
 });
 
 test('the compiler has no warning about the agent', () => {
   const out = folder();
-  execFileSync(tool('javac'), ['-Xlint:all', '-Werror', ...agentExports, '-d', out, ...agentSources()]);
+  execFileSync(tool('javac'), [
+    '-Xlint:all,-path',
+    '-XDignore.symbol.file',
+    '-Werror',
+    ...agentExports,
+    '-cp',
+    asm.join(':'),
+    '-d',
+    out,
+    ...agentSources(),
+  ]);
   expect(existsSync(join(out, 'tabletproof', 'Agent.class'))).toBe(true);
 });
 

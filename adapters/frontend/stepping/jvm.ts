@@ -1,19 +1,20 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { connect, createServer, type Socket } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import type { Duplex } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EPOCH_MS } from '../../../model/views/columns.ts';
 import { GoneError, TargetError } from '../../adapter.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Target } from '../../starrocks/connection/target.ts';
 import { openWire, type Wire } from '../../starrocks/connection/wire.ts';
-import { agentExports } from '../keeper/agent.ts';
+import { agentExports, LINE_DESCRIPTOR } from '../keeper/agent.ts';
 import { type Boot, socketsIn } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { BOOT_MS } from '../started.ts';
-import { Line, SteppingError } from './line.ts';
+import { greeted, Line, SteppingError } from './line.ts';
 import { Simulation } from './simulation.ts';
 
 const HOUR_MS = 3_600_000;
@@ -51,10 +52,10 @@ export interface Jvm {
 }
 
 /** The options with which Java loads the agent. Nothing may depend on the machine's cores or time zone, or on what is compiled. */
-export function agentOptions(jar: string, socket: string, bootMs: number, hangSeconds: number): readonly string[] {
+export function agentOptions(jar: string, bootMs: number, hangSeconds: number): readonly string[] {
   return [
     ...agentExports,
-    `-javaagent:${jar}=${socket}`,
+    `-javaagent:${jar}=${LINE_DESCRIPTOR}`,
     `-Dtabletproof.bootMs=${bootMs}`,
     `-Dtabletproof.hangSeconds=${hangSeconds}`,
     ...['-XX:ActiveProcessorCount=2', '-Djava.util.concurrent.ForkJoinPool.common.parallelism=2'],
@@ -116,22 +117,22 @@ export async function bootJvm(
   return { simulation, wire, access };
 }
 
-async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Socket> {
+async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {
   await keeper.order('kill', null);
-  const jar = await keeper.order('buildAgent', cacheFolder(process.env)).catch((error: Error) => {
+  const jar = await keeper.order('buildAgent', { boot, cache: cacheFolder(process.env) }).catch((error: Error) => {
     throw error instanceof GoneError ? error : new SteppingError(error.message);
   });
   const path = socketsIn(keeper.folder).agent;
   const server = createServer().listen(path);
   try {
     await once(server, 'listening');
-    const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
+    const connected = new Promise<Duplex>((resolve) => server.once('connection', resolve)).then(greeted);
     const javaOptions = [
-      ...agentOptions(jar, path, bootMs, boot.isDebugged ? 0 : HANG_SECONDS),
+      ...agentOptions(jar, bootMs, boot.isDebugged ? 0 : HANG_SECONDS),
       ...(boot.javaOptions ?? []),
       `-Dtabletproof.sharedData=${boot.hasSharedData === true}`,
     ];
-    await keeper.order('boot', { ...boot, javaOptions });
+    await keeper.order('boot', { ...boot, javaOptions, agentSocket: path });
     return await duringBoot('load the agent', async () => {
       keeper.expectThere();
       const how = boot.mayEnd === true ? await keeper.order('howEnded', null) : null;

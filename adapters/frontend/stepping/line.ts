@@ -12,6 +12,16 @@ export interface Turn {
   readonly frames: readonly Frame[];
 }
 
+/** Takes the byte by which the agent says that it is loaded. It never comes if Java ends before. */
+export function greeted(socket: Duplex): Promise<Duplex> {
+  return new Promise((resolve) =>
+    socket.once('data', (bytes: Buffer) => {
+      socket.pause().unshift(bytes.subarray(1));
+      resolve(socket);
+    }),
+  );
+}
+
 /** The line to the agent. Only one side acts at a time. */
 export class Line {
   readonly #socket: Duplex;
@@ -30,6 +40,7 @@ export class Line {
     this.#silenceMs = silenceMs;
     this.opened = this.#listen();
     onMessages(socket, (cursor) => this.#hear(readFrame(cursor)));
+    socket.resume();
   }
 
   /** Says these frames, and lets the frontend run until it has something to say, at most until this moment. */

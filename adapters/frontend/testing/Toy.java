@@ -63,27 +63,31 @@ public final class Toy {
 
     private static final class Wishes {
         static Object carryOut(String wish) throws Exception {
-            return switch (wish) {
-                case "time" -> time();
-                case "luck" -> luck();
-                case "table" -> table();
-                case "copy" -> copy();
-                case "queue" -> queue();
-                case "count" -> List.of(STATE.add(++count), STATE, ++Late.count);
-                default -> waitFor(wish);
-            };
+            return Wishes.class.getDeclaredMethod(wish).invoke(null);
         }
 
-        static Object waitFor(String wish) throws Exception {
-            return switch (wish) {
-                case "pool" -> inPool(() -> after(30), () -> after(10), () -> after(5));
-                case "monitor" -> inPool(() -> locked(30), () -> locked(10));
-                case "notify" -> inPool(Wishes::awaitSignal, Wishes::signal);
-                case "interrupt" -> interrupt();
-                case "stray" -> callFromLibrary();
-                case "block" -> new CountDownLatch(1).await(1000, TimeUnit.DAYS);
-                default -> new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).accept();
-            };
+        static Object count() {
+            return List.of(STATE.add(++count), STATE, ++Late.count);
+        }
+
+        static Object pool() throws Exception {
+            return inPool(() -> after(30), () -> after(10), () -> after(5));
+        }
+
+        static Object monitor() throws Exception {
+            return inPool(() -> locked(30), () -> locked(10));
+        }
+
+        static Object signals() throws Exception {
+            return inPool(Wishes::awaitSignal, Wishes::signal);
+        }
+
+        static Object block() throws InterruptedException {
+            return new CountDownLatch(1).await(1000, TimeUnit.DAYS);
+        }
+
+        static Object hang() throws IOException {
+            return new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).accept();
         }
 
         static Object time() throws Exception {
@@ -155,7 +159,7 @@ public final class Toy {
             }
         }
 
-        static Object callFromLibrary() throws InterruptedException {
+        static Object stray() throws InterruptedException {
             new Timer().schedule(new TimerTask() {
                 @Override
                 public void run() {
