@@ -101,7 +101,7 @@ export class Agent {
       case taskTypes.create: {
         const [request, { worker }] = [given(task.create, 'a tablet to create'), life.machine];
         if (worker === undefined) return this.#withNews(this.#create(request));
-        await (await worker.tablet(request.tabletId)).create();
+        await (await worker.tablet(request.tabletId)).create(request.sharesFirstVersion === true);
         return this.#withNews({});
       }
       case taskTypes.publish:

@@ -1,5 +1,6 @@
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
 import { bucketOfKey } from '../../starrocks/statements/bucketKeys.ts';
+import { storeRows } from '../computeNodes/load.ts';
 import type { Worker } from '../computeNodes/worker.ts';
 import { type Replicas, statusCodes } from '../messages/common.ts';
 import { quorums, type TableSink, type Term } from '../messages/plans.ts';
@@ -67,7 +68,7 @@ export async function writeToStore(
 ): Promise<Written> {
   const rows = rowsByTablet(sink, values);
   if (rows instanceof Refusal) throw rows;
-  for (const [tabletId, own] of rows) await (await worker.tablet(tabletId)).write(sink.transactionId, own);
+  await storeRows(worker, { id: sink.transactionId, hasCombinedLog: sink.hasCombinedLog }, rows);
   const touched = sink.location.tablets.filter(({ tabletId }) => rows.has(tabletId));
   return { stored: touched.map(({ tabletId, backendIds: [backendId = 0] }) => ({ tabletId, backendId })), failed: [] };
 }

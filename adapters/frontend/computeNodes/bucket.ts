@@ -10,8 +10,8 @@ export interface Bucket {
   get(key: string): Promise<string | undefined>;
   put(key: string, text: string): Promise<unknown>;
   delete(key: string): Promise<unknown>;
-  /** The first page of the keys that begin so. */
-  someKeys(prefix: string): Promise<readonly string[]>;
+  /** All keys that begin so. */
+  keys(prefix: string): Promise<readonly string[]>;
 }
 
 /** One that is reached by the S3 API. */
@@ -23,18 +23,20 @@ export function s3Bucket(access: BucketAccess): Bucket {
     },
     put: (key, text) => ask(access, { method: 'PUT', key, body: Buffer.from(text) }),
     delete: (key) => ask(access, { method: 'DELETE', key }),
-    someKeys: async (prefix) => {
-      const query = [['list-type', '2'] as const, ['prefix', prefix] as const];
-      return keysIn((await ask(access, { method: 'GET', key: '', query })).body);
-    },
+    keys: (prefix) => keysFrom(access, prefix),
   };
 }
 
-function keysIn(listing: Buffer): readonly string[] {
-  const below = ({ children }: XmlIn, wanted: string) => children.filter(({ name }) => name === wanted);
-  return below(readXml(listing, 'ListBucketResult'), 'Contents')
-    .flatMap((entry) => below(entry, 'Key'))
-    .map(({ text }) => text);
+async function keysFrom(access: BucketAccess, prefix: string, token?: string): Promise<readonly string[]> {
+  const query = Object.entries({ 'list-type': '2', prefix, ...(token && { 'continuation-token': token }) });
+  const listing = readXml((await ask(access, { method: 'GET', key: '', query })).body, 'ListBucketResult');
+  const keys = below(listing, 'Contents').flatMap((entry) => below(entry, 'Key').map(({ text }) => text));
+  const [next] = below(listing, 'NextContinuationToken');
+  return next?.text ? [...keys, ...(await keysFrom(access, prefix, next.text))] : keys;
+}
+
+function below({ children }: XmlIn, wanted: string): readonly XmlIn[] {
+  return children.filter(({ name }) => name === wanted);
 }
 
 async function ask(access: BucketAccess, request: PlainRequest): Promise<PlainReply> {

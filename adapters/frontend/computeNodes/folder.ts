@@ -8,8 +8,9 @@ const TIMEOUT_MS = 60_000;
 
 /** The folder of a partition in its store, reached by the address and the keys that the star manager has told. */
 export class Folder {
+  /** What the keys of its objects begin with. */
+  readonly prefix: string;
   readonly #bucket: Bucket;
-  readonly #prefix: string;
 
   /** @throws NotOffered for anything but a folder of an S3 store with an endpoint and keys */
   constructor({ store: { s3 }, path }: ShardPlace, open: (access: BucketAccess) => Bucket) {
@@ -23,35 +24,32 @@ export class Folder {
       style: 'path',
       timeoutMs: TIMEOUT_MS,
     });
-    this.#prefix = `${given(/^s3:\/\/[^/]+\/(.*[^/])\/*$/.exec(path)?.[1], 'a folder')}/`;
+    this.prefix = `${given(/^s3:\/\/[^/]+\/(.*[^/])\/*$/.exec(path)?.[1], 'a folder')}/`;
   }
 
-  /** The text of an object; undefined when it is not there. */
-  find(name: string): Promise<string | undefined> {
-    return this.#bucket.get(this.#prefix + name);
+  /** What an object holds; undefined when it is not there. */
+  async find<Content>(name: string): Promise<Content | undefined> {
+    const text = await this.#bucket.get(this.prefix + name);
+    return text === undefined ? undefined : JSON.parse(text);
   }
 
-  /** The text of an object. @throws Refusal when it is not there */
-  async read(name: string): Promise<string> {
-    const text = await this.find(name);
-    if (text === undefined) throw new Refusal(`Not found: ${this.#prefix}${name}`, statusCodes.notFound);
-    return text;
+  /** @throws Refusal that tells of an object which is not there */
+  missing(name: string): never {
+    throw new Refusal(`Not found: ${this.prefix}${name}`, statusCodes.notFound);
   }
 
   /** Stores an object. */
-  async write(name: string, text: string): Promise<void> {
-    await this.#bucket.put(this.#prefix + name, text);
+  async write(name: string, content: unknown): Promise<void> {
+    await this.#bucket.put(this.prefix + name, JSON.stringify(content));
   }
 
   /** Removes objects, whether they are there or not. */
   async remove(names: readonly string[]): Promise<void> {
-    for (const name of names) await this.#bucket.delete(this.#prefix + name);
+    for (const name of names) await this.#bucket.delete(this.prefix + name);
   }
 
-  /** Removes all objects whose names begin so. */
-  async clear(start: string): Promise<void> {
-    const someKeys = () => this.#bucket.someKeys(this.#prefix + start);
-    for (let keys = await someKeys(); keys.length > 0; keys = await someKeys())
-      for (const key of keys) await this.#bucket.delete(key);
+  /** The names of all objects that begin so. */
+  async names(start = ''): Promise<readonly string[]> {
+    return (await this.#bucket.keys(this.prefix + start)).map((key) => key.slice(this.prefix.length));
   }
 }

@@ -4,8 +4,16 @@ import { NotOffered, refusalOf } from '../backends/refusal.ts';
 import { ROW_BYTES } from '../backends/tablet.ts';
 import { statusCodes } from '../messages/common.ts';
 import * as Lake from '../messages/lake.ts';
+import { deleteTablets } from './deletion.ts';
+import { abort } from './load.ts';
+import { logName } from './names.ts';
+import { publish, storeBundle, type Unstored } from './publish.ts';
 import type { LakeTablet } from './tablet.ts';
+import { type Vacuumed, vacuum } from './vacuum.ts';
 import type { Worker } from './worker.ts';
+
+/** For a publication that names no timeout. */
+const PUBLISH_MS = 60_000;
 
 /** How the work on some tablets has ended. */
 interface Ended {
@@ -27,17 +35,15 @@ export class LakeService {
   async answer(method: string, body: Buffer): Promise<Buffer | undefined> {
     switch (method) {
       case 'publish_version':
-        return this.#publish([Lake.publishRequest.decode(body)]);
+        return Lake.publishResponse.encode(await this.#publish(Lake.publishRequest.decode(body)));
       case 'aggregate_publish_version':
-        return this.#publish(Lake.aggregateRequest.decode(body).requests);
+        return Lake.publishResponse.encode(await this.#aggregate(Lake.aggregateRequest.decode(body).requests));
       case 'abort_txn':
-        return Lake.deletionResponse.encode(await this.#forget(Lake.abortRequest.decode(body), 'abort'));
+        return Lake.deletionResponse.encode(await this.#abort(body));
       case 'delete_txn_log':
-        return Lake.deleteLogsResponse.encode(await this.#forget(Lake.deleteLogsRequest.decode(body), 'deleteLog'));
-      case 'delete_tablet': {
-        const { tabletIds } = Lake.deleteTabletsRequest.decode(body);
-        return Lake.deletionResponse.encode(await this.#each(tabletIds, (tablet) => tablet.delete()));
-      }
+        return Lake.deleteLogsResponse.encode(await this.#deleteLogs(body));
+      case 'delete_tablet':
+        return Lake.deletionResponse.encode(await this.#deleteTablets(body));
       case 'drop_table':
         return this.#dropTable(body);
       case 'drop_tablet_cache':
@@ -52,23 +58,46 @@ export class LakeService {
     }
   }
 
-  async #publish(requests: readonly Lake.PublishRequest[]): Promise<Buffer> {
-    const all = await Promise.all(requests.map((each) => this.#each(each.tabletIds, (tablet) => tablet.publish(each))));
-    return Lake.publishResponse.encode(together(all));
+  /** @param unstored takes the versions that the request leaves to another node */
+  #publish(request: Lake.PublishRequest, unstored: Unstored[] = []): Promise<Ended> {
+    return this.#each(request.tabletIds, async (tablet) => {
+      await this.#worker.turnToPublish(request.timeoutMs ?? PUBLISH_MS);
+      const version = await publish(tablet, request);
+      if (version !== undefined) unstored.push(version);
+    });
   }
 
-  #forget(
-    { tabletIds, transactions = [] }: ReturnType<typeof Lake.abortRequest.decode>,
-    how: 'abort' | 'deleteLog',
-  ): Promise<Ended> {
-    return this.#each(tabletIds, async (tablet) => {
-      for (const { id } of transactions) await tablet[how](id);
+  /** Nodes have no state, so this one does the work of the others too. */
+  async #aggregate(requests: readonly Lake.PublishRequest[]): Promise<Ended> {
+    const unstored: Unstored[] = [];
+    const ended = together(await Promise.all(requests.map((request) => this.#publish(request, unstored))));
+    return hasFailed(ended) ? ended : this.#tried([], () => storeBundle(unstored));
+  }
+
+  #abort(body: Buffer): Promise<Ended> {
+    const { tabletIds = [], skipsCleanUp, transactionIds, transactions } = Lake.abortRequest.decode(body);
+    return this.#each(skipsCleanUp === false ? tabletIds : [], async (tablet) => {
+      for (const transaction of transactions ?? withIds(transactionIds)) await abort(tablet, transaction);
+    });
+  }
+
+  #deleteLogs(body: Buffer): Promise<Ended> {
+    const { tabletIds, transactionIds, transactions = [] } = Lake.deleteLogsRequest.decode(body);
+    const all = [...withIds(transactionIds), ...transactions];
+    return this.#each(tabletIds, ({ id, folder }) => folder.remove(all.map((each) => logName(id, each))));
+  }
+
+  #deleteTablets(body: Buffer): Promise<Ended> {
+    const { tabletIds } = Lake.deleteTabletsRequest.decode(body);
+    return this.#tried(tabletIds, async () => {
+      const { folder } = await this.#worker.tablet(Math.min(...tabletIds));
+      await deleteTablets(folder, tabletIds);
     });
   }
 
   async #dropTable(body: Buffer): Promise<Buffer> {
-    const { tabletId, path } = Lake.dropTableRequest.decode(body);
-    const { status } = await this.#tried(tabletId, async () => (await this.#worker.folder(tabletId, path)).clear(''));
+    const { tabletId } = Lake.dropTableRequest.decode(body);
+    const { status } = await this.#each([tabletId], async ({ folder }) => folder.remove(await folder.names()));
     return Lake.deletionResponse.encode({ status });
   }
 
@@ -86,46 +115,55 @@ export class LakeService {
 
   async #vacuum(request: Lake.VacuumRequest): Promise<Buffer> {
     this.#surroundings.onOrder?.(orderOf(request));
-    const oldest = new Map(request.tablets?.map(({ tabletId, minVersion = 0 }) => [tabletId, minVersion]));
-    let version = request.minRetainVersion;
-    const { status } = await this.#each(request.tabletIds ?? [...oldest.keys()], async (tablet, id) => {
-      const left = await tablet.vacuum(request, oldest.get(id) ?? 0);
-      if (left === undefined) version = request.minRetainVersion - 1;
-      else oldest.set(id, left);
+    let reached: Vacuumed = { version: 0, tablets: [] };
+    const { status } = await this.#tried([], async () => {
+      reached = await vacuum(this.#worker, request);
     });
-    const tablets = [...oldest].map(([tabletId, minVersion]) => ({ tabletId, minVersion }));
-    return Lake.vacuumResponse.encode({ status, version, tablets, files: 0, bytes: 0, extraBytes: 0 });
+    return Lake.vacuumResponse.encode({ status, ...reached, files: 0, bytes: 0, extraBytes: 0 });
   }
 
-  async #each(ids: readonly number[] = [], act: (tablet: LakeTablet, id: number) => Promise<void>): Promise<Ended> {
-    const tries = ids.map((id) => this.#tried(id, async () => act(await this.#worker.tablet(id), id)));
+  async #each(ids: readonly number[], act: (tablet: LakeTablet) => Promise<void>): Promise<Ended> {
+    const tries = ids.map((id) => this.#tried([id], async () => act(await this.#worker.tablet(id))));
     return together(await Promise.all(tries));
   }
 
-  async #tried(tabletId: number, act: () => Promise<void>): Promise<Ended> {
+  /** @param tabletIds those that a failure is told of */
+  async #tried(tabletIds: readonly number[], act: () => Promise<void>): Promise<Ended> {
     try {
       await act();
       return fine;
     } catch (error) {
       const refusal = refusalOf(error);
       if (refusal instanceof NotOffered) this.#surroundings.onNotOffered(refusal.what);
-      this.#surroundings.log(`tablet ${tabletId}: ${refusal.message}`);
-      return { failed: [tabletId], status: { code: refusal.code, message: refusal.message } };
+      this.#surroundings.log(`${tabletIds.length > 0 ? `tablet ${tabletIds}` : 'a partition'}: ${refusal.message}`);
+      return { failed: tabletIds, status: { code: refusal.code, message: refusal.message } };
     }
   }
 }
 
-/** A wrong boundary seldom deletes another object, so a comparison sees the boundary itself. */
-function orderOf({ minRetainVersion, graceSeconds, retained }: Lake.VacuumRequest): Order {
+/** A wrong boundary or flag seldom deletes another object, so a comparison sees them. Ids of transactions may differ between builds. */
+function orderOf({ minRetainVersion, graceSeconds, retained, isBundled, deletesLogs }: Lake.VacuumRequest): Order {
   return {
     verb: `vacuum below version ${minRetainVersion}`,
-    terms: { GraceTimestamp: graceSeconds, Retained: retained?.join(', ') },
+    terms: {
+      GraceTimestamp: graceSeconds,
+      Retained: retained?.join(', '),
+      FileBundling: isBundled === true,
+      DeletesLogs: deletesLogs === true,
+    },
   };
+}
+
+function withIds(ids: readonly number[] = []): readonly Lake.Transaction[] {
+  return ids.map((id) => ({ id }));
 }
 
 const fine: Ended = { failed: [], status: { code: statusCodes.ok } };
 
+function hasFailed({ status }: Ended): boolean {
+  return status.code !== statusCodes.ok;
+}
+
 function together(all: readonly Ended[]): Ended {
-  const { status } = all.find(({ failed }) => failed.length > 0) ?? fine;
-  return { failed: all.flatMap(({ failed }) => failed), status };
+  return { failed: all.flatMap(({ failed }) => failed), status: (all.find(hasFailed) ?? fine).status };
 }

@@ -1,121 +1,90 @@
-import { createHash } from 'node:crypto';
-import type { PublishRequest, VacuumRequest } from '../messages/lake.ts';
+import { Refusal } from '../backends/refusal.ts';
+import { statusCodes } from '../messages/common.ts';
+import type { Transaction } from '../messages/lake.ts';
 import type { Folder } from './folder.ts';
+import { FIRST_VERSION, logName, SHARED, versionName } from './names.ts';
 
 /** One version of a tablet. */
-interface Metadata {
-  /** The transaction that has made it, and when that was committed; 0 for the first version. */
-  readonly transactionId: number;
+export interface Metadata {
+  /** The global id of the transaction that has made it, and when that was committed. */
+  readonly globalId?: string | undefined;
   readonly commitSeconds: number;
   /** The objects that hold its rows. */
   readonly segments: readonly string[];
 }
 
+/** One version of several tablets, by their ids. */
+export type Bundle = Readonly<Record<number, Metadata>>;
+
+/** The objects with the rows that a transaction has written, by the ids of their tablets. */
+export type Log = Readonly<Record<number, readonly string[]>>;
+
 /**
- * A tablet in an object store (storage/lake). It has objects for rows, transactions and versions, named as those of StarRocks, with
- * JSON in them. Nothing is cached, so that an object which is gone is missed at once.
+ * A tablet in an object store (storage/lake/tablet_manager.cpp). Its objects are named as those of StarRocks, with JSON in them.
+ * Nothing is cached, so that an object which is gone is missed at once.
  */
 export class LakeTablet {
-  readonly #folder: Folder;
-  readonly #name: string;
+  readonly id: number;
+  /** That of its partition. */
+  readonly folder: Folder;
 
   constructor(id: number, folder: Folder) {
-    this.#folder = folder;
-    this.#name = hex(id);
+    this.id = id;
+    this.folder = folder;
   }
 
-  /** Writes the first version, which is empty. */
-  create(): Promise<void> {
-    return this.#put(1, { transactionId: 0, commitSeconds: 0, segments: [] });
-  }
-
-  /** Stores rows, and the log that names them (delta_writer.cpp). */
-  async write(transactionId: number, rows: readonly string[]): Promise<void> {
-    // A restored cluster uses the ids of transactions again.
-    const id = createHash('md5')
-      .update([transactionId, ...rows].join())
-      .digest('hex');
-    const segments = rows.length === 0 ? [] : [`data/${this.#name}_${id}.dat`];
-    for (const segment of segments) await this.#folder.write(segment, JSON.stringify(rows));
-    await this.#folder.write(this.#log(transactionId), JSON.stringify(segments));
+  /** Writes the first version, for itself or for all tablets of the partition. */
+  create(isShared: boolean): Promise<void> {
+    const empty: Metadata = { commitSeconds: 0, segments: [] };
+    return this.folder.write(versionName(isShared ? SHARED : this.id, FIRST_VERSION), empty);
   }
 
   /**
-   * Applies the logs of transactions to a version, and writes the last of the new ones. It may be asked again when the logs are gone
-   * (transactions.cpp).
-   * @throws Refusal when the version or a log is missing
+   * A version, from its own object or else from the shared one; undefined when it is not there.
+   * @param by only a version that this transaction has made counts
+   * @throws Refusal when the shared object is there, and lacks this tablet
    */
-  async publish({ baseVersion, newVersion, transactions }: PublishRequest): Promise<void> {
-    const { id: transactionId = 0, commitSeconds = 0 } = transactions.at(-1) ?? {};
-    const isApplied = (await this.#folder.find(this.#log(transactionId))) === undefined;
-    if (isApplied && (await this.#find(newVersion))?.transactionId === transactionId) return;
-    const segments = [...(await this.#get(baseVersion)).segments];
-    for (const { id } of transactions) segments.push(...JSON.parse(await this.#folder.read(this.#log(id))));
-    await this.#put(newVersion, { transactionId, commitSeconds, segments });
-    // Of several at once the frontend has the logs deleted later.
-    if (transactions.length === 1) await this.deleteLog(transactionId);
+  async find(version: number, by?: Transaction): Promise<Metadata | undefined> {
+    const found = (await this.folder.find<Metadata>(versionName(this.id, version))) ?? (await this.#shared(version));
+    const [made, wanted] = [found?.globalId, by && globalIdOf(by)];
+    return made === undefined || wanted === undefined || made === wanted ? found : undefined;
   }
 
-  /** Removes what a transaction has written. */
-  async abort(transactionId: number): Promise<void> {
-    await this.#folder.remove(JSON.parse((await this.#folder.find(this.#log(transactionId))) ?? '[]'));
-    await this.deleteLog(transactionId);
-  }
-
-  /** Removes the log of a transaction. */
-  deleteLog(transactionId: number): Promise<void> {
-    return this.#folder.remove([this.#log(transactionId)]);
+  /** A version. @throws Refusal when it is not there */
+  async get(version: number): Promise<Metadata> {
+    return (await this.find(version)) ?? this.folder.missing(versionName(this.id, version));
   }
 
   /** The rows of a version. @throws Refusal when an object of it is missing */
   async rowsAt(version: number): Promise<readonly string[]> {
-    const { segments } = await this.#get(version);
-    const texts = await Promise.all(segments.map((segment) => this.#folder.read(segment)));
-    return texts.flatMap((text): readonly string[] => JSON.parse(text));
+    const read = async (name: string) => (await this.folder.find<string[]>(name)) ?? this.folder.missing(name);
+    return (await Promise.all((await this.get(version)).segments.map(read))).flat();
   }
 
   /**
-   * Removes the versions before the one to retain, if that was committed before the time of grace. Nothing is ever compacted, so no rows
-   * become garbage (vacuum.cpp, collect_files_to_vacuum).
-   * @param oldest no version before it is left
-   * @returns the oldest version that is left now; undefined when it is too early
+   * The objects that a transaction has written for it; undefined when there is no log.
+   * @throws Refusal when a combined log lacks this tablet
    */
-  async vacuum(request: VacuumRequest, oldest: number): Promise<number | undefined> {
-    const { minRetainVersion: kept, graceSeconds, retained = [] } = request;
-    const metadata = await this.#find(kept);
-    if (metadata === undefined || (graceSeconds > 0 && metadata.commitSeconds >= graceSeconds)) return undefined;
-    for (let version = Math.max(1, oldest); version < kept; version += 1)
-      if (!retained.includes(version)) await this.#folder.remove([this.#version(version)]);
-    return kept;
+  async writtenBy(transaction: Transaction): Promise<readonly string[] | undefined> {
+    const log = await this.folder.find<Log>(logName(this.id, transaction));
+    return log && this.#partOf(log, statusCodes.internalError);
   }
 
-  /** Removes all of its objects. */
-  async delete(): Promise<void> {
-    for (const kind of ['data', 'log', 'meta']) await this.#folder.clear(`${kind}/${this.#name}_`);
+  async #shared(version: number): Promise<Metadata | undefined> {
+    const name = versionName(SHARED, version);
+    if (version === FIRST_VERSION) return this.folder.find<Metadata>(name);
+    const bundle = await this.folder.find<Bundle>(name);
+    return bundle && this.#partOf(bundle, statusCodes.corruption);
   }
 
-  #put(version: number, metadata: Metadata): Promise<void> {
-    return this.#folder.write(this.#version(version), JSON.stringify(metadata));
-  }
-
-  async #get(version: number): Promise<Metadata> {
-    return JSON.parse(await this.#folder.read(this.#version(version)));
-  }
-
-  async #find(version: number): Promise<Metadata | undefined> {
-    const text = await this.#folder.find(this.#version(version));
-    return text === undefined ? undefined : JSON.parse(text);
-  }
-
-  #version(version: number): string {
-    return `meta/${this.#name}_${hex(version)}.meta`;
-  }
-
-  #log(transactionId: number): string {
-    return `log/${this.#name}_${hex(transactionId)}.log`;
+  #partOf<Part>(shared: Readonly<Record<number, Part>>, code: number): Part {
+    const part = shared[this.id];
+    if (part === undefined) throw new Refusal(`a shared object has nothing of tablet ${this.id}`, code);
+    return part;
   }
 }
 
-function hex(number: number): string {
-  return number.toString(16).toUpperCase().padStart(16, '0');
+/** As it is stored. A frontend that has no global ids sends 0. */
+export function globalIdOf({ globalId = 0n }: Transaction): string | undefined {
+  return globalId > 0n ? String(globalId) : undefined;
 }

@@ -1,9 +1,11 @@
 import { Refusal } from '../backends/refusal.ts';
+import { statusCodes } from '../messages/common.ts';
 import * as Star from '../messages/starManager.ts';
 import { callGrpc, grpcServer } from '../wire/grpc.ts';
 import type { Network } from '../wire/network.ts';
 import { s3Bucket } from './bucket.ts';
 import { Folder } from './folder.ts';
+import type { PublicationQueue } from './publicationQueue.ts';
 import { LakeTablet } from './tablet.ts';
 
 const CALL_MS = 30_000;
@@ -13,6 +15,8 @@ export interface Protocols {
   readonly serve: typeof grpcServer;
   readonly call: typeof callGrpc;
   readonly bucket: typeof s3Bucket;
+  /** Where publications wait; without it they never do. */
+  readonly publications?: Pick<PublicationQueue, 'turn'>;
 }
 
 const realProtocols: Protocols = { serve: grpcServer, call: callGrpc, bucket: s3Bucket };
@@ -54,14 +58,15 @@ export class Worker {
 
   /** A tablet. @throws Refusal when the star manager does not know it */
   async tablet(id: number): Promise<LakeTablet> {
-    return new LakeTablet(id, await this.folder(id));
+    const { status, shard } = Star.shardResponse.decode(await this.#askFor(id));
+    if (shard === undefined) throw new Refusal(`failed to get shard ${id}: ${status?.message}`);
+    return new LakeTablet(id, new Folder(shard.place, this.#protocols.bucket));
   }
 
-  /** The folder of a tablet, or another one in the same store. @throws Refusal when the star manager does not know the tablet */
-  async folder(shardId: number, path?: string): Promise<Folder> {
-    const { status, shard } = Star.shardResponse.decode(await this.#askFor(shardId));
-    if (shard === undefined) throw new Refusal(`failed to get shard ${shardId}: ${status?.message}`);
-    return new Folder({ ...shard.place, path: path ?? shard.place.path }, this.#protocols.bucket);
+  /** Waits until a publication may begin. @throws Refusal when its time is over first */
+  async turnToPublish(timeoutMs: number): Promise<void> {
+    if ((await this.#protocols.publications?.turn(timeoutMs)) === false)
+      throw new Refusal(`the publication has not begun within ${timeoutMs} ms`, statusCodes.timeout);
   }
 
   async #askFor(shardId: number): Promise<Buffer> {

@@ -77,6 +77,8 @@ const createType = struct({
   version: needed(3, i64),
   medium: optional(5, i32),
   partitionId: needed(10, i64),
+  /** In an object store, one object is the first version of all tablets of the partition. */
+  sharesFirstVersion: optional(22, bool),
 });
 export type CreateRequest = ValueOf<typeof createType>;
 

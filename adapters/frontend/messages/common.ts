@@ -11,6 +11,8 @@ export const statusCodes = {
   timeout: 8,
   publishTimeout: 14,
   notFound: 31,
+  corruption: 32,
+  invalidArgument: 33,
   serviceUnavailable: 41,
   versionAlreadyMerged: 45,
 } as const;

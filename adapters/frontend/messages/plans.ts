@@ -78,6 +78,8 @@ const tableSinkType = struct({
   ),
   quorum: optional(18, i32),
   hasPrimaries: optional(19, bool),
+  /** In an object store, the tablets of a partition share the log of the transaction. */
+  hasCombinedLog: optional(29, bool),
 });
 export type TableSink = ValueOf<typeof tableSinkType>;
 

@@ -38,10 +38,17 @@ export const int64: ProtoType<bigint> = {
   },
 };
 
-/** A number of up to 53 bits, or a truth value as 0 or 1. */
+/** A number of up to 53 bits. */
 export const int32: ProtoType<number> = {
   wire: wires.varint,
   read: (cursor) => Number(int64.read(cursor)),
+  write: (value) => int64.write(BigInt(value)),
+};
+
+/** A truth value. */
+export const bool: ProtoType<boolean> = {
+  wire: wires.varint,
+  read: (cursor) => int64.read(cursor) !== 0n,
   write: (value) => int64.write(BigInt(value)),
 };
 
