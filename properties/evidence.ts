@@ -58,6 +58,7 @@ const table: readonly (readonly [ids: string, ...Proving[]])[] = [
   ['SP SN-2 SN-5 SN-10 SJ-8 SJ-9 SJ-17', folder, job, ['data']],
   ['SN-14 SN-20 RF-6', answer, ['catalog'], job],
   ['SN-19', ['data'], folder, ['table', 'Rows']],
+  ['SN-24', answer, ['table', 'Rows'], ['data']],
   ['RS SN-21', answer, ['table', 'Rows'], ['catalog'], ['cluster']],
   ['RS-5 RS-6 RS-8 RS-9 RS-14', answer, folder, job, ['table', 'Rows']],
 ];

@@ -57,7 +57,7 @@ export function narrateSharedData(command: SnapshotCommand): string {
     case 'checkpoint':
       return 'make a checkpoint of the metadata';
     case 'failStore':
-      return `let the ${ordinal(command.nth)} ${command.request} from now on fail`;
+      return `let the ${ordinal(command.nth)} ${command.request} from now on ${command.timesOut === true ? 'time out after taking effect' : 'fail'}`;
     case 'breakStore':
       return command.on ? 'let the store refuse everything' : 'let the store work again';
     case 'damageSnapshot':

@@ -104,6 +104,13 @@ const boundaryMutants: readonly Mutant[] = [
     ...withSnapshotFault({ keepsDataOfDropped: () => false }),
   },
   {
+    name: 'vacuum-takes-pending-logs',
+    clauses: ['S11'],
+    expected: ['SN-24'],
+    story: 'A vacuum deletes the logs of all loads, also of those that are committed and not yet published.',
+    ...withSnapshotFault({ keepsPendingLogs: () => false }),
+  },
+  {
     name: 'boundary-stuck-at-zero',
     clauses: ['S11'],
     expected: ['SN-20'],

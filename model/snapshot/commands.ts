@@ -148,7 +148,13 @@ export type SnapshotCommand =
   /** A metadata checkpoint outside any snapshot job. */
   | { readonly do: 'checkpoint' }
   /** The n-th request of a kind to the store from now on fails, once. */
-  | { readonly do: 'failStore'; readonly request: 'put' | 'delete' | 'list' | 'get'; readonly nth: number }
+  | {
+      readonly do: 'failStore';
+      readonly request: 'put' | 'delete' | 'list' | 'get';
+      readonly nth: number;
+      /** The store of a stepped frontend carries the request out, and only the answer is lost. Any other refuses it. */
+      readonly timesOut?: boolean;
+    }
   /** All requests to the store fail while on. */
   | { readonly do: 'breakStore'; readonly on: boolean }
   /** A part of the folder of the nth job's snapshot is gone or cut short. */

@@ -19,6 +19,8 @@ interface Guards {
   offSwitchesOff(): boolean;
   /** Whether a dropped table's data stays until it is erased. */
   keepsDataOfDropped(): boolean;
+  /** Whether a vacuum spares the logs of loads that are not visible yet. */
+  keepsPendingLogs(): boolean;
   /** Whether committed loads are published when an FE comes up. */
   publishesAfterStart(): boolean;
   /** Whether the files that a broken-off restore left behind go before the next one. */
@@ -35,6 +37,7 @@ const referenceGuards: Cited<Guards> = {
   noticesFailedDelete: cited(['S06', 'S07'], () => true),
   offSwitchesOff: cited(['S07'], () => true),
   keepsDataOfDropped: cited(['S11'], () => true),
+  keepsPendingLogs: cited(['S11'], () => true),
   publishesAfterStart: cited(['S10'], () => true),
   clearsLocalFiles: cited(['S12'], () => true),
   sectionsAreIndependent: cited(['S16'], () => true),

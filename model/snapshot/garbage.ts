@@ -56,12 +56,12 @@ function mayVacuum(
 }
 
 /** The log of a load is of no use once its version lies in the bucket. */
-function removeLogs({ state }: SharedDataDraft, table: Table): void {
+function removeLogs({ planted, state }: SharedDataDraft, table: Table): void {
   const folder = folderOf(logKey(table, 0));
   const keys: string[] = [];
   for (const [key, { content }] of state.bucket.get(folder) ?? []) {
     const isPending = content.kind === 'txnLog' && state.meta.txns.some(({ gtid }) => gtid === content.gtid);
-    if (!isPending) keys.push(key);
+    if (!isPending || !planted.keepsPendingLogs()) keys.push(key);
   }
   state.bucket = withoutObjects(state.bucket, folder, keys);
 }

@@ -72,6 +72,13 @@ export function isStoreUsable({ command, story }: SharedDataStep): boolean {
   return !story.storeBroken && !(command.do === 'breakStore' && command.on);
 }
 
+/** Whether the step counts towards the time that a committed load may take. */
+export function canPublish(step: SharedDataStep): boolean {
+  const { command, after, story } = step;
+  const isSwitched = command.do === 'holdPublish' || command.do === 'heal';
+  return after.isUp && isStoreUsable(step) && !story.publishHeld && !isSwitched;
+}
+
 /** Whether the step counts towards the time that a deletion may take. */
 export function canWork(step: SharedDataStep): boolean {
   return hasOneLeader(step) && isSeen(step) && isStoreUsable(step);

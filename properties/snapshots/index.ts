@@ -7,6 +7,7 @@ import { jobCourseProperties } from './jobCourse.ts';
 import { historyProperties } from './jobHistory.ts';
 import { jobRowProperties } from './jobRows.ts';
 import { scheduleProperties } from './jobSchedule.ts';
+import { loadProperties } from './loads.ts';
 import { nameProperties } from './names.ts';
 import { neededDataProperties } from './neededData.ts';
 import { objectProperties } from './objects.ts';
@@ -29,6 +30,7 @@ export const snapshotProperties: readonly Property[] = [
   ...objectProperties,
   ...faultProperties,
   ...neededDataProperties,
+  ...loadProperties,
   ...restartProperties,
   ...statementProperties,
   ...editionProperties,

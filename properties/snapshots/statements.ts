@@ -40,7 +40,15 @@ const mayBeRefused = excuses<[SharedDataStep]>({
   ...faultyStore,
   'the object may lie elsewhere than the drop says': ({ command, outcome, before }) =>
     command.do === 'dropObject' && outcome.kind === 'refused' && !isSurelyThere(before.catalog, command.object),
+  'a committed load may keep its table from being dropped': ({ command, outcome, story }) =>
+    command.do === 'dropObject' && outcome.kind === 'refused' && holdsCommitted(story, command.object),
 });
+
+function holdsCommitted({ committed, written }: SharedDataStep['story'], object: ClusterObject): boolean {
+  return [...committed.keys()].some(
+    (load) => object.kind === 'database' || (object.kind === 'table' && written.get(load) === object.name),
+  );
+}
 
 /** Scenarios are drawn on the reference, where an object may lie elsewhere. The catalog shows the place of tables alone. */
 function isSurelyThere(catalog: CatalogView, object: ClusterObject): boolean {

@@ -111,7 +111,11 @@ export const snapshotCommands: Cases<SnapshotCommand, 'do'> = {
   checkpoint: ['Makes a checkpoint of the metadata outside any snapshot job.', {}],
   failStore: [
     'Lets the n-th request of a kind to the store from now on fail, once.',
-    { request: oneOf(['put', 'delete', 'list', 'get']), nth: ordinal },
+    {
+      request: oneOf(['put', 'delete', 'list', 'get']),
+      nth: ordinal,
+      timesOut: optional('The store of a stepped frontend carries the request out, and only the answer is lost.', flag),
+    },
   ],
   breakStore: ['All requests to the store fail, or no longer.', { on: flag }],
   damageSnapshot: [

@@ -5,6 +5,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Array;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 public final class Store {
     private static final byte MISSING = 1;
     private static final byte DENIED = 2;
+    private static final byte EXISTS = 3;
+    private static final byte TIMED_OUT = 4;
     private static final Map<Object, Access> ACCESS = new WeakHashMap<>();
 
     private static final class Access {
@@ -78,8 +81,9 @@ public final class Store {
         return stream;
     }
 
-    /** The object is stored when the stream is first closed. */
-    public static Object create(Object self, Object path) throws Exception {
+    /** It is refused at once if something is in the way. The object is stored when the stream is first closed. */
+    public static Object create(Object self, Object path, Object permission, boolean overwrites) throws Exception {
+        ask(head(self, overwrites ? "overwrite" : "create", path));
         String head = head(self, "put", path);
         OutputStream content = new ByteArrayOutputStream() {
             private boolean isClosed;
@@ -127,13 +131,27 @@ public final class Store {
 
     private static byte[] ask(String head, byte... body) throws IOException {
         byte[] reply = Network.call("store", 1, Network.headed(head, body));
+        String key = head.split("\t")[1];
         switch (reply[0]) {
             case MISSING:
-                throw new FileNotFoundException(head.split("\t")[1]);
+                throw new FileNotFoundException(key);
             case DENIED:
-                throw new AccessDeniedException(head.split("\t")[1]);
+                throw new AccessDeniedException(key);
+            case EXISTS:
+                throw alreadyExists(key);
+            case TIMED_OUT:
+                // The timeouts of S3A are of this class, which a frontend can take for an interrupt.
+                throw new SocketTimeoutException(key);
             default:
                 return Arrays.copyOfRange(reply, 1, reply.length);
+        }
+    }
+
+    private static IOException alreadyExists(String key) {
+        try {
+            return (IOException) type("FileAlreadyExistsException").getConstructor(String.class).newInstance(key);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -11,6 +11,7 @@ export class StoreFaults {
   /** Somebody waits for the frontend, so that a request fails without hanging. */
   isUrgent = false;
   readonly #countdown = new Map<StoreOperation, number>();
+  readonly #timingOut = new Set<StoreOperation>();
   readonly #hanging = new EventEmitter();
 
   /** Whether a request hangs. */
@@ -29,8 +30,15 @@ export class StoreFaults {
   }
 
   /** The nth file from now on fails, of those that requests of this kind are about. */
-  arm(operation: StoreOperation, nth: number): void {
+  arm(operation: StoreOperation, nth: number, timesOut = false): void {
     this.#countdown.set(operation, nth);
+    if (timesOut) this.#timingOut.add(operation);
+    else this.#timingOut.delete(operation);
+  }
+
+  /** Whether the request of this kind that fails is carried out all the same. */
+  timesOut(operation: StoreOperation): boolean {
+    return this.#timingOut.has(operation);
   }
 
   /** Counts the files of a request. @returns how many of them come before the one that fails; undefined when none does */

@@ -1,11 +1,11 @@
 import type { Duplex } from 'node:stream';
 import type { Order } from '../../adapter.ts';
-import type { StoreOperation } from '../../objects/endpoint/faults.ts';
 import { createMemoryStore } from '../../objects/memoryStore.ts';
 import { createShelf } from '../../objects/shelf.ts';
 import { Backends } from '../backends/backends.ts';
 import { wait } from '../backends/clock.ts';
 import type { Listeners } from '../backends/machine.ts';
+import { PublicationQueue } from '../computeNodes/publicationQueue.ts';
 import { StoreFaults } from '../sharedData/storeFaults.ts';
 import { SteppingError } from '../stepping/line.ts';
 import type { Simulation } from '../stepping/simulation.ts';
@@ -17,10 +17,17 @@ import { properties } from './store.ts';
 
 /** As in `Store.java`. */
 const STORE: Address = { host: 'store', port: 1 };
-/** A file takes so long to be stored or deleted, as in the reference. A scenario can act between any two. */
+/** A file takes so long to be stored or deleted, as in the reference. A scenario can act meanwhile. */
 const FILE_MS = 1_000;
 /** Compute nodes neither clone nor report. */
 const pace = { cloneMs: 0, reportMs: Number.POSITIVE_INFINITY };
+
+/** What belongs to one frontend's time. */
+interface Attached {
+  readonly network: VirtualNetwork;
+  readonly backends: Backends;
+  readonly publications: PublicationQueue;
+}
 
 /** The store and the compute nodes of a scenario, which outlast its frontends. */
 export class Outside {
@@ -34,7 +41,8 @@ export class Outside {
   beforeFetch: (() => Promise<unknown> | undefined) | undefined;
   readonly #listeners: Listeners;
   readonly #nodes = new Map<string, Address>();
-  #attached: { readonly network: VirtualNetwork; readonly backends: Backends } | undefined;
+  #attached: Attached | undefined;
+  #holdsPublications = false;
 
   constructor(listeners: Listeners) {
     this.#listeners = { ...listeners, onOrder: (order) => void this.orders.push(order) };
@@ -43,18 +51,29 @@ export class Outside {
   /** Lets a frontend reach the store. What an earlier one has asked for is never done, and the nodes are down. */
   async attach(simulation: Simulation): Promise<void> {
     const [network, { clock }] = [simulation.newNetwork(), simulation];
-    const before = (operation: StoreOperation) => {
-      if (operation === 'get') return this.beforeFetch?.();
-      return operation === 'list' || this.faults.isUrgent ? undefined : wait(clock, FILE_MS);
-    };
-    const files = new FileService({ ...this.#listeners, shelf: this.#shelf, faults: this.faults, before });
+    const files = new FileService({
+      ...this.#listeners,
+      shelf: this.#shelf,
+      faults: this.faults,
+      beforeFetch: () => this.beforeFetch?.(),
+      takeTime: (count) => (count === 0 || this.faults.isUrgent ? undefined : wait(clock, count * FILE_MS)),
+    });
     await network.listen(
       STORE,
       headedServer((head, body) => files.answer(head, body)),
       new AbortController().signal,
     );
-    const protocols = virtualProtocols(this.objects);
-    this.#attached = { network, backends: new Backends({ ...this.#listeners, ...pace, network, clock, protocols }) };
+    const publications = new PublicationQueue(clock);
+    publications.hold(this.#holdsPublications);
+    const protocols = virtualProtocols(this.objects, publications);
+    const backends = new Backends({ ...this.#listeners, ...pace, network, clock, protocols });
+    this.#attached = { network, backends, publications };
+  }
+
+  /** The nodes publish nothing from now on, for whichever frontend; or they go on. */
+  holdPublications(isHeld: boolean): void {
+    this.#holdsPublications = isHeld;
+    this.#current.publications.hold(isHeld);
   }
 
   /** Starts the nodes again. They have no state, and get their addresses by their order. */

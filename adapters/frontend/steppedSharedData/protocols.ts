@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { ObjectStore } from '../../objects/store.ts';
 import { Refusal } from '../backends/refusal.ts';
 import type { Bucket } from '../computeNodes/bucket.ts';
+import type { PublicationQueue } from '../computeNodes/publicationQueue.ts';
 import type { Protocols } from '../computeNodes/worker.ts';
 import { opensStore } from './store.ts';
 
@@ -22,8 +23,9 @@ export function headedServer(handle: Handler): (connection: Duplex) => void {
 }
 
 /** Those of compute nodes on the virtual network: the messages of gRPC as `Grpc.java` frames them, and a store in memory. */
-export function virtualProtocols(objects: ObjectStore): Protocols {
+export function virtualProtocols(objects: ObjectStore, publications: PublicationQueue): Protocols {
   return {
+    publications,
     serve: headedServer,
     call: async (connection, method, request) => {
       connection.write(Buffer.concat([Buffer.from(`${method}\n`), request]));
@@ -41,6 +43,6 @@ function bucketOn(objects: ObjectStore): Bucket {
     get: (key) => objects.get(key).then((bytes) => bytes && Buffer.from(bytes).toString()),
     put: (key, text) => objects.put(key, Buffer.from(text)),
     delete: (key) => objects.delete([key]),
-    someKeys: async (prefix) => (await objects.list(prefix)).map(({ key }) => key),
+    keys: async (prefix) => (await objects.list(prefix)).map(({ key }) => key),
   };
 }

@@ -100,6 +100,7 @@ export class SharedDataSession {
         return leader.isUp ? refused('the leader FE is running') : this.#start();
       case 'heal':
         outside.faults.heal();
+        outside.holdPublications(false);
         return leader.isUp ? done : this.#start().then(() => done);
       default:
         return leader.isUp ? this.#actWhileUp(command) : refused('the leader FE is down');
@@ -113,7 +114,10 @@ export class SharedDataSession {
       case 'crashFrontend':
         return this.leader.crash().then(() => done);
       case 'failStore':
-        faults.arm(command.request, command.nth);
+        faults.arm(command.request, command.nth, command.timesOut);
+        return done;
+      case 'holdPublish':
+        this.#parts.outside.holdPublications(command.on);
         return done;
       case 'breakStore':
         faults.isBroken = command.on;

@@ -26,7 +26,10 @@ export function simplerSnapshotCommands(command: SnapshotCommand): readonly Comm
     case 'vacuum':
       return command.full ? [{ ...command, full: false }] : [];
     case 'failStore':
-      return below(command.nth).map((nth) => ({ ...command, nth }));
+      return [
+        ...(command.timesOut === true ? [{ do: command.do, request: command.request, nth: command.nth }] : []),
+        ...below(command.nth).map((nth) => ({ ...command, nth })),
+      ];
     case 'damageSnapshot':
       return [
         ...(command.how === 'truncate' ? [{ ...command, how: 'remove' } as const] : []),

@@ -9,7 +9,7 @@ import {
   stated,
   type Watcher,
 } from '../../judging/index.ts';
-import { isStoreUsable, jobBoundMs, leaderAnswers } from '../conditions.ts';
+import { canPublish, jobBoundMs, leaderAnswers } from '../conditions.ts';
 import { differencesOf, movedBy, tableNamed } from '../differences.ts';
 import {
   comparing,
@@ -216,12 +216,6 @@ const mayNeverPublish = excuses<[SharedDataStep, Ended, boolean]>({
   'the data has moved': (_, { volumes, moments }) =>
     [...movedBy(volumes, moments[0]?.catalog.volumes ?? []).values()].some(({ from, to }) => from !== to),
 });
-
-function canPublish(step: SharedDataStep): boolean {
-  const { command, after, story } = step;
-  const isSwitched = command.do === 'holdPublish' || command.do === 'heal';
-  return after.isUp && isStoreUsable(step) && !story.publishHeld && !isSwitched;
-}
 
 /** Judges the loads that have become visible or are overdue, and forgets them. */
 function judgeWaiting(step: SharedDataStep, say: Say, waiting: Map<string, string>, waitedMs: number): void {

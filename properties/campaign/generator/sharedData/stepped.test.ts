@@ -35,11 +35,11 @@ test.each([3, 11])('in run %i no job can finish until the recycle bin is due', (
   expect(waits.reduce((sum, { seconds }) => sum + seconds, 0)).toBeGreaterThan(900);
 });
 
-test('tables are dropped in every way, and the frontend takes all commands', () => {
+test('tables are dropped in every way, requests time out, and the frontend takes all commands', () => {
   const commands = runs.flatMap(commandsOf);
 
   expect(commands.flatMap(Object.keys)).toEqual(
-    expect.arrayContaining(['force', 'truncatedFirst', 'partitionFirst', 'partitionOnly']),
+    expect.arrayContaining(['force', 'truncatedFirst', 'partitionFirst', 'partitionOnly', 'timesOut']),
   );
   expect(commands.filter((command) => !carriesOut(options, command))).toEqual([]);
 });

@@ -24,8 +24,8 @@ const { createTable, writeTable, dropTable } = objectLetters;
 const MOST_COMMANDS = 80;
 /** The documented interval, and shorter ones that are still longer than a job. */
 const intervals = ['600', '600', '120', '60', '30'];
-/** They start a JVM, or matter only to what does. */
-const aboutRestores: readonly Command['do'][] = ['restore', 'damageSnapshot', 'copyVolume'];
+/** They start a JVM, or matter only to what does; or they make each load block, and drops fail. */
+const scriptedOnly: readonly Command['do'][] = ['restore', 'damageSnapshot', 'copyVolume', 'holdPublish'];
 /** Two more snapshots, and the time that the recycle bin then takes. */
 const untilErased = [intoJob(25), intoJob(25), wait(310), wait(1)];
 
@@ -42,7 +42,7 @@ export function steppedSharedData(run: number, options: WalkOptions, random: Ran
     options,
     random,
   );
-  const adapt = adapting(oneOf(random, intervals));
+  const adapt = adapting(oneOf(random, intervals), Math.floor(run / 2) % 2);
   const episode = restores?.map(adapt) ?? garbageEpisode(run, random);
   const plan = episode === undefined ? usual : { ...usual, opening: [], length: 0, settles: true };
   const end = (course: Course<SharedDataState>): void => {
@@ -60,7 +60,7 @@ function walkPlan(
 ): Plan<SharedDataState> {
   const emphasis =
     profile.edition === undefined ? sharedDataEmphases.snapshot : withEdition(sharedDataEmphases.snapshot);
-  const cheap = new Set([...capabilities].filter((each) => !aboutRestores.some((kind) => kind === each)));
+  const cheap = new Set([...capabilities].filter((each) => !scriptedOnly.some((kind) => kind === each)));
   const plan = planOf(emphasis, Math.min(length, MOST_COMMANDS), cheap, random);
   // Such a release would sleep through the usual interval first.
   const prelude = profile.firstJobAfter === 'firstRound' ? [timeLetters.setInterval, crash, restart] : [];
@@ -85,11 +85,12 @@ function moreLetters(random: Random): readonly SharedDataLetter[] {
   ];
 }
 
-/** Gives the letters of one scenario its interval, and drops tables in all ways that a frontend has. */
-function adapting(interval: string): (letter: SharedDataLetter) => SharedDataLetter {
+/** Gives the letters of one scenario its interval, and drops tables in all ways that a frontend has. Half of the requests that fail time out. */
+function adapting(interval: string, parity: number): (letter: SharedDataLetter) => SharedDataLetter {
   const gone = new Set<string>();
   const adapted = (command: Command, random: Random): Command => {
     if (command.do === 'recoverTable' && gone.has(command.table)) return { do: 'readTable', table: command.table };
+    if (command.do === 'failStore' && command.nth % 2 === parity) return { ...command, timesOut: true };
     if (command.do === 'setConfig' && command.name === INTERVAL && Number(command.value) <= 60)
       return { ...command, value: interval };
     if (command.do !== 'dropObject' || (command.object.kind !== 'table' && command.object.kind !== 'database'))

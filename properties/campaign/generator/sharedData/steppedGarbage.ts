@@ -25,6 +25,17 @@ const filled: readonly Command[] = [
   ]),
 ];
 
+/** A vacuum is due while two loads wait for their publication, which then takes both at once. Their logs must outlast it. */
+const vacuumUnderLoads: readonly Command[] = [
+  advance(5),
+  { do: 'writeTable', table: 't1', load: 'second' },
+  { do: 'holdPublish', on: true },
+  ...['held1', 'held2'].map((load): Command => ({ do: 'writeTable', table: 't1', load })),
+  advance(70),
+  { do: 'holdPublish', on: false },
+  advance(70),
+];
+
 /** No table and no snapshot keeps this volume, only that it is in use. It comes last, since some releases let it go. */
 const volumeInUse: readonly Command[] = [
   { do: 'disableSnapshots' },
@@ -60,6 +71,7 @@ export function garbageEpisode(run: number, random: Random): readonly SharedData
   const perhapsRestart = () => (oneIn(random, 3) ? restart : []);
   const commands: readonly Command[] = [
     ...filled,
+    ...vacuumUnderLoads,
     { do: 'enableSnapshots' },
     ...[advance(100), oneJob, ...oneOf(random, [[], [oneJob]]), ...perhapsRestart()],
     { do: 'breakStore', on: true },
