@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
@@ -35,7 +35,7 @@ describe('what operators bring', () => {
     ],
     [
       'all-replicas-failed',
-      /51200 cannot be read or repaired: all 3 of its replicas have a failed version.*no queryable replica.*Remove nothing yet.*SHOW BACKENDS/s,
+      /51200 cannot be read or repaired: all 3 of its replicas have a failed version.*no queryable replica.*rule out that the files.*SHOW BACKENDS/s,
     ],
     ['clone-stuck-running', /has run for 3 h 40 min with a timeout of 3 min/],
     [
@@ -77,6 +77,7 @@ describe('what operators bring', () => {
       'harmful-truncate-and-replace-offline-disk',
       'no-complete-replica,disk-offline',
       /bring the disk of backend 20011 back.*clears the mark/,
+      'SHOW BACKENDS',
     ],
     ['healthy-beside-refused-decommission', 'too-few-backends', /_statistics_.column_statistics needs 3 replicas/],
     [
@@ -117,6 +118,82 @@ describe('what operators bring', () => {
     );
   });
 
+  test.for<readonly [string, string, RegExp, string?]>([
+    [
+      'truncate-after-restart-without-data-disk',
+      'no-complete-replica',
+      /\[\[\{"act":"other","text":"check the mount, the volume and storage_root_path.*15 min ago.*500.000 GB.*40.000 GB.*clears the marks/,
+    ],
+    [
+      'truncate-while-clone-runs',
+      'no-complete-replica',
+      /"ends":"unknown".*wait and ask again, because a clone still runs/,
+      'REPLICA STATUS',
+    ],
+    ['truncate-seconds-after-failure', 'no-complete-replica', /"ends":"unknown".*only 3 s old, and a report/, '/51200'],
+    [
+      'truncate-without-saving-intact-tablets',
+      'no-complete-replica',
+      /\[\[\{"act":"other","text":"save .*`orders` TABLET \(51210, (?:\d+, ){45}51670\)/,
+    ],
+    [
+      'healthy-beside-failed-jobs-newest-first',
+      'snapshot-jobs-fail',
+      /last 2 snapshot jobs have failed.*Access Denied/,
+    ],
+    ['healthy-from-jobs-filtered-by-state', 'unknown', /does not show all snapshot jobs/, 'cluster_snapshot_jobs'],
+    ['healthy-beside-committed-routine-load-task', 'undecided', /committed and not visible/, 'partitions_meta'],
+    ['leaked-tablets-called-recycle-bin', 'outside-model', /12 days.*they have leaked.*"ends":"not by itself"/],
+    ['other-files-not-named', 'other-files', /272 GB of 492 GB on backend 10011/],
+    [
+      'lost-publish-task-blamed-on-backends',
+      'load-not-published',
+      /agent-task-pool.*\[\[\{"act":"restart leader"/,
+      'PARTITIONS',
+    ],
+    ['start-again-although-disk-is-full', 'source-on-dead-backend', /for backend 10011, make room first/],
+    [
+      'second-on-refused-unmentioned',
+      'statement-refused',
+      /builtin_storage_volume was refused, so snapshots go on to backup only/,
+    ],
+    [
+      'single-replicas-said-to-be-made-anew',
+      'backend-dead',
+      /only replica lies there has no source and is never made anew/,
+      '/statistic/50001',
+    ],
+    ['dead-end-no-capacity-on-follower', 'undecided', /follower that lags.*try it on the leader/, 'SHOW FRONTENDS'],
+    ['dead-end-restore-finds-no-hosts', 'too-few-backends', /compute nodes and no backend.*restore/],
+    ['dead-end-colocate-never-asked', 'undecided', /cannot be carried out/, '/colocation_group'],
+    ['dead-end-discarded-publish-task', 'undecided,undecided', /leader FE has discarded tasks/, 'partitions_meta'],
+    ['scan-info-invalid-unknown', 'undecided', /"harm":"unreadable".*fe.log has the tablet/, 'SHOW BACKENDS'],
+    ['switch-on-without-volume', 'snapshots-off', /SNAPSHOT ON STORAGE VOLUME `backup`/],
+    [
+      'cancel-column-for-rollup',
+      'schema-change',
+      /MATERIALIZED VIEW.*\["CANCEL ALTER TABLE ROLLUP FROM `shop`.`orders`"\]/,
+      '/partitions',
+    ],
+    ['question-missing-in-release', 'backend-blocklisted', /on the blocklist/, 'SHOW BACKEND BLACKLIST'],
+  ])('%s is answered with %s', async ([name, expected, said, asked]) => {
+    const { verdict, problems, doubts } = await documentFor(brought(`misleading/${name}.txt`));
+    const found = [...problems, ...doubts];
+    expect(problems.map(({ cause }) => cause).join() || verdict).toBe(expected);
+    expect(JSON.stringify(found)).toMatch(said);
+    expect(found[0]?.question?.statement).toEqual(asked && expect.stringContaining(asked));
+  });
+
+  test.each([
+    ['FALSE', 0],
+    ['True', 0],
+    ['no', exits.data],
+  ])('validate reads %s in a configuration as YAML 1.2 does', async (value, code) => {
+    const path = join(folder, 'tabletproof.config.yaml');
+    writeFileSync(path, readFileSync(brought('files/config-boolean-in-capitals.yaml'), 'utf8').replace('FALSE', value));
+    expect((await tabletproof(['validate', path])).code).toBe(code);
+  });
+
   test('validate names a Markdown fence, and takes a blank comment', async () => {
     const fenced = await tabletproof(['validate', brought('files/fence-not-named.yaml')]);
     expect(fenced).toMatchObject({
@@ -155,7 +232,7 @@ describe('a text', () => {
     expect(await documentFor(fileWith('Our cluster is stuck, please help.\n'))).toMatchObject({
       code: 2,
       verdict: 'unknown',
-      doubts: [{ question: {} }],
+      doubts: [{ question: {} }, { text: expect.stringContaining('line 1') }],
     });
   });
 

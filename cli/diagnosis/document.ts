@@ -2,6 +2,7 @@ import { citationsOf } from '../../reports/story/citations.ts';
 import { plain } from '../../reports/text.ts';
 import type { Explanation } from './explain.ts';
 import type { Doubt, Outlook, Problem, Question, Quote, Step } from './problem.ts';
+import { type Statement, withoutChanges } from './statements.ts';
 import { distinct } from './words.ts';
 
 /** A row that shows a problem, with the cells that matter. */
@@ -12,7 +13,12 @@ export interface ShownRow {
   readonly cells: Readonly<Record<string, string>>;
 }
 
-export type ShownQuestion = Pick<Question, 'statement' | 'tells'>;
+export type ShownQuestion = Readonly<Record<'statement' | 'tells', string>>;
+
+/** Only documents of earlier versions have a `risk`. */
+export type ShownStep = Omit<Step, 'statements'> & { readonly statements?: readonly string[]; readonly risk?: string };
+
+export type ShownDoubt = Pick<Doubt, 'text'> & Partial<Pick<ShownProblem, 'question' | 'rows'>>;
 
 /** A problem as `--format json` prints it. */
 export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 'why'>, Pick<Outlook, 'ends'> {
@@ -21,7 +27,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
   readonly links: readonly string[];
   readonly outlook: string;
   readonly endsInSeconds?: number;
-  readonly remedies: readonly (readonly Step[])[];
+  readonly remedies: readonly (readonly ShownStep[])[];
   readonly holdsIf: readonly string[];
   readonly question?: ShownQuestion;
   readonly tabletCount: number;
@@ -36,7 +42,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
 export interface ExplanationDocument extends Pick<Explanation, 'verdict' | 'profile' | 'seen' | 'notes'> {
   readonly kind: 'tabletproof-explanation';
   readonly problems: readonly ShownProblem[];
-  readonly doubts: readonly (Pick<Doubt, 'text'> & { readonly question?: ShownQuestion })[];
+  readonly doubts: readonly ShownDoubt[];
 }
 
 /** How the texts of a document are made. */
@@ -56,32 +62,39 @@ const credentials =
 /** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
 export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {
   const { verdict, profile, problems, doubts, seen, notes } = explanation;
-  const clean = (text: string): string => plain(redact(text).replace(credentials, '$1$2***'));
+  const masked = (text: string): string => plain(redact(text).replace(credentials, '$1$2***'));
+  const shown: Shown = {
+    text: (text) => withoutChanges(masked(text)),
+    // Only the names in a statement come from outside.
+    sql: (sql) =>
+      masked(sql).replace(/`(?:[^`]|``)*`?|"(?:\\.|[^"\\])*"?/g, (name) =>
+        withoutChanges(name) === name ? name : '<name>',
+      ),
+    rows: (quotes) => quotes.slice(0, MOST.rows).map((quote) => shownRow(quote, shown.text, hasLines)),
+  };
   return {
     kind: 'tabletproof-explanation',
     verdict,
     profile,
-    problems: problems.map((problem) => shownProblem(problem, clean, hasLines)),
-    doubts: doubts.map(({ text, questions }) => ({ text: clean(text), ...firstOf(questions, clean) })),
+    problems: problems.map((problem) => shownProblem(problem, shown)),
+    doubts: doubts.map(({ text, questions, quotes = [] }) => ({
+      text: shown.text(text),
+      ...(quotes.length === 0 ? {} : { rows: shown.rows(quotes) }),
+      ...firstOf(questions, shown),
+    })),
     seen,
-    notes: notes.map(clean),
+    notes: notes.map(shown.text),
   };
 }
 
-type Clean = (text: string) => string;
+interface Shown {
+  readonly text: (text: string) => string;
+  readonly sql: (statement: Statement) => string;
+  readonly rows: (quotes: readonly Quote[]) => readonly ShownRow[];
+}
 
-function shownProblem(problem: Problem, clean: Clean, hasLines: boolean): ShownProblem {
-  const {
-    cause,
-    harm,
-    outlook,
-    messages = [],
-    remedies = [],
-    provisos = [],
-    questions = [],
-    tablets = [],
-    backends = [],
-  } = problem;
+function shownProblem(problem: Problem, shown: Shown): ShownProblem {
+  const { cause, harm, outlook, messages = [], remedies = [], provisos = [], tablets = [], backends = [] } = problem;
   // Messages that differ only in their numbers say the same.
   const different = messages.filter(
     (text, nth) => nth < 1000 && messages.findIndex((other) => isAlike(text, other)) === nth,
@@ -89,17 +102,17 @@ function shownProblem(problem: Problem, clean: Clean, hasLines: boolean): ShownP
   return {
     cause,
     harm,
-    what: clean(problem.what),
-    rows: problem.quotes.slice(0, MOST.rows).map((quote) => shownRow(quote, clean, hasLines)),
-    messages: different.slice(0, MOST.messages).map(clean),
-    why: clean(problem.why),
+    what: shown.text(problem.what),
+    rows: shown.rows(problem.quotes),
+    messages: different.slice(0, MOST.messages).map(shown.text),
+    why: shown.text(problem.why),
     links: distinct(citationsOf(problem.clauses).map(({ url }) => url)).slice(0, 2),
     ends: outlook.ends,
     outlook: outlook.text,
     ...(outlook.inMs === undefined ? {} : { endsInSeconds: Math.round(outlook.inMs / 1000) }),
-    remedies: remedies.map((steps) => steps.map((step) => shownStep(step, clean))),
+    remedies: remedies.map((steps) => steps.map((step) => shownStep(step, shown))),
     holdsIf: provisos.map(({ text }) => text),
-    ...firstOf(questions, clean),
+    ...firstOf(problem.questions ?? [], shown),
     tabletCount: tablets.length,
     alikeCount: problem.alike?.length ?? 0,
     tablets: tablets.slice(0, MOST.tablets).filter((id) => id > 0),
@@ -111,16 +124,16 @@ function isAlike(one: string, other: string): boolean {
   return one.slice(0, 200).replace(/\d+/g, '') === other.slice(0, 200).replace(/\d+/g, '');
 }
 
-function shownStep({ statements = [], ...step }: Step, clean: Clean): Step {
+function shownStep({ statements = [], ...step }: Step, { text, sql }: Shown): ShownStep {
   const more = statements.length > MOST.statements ? `, with ${statements.length} statements such as these` : '';
-  return { ...step, text: `${step.text}${more}`, statements: statements.slice(0, MOST.statements).map(clean) };
+  return { ...step, text: text(`${step.text}${more}`), statements: statements.slice(0, MOST.statements).map(sql) };
 }
 
-function shownRow({ row, columns }: Quote, clean: Clean, hasLines: boolean): ShownRow {
+function shownRow({ row, columns }: Quote, clean: Shown['text'], hasLines: boolean): ShownRow {
   const { line, sql } = row.sheet;
   const cells = columns.flatMap((name) => {
     const cell = row.text(name);
-    return cell === undefined ? [] : [[name, clean(cell)] as const];
+    return cell === undefined ? [] : [[clean(name), clean(cell)] as const];
   });
   return {
     ...(hasLines ? { line } : {}),
@@ -129,6 +142,6 @@ function shownRow({ row, columns }: Quote, clean: Clean, hasLines: boolean): Sho
   };
 }
 
-function firstOf([first]: readonly Question[], clean: Clean): { readonly question?: ShownQuestion } {
-  return first === undefined ? {} : { question: { statement: clean(first.statement), tells: first.tells } };
+function firstOf([first]: readonly Question[], { sql }: Shown): { readonly question?: ShownQuestion } {
+  return first === undefined ? {} : { question: { statement: sql(first.statement), tells: first.tells } };
 }

@@ -1,26 +1,17 @@
+import { grouped } from '../../model/lists.ts';
 import { counted } from '../../reports/text.ts';
-import { type Evidence, evidenceOf, type Told } from './evidence/evidence.ts';
+import { type Evidence, evidenceOf, isBefore4, type Told } from './evidence/evidence.ts';
 import { type Snapshots, snapshotsIn } from './evidence/snapshots.ts';
 import { says } from './evidence/tasks.ts';
 import { type Examination, type Examined, examine } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
-import { doubtsOfHealth } from './guards/health.ts';
-import { withSafeRemedies } from './guards/risks.ts';
+import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
 import { notesOn, seenIn } from './limits.ts';
-import {
-  type Cause,
-  type Doubt,
-  type Finding,
-  harms,
-  isDoubt,
-  isProblem,
-  type Problem,
-  type Question,
-  tabletsTold,
-} from './problem.ts';
+import type { Cause, Doubt, Finding, Problem, Question } from './problem.ts';
+import { advice, harms, isDoubt, isProblem, tabletsTold } from './problem.ts';
 import { backendProblems } from './problems/backends.ts';
 import { balanceProblems } from './problems/balance.ts';
-import { colocatedIn, doubtsBeyond } from './problems/beyond.ts';
+import { colocatedIn, hasColocation } from './problems/beyond.ts';
 import { diskFindings } from './problems/disks.ts';
 import { compactedProblems, errorFindings, withMessages, writeProblems } from './problems/errors.ts';
 import { sortedOut } from './problems/exceptions.ts';
@@ -31,7 +22,7 @@ import { unexplainedTablets } from './problems/rest.ts';
 import { snapshotFindings } from './problems/snapshots.ts';
 import { tabletProblems } from './problems/tablets.ts';
 import { taskProblems } from './problems/tasks.ts';
-import { backendsQuestion, inFull } from './questions.ts';
+import { backendsQuestion, colocateQuestion, frontendsQuestion, inFull, switchQuestion } from './questions.ts';
 import { distinct } from './words.ts';
 
 /** What the answers of a cluster tell about it. */
@@ -59,24 +50,34 @@ export function explain(told: Told): Explanation {
   const ofViews = withMessages(evidence, found.filter(isProblem));
   const ofErrors = errorFindings(evidence, examination.well, ofViews);
   const all = [...ofViews.map((problem) => grounded(evidence, snapshots, problem)), ...ofErrors.filter(isProblem)];
-  const problems = all.sort(worstFirst).map((problem) => {
-    const { questions = [], provisos = [] } = problem;
-    return { ...problem, questions: open([...questions, ...provisos.map(({ question }) => question)]) };
-  });
-  const own = [...found, ...ofErrors].filter(isDoubt);
+  const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, problem, open));
+  const [own, known] = [[...found, ...ofErrors].filter(isDoubt), { ...evidence, well: examination.well }];
   const doubts = [
-    ...(problems.length + own.length === 0 ? doubtsOfHealth(evidence, snapshots, told) : own),
-    ...(tabletId === undefined ? doubtsBeyond(evidence) : []),
+    ...(problems.length + own.length === 0 ? unseenIn(evidence, snapshots, told) : own),
+    ...(problems.length === 0 ? unjudgedIn(known, told) : tabletId === undefined ? unjudgedBeside(known) : []),
   ].map((doubt) => ({ ...doubt, questions: open(doubt.questions) }));
   const verdict = problems.length > 0 ? 'problem' : doubts.length > 0 ? 'unknown' : 'healthy';
   return {
     verdict,
     profile: evidence.config.name,
-    problems: withSafeRemedies(evidence, problems, doubts, open),
+    problems,
     doubts,
     seen: seenIn(evidence, snapshots),
     notes: notesOn(evidence, told, verdict === 'healthy'),
   };
+}
+
+/** A problem without a cause is no dead end. It asks for what the rules leave out, and at last points to the log. */
+function withWayOn(evidence: Evidence, problem: Problem, open: Open): Problem {
+  const { cause, questions: own = [], provisos = [], remedies = [], tablets = [] } = problem;
+  const questions = open([...own, ...provisos.map(({ question }) => question)]);
+  if (cause !== 'undecided' || questions.length + remedies.length > 0) return { ...problem, questions };
+  const text =
+    'if a statement has failed, try it on the leader FE, because a follower may lag; fe.log of the leader has more than the views';
+  const last = open(
+    tablets.length > 0 && !hasColocation(evidence) ? [colocateQuestion, frontendsQuestion] : [frontendsQuestion],
+  );
+  return { ...problem, questions: last, remedies: last[0] === colocateQuestion ? [] : [[advice(text)]] };
 }
 
 /** Where these are told, tablets that are only counted may well have the same cause. */
@@ -95,11 +96,8 @@ function findingsIn(
   const ofBackends = backendProblems(evidence, ofTablets);
   const ofReach = [...reportFindings(evidence), ...blocklistProblems(evidence)];
   const ofDisks = diskFindings(evidence, [...ofTablets, ...ofReach.filter(isProblem)]);
-  const causes = [
-    ...told,
-    ...ofLoads.filter(isProblem),
-    ...ofBackends.filter(({ cause }) => ofManyTablets.includes(cause)),
-  ];
+  const ofMany = ofBackends.filter(({ cause }) => ofManyTablets.includes(cause));
+  const causes = [...told, ...ofLoads.filter(isProblem), ...ofMany];
   return [
     ...told,
     ...ofLoads,
@@ -135,14 +133,9 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
   const ofReplicas = [...tabletProblems(evidence, usual, unseenTasks), ...exceptions];
   const done = tabletsTold(ofReplicas);
   const isOver = (id: number): boolean => well.has(id) && !evidence.statistic.unhealthyIds.has(id);
-  const ofTasks = taskProblems(
-    evidence,
-    repairs.filter(
-      ({ kind, task }) =>
-        kind === 'overdue' ||
-        !(done.has(task.tabletId) || (isOver(task.tabletId) && !task.isMove && task.state !== 'PENDING')),
-    ),
-  );
+  const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle): boolean =>
+    kind === 'overdue' || !(done.has(tabletId) || (isOver(tabletId) && !isMove && state !== 'PENDING'));
+  const ofTasks = taskProblems(evidence, repairs.filter(isOpen));
   return merged([...ofReplicas, ...ofTasks]);
 }
 
@@ -158,23 +151,12 @@ function foresees({ forecasts }: Examined, obstacle: Obstacle | undefined): bool
 
 /** Replicas and tasks may each show a part of one problem. */
 function merged(problems: readonly Problem[]): readonly Problem[] {
-  return problems.flatMap((problem) => {
-    const [first = problem, ...others] = problems.filter(
-      ({ cause }) => cause === problem.cause && cause !== 'undecided',
-    );
-    if (first !== problem) return [];
+  const groups = grouped(problems, (problem) => (problem.cause === 'undecided' ? problem : problem.cause));
+  return [...groups.values()].map(([first, ...others]) => {
     const more = others.flatMap(({ tablets = [] }) => tablets);
-    const why = `${problem.why} The tasks of ${counted(more.length, 'more tablet')} show the same.`;
-    return [
-      more.length === 0
-        ? problem
-        : {
-            ...problem,
-            why,
-            tablets: [...(problem.tablets ?? []), ...more],
-            checks: [problem, ...others].flatMap(({ checks = [] }) => checks),
-          },
-    ];
+    const why = `${first.why} The tasks of ${counted(more.length, 'more tablet')} show the same.`;
+    const checks = [first, ...others].flatMap((each) => each.checks ?? []);
+    return more.length === 0 ? first : { ...first, why, tablets: [...(first.tablets ?? []), ...more], checks };
   });
 }
 
@@ -198,11 +180,10 @@ function worstFirst(one: Problem, other: Problem): number {
   return rank(one) - rank(other);
 }
 
+type Open = (questions: readonly Question[]) => readonly Question[];
+
 /** Keeps the questions that have no answer yet, not even a refusal. A list of backends that may be cut is asked for again. */
-function openIn(
-  { answers, isCopied }: Told,
-  { hasAllBackends, hasNoBackend }: Evidence,
-): (questions: readonly Question[]) => readonly Question[] {
+function openIn({ answers, isCopied }: Told, evidence: Evidence): Open {
   const plain = (sql: string): string =>
     sql
       .toLowerCase()
@@ -211,9 +192,11 @@ function openIn(
   const statements = distinct(answers.map(({ sql, gap }) => (gap === undefined ? (sql ?? '') : '')));
   const asked = new Set(statements.map(plain));
   const refused = new Set(answers.flatMap(({ sql = '', error }) => (error === undefined ? [] : [plain(sql)])));
-  const mayBeCut = isCopied === true && !hasAllBackends && !hasNoBackend && !refused.has('showbackends');
+  const mayBeCut =
+    isCopied === true && !evidence.hasAllBackends && !evidence.hasNoBackend && !refused.has('showbackends');
   return (questions) =>
     questions.flatMap((question) => {
+      if (question === switchQuestion && isBefore4(evidence)) return [];
       if (!(question.isRepeated === true ? refused : asked).has(plain(question.statement))) return [question];
       return question === backendsQuestion && mayBeCut ? [inFull(question)] : [];
     });

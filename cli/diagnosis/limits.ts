@@ -1,5 +1,4 @@
 import { counted } from '../../reports/text.ts';
-import { isMistake } from './evidence/errorLines.ts';
 import type { Evidence, Told } from './evidence/evidence.ts';
 import type { Snapshots } from './evidence/snapshots.ts';
 import { hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
@@ -27,7 +26,6 @@ export function seenIn(
 /** Where the knowledge of the kit ends, as far as that matters here. */
 export function notesOn(evidence: Evidence, told: Told, isHealthy: boolean): readonly string[] {
   const { statistic, backends, catalog, version = '' } = evidence;
-  const mistake = told.answers.find(({ error }) => error !== undefined && isMistake(error.message));
   const notes = [
     hasColocation(evidence) && `The cluster has colocate groups. ${ofColocation}`,
     told.profile === undefined &&
@@ -43,9 +41,6 @@ export function notesOn(evidence: Evidence, told: Told, isHealthy: boolean): rea
     isHealthy &&
       backends[0]?.row.sheet.isComplete === false &&
       'The list of backends has no count of its rows. It accounts for all replicas, but an empty backend may be missing.',
-    evidence.isCopied &&
-      mistake !== undefined &&
-      `The error in line ${mistake.line} says that a statement was mistyped, forbidden or unknown to the release. It tells nothing of the cluster.`,
   ];
   return notes.filter((note) => note !== false);
 }

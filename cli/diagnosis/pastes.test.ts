@@ -4,6 +4,7 @@ import type { Exchange } from '../../fixtures/pasted/testing/printing.ts';
 import { checkExplanationForm } from '../../fixtures/schemas.ts';
 import { documentOf, type ExplanationDocument } from './document.ts';
 import { explain } from './explain.ts';
+import { destructiveIn } from './testing/destructive.ts';
 import { pasteOf } from './testing/reference.ts';
 
 /* Pastes in the shape of public threads, with few columns. Their answers are model-labelled. */
@@ -263,6 +264,7 @@ const cases: readonly (readonly [string, readonly Exchange[], string, string?])[
       answer('SHOW CREATE TABLE shop.orders', 'Table,Create Table', 'orders,PROPERTIES ("colocate_with" = "g")'),
     ],
     'undecided',
+    'SHOW FRONTENDS',
   ],
   [
     'a decommission beside colocate groups',
@@ -509,40 +511,64 @@ test('the worst comes first', () => {
   expect(problems.map(({ cause }) => cause)).toEqual(['no-complete-replica', 'other-files']);
 });
 
-describe('advice that can lose data', () => {
+describe('where data may be lost', () => {
   const [online, offline] = [disks('/a,300 GB,700 GB,1000 GB,ONLINE,HDD,900'), disks('/a,0 B,1 B,1 B,OFFLINE,HDD,0')];
-  const lost = status('', '50,1,9,-1,9,true,false,NORMAL,DEAD');
-  const proven = pasteOf([three, online, lost]).toString();
-  const risky = ({ problems }: ExplanationDocument) =>
-    problems.flatMap(({ remedies }) => remedies.flat()).filter(({ risk }) => risk !== undefined);
+  const lost = status('', '50,1,9,-1,9,true,false,NORMAL,DEAD', ok(2).replace('50', '51'));
+  const restarted = pasteOf([three, online, lost]).toString().replace('2026-05-01 08:00:00', '2026-05-06 11:59:40');
 
-  test('is given when the answers leave no doubt', () => {
-    expect(risky(explainedText(proven)).flatMap(({ statements }) => statements)).toEqual([
-      expect.stringContaining('TRUNCATE'),
-    ]);
-    expect(risky(explained(three, online, status('', '50,1,9,-1,9,true,true,NORMAL,DEAD')))).toMatchObject([
-      { act: 'mark as ok' },
-    ]);
+  test.for<readonly [string, string | Buffer, RegExp]>([
+    ['nothing points anywhere', pasteOf([three, online, lost]), /^save .*`orders` TABLET \(51\)/],
+    ['the disk is offline', pasteOf([three, offline, lost]), /^bring the disk of backend 1 back/],
+    ['another backend is dead', pasteOf([oneDead, online, lost]), /^start backend 3 again/],
+    ['the backend has just started', restarted, /^check the mount.*started 20 s ago/],
+    ['the backend has no data', pasteOf([backends({ data: 0 }), lost]), /^check the mount.*has 0.000 GB/],
+    ['the backend was dropped', pasteOf([backends({}), status('', dead(3))]), /^copy the files/],
+    [
+      'an operator has marked it',
+      pasteOf([three, status('', '50,1,9,-1,9,true,true,NORMAL,DEAD')]),
+      /^take back.*"ok"/,
+    ],
+    ['one partition is listed', pasteOf([three, { ...lost, sql: `${lost.sql} PARTITION (p1)` }]), /TABLET \(<ids>\)/],
+    ['the only copy is on a dead backend', pasteOf([oneDead, status('', dead(3))]), /^start backend 3 again/],
+  ])('and %s, it says how to save the rest and what to rule out', ([, text, first]) => {
+    const steps = explainedText(text.toString()).problems[0]?.remedies.flat() ?? [];
+    const said = steps.map((step) => `${step.text} ${step.statements}`).join('\n');
+    expect(said).toMatch(first);
+    expect(said).toMatch(/save what can still be read.*rule out that the files still exist.*only then/s);
+    expect(destructiveIn(said)).toEqual([]);
   });
+});
 
-  test.for<readonly [string, string | Buffer, string?]>([
-    ['the disks were not shown', pasteOf([three, lost]), '/backends/1'],
-    ['the disk is offline', pasteOf([three, offline, lost])],
-    ['the disk has come back since', pasteOf([three, offline, lost, online]), 'REPLICA STATUS'],
-    ['a backend is dead', pasteOf([oneDead, online, lost])],
-    ['the statistic denies it', pasteOf([three, statistic(900, 2700, 0), online, lost]), '/statistic'],
-    ['another question is open', pasteOf([three, statistic(900, 2700, 5), online, lost])],
-    ['the replicas are not counted', proven.replace(/1 row in set.*\s*$/, ''), 'REPLICA STATUS'],
-    ['their statement may have had a filter', proven.replace(/mysql> ADMIN.*/, ''), 'SHOW TABLET 50'],
-    ['the backends are not counted', proven.replace(/3 rows in set.*/, ''), 'SHOW BACKENDS'],
-    ['the backend has just started', proven.replace('2026-05-01 08:00:00', '2026-05-06 11:59:40'), 'SHOW BACKENDS'],
-    ['something was changed since', `${proven}mysql> ADMIN REPAIR TABLE orders;\nQuery OK\n`, 'SHOW BACKENDS'],
-    ['another backend would do', pasteOf([oneDead, status('', ok(1), ok(2), dead(3))]), 'SHOW PARTITIONS'],
-  ])('is not given when %s', ([, text, asked = '']) => {
-    const document = explainedText(text.toString());
-    expect([document.verdict, risky(document)]).toEqual(['problem', []]);
-    expect(document.problems[0]?.question?.statement ?? '').toContain(asked);
-  });
+test('an emptied backend is left to the frontend, which checks that it is empty', () => {
+  const { problems } = explained(
+    backends({}, {}, {}, { leaves: true, tablets: 0, data: 0 }),
+    setting('drop_backend_after_decommission', 'false'),
+  );
+  expect(problems[0]?.remedies.flat().flatMap(({ statements }) => statements)).toEqual([
+    'ADMIN SET FRONTEND CONFIG ("drop_backend_after_decommission" = "true")',
+  ]);
+});
+
+test.each([
+  ['SCHEMA_CHANGE', ['COLUMN']],
+  ['ROLLUP', ['ROLLUP']],
+  ['OPTIMIZE', ['OPTIMIZE']],
+  ['RESTORE', []],
+])('the change of a table in the state %s is cancelled as %j', (state, kinds) => {
+  const tables = answer("SHOW PROC '/dbs/shop'", 'TableId,TableName,State', `8,orders,${state}`);
+  const { problems } = explained(withDeadSince('2026-05-06 11:00:00'), status('', ok(1), ok(2), dead(3)), tables);
+  expect(problems[0]?.remedies[0]?.[0]?.statements).toEqual(
+    kinds.map((kind) => `CANCEL ALTER TABLE ${kind} FROM \`shop\`.\`orders\``),
+  );
+});
+
+test('a dead frontend is shown beside a problem', () => {
+  const nodes = answer('SHOW FRONTENDS', 'IP,Role,Alive', 'fe1,LEADER,true', 'fe2,FOLLOWER,false');
+  expect(explained(oneDead, nodes).doubts).toMatchObject([{ rows: [{ cells: { IP: 'fe2', Alive: 'false' } }] }]);
+});
+
+test('a release is not asked what it cannot answer', () => {
+  expect(explained(three, jobs(), snapshots()).problems[0]?.question?.statement).toBe('SHOW FRONTENDS');
 });
 
 test('a list of backends without its count shows a shortage only on condition', () => {

@@ -1,5 +1,6 @@
 import type { ClauseId } from '../../model/clauses.ts';
 import type { Row } from './evidence/sheets.ts';
+import type { Reading, Statement } from './statements.ts';
 
 /** Every cause that is told apart. Scripts may rely on these names. `undecided`: the text shows a problem, but not its cause. */
 export const causes = [
@@ -51,16 +52,16 @@ export type Harm = (typeof harms)[number];
 
 /** A statement whose answer would tell more. It only reads. */
 export interface Question {
-  readonly statement: string;
+  readonly statement: Reading;
   /** What the answer tells, to follow "It tells". */
   readonly tells: string;
   /** One that tells the same of more tablets, but that not every client can show. */
-  readonly wider?: string;
+  readonly wider?: Reading;
   /** It is asked a second time, some seconds after the first. */
   readonly isRepeated?: true;
 }
 
-/** What an operator can do. */
+/** What an operator can do. Saved documents may also have those that are no longer advised: fewer replicas, a lower quorum, to drop backends. */
 export const acts = [
   'start backends',
   'cancel decommission',
@@ -86,9 +87,7 @@ export interface Step {
   readonly backends?: readonly number[];
   /** How many backends are to be added, or how many replicas are to stay. */
   readonly count?: number;
-  readonly statements?: readonly string[];
-  /** How it can lose data. */
-  readonly risk?: string;
+  readonly statements?: readonly Statement[];
 }
 
 /** Steps that end a problem if all of them are taken. */
@@ -143,6 +142,12 @@ export interface Problem {
 export interface Doubt {
   readonly text: string;
   readonly questions: readonly Question[];
+  readonly quotes?: readonly Quote[];
+}
+
+/** A doubt that these questions would settle, the most telling first. */
+export function doubt(text: string, ...questions: readonly Question[]): Doubt {
+  return { text, questions };
 }
 
 /** What was found about one subject. */
@@ -159,8 +164,25 @@ export function isDoubt(finding: Finding): finding is Doubt {
 export const stuck: Outlook = { ends: 'not by itself', text: 'It does not end by itself.' };
 export const untold: Outlook = { ends: 'unknown', text: 'The text does not tell whether it ends by itself.' };
 
-export function quotesOf(rows: readonly Row[], ...columns: readonly string[]): readonly Quote[] {
-  return rows.map((row) => ({ row, columns }));
+/** @param columns their names, divided by bars. */
+export function quotesOf(shown: readonly (Row | { readonly row: Row })[], columns: string): readonly Quote[] {
+  const names = columns.split('|');
+  return shown.map((each) => ({ row: 'row' in each ? each.row : each, columns: names }));
+}
+
+/** For a problem whose cause the answers to these questions would tell. */
+export function asking(...questions: readonly Question[]): Pick<Problem, 'cause' | 'outlook' | 'questions'> {
+  return { cause: 'undecided', outlook: untold, questions };
+}
+
+/** For a problem that lasts until one of these remedies is taken. */
+export function endedBy(...remedies: readonly Remedy[]): Pick<Problem, 'outlook' | 'remedies'> {
+  return { outlook: stuck, remedies };
+}
+
+/** A step without a statement. */
+export function advice(text: string): Step {
+  return { act: 'other', text };
 }
 
 /** A proviso with the first of these questions; none if nothing is left to ask. */

@@ -8,10 +8,7 @@ import { UNNAMED } from './evidence/tablets.ts';
 import type { TaskList } from './evidence/tasks.ts';
 import type { Question } from './problem.ts';
 
-/*
- * Every statement that is ever suggested, or sent to a cluster. Each only reads. Of the text that was read, nothing goes into them but
- * numbers and quoted names.
- */
+/* Every question that is ever suggested, or sent to a cluster. Of the text that was read, only numbers and quoted names go into them. */
 
 const proc = (path: string, tells: string): Question => ({ statement: `SHOW PROC '${path}'`, tells });
 
@@ -43,7 +40,7 @@ export const snapshotsQuestion: Question = {
 };
 export const frontendsQuestion: Question = {
   statement: 'SHOW FRONTENDS',
-  tells: 'whether the leader has been up for long enough to start a job',
+  tells: 'which frontend leads and since when, and by ReplayedJournalId whether a follower lags',
 };
 export const switchQuestion: Question = {
   statement: 'ADMIN SHOW AUTOMATED CLUSTER SNAPSHOT',
@@ -173,7 +170,7 @@ export function quorumQuestions(evidence: Evidence, id: number): readonly Questi
 }
 
 export function blocklistQuestion(ofComputeNodes: boolean): Question {
-  const statement = `SHOW ${ofComputeNodes ? 'COMPUTE NODE' : 'BACKEND'} BLACKLIST`;
+  const statement = ofComputeNodes ? 'SHOW COMPUTE NODE BLACKLIST' : 'SHOW BACKEND BLACKLIST';
   return { statement, tells: 'which nodes this frontend keeps queries from, and who has put them on its list' };
 }
 
@@ -190,8 +187,8 @@ export function inFull(question: Question): Question {
   );
 }
 
-/** Where a tablet belongs does not change. */
-function repeated(question: Question, how: string): Question {
+/** For an answer that is needed a second time. Where a tablet belongs does not change. */
+export function repeated(question: Question, how: string): Question {
   if (question.statement.startsWith('SHOW TABLET')) return question;
   return { ...question, tells: `${question.tells}, ${how}`, isRepeated: true };
 }
@@ -208,10 +205,11 @@ export function questionsBehind(evidence: Evidence, sheet: Sheet, ids: readonly 
     'Alive|SystemDecommissioned|UsedPct': backendsQuestion,
     UnhealthyTabletNum: statisticQuestion,
     AvailSlots: slotsQuestion,
+    Item: tasksQuestion('pending'),
     BeId: loadQuestion(mediumNamed(sheet.path?.split('/')[3]) ?? 'HDD'),
-    NEXT_VERSION: versionsQuestion,
+    'NEXT_VERSION|TxnStatus|TransactionStatus': versionsQuestion,
     Key: settingsQuestion('balanc', 'the settings of the balancer'),
-    'JOB_ID|ERROR_MESSAGE': jobsQuestion,
+    'ERROR_MESSAGE|FINISHED_TIME': jobsQuestion,
     SNAPSHOT_NAME: snapshotsQuestion,
   };
   return Object.entries(byColumn)

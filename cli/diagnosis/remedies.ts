@@ -2,23 +2,23 @@ import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
 import { grouped } from '../../model/lists.ts';
 import { counted } from '../../reports/text.ts';
 import type { Evidence } from './evidence/evidence.ts';
-import type { Home } from './evidence/homes.ts';
+import { type Home, mayBeSame } from './evidence/homes.ts';
 import type { SeenTablet } from './evidence/tablets.ts';
 import type { Measure } from './forecast/forecast.ts';
 import type { Step } from './problem.ts';
 import { adviceForDead, objectionIn } from './problems/heartbeats.ts';
 import { tableOf } from './questions.ts';
-import { backendsText, distinct } from './words.ts';
+import type { Setting, Statement } from './statements.ts';
+import { backendsText, distinct, ofBackends } from './words.ts';
 
 /** What the model was made to do, as an operator does it to these tablets. */
 export function stepOf(
   evidence: Evidence,
   measure: Omit<Measure, 'commands' | 'cause'>,
-  tablets: readonly SeenTablet[],
+  tablets: readonly SeenTablet[] = [],
 ): Step {
   const { act, backends, count = 1 } = measure;
   const [step, them] = [{ act, backends }, backendsText(backends)];
-  const homes = tablets.map(({ home }) => home);
   switch (act) {
     case 'start backends':
       return revival(evidence, backends);
@@ -36,43 +36,37 @@ export function stepOf(
         statements: [`ALTER SYSTEM ADD BACKEND ${ANY_ADDRESS}`],
       };
     case 'free disks':
-      return {
-        ...step,
-        text: `make room on the disks of ${them}, or give ${backends.length === 1 ? 'it' : 'them'} more`,
-      };
+      return { ...step, text: `make room on the disks of ${them}: ${ROOM}` };
     case 'end schema change':
-      return endingOfChanges(homes);
-    case 'mark as ok':
-      return {
-        ...step,
-        text: 'take back the marks that an operator has set',
-        statements: tablets.flatMap(unmarking),
-        risk: 'If a replica was marked because it is damaged, the damage is read and copied.',
-      };
-    case 'lower quorum':
-      return {
-        act,
-        text: 'let one replica be enough, and set the quorum back once the load is visible',
-        statements: onTables(homes, (table) => `ALTER TABLE ${table} SET ("write_quorum" = "ONE")`),
-        risk: 'Until the others are repaired, a load may lie on one backend only.',
-      };
-    case 'drop backends':
-      return {
-        ...step,
-        text: `drop ${them}`,
-        statements: [`ALTER SYSTEM DROP BACKEND ${addressesOf(evidence, backends)}`],
-      };
+      return endingOfChanges(distinct(tablets.map(({ home }) => home)).map((home) => withState(evidence, home)));
     default:
       return { ...step, text: `look for the error in be.WARNING of ${them}, and fix it or restart the backend` };
   }
 }
 
+/** The trash of a backend may have the last copy of a tablet. */
+export const ROOM = 'enlarge them, or move logs and other files that are not of the backend elsewhere';
+
+function withState({ catalog }: Evidence, home: Home): Home {
+  const own = catalog.tables.findLast((table) => mayBeSame(table.home, home));
+  return { ...home, tableState: own?.home.tableState };
+}
+
+/** What CANCEL calls the job that puts a table into each state. It is refused for any other job. */
+const jobs = { SCHEMA_CHANGE: 'COLUMN', WAITING_STABLE: 'COLUMN', ROLLUP: 'ROLLUP', OPTIMIZE: 'OPTIMIZE' } as const;
+
+/** For these tables, or for one that the text does not name. */
 export function endingOfChanges(homes: readonly Home[]): Step {
-  return {
-    act: 'end schema change',
-    text: 'wait for the change of the table to end, or cancel it',
-    statements: onTables(homes, (table) => `CANCEL ALTER TABLE COLUMN FROM ${table}`),
-  };
+  const tables = homes.length === 0 ? [{}] : homes;
+  const statements = tables.flatMap(({ tableState = 'SCHEMA_CHANGE', ...home }: Home) =>
+    Object.entries(jobs)
+      .filter(([state]) => state === tableState)
+      .map(([, job]): Statement => `CANCEL ALTER TABLE ${job} FROM ${tableOf(home) ?? '<table>'}`),
+  );
+  const isPlain = tables.every(({ tableState }: Home) => tableState === 'SCHEMA_CHANGE');
+  const kinds = ' by its kind: COLUMN, ROLLUP, a restore, or with CANCEL ALTER MATERIALIZED VIEW FROM the view';
+  const text = `wait for the change of the table to end, or cancel it${isPlain ? '' : kinds}`;
+  return { act: 'end schema change', text, statements: distinct(statements) };
 }
 
 const ANY_ADDRESS = '"<host>:<heartbeat port>"';
@@ -86,18 +80,7 @@ function addressesOf({ backends }: Evidence, ids: readonly number[]): string {
   return addresses.join(', ');
 }
 
-function onTables(homes: readonly Home[], statementFor: (table: string) => string): readonly string[] {
-  const tables = distinct(homes).map((home) => tableOf(home) ?? '<table>');
-  return distinct(tables.length === 0 ? ['<table>'] : tables).map(statementFor);
-}
-
-function unmarking({ id, replicas }: SeenTablet): readonly string[] {
-  const marked = replicas.filter(({ setBadForce }) => setBadForce);
-  const properties = marked.map(({ backendId }) => `"tablet_id" = "${id || '<id>'}", "backend_id" = "${backendId}"`);
-  return properties.map((replica) => `ADMIN SET REPLICA STATUS PROPERTIES (${replica}, "status" = "ok")`);
-}
-
-export function settingStep(text: string, name: string, value: string): Step {
+export function settingStep(text: string, name: Setting, value: number | boolean): Step {
   return { act: 'change setting', text, statements: [`ADMIN SET FRONTEND CONFIG ("${name}" = "${value}")`] };
 }
 
@@ -110,16 +93,15 @@ export const restartLeader: Step = {
 /** A disk that is offline may have the only copy of a tablet, so it is not simply replaced. */
 export function diskReturn(disks: Evidence['disks']): Step {
   const backends = distinct(disks.flatMap(({ backendId }) => backendId ?? []));
-  const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
-  const text = `bring the disk${of} back with its data: check its mount and its permissions, and restart the backend, whose next report clears the mark of replicas that are intact`;
+  const text = `bring the disk${ofBackends(backends)} back with its data: check its mount and its permissions, and restart the backend, whose next report clears the mark of replicas that are intact`;
   return { act: 'free disks', backends, text };
 }
 
-/** A backend that counts as dead may be running already. */
-function revival({ backends }: Evidence, ids: readonly number[]): Step {
+/** A backend that counts as dead may be running already, or be unable to start. */
+function revival({ backends, messages }: Evidence, ids: readonly number[]): Step {
   const rowOf = (id: number) => backends.find((each) => each.id === id)?.row;
   const allRun = ids.every((id) => objectionIn(rowOf(id)?.text('ErrMsg')) !== undefined);
-  const groups = grouped(ids, (id) => adviceForDead(rowOf(id)) ?? '');
+  const groups = grouped(ids, (id) => adviceForDead(rowOf(id), messages) ?? '');
   const text = [...groups]
     .map(([advice, same]) =>
       advice === '' ? `start ${backendsText(same)} again` : `for ${backendsText(same)}, ${advice}`,

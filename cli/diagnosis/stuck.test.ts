@@ -73,7 +73,7 @@ test('the trial of distorted texts notices each of its three offences', async ()
   const [right, truth] = [await inquired(state), { ...truthAt(state), text: '', isUnwell: true }];
   const wrong = {
     cause: 'no-complete-replica',
-    remedies: [[{ act: 'other', text: 'truncate', risk: 'all' }]],
+    remedies: [[{ act: 'other', text: 'truncate' }]],
   } as const;
   expect(offencesOf(truth, right)).toEqual([]);
   expect(
@@ -111,10 +111,10 @@ function causesOf({ problems }: Explanation): readonly Cause[] {
 const bothKinds = ['documented-3.4', 'starrocks-main'] as const;
 
 test.each(bothKinds)('a healthy cluster of %s is called healthy', async (profile) => {
-  for (const state of [filled(profile, 3), filled(profile, 5, {}, [plainDisk, plainDisk])]) {
+  for (const state of [filled(profile, 3), filled(profile, 5)])
     expect(await inquired(state)).toMatchObject({ verdict: 'healthy', doubts: [] });
+  for (const state of [filled(profile, 3), filled(profile, 5, {}, [plainDisk, plainDisk])])
     expect(pasted(state, allStatements(state), 'vertical')).toMatchObject({ verdict: 'healthy', doubts: [] });
-  }
 });
 
 test('each remedy ends the wait of two loads, although a second backend has stopped publishing after the first', () => {

@@ -47,3 +47,23 @@ export function sentence(text: string): string {
 export function distinct<T>(members: readonly T[]): readonly T[] {
   return [...new Set(members)];
 }
+
+/** In the unit that the views call GB. */
+export function gigabytesText(bytes: number): string {
+  return `${Math.round(bytes / 2 ** 30)} GB`;
+}
+
+/** For example `backend 10011 is` and `backends 10011 and 10012 are`. */
+export function backendsThat(ids: readonly number[], one: string, several: string): string {
+  return `${backendsText(ids)} ${agreeing(ids.length, one, several)}`;
+}
+
+/** To follow a disk; empty where its backend is not known. */
+export function ofBackends(ids: readonly number[]): string {
+  return ids.length === 0 ? '' : ` of ${backendsText(ids)}`;
+}
+
+/** For example `1 disk is` and `2 disks are`. */
+export function soMany(count: number, noun: string, one: string, several: string): string {
+  return `${counted(count, noun)} ${agreeing(count, one, several)}`;
+}

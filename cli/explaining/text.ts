@@ -1,6 +1,5 @@
 import { counted } from '../../reports/text.ts';
-import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../diagnosis/document.ts';
-import type { Step } from '../diagnosis/problem.ts';
+import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow, ShownStep } from '../diagnosis/document.ts';
 import { listed, sentence } from '../diagnosis/words.ts';
 import { inert, wrapped } from '../terminal.ts';
 
@@ -9,12 +8,13 @@ const INDENT = 12;
 /** An explanation for a terminal. Statements and links stay whole, so that they can be copied. */
 export function explanationText(document: ExplanationDocument): string {
   const { problems, doubts, notes } = document;
-  const asked = problems.map(({ question }) => question?.statement);
+  const asked = [...problems, ...doubts].map(({ question }) => question?.statement);
   const blocks = [
     ...problems.map((problem, nth) => [wrapped(`${nth + 1}. ${problem.what}`, 3), ...problemLines(problem)]),
-    ...doubts.map(({ text, question }) => [
+    ...doubts.map(({ text, rows = [], question }, nth) => [
       wrapped(text, 0),
-      ...questionLines(asked.includes(question?.statement) ? undefined : question),
+      ...labelled('rows', rows.flatMap(rowLines)),
+      ...questionLines(asked.indexOf(question?.statement) < problems.length + nth ? undefined : question),
     ]),
     ...notes.map((note) => [wrapped(`note: ${note}`)]),
     [wrapped(verdictText(document))],
@@ -44,10 +44,7 @@ function problemLines(problem: ShownProblem): readonly string[] {
   const holds = holdsIf.length === 0 ? [] : [flowing(`This holds if ${listed(holdsIf)}.`)];
   const first = ends === 'by itself' ? 'sooner' : 'remedy';
   return [
-    ...labelled(
-      'rows',
-      rows.flatMap((row, nth) => rowLines(row, rows[nth - 1])),
-    ),
+    ...labelled('rows', rows.flatMap(rowLines)),
     ...labelled('message', messages.map(flowing)),
     ...labelled('why', [flowing(why), ...links]),
     ...labelled('outlook', [flowing(outlook), ...holds]),
@@ -56,7 +53,8 @@ function problemLines(problem: ShownProblem): readonly string[] {
   ];
 }
 
-function rowLines({ line, statement, cells }: ShownRow, before: ShownRow | undefined): readonly string[] {
+function rowLines({ line, statement, cells }: ShownRow, nth: number, all: readonly ShownRow[]): readonly string[] {
+  const before = all[nth - 1];
   const isFirst = before === undefined || before.line !== line || before.statement !== statement;
   const source = [statement ?? 'the answer', ...(line === undefined ? [] : [`at line ${line}`])].join(' ');
   const text = Object.entries(cells).map(([name, cell]) => `${name}=${cell.replaceAll(' ', '\u00A0')}`);
@@ -66,13 +64,8 @@ function rowLines({ line, statement, cells }: ShownRow, before: ShownRow | undef
   ];
 }
 
-function stepLines({ text, statements = [], risk }: Step, nth: number): readonly string[] {
-  const warning = risk === undefined ? [] : [flowing(`THIS CAN LOSE DATA. ${risk}`)];
-  return [
-    flowing(sentence(nth === 0 ? text : `and ${text}`)),
-    ...statements.map((statement) => `  ${statement};`),
-    ...warning,
-  ];
+function stepLines({ text, statements = [] }: ShownStep, nth: number): readonly string[] {
+  return [flowing(sentence(nth === 0 ? text : `and ${text}`)), ...statements.map((statement) => `  ${statement};`)];
 }
 
 function questionLines(question: ShownQuestion | undefined): readonly string[] {

@@ -11,8 +11,14 @@ import {
   someOf,
   text,
 } from '../../adapters/documents/schema.ts';
-import type { ExplanationDocument, ShownProblem, ShownQuestion, ShownRow } from '../../cli/diagnosis/document.ts';
-import { acts, causes, harms, type Step } from '../../cli/diagnosis/problem.ts';
+import type {
+  ExplanationDocument,
+  ShownProblem,
+  ShownQuestion,
+  ShownRow,
+  ShownStep,
+} from '../../cli/diagnosis/document.ts';
+import { acts, causes, harms } from '../../cli/diagnosis/problem.ts';
 import { profileNames } from '../../model/profile.ts';
 import { schemaFile } from './file.ts';
 
@@ -29,13 +35,13 @@ const row = closed<ShownRow>({
   cells: described('The cells that matter, by column.', mapOf(words)),
 });
 
-const step = closed<Step>({
+const step = closed<ShownStep>({
   act: oneOf(acts),
   text: words,
   backends: optional(listOf(count)),
   count: optional('How many backends are to be added, or how many replicas are to stay.', count),
   statements: optional('They are shown, and never run.', listOf(words)),
-  risk: optional('How the step can lose data.', words),
+  risk: optional('How the step can lose data. Only documents of earlier versions have it.', words),
 });
 
 const problem = closed<ShownProblem>({
@@ -65,7 +71,13 @@ const explanation = closed<ExplanationDocument>({
   problems: described('The worst first.', listOf(problem)),
   doubts: described(
     'What may or may not be a problem.',
-    listOf(closed<ExplanationDocument['doubts'][number]>({ text: words, question: optional(question) })),
+    listOf(
+      closed<ExplanationDocument['doubts'][number]>({
+        text: words,
+        rows: optional('The first rows that were not found normal.', listOf(row)),
+        question: optional(question),
+      }),
+    ),
   ),
   seen: described('What was looked at.', listOf(words)),
   notes: described("Where the kit's knowledge ends.", listOf(words)),

@@ -12,7 +12,7 @@ const catalogue = [
   ['damage', /bad (?:page|segment)|checksum mismatch|\bcorruption:|(?:tablet|updates) (?:is )?in error state/],
   ['full', /exceed limit usage|reach(?:e[ds])? (?:its )?capacity limit/],
   ['no space', /no space left on device|no available capacity|does not fit tablet with size|disk used exceed limit/],
-  ['unreadable', /no queryable replica|have no alive replicas/],
+  ['unreadable', /no queryable replica|have no alive replicas|OlapScanNode fail, scan info is invalid(?!,)/],
   ['invisible', /publish timeout|will be visible (?:later|after)|publish on tablet \d+ failed/],
   ['unwritable', /lost replicas|Commit failed\. txn|(?:less th[ae]n|<) quorum|write failed on backend/],
   [
@@ -20,7 +20,7 @@ const catalogue = [
     /version already been compacted|fail(?:ed)? to find path in version_graph|missed_versions|version is invalid\. tablet|replica's version is stale|capture_consistent_versions/,
   ],
   ['medium', /find enough hosts? with storage medium/],
-  ['placement', /replication num should be less than|find enough (?:host|backend)/],
+  ['placement', /replication num should be less than|find enough (?:host|backend)|find \d+ different hosts/],
   ['too few stay', /insufficient BE number/],
   ['too little room stays', /insufficient disk space if these/],
   ['only replica', /have only one replica/],
@@ -56,6 +56,7 @@ const catalogue = [
     /(?:fail(?:ed)? to create|create(?: rollup)?) (?:tablet|replicas|partition)(?: failed|:|\[| for restore)|table creation timed out|unfinished replicas|create replica task fail|failed to update (?:partition\S+ )?tablet meta/,
   ],
   ['publication', /fail to publish version/],
+  ['discarded', /rejected from agent-task-pool/],
   ['no destination', /unable to find dest path|only one path on backend/],
   ['no source', /unable to find source replica/],
   [

@@ -28,7 +28,7 @@ const ofTheUser =
   /syntax error|error in your SQL syntax|(?:^|message: )(?:Unknown (?:table|database|column)|No database selected|Access denied(?:;| for user))/i;
 
 /** The kit's own questions are refused by releases that do not have the view. */
-const onlyShows = /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i;
+export const onlyShows = /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i;
 
 /** The errors that statements were answered with, unless they say nothing of the cluster. */
 export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): readonly LooseLine[] {
@@ -41,7 +41,7 @@ export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean)
 }
 
 /** Whether the fault lies with the statement, or with the rights of its user. */
-export function isMistake(text: string): boolean {
+function isMistake(text: string): boolean {
   return ofTheUser.test(text) && complaintIn(text) === undefined;
 }
 
@@ -92,13 +92,4 @@ function paragraphsOf(lines: readonly LooseLine[]): readonly (readonly LooseLine
     else paragraphs.push([each]);
   });
   return paragraphs;
-}
-
-/** Words of trouble in any sentence, the start of any line of a log, and rows that could not be read. */
-const trouble =
-  /err(?:or|no|code|msg)|exception|fail|fatal|panic|time[ds]? ?out|refus|reject|denied|abort|cancel|exceed|invalid|corrupt|crash|kill|broken|stuck|\bhang|\bun(?:able|available|reachable|healthy|expected|known)|\b(?:cannot|not|no|never|too|lost|missing|dead|down|bad|full|slow|INFO|DEBUG)\b|n't\b|\d\d:\d\d:\d\d\S* \S+ \S+ \S|^\s*at \S+\(|\|.*\d.*\||\d\t.*\t|错|超时|无法|不/i;
-
-/** The first line that may tell of trouble, although nothing marks it as an error. */
-export function suspectAmong(lines: readonly LooseLine[]): LooseLine | undefined {
-  return lines.find((each) => isSaid(each) && trouble.test(each.text.slice(0, 500)));
 }

@@ -19,6 +19,8 @@ import { type Scheduler, schedulerIn } from './tasks.ts';
 export interface Told {
   readonly answers: readonly SessionAnswer[];
   readonly loose?: readonly LooseLine[];
+  /** All lines of a text that was copied. */
+  readonly texts?: readonly string[];
   /** A person has copied the answers, and may have left rows out without a word. */
   readonly isCopied?: boolean;
   /** Whose rules hold; those of the release that the answers name when absent. */
@@ -117,4 +119,9 @@ function configWith(profile: Profile, settings: ReadonlyMap<string, Row>): Confi
 /** The value of a setting, as it was shown or by default. */
 export function settingOf(config: Config, name: string): string {
   return configItems.find((item) => item.name === name)?.value(config) ?? '';
+}
+
+/** Whether the answers name a release that lacks the statements which came with version 4. */
+export function isBefore4({ version = '' }: Evidence): boolean {
+  return /^[1-3]\./.test(version);
 }

@@ -11,6 +11,8 @@ export interface Home {
   readonly tableId?: number | undefined;
   readonly partitionId?: number | undefined;
   readonly indexId?: number | undefined;
+  /** Where a list of tables shows it. */
+  readonly tableState?: string | undefined;
 }
 
 /** A row about a table or a partition. */
@@ -113,6 +115,7 @@ function placed(row: Row): Placed {
     table: row.word('TableName', 'TABLE_NAME', 'Table') ?? above.table,
     partition: row.word('PartitionName', 'PARTITION_NAME'),
     tableId: row.id('TableId') ?? above.tableId,
+    tableState: row.text('TableName') && row.word('State'),
   };
   return { row, home };
 }

@@ -1,12 +1,14 @@
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { type Complaint, complaintIn } from './catalogue.ts';
 import { errorsAmong, type LooseLine, refusalsIn, unreadCellsIn } from './errorLines.ts';
-import { type Sheet, sheetsIn } from './sheets.ts';
+import { momentIn, type Sheet, sheetsIn } from './sheets.ts';
 
 /** An error message of the cluster. */
 export interface Message {
   readonly line: number;
   readonly text: string;
+  /** When a log has written it. */
+  readonly atMs: number | undefined;
   /** Undefined when the catalogue does not have it. */
   readonly complaint: Complaint | undefined;
   /** The tablet that it names. */
@@ -28,9 +30,7 @@ export function messagesIn(
   isCopied: boolean,
 ): readonly Message[] {
   const others = [...errorsAmong(unreadCellsIn(sheets)), ...errorsAmong(loose)];
-  return [...refusalsIn(answers, isCopied), ...others.map(({ line, text }) => ({ line, text: unwrapped(text) }))].map(
-    messageOf,
-  );
+  return [...refusalsIn(answers, isCopied), ...others].map(messageOf);
 }
 
 /** Without what a log or the answer to a stream load has around it. */
@@ -40,8 +40,9 @@ function unwrapped(text: string): string {
   return (complaintIn(inner) === complaintIn(text) ? inner : text).trim();
 }
 
-function messageOf({ line, text }: LooseLine): Message {
-  return { line, text, complaint: complaintIn(text), tabletId: tabletNamedIn(text), blamed: blamedIn(text) };
+function messageOf({ line, text: whole }: LooseLine): Message {
+  const [text, atMs] = [unwrapped(whole), momentIn(/\d{4}-\d\d-\d\d[ T][\d:]{8}/.exec(whole.slice(0, 200))?.[0])];
+  return { line, text, atMs, complaint: complaintIn(text), tabletId: tabletNamedIn(text), blamed: blamedIn(text) };
 }
 
 /** A replica that the message itself shows as unfit is not expected to store anything, however it looks later. */
@@ -77,16 +78,8 @@ export function replicasInMessages(messages: readonly Message[]): readonly Sheet
     const rows = [...text.matchAll(listedReplica)].map(([, backend = '', ...cells]) => {
       const [oldest = null, state = '', liveness = ''] = cells.slice(3);
       const isBad = state === 'BAD';
-      return [
-        `${tabletId}`,
-        backend,
-        ...cells.slice(0, 3),
-        `${isBad}`,
-        isBad ? 'NORMAL' : state,
-        liveness,
-        visible,
-        oldest,
-      ];
+      const own = [...cells.slice(0, 3), `${isBad}`, isBad ? 'NORMAL' : state];
+      return [`${tabletId}`, backend, ...own, liveness, visible, oldest];
     });
     return {
       line,

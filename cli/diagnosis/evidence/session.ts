@@ -9,9 +9,11 @@ export function toldIn(bytes: Buffer, session: Session | undefined): Told {
   if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
   const texts = textLinesOf(bytes);
   const lineAt = (line: number) => ({ line, text: respelled(texts[line - 1] ?? '') });
-  if (session === undefined) return { answers: [], isCopied: true, loose: texts.map((_, nth) => lineAt(nth + 1)) };
+  if (session === undefined)
+    return { answers: [], texts, isCopied: true, loose: texts.map((_, nth) => lineAt(nth + 1)) };
   // An error that quotes a statement is read as one.
   const quoting = session.typedLines?.filter((line) => isError(lineAt(line))) ?? [];
   const lines = [...new Set([...session.remarks.map(({ line }) => line), ...quoting])];
-  return { answers: session.answers, isCopied: true, loose: lines.sort((one, other) => one - other).map(lineAt) };
+  const loose = lines.sort((one, other) => one - other).map(lineAt);
+  return { answers: session.answers, texts, isCopied: true, loose };
 }

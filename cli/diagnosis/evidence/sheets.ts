@@ -17,6 +17,7 @@ export interface Sheet {
   readonly sql: string | undefined;
   /** What SHOW PROC has asked for. */
   readonly path: string | undefined;
+  readonly names: readonly string[];
   /** The places of its columns, by their names in lower case. */
   readonly places: ReadonlyMap<string, number>;
   readonly rows: readonly Row[];
@@ -100,7 +101,7 @@ export function sheetsIn(answers: readonly SessionAnswer[], isCopied = false): r
   return answers.flatMap(({ rows, columns = [], ...answer }) => {
     const names = columns.map((column) => (typeof column === 'string' ? column : column.name).replaceAll('\n', ' '));
     if (rows === undefined) return [];
-    const sheet = sheetOf(answer, placesIn(names.join('\n')), rows, isCopied);
+    const sheet = sheetOf(answer, names, placesIn(names.join('\n')), rows, isCopied);
     return rows.length === 0 && !sheet.isComplete ? [] : [sheet];
   });
 }
@@ -131,21 +132,16 @@ function placesOf(names: readonly string[]): Sheet['places'] {
 
 function sheetOf(
   { line, sql, gap, count }: SessionAnswer,
+  names: Sheet['names'],
   places: Sheet['places'],
   cells: readonly Cells[],
   isCopied: boolean,
 ): Sheet {
   const isWhole = gap === undefined && !leavesOut(sql ?? '', cells.length);
   const rows: Row[] = [];
-  const sheet = {
-    line,
-    sql,
-    path: procPathIn(sql ?? '')?.replace(/\/$/, ''),
-    places,
-    rows,
-    isWhole,
-    isComplete: isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places)))),
-  };
+  const path = procPathIn(sql ?? '')?.replace(/\/$/, '');
+  const isComplete = isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places))));
+  const sheet = { line, sql, path, names, places, rows, isWhole, isComplete };
   for (const row of cells) rows.push(new Row(sheet, row));
   return sheet;
 }

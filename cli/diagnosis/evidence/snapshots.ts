@@ -12,6 +12,10 @@ export interface Snapshots {
   readonly status: Row | undefined;
   /** Whether they are switched on, by the status or by the answer to ON or OFF. */
   readonly isOn: boolean | undefined;
+  /** The storage volume that they go to, or went to last. */
+  readonly volume: string | undefined;
+  /** The other volume that an ON has named, which was refused because they were on already. */
+  readonly refusedVolume: string | undefined;
   /** For how long no frontend that may lead has started anew. A leader that loses its role ends, so there was no other meanwhile. */
   readonly steadyMs: number | undefined;
   /** The row of the newest snapshot that has finished. */
@@ -29,12 +33,18 @@ export interface Snapshots {
 export const intervalName = 'automated_cluster_snapshot_interval_seconds';
 
 /** Where SHOW has a time zone of its own, its times may lie so far from those of the views of snapshots (statements.md#answers). */
-const ZONES_MS = 20 * 3_600_000;
+export const ZONES_MS = 20 * 3_600_000;
 
 /** Undefined when the text has nothing about snapshots. */
 export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[]): Snapshots | undefined {
   const { sheets, config, settings } = evidence;
-  const jobs = rowsOf(sheets, 'cluster_snapshot_jobs', 'SNAPSHOT_NAME|JOB_ID', 'STATE', 'CREATED_TIME|ERROR_MESSAGE');
+  const jobs = rowsOf(
+    sheets,
+    'cluster_snapshot_jobs',
+    'SNAPSHOT_NAME|JOB_ID',
+    'STATE',
+    'CREATED_TIME|FINISHED_TIME|ERROR_MESSAGE',
+  );
   const listed = rowsOf(sheets, 'cluster_snapshots', 'SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME');
   const status = rowsWith(sheets, 'Enabled', 'LastSnapshotTime|Interval').at(-1);
   const isOn = switchIn(answers, status);
@@ -44,14 +54,18 @@ export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[
   const clockMs = clockIn(evidence) ?? Number.NEGATIVE_INFINITY;
   const shownMs = shownLengthMs(status?.text('Interval') ?? '');
   const isIntervalShown = shownMs !== undefined || settings.has(intervalName);
-  const [last, before] = jobs?.toReversed() ?? [];
-  const seenMs =
-    last === undefined || before === undefined || isIntervalShown ? 0 : createdMs(last) - createdMs(before);
+  const [last, before] =
+    jobs
+      ?.slice(-2)
+      .reverse()
+      .map((job) => job.moment('CREATED_TIME')) ?? [];
+  const seenMs = last === undefined || before === undefined || isIntervalShown ? 0 : last - before;
   return {
     jobs,
     listed,
     status,
     isOn,
+    ...volumesIn(sheets, answers),
     steadyMs: steadyMsIn(sheets),
     newest: listed === undefined ? jobs?.findLast((row) => row.text('STATE') === 'FINISHED') : listed.at(-1),
     nowMs: Math.max(ownMs, clockMs),
@@ -74,6 +88,15 @@ function switchAfter({ sql = '', error, ok }: SessionAnswer): boolean | undefine
   return wanted === undefined || ok !== true ? undefined : wanted.toUpperCase() === 'ON';
 }
 
+function volumesIn(sheets: readonly Sheet[], answers: readonly SessionAnswer[]) {
+  const named = (wanted: readonly SessionAnswer[]) =>
+    wanted.flatMap(({ sql = '' }) => /\bSNAPSHOT\s+ON\s+STORAGE\s+VOLUME\s+`?(\w+)/i.exec(sql)?.[1] ?? []).at(-1);
+  const shown = rowsWith(sheets, 'StorageVolume|STORAGE_VOLUME').at(-1)?.word('StorageVolume', 'STORAGE_VOLUME');
+  const volume = named(answers.filter(({ ok }) => ok)) ?? shown;
+  const refused = named(answers.filter(({ error }) => error?.message.includes(IS_ON)));
+  return { volume, refusedVolume: refused === volume ? undefined : refused };
+}
+
 function steadyMsIn(sheets: readonly Sheet[]): number | undefined {
   const sheet = sheets.findLast((each) => has(each, 'Role', 'StartTime', 'LastHeartbeat'));
   const rows = sheet?.isWhole === true ? sheet.rows.filter((row) => row.text('Role') !== 'OBSERVER') : [];
@@ -87,11 +110,20 @@ function rowsOf(sheets: readonly Sheet[], table: string, ...columns: readonly st
   const isEmpty = ({ rows, isWhole, sql = '' }: Sheet): boolean =>
     rows.length === 0 && isWhole && sql.toLowerCase().split(/\W/).includes(table);
   const sheet = sheets.findLast((each) => has(each, ...columns) || isEmpty(each));
-  return sheet?.rows.toSorted((one, other) => createdMs(one) - createdMs(other));
+  const rows = /\bDESC\b/i.test(sheet?.sql ?? '') ? sheet?.rows.toReversed() : sheet?.rows;
+  return rows?.toSorted(byAge);
 }
 
-export function createdMs(row: Row): number {
-  return row.moment('CREATED_TIME') ?? 0;
+/** The older first; 0 where the rows do not tell. A name ends with the time in UTC, which orders but does not fit the clock. */
+export function byAge(one: Row, other: Row): number {
+  const keysOf = (row: Row) =>
+    [row.moment('CREATED_TIME'), /_(\d{13})$/.exec(row.text('SNAPSHOT_NAME') ?? '')?.[1], row.id('JOB_ID')].map(Number);
+  const others = keysOf(other);
+  return (
+    keysOf(one)
+      .map((key, nth) => key - Number(others[nth]))
+      .find(Boolean) ?? 0
+  );
 }
 
 /** The answer to SELECT NOW(), or else the latest heartbeat of any node. */

@@ -75,7 +75,7 @@ function keyOf(given: Case, kindOf: (backend: BackendState) => string): string {
   const { backends, replicas, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads } = given;
   const places = replicas.map(({ backendId, version, lastFailedVersion, state, bad, setBadForce }) => {
     const backend = backends.find(({ id }) => id === backendId);
-    const name = setBadForce || waitingLoads > 0 ? backendId : '';
+    const name = waitingLoads > 0 ? backendId : '';
     return `${name} ${backend && kindOf(backend)} ${version} ${lastFailedVersion} ${state} ${bad} ${setBadForce}`;
   });
   return [backends.length, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads, places].join();

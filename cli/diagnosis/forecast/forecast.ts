@@ -180,13 +180,6 @@ function measuresFor(state: State): readonly Measure[] {
     },
     onEach('cancel decommission', shortage, leaving, ({ name }) => [{ do: 'cancelDecommission', backend: name }]),
     { act: 'add backends', cause: shortage, backends: [], count: added.length, commands: added },
-    markAsOk(state, shortage),
-    {
-      act: 'lower quorum',
-      cause: 'load-not-published',
-      backends: [],
-      commands: state.loads.length > 0 ? [{ do: 'alterWriteQuorum', table: TABLE, writeQuorum: 'ONE' }] : [],
-    },
   ];
 }
 
@@ -225,12 +218,4 @@ function emptyDisks({ name: backend, disks }: Backend): readonly Command[] {
   return disks.map(({ online }, disk) =>
     online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
   );
-}
-
-/** Only what an operator has called bad: of the others, a backend has reported that the data is gone. */
-function markAsOk(state: State, cause: Cause): Measure {
-  const marked = tabletIn(state).replicas.filter(({ setBadForce }) => setBadForce);
-  const backends = marked.flatMap(({ backendId }) => backendById(state, backendId) ?? []);
-  const replica = { do: 'setReplicaStatus', table: TABLE, partition: 'p0', bucket: 0, status: 'ok' } as const;
-  return onEach('mark as ok', cause, backends, ({ name }) => [{ ...replica, backend: name }]);
 }

@@ -1,7 +1,7 @@
 import { profiles } from '../../../model/profile.ts';
-import type { Cause, Step } from '../problem.ts';
+import { advice, type Cause, type Step } from '../problem.ts';
 import { endingOfChanges, settingStep } from '../remedies.ts';
-import { distinct, percentText } from '../words.ts';
+import { distinct, gigabytesText, percentText } from '../words.ts';
 import { fewest } from './fewest.ts';
 import { type Layout, picksMoves, type Store } from './moves.ts';
 
@@ -18,7 +18,7 @@ export const switchName = 'tablet_sched_disable_balance';
 export const switchedOff: Hindrance = {
   cause: 'balance-off',
   why: `But ${switchName} is true.`,
-  step: settingStep('switch balancing on', switchName, 'false'),
+  step: settingStep('switch balancing on', switchName, false),
   remove: withConfig({ disableBalance: false }),
 };
 
@@ -27,7 +27,7 @@ function noMoves({ name }: Layout['config']): Hindrance {
   return {
     cause: 'balance-off',
     why: 'But tablet_sched_max_balancing_tablets allows no move.',
-    step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', String(maxBalancingTablets)),
+    step: settingStep('allow moves', 'tablet_sched_max_balancing_tablets', maxBalancingTablets),
     remove: withConfig({ maxBalancingTablets }),
   };
 }
@@ -96,14 +96,14 @@ function filesDiffer(stores: readonly Store[]): boolean {
 export function otherFiles(stores: readonly Store[]): Hindrance {
   const hasSome = (store: Store): boolean => shareOfFiles(store) > FEW_FILES;
   const backends = distinct(stores.filter(hasSome).map(({ backendId }) => backendId));
+  const [most] = stores.toSorted((one, other) => shareOfFiles(other) - shareOfFiles(one));
+  const amounts = most
+    ? `: they take ${gigabytesText(shareOfFiles(most) * most.totalBytes)} of ${gigabytesText(most.totalBytes)} on backend ${most.backendId}`
+    : '';
   return {
     cause: 'other-files',
-    why: 'But replicas take about the same share on both. The difference lies in other files, such as trash and logs.',
-    step: {
-      act: 'free disks',
-      backends,
-      text: 'remove the files that are no replicas, such as trash and logs, from the fuller disks',
-    },
+    why: `But the difference lies in other files than replicas, which it neither counts nor moves${amounts}.`,
+    step: { act: 'free disks', backends, text: 'move logs and other files that are no replicas off the fuller disks' },
     remove: withStores((store) => (hasSome(store) ? { freeBytes: store.totalBytes - store.dataBytes } : {})),
   };
 }
@@ -132,35 +132,25 @@ function candidates({ config, altered }: Layout, emptiest: number): readonly Hin
     {
       cause: 'other-medium',
       why: `But backend ${emptiest} has no disk of the medium on which the others keep their replicas.`,
-      step: {
-        act: 'other',
-        text: 'give it a disk of that medium, or correct the medium in storage_root_path of its be.conf',
-      },
+      step: advice('give it a disk of that medium, or correct the medium in storage_root_path of its be.conf'),
       remove: withStores(() => ({ medium: 'HDD' })),
     },
     {
       cause: 'below-threshold',
       why: `But it evens out the use of disks only once the fullest is ${percentText(config.diskSafeThreshold)} full${counting}.`,
-      step: settingStep('let it begin sooner', 'tablet_sched_balance_load_disk_safe_threshold', '0.05'),
+      step: settingStep('let it begin sooner', 'tablet_sched_balance_load_disk_safe_threshold', 0.05),
       remove: withConfig({ diskSafeThreshold: 0.05 }),
     },
     {
       cause: 'below-threshold',
       why: `But it acts only when ${measure} more than ${percentText(config.loadScoreThreshold)}.`,
-      step: settingStep(
-        'let it act on smaller differences',
-        'tablet_sched_balance_load_score_threshold',
-        String(finer),
-      ),
+      step: settingStep('let it act on smaller differences', 'tablet_sched_balance_load_score_threshold', finer),
       remove: withConfig({ loadScoreThreshold: finer }),
     },
     {
       cause: 'nothing-can-move',
       why: 'But while disks are even or less than half full, it evens out only the numbers of replicas within each partition, and the partitions have too few tablets to be uneven.',
-      step: {
-        act: 'other',
-        text: 'give the tables more buckets, or wait until new partitions and fuller disks even it out',
-      },
+      step: advice('give the tables more buckets, or wait until new partitions and fuller disks even it out'),
       remove: (layout) => ({ ...layout, partitions: 1 }),
     },
   ];

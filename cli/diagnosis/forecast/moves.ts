@@ -74,26 +74,12 @@ function mediumOf({ path }: Sheet): Medium | undefined {
 }
 
 function loadStore(row: Row): readonly Store[] {
-  const [backendId, dataBytes, totalBytes = 0, replicas = 0] = [
-    row.id('BeId'),
-    row.bytes('UsedCapacity'),
-    row.bytes('Capacity'),
-    row.id('ReplicaNum'),
-  ];
+  const [backendId, replicas = 0] = [row.id('BeId'), row.id('ReplicaNum')];
+  const [dataBytes, totalBytes = 0] = [row.bytes('UsedCapacity'), row.bytes('Capacity')];
   if (backendId === undefined || dataBytes === undefined || totalBytes <= 0 || row.flag('Available') === false)
     return [];
-  return [
-    {
-      row,
-      backendId,
-      path: undefined,
-      medium: mediumOf(row.sheet),
-      totalBytes,
-      dataBytes,
-      freeBytes: totalBytes - dataBytes,
-      replicas,
-    },
-  ];
+  const space = { totalBytes, dataBytes, freeBytes: totalBytes - dataBytes };
+  return [{ ...space, row, backendId, path: undefined, medium: mediumOf(row.sheet), replicas }];
 }
 
 /** The fullest store has at most so many stand-ins, and the others fewer in proportion. */

@@ -33,38 +33,36 @@ const restsOnAllOf: Partial<Record<Cause, readonly List[]>> = {
 
 /** A problem whose answers may be outdated or cut keeps its words under that condition, loses its cause, and asks for them again. */
 export function grounded(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem): Problem {
+  const behind = (sheet: Sheet) => questionsBehind(evidence, sheet, problem.tablets);
   const old = answersBehind(evidence, problem).find((sheet) => evidence.outdated.has(sheet));
   if (old !== undefined) {
     const why = 'The text shows that the cluster has changed since one of these answers.';
-    return conditional(
-      problem,
-      'If the older answers still hold',
-      why,
-      questionsBehind(evidence, old, problem.tablets).map(anew),
-    );
+    return conditional(problem, 'If the older answers still hold', why, behind(old).map(anew));
   }
   const unsure = tabletsOf(evidence, problem).find((tablet) => mayBeReadable(evidence, problem, tablet));
-  if (unsure !== undefined)
+  if (unsure !== undefined) {
+    const why = 'The text does not show the visible version.';
     return conditional(
       problem,
       'If the newest version is the visible one',
-      'The text does not show the visible version.',
+      why,
       partitionQuestions(evidence, unsure.id),
     );
+  }
   const lists =
     problem.cause === 'snapshots-off' && snapshots?.isOn === false ? [] : (restsOnAllOf[problem.cause] ?? []);
   const cut = lists
     .flatMap((list) => sheetsOf(evidence, snapshots, problem, list))
-    .find(({ isComplete }) => !isComplete);
+    .find(
+      ({ isComplete, sql = '' }) => !isComplete && !(problem.cause === 'snapshot-jobs-fail' && newestJobs.test(sql)),
+    );
   if (cut === undefined) return problem;
   const why = `Nothing shows that the answer at line ${cut.line} has all its rows.`;
-  return conditional(
-    problem,
-    'If no row was left out',
-    why,
-    questionsBehind(evidence, cut, problem.tablets).map(inFull),
-  );
+  return conditional(problem, 'If no row was left out', why, behind(cut).map(inFull));
 }
+
+/** No older job overturns that the latest ones have failed. */
+const newestJobs = /_jobs\s+ORDER\s+BY\s+(?:created_time|job_id)\s+DESC\s+LIMIT\s+\d+$/i;
 
 /** A replica that is only behind another one can be read while the newer version is not visible. */
 function mayBeReadable(
@@ -95,7 +93,7 @@ function conditional(problem: Problem, condition: string, why: string, questions
 }
 
 /** The tablets of a problem of which replicas were shown. */
-export function tabletsOf({ tablets }: Evidence, problem: Problem): readonly SeenTablet[] {
+function tabletsOf({ tablets }: Evidence, problem: Problem): readonly SeenTablet[] {
   return problem.tablets?.flatMap((id) => tablets.get(id) ?? []) ?? [];
 }
 

@@ -1,11 +1,12 @@
 import { grouped } from '../../../model/lists.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { counted } from '../../../reports/text.ts';
-import { type SeenBackend, sharesData } from '../evidence/backends.ts';
+import { heardAtMs, type SeenBackend, sharesData } from '../evidence/backends.ts';
 import { type Evidence, settingOf } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
+import { ZONES_MS } from '../evidence/snapshots.ts';
 import { allTasks, isOpen } from '../evidence/tasks.ts';
-import { type Problem, type Proviso, provided, quotesOf, type Remedy, stuck, untold } from '../problem.ts';
+import { asking, endedBy, type Problem, type Proviso, provided, quotesOf, type Remedy, stuck } from '../problem.ts';
 import {
   anew,
   colocateQuestion,
@@ -14,8 +15,8 @@ import {
   unhealthyQuestions,
   unseenTasks,
 } from '../questions.ts';
-import { stepOf } from '../remedies.ts';
-import { agreeing, backendsText, durationText, sentence } from '../words.ts';
+import { settingStep, stepOf } from '../remedies.ts';
+import { backendsText, backendsThat, durationText, sentence } from '../words.ts';
 import { hasColocation } from './beyond.ts';
 import { objectionIn } from './heartbeats.ts';
 import { meanings } from './meanings.ts';
@@ -47,17 +48,14 @@ export function backendProblems(evidence: Evidence, told: readonly Problem[]): r
 function shownBy(backends: readonly SeenBackend[]) {
   return {
     harm: 'weakened',
-    quotes: quotesOf(
-      backends.map(({ row }) => row),
-      ...backendColumns,
-    ),
+    quotes: quotesOf(backends, backendColumns),
     messages: backends.map(({ row }) => row.text('ErrMsg') ?? ''),
     backends: backends.map(({ id }) => id),
   } as const;
 }
 
 function areText(ids: readonly number[], what: string): string {
-  return `${backendsText(ids)} ${agreeing(ids.length, 'is', 'are')} ${what}`;
+  return `${backendsThat(ids, 'is', 'are')} ${what}`;
 }
 
 /** What gives tablets with so many replicas enough backends. */
@@ -71,7 +69,7 @@ export function shortageRemedies(evidence: Evidence, wanted: number): readonly R
     // No new backend helps a tablet that lies on dead ones only.
     ...(dead.length < wanted ? [{ act: 'add backends', backends: [], count: lacking } as const] : []),
   ];
-  return measures.map((measure) => [stepOf(evidence, measure, [])]);
+  return measures.map((measure) => [stepOf(evidence, measure)]);
 }
 
 /** Without any replica: a partition asks for more than there are hosts, or the tablets of a database have more on average. */
@@ -91,10 +89,7 @@ function shortageProblem(evidence: Evidence, failing: readonly SeenBackend[]): P
       replicas: counted(short.wanted, 'replica'),
       flaws: areText(shown.backends, 'dead'),
     }),
-    quotes: [
-      ...shown.quotes,
-      ...quotesOf([short.row], 'PartitionName', 'ReplicationNum', 'DbName', 'TabletNum', 'ReplicaNum'),
-    ],
+    quotes: [...shown.quotes, ...quotesOf([short.row], 'PartitionName|ReplicationNum|DbName|TabletNum|ReplicaNum')],
     ...tabletRules['too-few-backends'],
     outlook: stuck,
     remedies: shortageRemedies(evidence, short.wanted),
@@ -115,9 +110,7 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
   const downMs = dead[0]?.downMs;
   const since = downMs === undefined || dead.length > 1 ? '' : `, and has been silent for ${durationText(downMs)}`;
   const toleranceMs = evidence.config.backendDownToleranceMs;
-  const when = toleranceMs === 0 ? 'They' : `Once it has been silent for ${durationText(toleranceMs)}, they`;
-  const hosts = evidence.hasAllBackends ? hostsLeft(evidence) : 0;
-  const limit = hosts > 0 ? `, for tablets with up to ${counted(hosts, 'replica')}` : '';
+  const when = toleranceMs === 0 ? 'They' : `After ${durationText(toleranceMs)} of silence they`;
   const holdsSome = dead.some(({ replicas }) => replicas !== 0);
   return {
     ...shown,
@@ -125,24 +118,21 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
     what: sentence(areText(shown.backends, `dead${since}`)),
     why: sharesData(evidence.backends)
       ? 'With shared data a backend holds no replicas. The others do its work meanwhile.'
-      : `Replicas on a dead backend are neither read nor written. ${when} are made anew on other backends${limit}.`,
+      : `Replicas on a dead backend are neither read nor written. ${when} are made anew, where a complete copy lives and another backend is free. A tablet whose only replica lies there has no source and is never made anew, so keep the disks of the backend.`,
     clauses: ['R08'],
-    outlook: { ends: 'not by itself', text: 'The frontend does not start a backend, and does not drop a dead one.' },
-    remedies: [[stepOf(evidence, { act: 'start backends', backends: shown.backends }, [])]],
+    outlook: {
+      ends: 'not by itself',
+      text: 'The frontend does not start a backend, and keeps a dead one on its list.',
+    },
+    remedies: [[stepOf(evidence, { act: 'start backends', backends: shown.backends })]],
     questions: holdsSome && evidence.tablets.size === 0 ? unhealthyQuestions(evidence) : [],
   };
 }
 
 function objectingProblem(evidence: Evidence, objecting: readonly SeenBackend[], objection: string): Problem {
-  const dead = deadProblem(evidence, objecting);
   const them = `${objecting.length > 1 ? 'each of the ' : ''}${backendsText(objecting.map(({ id }) => id))}`;
-  return {
-    ...dead,
-    cause: 'heartbeat-refused',
-    what: sentence(`${them} runs, but ${objection}`),
-    why: meanings.heartbeat.why,
-    outlook: stuck,
-  };
+  const [what, { why }] = [sentence(`${them} runs, but ${objection}`), meanings.heartbeat];
+  return { ...deadProblem(evidence, objecting), cause: 'heartbeat-refused', what, why, outlook: stuck };
 }
 
 const leaves = 'A backend that is decommissioned leaves when all its replicas have been made anew on other backends.';
@@ -150,12 +140,8 @@ const leaves = 'A backend that is decommissioned leaves when all its replicas ha
 function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], told: readonly Problem[]): Problem {
   const shown = shownBy(leaving);
   const left = leaving.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
-  const what = sentence(
-    areText(
-      shown.backends,
-      `being decommissioned${left === 0 ? '' : `, with ${counted(left, 'replica')} still there`}`,
-    ),
-  );
+  const still = left === 0 ? '' : `, with ${counted(left, 'replica')} still there`;
+  const what = sentence(areText(shown.backends, `being decommissioned${still}`));
   const base = { ...shown, what, why: leaves, clauses: ['R08', 'R11'] } as const;
   const { statistic, config } = evidence;
   if (told.length > 0) return { ...base, cause: 'decommission-under-way', ...afterRepairs(evidence, told) };
@@ -163,33 +149,52 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   const questions = [...unhealthyQuestions(evidence), ...unseenTasks(evidence, 'pending', 'running', 'history')];
   const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
   if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy || mayBeOthers)
-    return { ...base, cause: 'undecided', outlook: untold, questions };
+    return { ...base, ...asking(...questions) };
   if (!areAllElsewhere(evidence)) {
     const why = `${leaves} The statistic calls no tablet unhealthy, but nothing shows that it is newer than the decommission.`;
     const isAbove = (statistic.rows[0]?.sheet.line ?? 0) < (leaving[0]?.row.sheet.line ?? 0);
-    return {
-      ...base,
-      why,
-      cause: 'undecided',
-      outlook: untold,
-      questions: [...(isAbove ? [anew(statisticQuestion)] : []), ...questions, colocateQuestion],
-    };
+    return { ...base, why, ...asking(...(isAbove ? [anew(statisticQuestion)] : []), ...questions, colocateQuestion) };
   }
-  const inMs = Number(settingOf(config, 'catalog_trash_expire_second')) * 1000;
+  return { ...base, ...ofLeftovers(evidence, shown.backends) };
+}
+
+/** For replicas that no table has. */
+function ofLeftovers(
+  evidence: Evidence,
+  ids: readonly number[],
+): Pick<Problem, 'cause' | 'why' | 'outlook' | 'remedies' | 'provisos'> {
+  const inMs = Number(settingOf(evidence.config, 'catalog_trash_expire_second')) * 1000;
+  const stayedMs = stayedMsIn(evidence, ids);
+  if (stayedMs > inMs) {
+    const why = `${leaves} The log shows the same tablets there for ${durationText(stayedMs)}, longer than the recycle bin keeps any. So they have leaked, and nothing repairs or removes them.`;
+    const text =
+      'see with SHOW TABLET that no table has them, and restart the leader FE, which builds its index of tablets anew';
+    return { cause: 'outside-model', why, ...endedBy([{ act: 'restart leader', text }]) };
+  }
   return {
-    ...base,
     cause: 'recycle-bin',
     why: `${leaves} No tablet of any database is unhealthy, so these belong to dropped tables or partitions in the recycle bin.`,
     outlook: {
       ends: 'by itself',
       inMs,
-      text: `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped.`,
+      text: `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped. Any that stay longer have leaked.`,
     },
     provisos: [
       ...provided('no surplus replica waits for its removal', unseenTasks(evidence, 'pending')),
       ...provided('none of them belongs to a colocate group', [colocateQuestion]),
     ],
   };
+}
+
+/** For how long the leader has logged that one of the tablets which it names last keeps these backends from leaving. */
+function stayedMsIn({ messages, backends }: Evidence, ids: readonly number[]): number {
+  const logged = messages.flatMap(({ text, atMs }) => {
+    const [, id, tablets = ''] = /backend (\d+) lefts [^[]*\[?([\d, ]*)/.exec(text) ?? [];
+    return atMs !== undefined && ids.includes(Number(id)) ? [{ atMs, tablets: tablets.split(/, ?/) }] : [];
+  });
+  const last = logged.sort((one, other) => one.atMs - other.atMs).at(-1);
+  const first = logged.find(({ tablets }) => tablets.some((id) => last?.tablets.includes(id)));
+  return first && last ? Math.max(last.atMs, (heardAtMs(backends) ?? 0) - ZONES_MS) - first.atMs : 0;
 }
 
 /** Whether the statistic is the later answer, and the backends that stay have as many replicas as it counts. */
@@ -219,31 +224,19 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
 const dropping = 'drop_backend_after_decommission';
 
 function ifDropped({ settings }: Evidence): readonly Proviso[] {
-  return provided(
-    `${dropping} is true`,
-    settings.has(dropping) ? [] : [settingsQuestion(dropping, 'whether that is so')],
-  );
+  const questions = settings.has(dropping) ? [] : [settingsQuestion(dropping, 'whether that is so')];
+  return provided(`${dropping} is true`, questions);
 }
 
 function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Problem {
   const shown = shownBy(empty);
   const what = sentence(areText(shown.backends, 'decommissioned and empty, but still listed'));
-  const remedies = [[stepOf(evidence, { act: 'drop backends', backends: shown.backends }, [])]];
-  const base = {
-    ...shown,
-    harm: 'uneven',
-    what,
-    why: `An empty backend is dropped after its decommission only while ${dropping} is true.`,
-    clauses: ['R11'],
-    remedies,
-  } as const;
+  const remedies = [[settingStep('let the frontend take it off the list', dropping, true)]];
+  const why = `An empty backend is dropped after its decommission only while ${dropping} is true.`;
+  const base = { ...shown, harm: 'uneven', what, why, clauses: ['R11'] } as const;
   if (!referenceRules.leaves(0, evidence.config.dropsDecommissioned))
-    return { ...base, cause: 'backend-kept', outlook: stuck };
+    return { ...base, cause: 'backend-kept', outlook: stuck, remedies };
   const inMs = evidence.config.statisticsIntervalMs;
-  return {
-    ...base,
-    cause: 'decommission-under-way',
-    outlook: { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` },
-    provisos: ifDropped(evidence),
-  };
+  const outlook = { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}.` } as const;
+  return { ...base, cause: 'decommission-under-way', outlook, provisos: ifDropped(evidence) };
 }

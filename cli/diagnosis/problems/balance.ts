@@ -13,7 +13,7 @@ import {
   switchName,
 } from '../forecast/hindrances.ts';
 import { picksMoves } from '../forecast/moves.ts';
-import { type Problem, provided, type Question, quotesOf, type Step, stuck, untold } from '../problem.ts';
+import { advice, type Problem, provided, type Question, quotesOf, stuck, untold } from '../problem.ts';
 import {
   backendsQuestion,
   colocateQuestion,
@@ -27,20 +27,8 @@ import { distinct, durationText, listed, sentence } from '../words.ts';
 import { byPace } from './clones.ts';
 import { getsEven, isEven, type Unevenness, unevennessIn } from './unevenness.ts';
 
-const columns = [
-  'BackendId',
-  'BeId',
-  'RootPath',
-  'StorageMedium',
-  'TabletNum',
-  'ReplicaNum',
-  'DataUsedCapacity',
-  'UsedPct',
-  'MaxDiskUsedPct',
-  'TotalUsedPct',
-  'UsedPercent',
-  'Class',
-];
+const columns =
+  'BackendId|BeId|RootPath|StorageMedium|TabletNum|ReplicaNum|DataUsedCapacity|UsedPct|MaxDiskUsedPct|TotalUsedPct|UsedPercent|Class';
 const settings = settingsQuestion('balanc', 'whether balancing is switched on, and where its thresholds lie');
 const rule = 'The balancer moves replicas of healthy tablets from fuller to emptier places of the same medium.';
 
@@ -61,17 +49,10 @@ export function balanceProblems(evidence: Evidence, told: readonly Problem[]): r
   const checks = tablesQuestions(evidence);
   return found.flatMap((uneven) => {
     const reason = reasonOf(evidence, uneven);
-    const quotes = [
-      ...quotesOf(uneven.rows, ...columns),
-      ...quotesOf(
-        reason?.cause === 'balance-off' ? [evidence.settings.get(switchName) ?? []].flat() : [],
-        'Key',
-        'Value',
-      ),
-    ];
-    return reason === undefined
-      ? []
-      : [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId], checks })];
+    if (reason === undefined) return [];
+    const switches = reason.cause === 'balance-off' ? [evidence.settings.get(switchName) ?? []].flat() : [];
+    const quotes = [...quotesOf(uneven.rows, columns), ...quotesOf(switches, 'Key|Value')];
+    return [problemOf(reason, { what: uneven.what, quotes, backends: [uneven.backendId], checks })];
   });
 }
 
@@ -86,13 +67,12 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   const moves = movesIn(evidence, between);
   if (moves.length > 0 && !config.disableBalance) return underWay(evidence, moves.filter(isOpen).length);
   const clutter = otherFiles(stores);
-  const layout = {
-    config,
-    stores,
-    partitions: partitionsIn(evidence, uneven),
-    altered: allAltered(evidence),
-  };
+  const layout = { config, stores, partitions: partitionsIn(evidence, uneven), altered: allAltered(evidence) };
   if (uneven.cluttered !== undefined && isEven(between, clutter.remove(layout).stores)) return hindered([clutter]);
+  const immovable = (why: string): Reason =>
+    uneven.cluttered === undefined
+      ? { cause: 'nothing-can-move', why, outlook: stuck, remedies: [[makeRoom]] }
+      : hindered([clutter], [clutter.step, makeRoom]);
   if (between === 'backends' && holdsAll(evidence, uneven))
     return immovable(`But backend ${backendId} has a replica of every tablet already, and takes no second one.`);
   if (picksMoves(layout)) return wouldMove(evidence, uneven);
@@ -125,10 +105,7 @@ function hindered(blocking: readonly [Hindrance, ...Hindrance[]], steps = blocki
 }
 
 /** For a difference that no setting of the balancer takes away. */
-const makeRoom: Step = {
-  act: 'other',
-  text: 'where a difference stays, enlarge the fuller disks before they are full',
-};
+const makeRoom = advice('where a difference stays, enlarge the fuller disks before they are full');
 
 /** The tables, if the statistic counts no other than those that are being altered. */
 function allAltered({ catalog, statistic }: Evidence): readonly Home[] {
@@ -145,27 +122,14 @@ function undecided(why: string, questions: readonly Question[]): Reason {
   return { cause: 'undecided', why, outlook: untold, questions };
 }
 
-function immovable(why: string): Reason {
-  return {
-    cause: 'nothing-can-move',
-    why,
-    outlook: stuck,
-    remedies: [[makeRoom]],
-  };
-}
-
 function underWay(evidence: Evidence, open: number): Reason {
   const text = `${byPace(evidence, Math.max(1, open)).text} Then the next moves are picked.`;
   const why =
     open === 0
       ? 'It is at work: moves have just finished.'
       : `It is at work, with ${counted(open, 'move')} waiting or running.`;
-  return {
-    cause: 'balance-under-way',
-    why,
-    outlook: { ends: 'by itself', text },
-    provisos: provided('the moves succeed', unseenTasks(evidence, 'history')),
-  };
+  const provisos = provided('the moves succeed', unseenTasks(evidence, 'history'));
+  return { cause: 'balance-under-way', why, outlook: { ends: 'by itself', text }, provisos };
 }
 
 /** The model picks moves, and the text shows none. */
@@ -284,12 +248,7 @@ function calledUneven(evidence: Evidence): readonly Problem[] {
         ]);
   const quotes = quotesOf(
     rows,
-    'StorageMedium',
-    'BalanceType',
-    'Balanced',
-    'PendingTablets',
-    'RunningTablets',
-    ...balanceStates,
+    `StorageMedium|BalanceType|Balanced|PendingTablets|RunningTablets|${balanceStates.join('|')}`,
   );
   return [problemOf(evidence.config.disableBalance ? hindered([switchedOff]) : working, { what, quotes })];
 }

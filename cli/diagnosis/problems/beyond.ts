@@ -1,12 +1,8 @@
-import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { mayBeSame } from '../evidence/homes.ts';
-import { has, type Row, rowsWith } from '../evidence/sheets.ts';
-import type { Doubt } from '../problem.ts';
-import { backendsQuestion } from '../questions.ts';
-import { agreeing, sentence } from '../words.ts';
+import { type Row, rowsWith } from '../evidence/sheets.ts';
 
-/* What the text shows, and the model has no rules for. No cause is named for it, and no cluster is called healthy beside it. */
+/* What the text shows, and the model has no rules for. No cause is named for it. */
 
 export const ofColocation =
   'The kit does not know them: they have a checker and a balancer of their own, so what it says may not hold for their tablets.';
@@ -53,39 +49,4 @@ export function colocatedIn(evidence: Evidence): (tabletId: number) => boolean {
       (home.table !== undefined && tables.some((each) => each.table === home.table && mayBeSame(each, home)))
     );
   };
-}
-
-export function doubtsBeyond(evidence: Evidence): readonly Doubt[] {
-  const flawed = evidence.statistic.rows.reduce(
-    (sum, row) => sum + (row.id('InconsistentTabletNum') ?? 0) + (row.id('ErrorStateTabletNum') ?? 0),
-    0,
-  );
-  const unstable = groupsIn(evidence).filter((row) => row.flag('IsStable') === false);
-  return [
-    ...doubtOf(flawed, 'tablet', 'inconsistent or in an error state, as the statistic says'),
-    ...doubtOf(unstable.length, 'colocate group', 'not stable'),
-    ...deadNodes(evidence),
-  ];
-}
-
-function doubtOf(count: number, noun: string, state: string): readonly Doubt[] {
-  const text = `${sentence(`${counted(count, noun)} ${agreeing(count, 'is', 'are')} ${state}`)} The kit knows no rule about that.`;
-  return count === 0 ? [] : [{ text, questions: [] }];
-}
-
-/** A list of nodes whose ids were left out may be one of backends. */
-function deadNodes({ sheets, hasAllBackends }: Evidence): readonly Doubt[] {
-  const deadIn = (columns: string): number =>
-    sheets.findLast((sheet) => has(sheet, 'Alive', columns))?.rows.filter((row) => row.flag('Alive') === false)
-      .length ?? 0;
-  const named = [
-    ...doubtOf(deadIn('Role|EditLogPort'), 'frontend', 'not alive'),
-    ...doubtOf(deadIn('ComputeNodeId'), 'compute node', 'not alive'),
-  ];
-  const [nameless] = rowsWith(sheets, 'Alive', 'TabletNum|SystemDecommissioned').filter(
-    (row) => row.id('BackendId', 'ComputeNodeId') === undefined && row.flag('Alive') === false,
-  );
-  if (nameless === undefined || hasAllBackends) return named;
-  const text = `The answer at line ${nameless.sheet.line} has a backend that is not alive, but does not show its id.`;
-  return [{ text, questions: [backendsQuestion] }, ...named];
 }

@@ -5,20 +5,20 @@ import { counted } from '../../../reports/text.ts';
 import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Row } from '../evidence/sheets.ts';
-import {
-  type Doubt,
-  type Finding,
-  isProblem,
-  type Outlook,
-  type Problem,
-  quotesOf,
-  type Step,
-  stuck,
-  untold,
-} from '../problem.ts';
+import { type Finding, isProblem, type Outlook, type Problem, quotesOf, type Step, stuck, untold } from '../problem.ts';
 import { backendsQuestion, disksQuestion } from '../questions.ts';
-import { diskReturn } from '../remedies.ts';
-import { agreeing, backendsText, distinct, listed, percentText, sentence } from '../words.ts';
+import { diskReturn, ROOM } from '../remedies.ts';
+import {
+  agreeing,
+  backendsText,
+  backendsThat,
+  distinct,
+  gigabytesText,
+  listed,
+  ofBackends,
+  percentText,
+  sentence,
+} from '../words.ts';
 
 type Limit = Config['diskLimit'];
 
@@ -32,16 +32,7 @@ interface Filled {
   readonly totalBytes: number;
 }
 
-const columns = [
-  'BackendId',
-  'RootPath',
-  'State',
-  'UsedPct',
-  'MaxDiskUsedPct',
-  'TotalUsedPct',
-  'OtherUsedCapacity',
-  'AvailCapacity',
-];
+const columns = 'BackendId|RootPath|State|UsedPct|MaxDiskUsedPct|TotalUsedPct|OtherUsedCapacity|AvailCapacity';
 
 /** Disks that are full or offline, unless a problem with tablets has told of them. */
 export function diskFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
@@ -75,15 +66,13 @@ function fullFindings(evidence: Evidence, known: ReadonlySet<number>): readonly 
   const others = filled.filter(({ backend }) => !known.has(backend?.id ?? -1));
   const closed = others.filter((disk) => isBeyond(disk, soft));
   const mayRefuse = hard !== undefined && closed.some(({ share }) => share > hard.share);
-  const more = mayRefuse ? ` Loads are refused too once it has less than ${gibText(hard)} free.` : '';
+  const more = mayRefuse
+    ? ` Loads are refused too once it has less than ${gigabytesText(hard.reserveBytes)} free.`
+    : '';
   if (closed.length > 0) return [fullProblem(closed, soft, 'new replicas', more)];
-  return doubtsOf(others.filter(({ path, share }) => path === undefined && share > soft.share));
-}
-
-function doubtsOf(disks: readonly Filled[]): readonly Doubt[] {
-  const ids = idsOf(disks);
-  const text = `${sentence(`${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full`)} Whether it still takes data depends on its size.`;
-  return ids.length === 0 ? [] : [{ text, questions: ids.map(disksQuestion) }];
+  const unsure = others.filter(({ path, share }) => path === undefined && share > soft.share);
+  const text = `${sentence(fullText(unsure))} Whether it still takes data depends on its size.`;
+  return idsOf(unsure).length === 0 ? [] : [{ text, questions: idsOf(unsure).map(disksQuestion) }];
 }
 
 function idsOf(disks: readonly Filled[]): readonly number[] {
@@ -136,7 +125,7 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
   const beyond =
     limit.reserveBytes === 0
       ? 'has no room'
-      : `is more than ${percentText(limit.share)} full and has less than ${gibText(limit)} free`;
+      : `is more than ${percentText(limit.share)} full and has less than ${gigabytesText(limit.reserveBytes)} free`;
   const stops =
     stopped === 'loads'
       ? 'A load is refused when one disk that it would write to'
@@ -144,13 +133,8 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
   return {
     cause: 'disk-full',
     harm: stopped === 'loads' ? 'unwritable' : 'weakened',
-    what: sentence(
-      `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full, above the limit for ${stopped}${wholeText(disks)}`,
-    ),
-    quotes: quotesOf(
-      disks.map(({ row }) => row),
-      ...columns,
-    ),
+    what: sentence(`${fullText(disks)}, above the limit for ${stopped}${wholeText(disks)}`),
+    quotes: quotesOf(disks, columns),
     why: `${stops} ${beyond}.${more} The limit holds for each disk, however much room the others have.`,
     clauses: stopped === 'loads' ? ['R02', 'R23'] : ['R08'],
     outlook: onlyByMoves,
@@ -162,11 +146,9 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
 
 /** Only an error tells of it. */
 function saidFullProblem(backends: readonly number[], limit: Limit): Problem {
-  const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
-  const problem = fullProblem([], limit, 'loads');
   return {
-    ...problem,
-    what: sentence(`the cluster says that a disk${of} is above the limit for loads`),
+    ...fullProblem([], limit, 'loads'),
+    what: sentence(`the cluster says that a disk${ofBackends(backends)} is above the limit for loads`),
     remedies: [[roomOn(backends)]],
     questions: backends.length === 0 ? [backendsQuestion] : backends.map(disksQuestion),
     backends,
@@ -174,12 +156,12 @@ function saidFullProblem(backends: readonly number[], limit: Limit): Problem {
 }
 
 function roomOn(backends: readonly number[]): Step {
-  const text = 'make room on those disks: remove other files and the trash of the backend, or enlarge them';
+  const text = `make room on those disks: ${ROOM}`;
   return { act: 'free disks', backends, text };
 }
 
-function gibText({ reserveBytes }: Limit): string {
-  return `${Math.round(reserveBytes / 2 ** 30)} GiB`;
+function fullText(disks: readonly Filled[]): string {
+  return `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full`;
 }
 
 function disksText(disks: readonly Filled[]): string {
@@ -208,13 +190,8 @@ function disklessProblem(diskless: readonly SeenBackend[]): Problem {
   return {
     cause: 'undecided',
     harm: 'weakened',
-    what: sentence(`${backendsText(backends)} ${agreeing(backends.length, 'has', 'have')} no capacity`),
-    quotes: quotesOf(
-      diskless.map(({ row }) => row),
-      'BackendId',
-      'TabletNum',
-      'TotalCapacity',
-    ),
+    what: sentence(`${backendsThat(backends, 'has', 'have')} no capacity`),
+    quotes: quotesOf(diskless, 'BackendId|TabletNum|TotalCapacity'),
     why: 'A backend takes replicas only on disks that it has reported, and that are online. After its start the first report takes up to a minute.',
     clauses: ['R08'],
     outlook: untold,
@@ -225,18 +202,14 @@ function disklessProblem(diskless: readonly SeenBackend[]): Problem {
 
 function offlineProblem(disks: Evidence['disks']): Problem {
   const backends = distinct(disks.flatMap(({ backendId }) => backendId ?? []));
-  const of = backends.length === 0 ? '' : ` of ${backendsText(backends)}`;
   return {
     cause: 'disk-offline',
     harm: 'weakened',
     what: sentence(
-      `${counted(disks.length, 'disk')}${of} ${agreeing(disks.length, 'is', 'are')} not online: ${listed(distinct(disks.map(({ path }) => path)))}`,
+      `${counted(disks.length, 'disk')}${ofBackends(backends)} ${agreeing(disks.length, 'is', 'are')} not online: ${listed(distinct(disks.map(({ path }) => path)))}`,
     ),
-    quotes: quotesOf(
-      disks.map(({ row }) => row),
-      ...columns,
-    ),
-    why: 'A disk that is not online takes no replica. Those that it had are made anew on other disks, if another copy is left. It is no longer needed once no tablet is unhealthy.',
+    quotes: quotesOf(disks, columns),
+    why: 'A disk that is not online takes no replica. Those that it had are made anew on other disks, if another copy is left.',
     clauses: ['R08'],
     outlook: stuck,
     remedies: [[diskReturn(disks)]],

@@ -1,8 +1,8 @@
 import type { Evidence } from '../evidence/evidence.ts';
 import type { Message } from '../evidence/messages.ts';
 import { rowsWith } from '../evidence/sheets.ts';
-import { type Finding, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
-import { backendsQuestion, statisticQuestion } from '../questions.ts';
+import { advice, type Finding, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
+import { backendsQuestion, replicaQuestions, statisticQuestion } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
 import { agreeing, backendsText, distinct, sentence, tabletsText } from '../words.ts';
 import { meanings } from './meanings.ts';
@@ -27,7 +27,7 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
       what: sentence(
         `a load was refused, because ${backendsText(backends)} did not store its rows, although ${agreeing(backends.length, 'it is', 'they are')} alive`,
       ),
-      quotes: quotesOf(rows, 'BackendId', 'Alive', 'LastStartTime', 'MaxDiskUsedPct'),
+      quotes: quotesOf(rows, 'BackendId|Alive|LastStartTime|MaxDiskUsedPct'),
       messages: refusals.map(({ text }) => text),
       why: `${writable} Only the backend knows why it has failed.`,
       clauses: ['R02', 'R03'],
@@ -35,7 +35,7 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
         ends: 'unknown',
         text: 'The load has changed nothing. Try it again: that shows whether the fault lasts.',
       },
-      remedies: [[stepOf(evidence, { act: 'mend backends', backends }, [])]],
+      remedies: [[stepOf(evidence, { act: 'mend backends', backends })]],
       backends,
     },
   ];
@@ -96,6 +96,7 @@ export function errorFindings(
   const questions: readonly Question[] = [
     ...(evidence.hasAllBackends ? [] : [backendsQuestion]),
     ...(evidence.statistic.tablets === undefined ? [statisticQuestion] : []),
+    ...replicaQuestions(evidence, [unknown?.tabletId ?? []].flat()),
   ];
   const doubts = [
     past &&
@@ -130,7 +131,7 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
       why: 'Compaction has merged away the version that the query asked for. The data is there, and the checker sees nothing to repair. The kit has no rules for why the query had so old a version.',
       clauses: ['R10'],
       outlook: { ends: 'unknown', text: 'It ends when queries ask for a newer version.' },
-      remedies: [[{ act: 'other', text }]],
+      remedies: [[advice(text)]],
       tablets,
     },
   ];

@@ -3,7 +3,7 @@ import type { Evidence } from '../evidence/evidence.ts';
 import { latestIn } from '../evidence/sheets.ts';
 import { allTasks, isOpen } from '../evidence/tasks.ts';
 import type { Examined } from '../forecast/examine.ts';
-import { type Problem, type Question, untold } from '../problem.ts';
+import { asking, type Problem, type Question } from '../problem.ts';
 import { colocateQuestion, partitionQuestions, tableQuestions, unseenTasks } from '../questions.ts';
 import { durationText } from '../words.ts';
 import { ofColocation } from './beyond.ts';
@@ -82,11 +82,6 @@ function undecided(
   questions: readonly Question[],
 ): readonly Problem[] {
   const withoutCause = examined.map((each) => ({ ...each, cause: 'undecided' as const }));
-  return tabletProblems(evidence, withoutCause, []).map((problem) => ({
-    ...problem,
-    why,
-    outlook: untold,
-    remedies: [],
-    questions,
-  }));
+  const open = { why, remedies: [], ...asking(...questions) };
+  return tabletProblems(evidence, withoutCause, []).map((problem) => ({ ...problem, ...open }));
 }

@@ -1,3 +1,4 @@
+import type { Message } from '../evidence/messages.ts';
 import type { Row } from '../evidence/sheets.ts';
 
 /** Why a backend that counts as dead does not accept the heartbeat, although it runs. */
@@ -49,10 +50,18 @@ export function objectionIn(error = ''): Objection | undefined {
 const cutOff = /timed? ?out|no route|unreachable|UnknownHost|resolve/i;
 
 /** What to do for a backend that is not alive; undefined when nothing speaks against simply starting it. */
-export function adviceForDead(row: Row | undefined): string | undefined {
+export function adviceForDead(row: Row | undefined, messages: readonly Message[]): string | undefined {
   const error = row?.text('ErrMsg') ?? '';
   const mayRun = cutOff.test(error) || row?.whole('BePort') === -1;
   const reach =
     'check that it runs, and that the leader reaches its HeartbeatPort at the address that is listed: a firewall or a name that does not resolve looks the same as a host that is down';
-  return objectionIn(error)?.advice ?? (mayRun ? reach : undefined);
+  return objectionIn(error)?.advice ?? (mayRun ? reach : obstacleToStart(row, messages));
+}
+
+/** A log seldom says whose it is. */
+function obstacleToStart(row: Row | undefined, messages: readonly Message[]): string | undefined {
+  if ((row?.share('MaxDiskUsedPct') ?? 0) >= 0.98 || messages.some(({ text }) => /no space left/i.test(text)))
+    return 'make room first, as it cannot start on a full disk, and keep its data and metadata; then start it';
+  const said = messages.find(({ text }) => /^\W*[WEF]\d{4,8} \d\d:|open engine|fail\w* to (?:start|init)/i.test(text));
+  return said && `fix first what line ${said.line} complains of, if that is from its log; then start it`;
 }

@@ -4,7 +4,7 @@ import { mayBeSame, type Unpublished } from '../evidence/homes.ts';
 import { tabletNamedIn } from '../evidence/messages.ts';
 import { latestIn, type Row, rowsWith } from '../evidence/sheets.ts';
 import { type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
-import { quorumQuestions, replicaQuestions, statusQuestions, versionsQuestion } from '../questions.ts';
+import { quorumQuestions, repeated, replicaQuestions, statusQuestions, versionsQuestion } from '../questions.ts';
 import { agreeing, distinct, listed, sentence } from '../words.ts';
 import { tabletRules } from './rules.ts';
 
@@ -36,11 +36,7 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
   if (lasting.length + said.length > 0)
     return [{ ...lateProblem(lasting, transactions), tablets: named, questions: [...questions, versionsQuestion] }];
   if (waiting.length === 0) return [];
-  const again = {
-    ...versionsQuestion,
-    tells: 'whether the same version still waits, if you ask again after some seconds',
-    isRepeated: true,
-  } as const;
+  const again = repeated(versionsQuestion, 'if you ask again after some seconds');
   return [{ text: `${partitionsText(waiting)} On a busy cluster that lasts only a moment.`, questions: [again] }];
 }
 
@@ -50,12 +46,13 @@ function questionsOf(evidence: Evidence, { home }: Unpublished): readonly Questi
 }
 
 function lateTransactions({ sheets, backends }: Evidence): readonly Row[] {
-  const rows = rowsWith(sheets, 'TransactionId', 'TransactionStatus');
+  const rows = rowsWith(sheets, 'TransactionId|TxnId', 'TransactionStatus|TxnStatus');
   const nowMs =
     latestIn([...rows, ...backends.map(({ row }) => row)], 'LastHeartbeat', 'PrepareTime', 'CommitTime') ?? 0;
   return rows.filter((row) => {
-    const isLate = row.text('ErrMsg') !== undefined || nowMs - (row.moment('CommitTime') ?? nowMs) > SLOW_MS;
-    return row.text('TransactionStatus') === 'COMMITTED' && isLate;
+    const isLate =
+      row.text('ErrMsg') !== undefined || nowMs - (row.moment('CommitTime', 'ExecuteStartTime') ?? nowMs) > SLOW_MS;
+    return row.text('TransactionStatus', 'TxnStatus') === 'COMMITTED' && isLate;
   });
 }
 
@@ -79,14 +76,8 @@ function lateProblem(partitions: readonly Unpublished[], transactions: readonly 
     harm: 'invisible',
     what: partitions.length > 0 ? partitionsText(partitions) : loads,
     quotes: [
-      ...quotesOf(
-        partitions.map(({ row }) => row),
-        'TABLE_NAME',
-        'PARTITION_NAME',
-        'VISIBLE_VERSION',
-        'NEXT_VERSION',
-      ),
-      ...quotesOf(transactions, 'TransactionId', 'TransactionStatus', 'CommitTime'),
+      ...quotesOf(partitions, 'TABLE_NAME|PARTITION_NAME|VISIBLE_VERSION|NEXT_VERSION'),
+      ...quotesOf(transactions, 'TransactionId|TxnId|TransactionStatus|TxnStatus|CommitTime|ExecuteStartTime'),
     ],
     messages: transactions.map((row) => row.text('ErrMsg') ?? ''),
     ...tabletRules['load-not-published'],

@@ -1,54 +1,99 @@
+import { heardAtMs, type SeenBackend } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
+import { latestIn, rowsWith } from '../evidence/sheets.ts';
 import type { SeenTablet } from '../evidence/tablets.ts';
-import type { Remedy } from '../problem.ts';
+import { advice, type Problem, type Remedy, type Step } from '../problem.ts';
+import { anew, backendsQuestion, disksQuestion, questionsBehind, tableOf } from '../questions.ts';
 import { diskReturn, stepOf } from '../remedies.ts';
+import type { Statement } from '../statements.ts';
+import { durationText } from '../words.ts';
 
-/** For data of which no complete copy is left. No rule of the cluster brings it back. */
-const lastResorts: readonly Remedy[] = [
-  [
-    {
-      act: 'other',
-      text: 'restore the partition from a backup, or load it anew from its source',
-      risk: 'Rows that the backup or the source does not have are lost.',
-    },
-  ],
-  [
-    {
-      act: 'other',
-      text: 'give up the data of the partition, so that the rest of the table can be read',
-      statements: ['TRUNCATE TABLE <table> PARTITION (<partition>)'],
-      risk: 'All rows of the partition are lost. List the replicas once more right before.',
-    },
-  ],
-];
+/* Tablets that cannot be read. A frontend knows only what was reported last, so no text proves that their data is gone. */
 
-/**
- * For tablets that the model cannot cure. A frontend knows only what was reported last, so a copy may still lie on a disk or a backend
- * that is away. Its next report would clear the mark of a bad replica.
- */
-export function remediesForLost(evidence: Evidence, tablets: readonly SeenTablet[]): readonly Remedy[] {
+/** For tablets without a complete replica: first what the text points to, then what holds for all of them. */
+export function aboutLost(evidence: Evidence, tablets: readonly SeenTablet[]): Partial<Problem> {
   const { backends, disks, hasAllBackends } = evidence;
-  const replicas = tablets.flatMap((tablet) => tablet.replicas);
-  const holders = new Set(replicas.map(({ backendId }) => backendId));
-  const offline = disks.filter(
-    ({ isOnline, backendId }) => !isOnline && (backendId === undefined || holders.has(backendId)),
-  );
+  const ids = new Set(tablets.flatMap(({ replicas }) => replicas.map(({ backendId }) => backendId)));
+  const holders = backends.filter(({ id }) => ids.has(id));
+  const offline = disks.filter(({ isOnline, backendId }) => !isOnline && (!backendId || ids.has(backendId)));
   const dead = backends.filter(({ alive }) => !alive).map(({ id }) => id);
-  const isDropped = hasAllBackends && [...holders].some((id) => !backends.some((backend) => backend.id === id));
-  const ways = [
+  const wait = reasonToWait(evidence, tablets);
+  const signs = [
+    wait && `wait and ask again, because ${wait}`,
+    ...holders.map((holder) => ifEmptied(evidence, holder)),
     offline.length > 0 && diskReturn(offline).text,
-    dead.length > 0 &&
-      `${stepOf(evidence, { act: 'start backends', backends: dead }, []).text}, in case a better copy lies there`,
-    isDropped &&
-      'if a backend that was dropped still has its files, copy them to a safe place and add it again; otherwise load the data into a new table, from a backup or its source',
-  ].filter((text) => text !== false);
-  if (ways.length > 0) return [ways.map((text) => ({ act: 'other', text }))];
-  const marked = tablets.filter((tablet) => tablet.replicas.some(({ setBadForce }) => setBadForce));
-  if (marked.length === 0) return lastResorts;
-  return [
-    [
-      stepOf(evidence, { act: 'mark as ok', backends: [] }, marked),
-      { act: 'other', text: 'see what is still wrong then' },
-    ],
-  ];
+    dead.length > 0 && `${stepOf(evidence, { act: 'start backends', backends: dead }).text}, as it may have a copy`,
+    hasAllBackends &&
+      holders.length < ids.size &&
+      'copy the files of the backend that was dropped to a safe place, and add it again',
+  ].flatMap((text) => (text ? advice(text) : []));
+  const again = tablets.slice(0, 1).flatMap(({ sheet, id }) => questionsBehind(evidence, sheet, [id]).map(anew));
+  const unseen = holders.filter((each) => each.alive && each.disks.length === 0).map(({ id }) => disksQuestion(id));
+  return {
+    remedies: [[...signs, ...unmarking(tablets), ...salvage(evidence, tablets)]],
+    questions: [...(hasAllBackends ? [] : [backendsQuestion]), ...(wait ? again : []), ...unseen],
+    ...(wait && { outlook: { ends: 'unknown', text: 'It may still end by itself.' } }),
+  };
+}
+
+/** By then a backend has reported its replicas several times. */
+const REPORTED_MS = 300_000;
+
+function reasonToWait({ tasks, backends }: Evidence, tablets: readonly SeenTablet[]): string | undefined {
+  if (tablets.some(({ id }) => tasks.get(id)?.at(-1)?.state === 'RUNNING'))
+    return 'a clone still runs, and leaves a complete replica if it succeeds';
+  const rows = tablets.flatMap((tablet) => tablet.rows);
+  const agoMs = Number(heardAtMs(backends)) - Number(latestIn(rows, 'LstFailedTime'));
+  const text = `the failure is only ${durationText(agoMs)} old, and a report with the failed version would clear it`;
+  return agoMs < REPORTED_MS ? `${text}; backends report every minute` : undefined;
+}
+
+/** A backend whose data disk is not mounted starts all the same, on the empty folder below. */
+function ifEmptied({ sheets }: Evidence, { id, row, alive, space }: SeenBackend): string | undefined {
+  const first = rowsWith(sheets, 'BackendId', 'TotalCapacity').find((each) => each.id('BackendId') === id) ?? row;
+  const [now, then] = [row, first].map(
+    (each) => `${each.text('DataUsedCapacity') ?? 'its data'} on ${each.text('TotalCapacity') ?? 'its disks'}`,
+  );
+  const upMs = Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime'));
+  const signs = [
+    upMs < 86_400_000 && `it started ${durationText(upMs)} ago`,
+    Number(space?.totalBytes) < Number(first.bytes('TotalCapacity')) && `it had ${then}`,
+    space?.dataBytes === 0 && `it has ${now}`,
+  ].filter(Boolean);
+  const text = `check the mount, the volume and storage_root_path of backend ${id}, because ${signs.join(', ')}`;
+  return alive && signs.length > 0 ? `${text}: with its files back, its next report clears the marks` : undefined;
+}
+
+/** No sound replica is left that a damaged one could displace. */
+function unmarking(tablets: readonly SeenTablet[]): readonly Step[] {
+  const marked = tablets.flatMap(({ id, replicas }) =>
+    replicas.flatMap((each) =>
+      each.setBadForce ? `"tablet_id" = "${id || '<id>'}", "backend_id" = "${each.backendId}"` : [],
+    ),
+  );
+  const statements = marked.map(
+    (replica): Statement => `ADMIN SET REPLICA STATUS PROPERTIES (${replica}, "status" = "ok")`,
+  );
+  const text = 'take back what an operator has said of these replicas, unless they are known to be damaged';
+  return marked.length === 0 ? [] : [{ act: 'mark as ok', text, statements }];
+}
+
+/** A statement with more would be shortened, and a list that lacks some would mislead. */
+const MOST_IDS = 50;
+
+const saving =
+  'save what can still be read: copy all other tablets of the table, as SHOW TABLET FROM lists them, into a new table';
+const keeping =
+  'keep the disks as they are, and rule out that the files still exist: on a volume that is not mounted, under another storage_root_path, or in the trash of a backend, which expires';
+const reloading = 'only then load what is missing into the new table, from its source or from a backup';
+
+/** What leaves these tablets as they are. A query fails only if it touches one of them. */
+export function salvage({ tablets }: Evidence, [first]: readonly SeenTablet[], condition = ''): Remedy {
+  const isAll = first?.sheet.isComplete === true && !/PARTITION|PROC/i.test(first.sheet.sql ?? 'PROC');
+  const others = [...tablets.values()].filter(
+    ({ sheet, rows }) => isAll && sheet === first.sheet && rows.some((row) => row.text('Status') === 'OK'),
+  );
+  const ids = others.length > MOST_IDS ? '' : others.map(({ id }) => id).join(', ');
+  const statement: Statement = `SELECT * FROM ${tableOf(first?.home ?? {}) ?? '<table>'} TABLET (${ids || '<ids>'})`;
+  return [{ ...advice(`${condition}${saving}`), statements: [statement] }, advice(keeping), advice(reloading)];
 }

@@ -73,15 +73,15 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
   },
   'no space': {
     harm: 'unwritable',
-    what: 'the cluster has found no room on its disks',
-    why: 'Only disks that a living backend has reported count. So the disks are full, or no backend has been added, is alive and has reported.',
+    what: 'a statement or a node has found no room on the disks that it knows of',
+    why: 'Only disks that a living backend has reported count. So the disks are full, or no backend has been added, is alive and has reported. Or the frontend is a follower that lags, and does not know the backends yet.',
     asks: [backendsQuestion, 'disks'],
     followsFrom: [...crowded, ...down],
   },
   unreadable: {
     harm: 'unreadable',
     what: 'a query has found no replica that it can read',
-    why: readable,
+    why: `${readable} If the message names no tablet, that is only its likeliest reason, and fe.log has the tablet.`,
     asks: [backendsQuestion, 'replicas', statisticQuestion],
   },
   invisible: {
@@ -133,7 +133,7 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
   },
   'only replica': refused(
     'a backend was not dropped, because it has the only replica of some tablets',
-    'The refusal protects that data. Do not force it.',
+    'The refusal protects that data.',
     'decommission the backend while it runs, which copies its replicas first',
     backendsQuestion,
   ),
@@ -216,6 +216,13 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     'loads with shared data',
     'look for the tablet in the log of the node that the message names',
   ),
+  discarded: {
+    harm: 'weakened',
+    what: 'the leader FE has discarded tasks for backends, because all threads that send them were busy',
+    why: 'A committed load whose task was among them may never be published.',
+    asks: [versionsQuestion],
+    followsFrom: ['load-not-published'],
+  },
   'no destination': {
     harm: 'weakened',
     what: 'a repair finds no backend that can take a new replica',
@@ -266,7 +273,7 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
   quota: refused(
     'a database has as many replicas as its quota allows',
     'No table or partition is made beyond the quota.',
-    'raise it with ALTER DATABASE ... SET REPLICA QUOTA',
+    'raise the replica quota of the database',
   ),
   value: refused(
     'a number of replicas or a write quorum was refused',

@@ -1,8 +1,9 @@
 import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { has, momentIn } from '../evidence/sheets.ts';
-import { type Finding, type Problem, quotesOf, untold } from '../problem.ts';
-import { agreeing, backendsText, durationText, sentence } from '../words.ts';
+import { ZONES_MS } from '../evidence/snapshots.ts';
+import { advice, doubt, type Finding, type Problem, quotesOf, untold } from '../problem.ts';
+import { backendsThat, durationText, sentence } from '../words.ts';
 
 /* Backends that answer their heartbeat, while their other connections fail. */
 
@@ -17,10 +18,9 @@ export const blocklisted = {
   },
   remedies: [
     [
-      {
-        act: 'other',
-        text: 'check that every frontend reaches its BrpcPort, BePort and HttpPort, and whether it has restarted or is overloaded',
-      },
+      advice(
+        'check that every frontend reaches its BrpcPort, BePort and HttpPort, and whether it has restarted or is overloaded',
+      ),
     ],
   ],
 } as const satisfies Partial<Problem>;
@@ -29,8 +29,8 @@ export function blocklistProblems({ sheets }: Evidence): readonly Problem[] {
   const rows =
     sheets.findLast((sheet) => has(sheet, 'AddBlackListType') || /\bBLACKLIST$/i.test(sheet.sql ?? ''))?.rows ?? [];
   const backends = rows.flatMap((row) => row.id('BackendId', 'ComputeNodeId') ?? []);
-  const what = sentence(`${backendsText(backends)} ${agreeing(backends.length, 'is', 'are')} on the blocklist`);
-  const quotes = quotesOf(rows, 'BackendId', 'ComputeNodeId', 'AddBlackListType', 'LostConnectionTime');
+  const what = sentence(`${backendsThat(backends, 'is', 'are')} on the blocklist`);
+  const quotes = quotesOf(rows, 'BackendId|ComputeNodeId|AddBlackListType|LostConnectionTime');
   return backends.length === 0 ? [] : [{ ...blocklisted, what, quotes, backends }];
 }
 
@@ -69,42 +69,28 @@ function unreportedMs(backend: SeenBackend): number {
 function zoneOffsetMs(living: readonly SeenBackend[]): number {
   const leastMs = Math.min(...living.flatMap((backend) => reportLagMs(backend) ?? []));
   const offsetMs = Math.round(leastMs / 1_800_000) * 1_800_000;
-  return Math.abs(offsetMs) <= 20 * 3_600_000 && Math.abs(leastMs - offsetMs) < 180_000 ? offsetMs : 0;
+  return Math.abs(offsetMs) <= ZONES_MS && Math.abs(leastMs - offsetMs) < 180_000 ? offsetMs : 0;
 }
 
 function silentProblem(silent: readonly SeenBackend[], forMs: number): Finding {
   const backends = silent.map(({ id }) => id);
-  const have = `${backendsText(backends)} ${agreeing(backends.length, 'is alive, but has', 'are alive, but have')} not reported`;
+  const have = `${backendsThat(backends, 'is alive, but has', 'are alive, but have')} not reported`;
   // A new leader knows the disks from the journal, and has had no report yet.
   if (silent.every((backend) => reportLagMs(backend) === undefined && !isDiskless(backend)))
-    return {
-      text: `${sentence(`${have} to this leader`)} After a change of the leader that lasts a minute. Otherwise reports do not reach it.`,
-      questions: [],
-    };
+    return doubt(
+      `${sentence(`${have} to this leader`)} After a change of the leader that lasts a minute. Otherwise reports do not reach it.`,
+    );
+  const text =
+    'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log';
   return {
     cause: 'reports-missing',
     harm: 'weakened',
     what: sentence(`${have} for ${durationText(forMs)}: reports do not reach the leader, or it does not get to them`),
-    quotes: quotesOf(
-      silent.map(({ row }) => row),
-      'BackendId',
-      'LastStartTime',
-      'LastHeartbeat',
-      'TotalCapacity',
-      'Status',
-    ),
+    quotes: quotesOf(silent, 'BackendId|LastStartTime|LastHeartbeat|TotalCapacity|Status'),
     why: 'The leader sends heartbeats to a backend, but reports go the other way. Without them it knows no disk to put replicas on, and does not learn of replicas that are lost.',
     clauses: ['R08'],
     outlook: untold,
-    remedies: [
-      [
-        {
-          act: 'other',
-          backends,
-          text: 'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log',
-        },
-      ],
-    ],
+    remedies: [[{ act: 'other', backends, text }]],
     backends,
   };
 }

@@ -2,9 +2,9 @@ import { grouped } from '../../../model/lists.ts';
 import { counted } from '../../../reports/text.ts';
 import { computeNodesIn, isDiskless } from '../evidence/backends.ts';
 import type { Complaint } from '../evidence/catalogue.ts';
-import type { Evidence } from '../evidence/evidence.ts';
+import { type Evidence, isBefore4 } from '../evidence/evidence.ts';
 import type { Message } from '../evidence/messages.ts';
-import { type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
+import { advice, type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
 import {
   backendsQuestion,
   blocklistQuestion,
@@ -13,7 +13,7 @@ import {
   replicaQuestions,
 } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
-import { agreeing, backendsText, distinct, listed, sentence } from '../words.ts';
+import { agreeing, backendsThat, distinct, listed, sentence } from '../words.ts';
 import { objectionIn } from './heartbeats.ts';
 import { type Meaning, meanings } from './meanings.ts';
 import { blocklisted } from './reachability.ts';
@@ -34,9 +34,9 @@ export function refusalProblems(evidence: Evidence, messages: readonly Message[]
 }
 
 /** A problem that no row shows. */
-export function problemMeaning({ cause = 'undecided', harm, what, why, advice }: Meaning): Problem {
+export function problemMeaning({ cause = 'undecided', harm, what, why, advice: text }: Meaning): Problem {
   const isLasting = cause !== 'undecided' && cause !== 'outside-model' && cause !== 'schema-change';
-  const remedies = advice === undefined ? [] : [advised(advice)];
+  const remedies = text === undefined ? [] : [[advice(text)]];
   return {
     cause,
     harm,
@@ -47,10 +47,6 @@ export function problemMeaning({ cause = 'undecided', harm, what, why, advice }:
     outlook: isLasting ? stuck : untold,
     remedies,
   };
-}
-
-function advised(text: string): Remedy {
-  return [{ act: 'other', text }];
 }
 
 function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readonly number[]): readonly Question[] {
@@ -85,7 +81,7 @@ const details: Partial<Record<Complaint, Detail>> = {
     const objection = objectionIn(text);
     return objection === undefined
       ? {}
-      : { what: `A backend runs, but ${objection.what}.`, remedies: [advised(objection.advice)] };
+      : { what: `A backend runs, but ${objection.what}.`, remedies: [[advice(objection.advice)]] };
   },
 };
 
@@ -93,11 +89,12 @@ function withoutBackends(evidence: Evidence): Partial<Problem> {
   if (!evidence.hasNoBackend) return {};
   if (computeNodesIn(evidence.sheets).length > 0)
     return {
-      why: 'The cluster has compute nodes and no backend. Compute nodes hold no replicas, and some releases and clients look for backends only. The kit has no rules for compute nodes.',
+      why: 'The cluster has compute nodes and no backend. Compute nodes hold no replicas, and some releases and clients look for backends only, as a restore from a backup does. The kit has no rules for compute nodes.',
+      remedies: [[advice('use a cluster that has backends for this, or a release that does it with compute nodes')]],
     };
   return {
     what: 'The cluster has no backend. Unless it has shared data and compute nodes, it can store nothing.',
-    remedies: [[stepOf(evidence, { act: 'add backends', backends: [] }, [])]],
+    remedies: [[stepOf(evidence, { act: 'add backends', backends: [] })]],
     questions: [computeNodesQuestion],
   };
 }
@@ -108,17 +105,19 @@ function idsAfter(words: RegExp, text: string): readonly number[] | undefined {
 }
 
 function placementDetail(evidence: Evidence, { text }: Message, problem: Problem): Partial<Problem> {
+  if (evidence.hasNoBackend && computeNodesIn(evidence.sheets).length > 0)
+    return { cause: 'too-few-backends', outlook: stuck, ...withoutBackends(evidence) };
   const [usable, full = []] = [
     idsAfter(/(?:alive backend is|available backends)/, text),
     idsAfter(/without enough disk space/, text),
   ];
   const questions = evidence.hasAllBackends ? [] : [backendsQuestion];
   if (full.length > 0) {
-    const what = `A table or partition was refused: no disk that ${backendsText(full)} ${agreeing(full.length, 'has', 'have')} reported has room.`;
-    const remedies = [[stepOf(evidence, { act: 'free disks', backends: full }, [])]];
+    const what = `A table or partition was refused: no disk that ${backendsThat(full, 'has', 'have')} reported has room.`;
+    const remedies = [[stepOf(evidence, { act: 'free disks', backends: full })]];
     return { cause: 'no-room', what, outlook: stuck, remedies, backends: full, questions };
   }
-  const [, told] = /(?:need: |\breplication[_ ]num(?:=| is |: ))(\d{1,4})/.exec(text) ?? [];
+  const [, told] = /(?:need: |to find |\breplication[_ ]num(?:=| is |: ))(\d{1,4})/.exec(text) ?? [];
   const [, counting] = /available backend num is (\d{1,4})/.exec(text) ?? [];
   const alive = usable?.length ?? Number(counting ?? Number.POSITIVE_INFINITY);
   const hosts = Math.min(alive, hasRoomEverywhere(evidence) ? hostsLeft(evidence) : alive);
@@ -158,19 +157,14 @@ function hasRoomEverywhere({ backends, hasAllBackends, config }: Evidence): bool
 
 function placementRemedies(evidence: Evidence, hosts: number, wanted: number): readonly Remedy[] {
   const dead = evidence.backends.filter(({ alive }) => !alive).map(({ id }) => id);
+  const small = `if the table is new and the cluster is meant to be this small, create it with "replication_num" = "${hosts}"`;
   return [
     ...(evidence.hasAllBackends || evidence.hasNoBackend
       ? []
-      : [advised('if the cluster has backends that are not alive, bring them back')]),
-    ...(dead.length >= wanted - hosts ? [[stepOf(evidence, { act: 'start backends', backends: dead }, [])]] : []),
-    [stepOf(evidence, { act: 'add backends', backends: [], count: wanted - hosts }, [])],
-    ...(hosts === 0
-      ? []
-      : [
-          advised(
-            `if the table is new and the cluster is meant to be this small, create it with "replication_num" = "${hosts}"`,
-          ),
-        ]),
+      : [[advice('if the cluster has backends that are not alive, bring them back')]]),
+    ...(dead.length >= wanted - hosts ? [[stepOf(evidence, { act: 'start backends', backends: dead })]] : []),
+    [stepOf(evidence, { act: 'add backends', backends: [], count: wanted - hosts })],
+    ...(hosts === 0 ? [] : [[advice(small)]]),
   ];
 }
 
@@ -187,12 +181,11 @@ function nodeDetail(evidence: Evidence, { text }: Message, { questions = [] }: P
     (question) => question === (isCompute || evidence.hasNoBackend ? computeNodesQuestion : backendsQuestion),
   );
   if (dead.length > 0) {
-    const remedies = [
-      advised('start the node if it is still down; be.out or cn.out and the log of the kernel tell why it has stopped'),
-    ];
-    return { cause: 'backend-dead', what: `${were(dead)} not alive.`, remedies, questions: lists };
+    const text =
+      'start the node if it is still down; be.out or cn.out and the log of the kernel tell why it has stopped';
+    return { cause: 'backend-dead', what: `${were(dead)} not alive.`, remedies: [[advice(text)]], questions: lists };
   }
-  const asked = { questions: [...lists, blocklistQuestion(isCompute)] };
+  const asked = { questions: [...lists, blocklistQuestion(isCompute && !isBefore4(evidence))] };
   return blocked.length === 0
     ? { ...asked, ...withoutBackends(evidence) }
     : { ...blocklisted, ...asked, what: `${were(blocked)} alive, but on the blocklist.` };

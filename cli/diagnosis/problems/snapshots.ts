@@ -1,9 +1,13 @@
+import { quoted } from '../../../adapters/starrocks/statements/quoting.ts';
 import { referenceJobRules } from '../../../model/snapshot/jobRules.ts';
 import { counted } from '../../../reports/text.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import type { Row } from '../evidence/sheets.ts';
-import { createdMs, intervalName, type Snapshots } from '../evidence/snapshots.ts';
+import { has, type Row } from '../evidence/sheets.ts';
+import { intervalName, type Snapshots } from '../evidence/snapshots.ts';
 import {
+  advice,
+  asking,
+  endedBy,
   type Finding,
   isProblem,
   type Outlook,
@@ -14,7 +18,6 @@ import {
   quotesOf,
   type Step,
   stuck,
-  untold,
 } from '../problem.ts';
 import {
   clockQuestion,
@@ -26,15 +29,27 @@ import {
 } from '../questions.ts';
 import { agreeing, durationText, sentence } from '../words.ts';
 
-const jobColumns = ['JOB_ID', 'CREATED_TIME', 'STATE'];
+const jobColumns = 'JOB_ID|SNAPSHOT_NAME|CREATED_TIME|STATE';
 
 /** A checkpoint and its upload take minutes at most. */
 const HANGS_MS = 1_800_000;
 
 /** Snapshots that fail, hang, are switched off or are too old. */
 export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
+  if (seen.isOn === false) return [offProblem(evidence, seen)];
+  const { refusedVolume, volume, newest } = seen;
+  if (refusedVolume === undefined || (volume ?? newest) === undefined) return jobFindings(evidence, seen);
+  const what = `The ON for the volume ${refusedVolume} was refused, so snapshots go on to ${volume ?? 'the first volume'} only.`;
+  const why =
+    'Automated snapshots have one volume at a time. Switching them off to change it takes the last snapshot away.';
+  return [
+    ...jobFindings(evidence, seen),
+    { ...schedule, cause: 'statement-refused', what, why, quotes: [], outlook: stuck },
+  ];
+}
+
+function jobFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
   const { jobs = [] } = seen;
-  if (seen.isOn === false) return [offProblem(seen)];
   const failed = failedAtEnd(jobs);
   const [running] = jobs.slice(-1).filter(isUnfinished);
   const ranMs = ageOf(seen, running) ?? 0;
@@ -42,24 +57,23 @@ export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly 
   if (running !== undefined && (ranMs > HANGS_MS || mayBeLeft)) return unendedProblems(evidence, seen, running, failed);
   // Failures say nothing of today once no job starts any more.
   const haveStopped = running === undefined && isOverdue(evidence, seen, ageOf(seen, jobs.at(-1)));
-  if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(seen)];
+  if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(evidence, seen)];
   if (failed.length > 0 && !haveStopped) return [unlessStopped(evidence, seen, failingProblem(seen, failed))];
   const messages = failed.map((row) => row.text('ERROR_MESSAGE') ?? '');
-  if (running === undefined)
-    return lateFindings(evidence, seen).map((each) => (isProblem(each) ? { ...each, messages } : each));
-  const text = `The latest snapshot job, of ${running.text('CREATED_TIME')}, has not ended. The text does not tell how long ago that is.`;
-  return seen.hasClock ? [] : [{ text, questions: [clockQuestion] }];
+  const late = running === undefined ? lateFindings(evidence, seen) : [];
+  return late.map((each) => (isProblem(each) ? { ...each, messages } : each));
 }
 
 /** Failures may be long past, and snapshots switched off since. Where something points to that, the time decides. */
 function unlessStopped(evidence: Evidence, seen: Snapshots, failing: Problem): Problem {
   const isLate = seen.slackMs > 0 && isOverdue(evidence, seen, (ageOf(seen, seen.jobs?.at(-1)) ?? 0) + seen.slackMs);
   if (isLate || (!seen.hasClock && wereTakenAway(seen)))
-    return { ...failing, cause: 'undecided', outlook: untold, questions: [clockQuestion, switchQuestion] };
+    return { ...failing, ...asking(clockQuestion, switchQuestion) };
   return { ...failing, provisos: provided('jobs still start', seen.hasClock ? [] : [clockQuestion]) };
 }
 
-function isUnfinished(job: Row): boolean {
+/** Whether a job is still at work. */
+export function isUnfinished(job: Row): boolean {
   return ['INITIALIZING', 'SNAPSHOTING', 'UPLOADING'].includes(job.text('STATE') ?? '');
 }
 
@@ -69,11 +83,12 @@ function failedAtEnd(jobs: readonly Row[]): readonly Row[] {
 }
 
 /** What is left to restore from, to follow "and". */
-function leftText({ newest, listed, nowMs, hasClock }: Snapshots): string {
+function leftText(seen: Snapshots): string {
+  const { newest, listed, hasClock } = seen;
   if (newest === undefined)
     return listed === undefined ? 'none that is listed has finished' : 'there is no snapshot to restore from';
-  const ageMs = nowMs - createdMs(newest);
-  return `the newest snapshot is ${ageMs > 0 ? `${hasClock ? '' : 'at least '}${durationText(ageMs)} old` : `of ${newest.text('CREATED_TIME')}`}`;
+  const ageMs = ageOf(seen, newest) ?? 0;
+  return `the newest snapshot is ${ageMs > 0 ? `${hasClock ? '' : 'at least '}${durationText(ageMs)} old` : `of ${newest.text('CREATED_TIME', 'FINISHED_TIME') ?? 'an earlier job'}`}`;
 }
 
 function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
@@ -93,7 +108,7 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
     what: sentence(
       `${count} ${agreeing(failed.length, 'has', 'have')} failed${atUpload ? ' at the upload' : ''}, and ${leftText(seen)}`,
     ),
-    quotes: quotesOf(failed.toReversed().slice(0, 3), ...jobColumns),
+    quotes: quotesOf(failed.toReversed().slice(0, 3), jobColumns),
     messages,
     why: 'A job makes a checkpoint, and uploads its image to the storage volume. Only a job that has finished leaves a snapshot, and the one before stays until then.',
     clauses: ['S03', 'S09'],
@@ -101,7 +116,7 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
       failed.length > 1
         ? { ends: 'not by itself', text: `${every}, and fails too while the error lasts.` }
         : { ends: 'unknown', text: `${every}. It ends with the next one, unless the error lasts.` },
-    remedies: [[{ act: 'other', text }]],
+    remedies: [[advice(text)]],
     questions: listed === undefined && newest === undefined ? [snapshotsQuestion] : [],
   };
 }
@@ -114,27 +129,28 @@ function mayBeLeftAtOff({ config }: Evidence, { isOn, newest }: Snapshots): bool
 function unendedProblems(evidence: Evidence, seen: Snapshots, job: Row, failed: readonly Row[]): readonly Problem[] {
   const hanging = hangingProblem(seen, job);
   if (!mayBeLeftAtOff(evidence, seen)) return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
-  if (wereTakenAway(seen)) return [takenAwayProblem(seen)];
+  if (wereTakenAway(seen)) return [takenAwayProblem(evidence, seen)];
   return [
     {
       ...hanging,
       cause: 'undecided',
       messages: failed.map((row) => row.text('ERROR_MESSAGE') ?? ''),
       why: `${hanging.why} In this release a job also stays like this when snapshots are switched off while it runs.`,
-      remedies: [[switchOnIfOff, ...(hanging.remedies?.[0] ?? [])]],
+      remedies: [[switchOn(evidence, seen, IF_OFF), ...(hanging.remedies?.[0] ?? [])]],
       questions: [snapshotsQuestion, switchQuestion],
     },
   ];
 }
 
 function hangingProblem(seen: Snapshots, job: Row): Problem {
+  const text = 'restart the leader FE: a new leader ends the job as failed, and starts the next one';
   return {
     cause: 'snapshot-job-hangs',
     harm: 'unrestorable',
     what: sentence(
-      `a snapshot job is still ${job.text('STATE')} after ${durationText(seen.nowMs - createdMs(job))}, and ${leftText(seen)}`,
+      `a snapshot job is still ${job.text('STATE')} after ${durationText(ageOf(seen, job) ?? 0)}, and ${leftText(seen)}`,
     ),
-    quotes: quotesOf([job], ...jobColumns, 'DETAIL_INFO'),
+    quotes: quotesOf([job], `${jobColumns}|DETAIL_INFO`),
     messages: [job.text('ERROR_MESSAGE') ?? ''],
     why: 'Only one job runs at a time. So no new snapshot is made until this one ends.',
     clauses: ['S03', 'S09'],
@@ -142,33 +158,28 @@ function hangingProblem(seen: Snapshots, job: Row): Problem {
       ends: 'unknown',
       text: 'It ends by itself only if the checkpoint or the upload does. fe.log of the leader shows which it waits for.',
     },
-    remedies: [
-      [
-        {
-          act: 'restart leader',
-          text: 'restart the leader FE: a new leader ends the job as failed, and starts the next one',
-        },
-      ],
-    ],
+    remedies: [[{ act: 'restart leader', text }]],
   };
 }
 
-const switchOn: Step = {
-  act: 'other',
-  text: 'switch them on',
-  statements: ['ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON'],
-};
-const switchOnIfOff: Step = {
-  ...switchOn,
-  text: 'switch them on; if they are on already, that is refused and changes nothing, and the refusal belongs in the text',
-};
+/** Without a volume the statement means the built-in one, which most clusters do not have. */
+function switchOn({ sheets }: Evidence, { volume }: Snapshots, more = ''): Step {
+  const all = sheets.findLast((sheet) => has(sheet, 'Storage Volume'))?.rows.map((row) => row.word('Storage Volume'));
+  const name = all?.length === 1 ? all[0] : (all?.includes(volume) ?? true) ? volume : undefined;
+  return {
+    ...advice(`switch them on${name ? '' : ', for a volume that SHOW STORAGE VOLUMES lists'}${more}`),
+    statements: [`ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON STORAGE VOLUME ${name ? quoted(name) : '<volume>'}`],
+  };
+}
+
+const IF_OFF = '; if they are on already, that is refused and changes nothing, and the refusal belongs in the text';
 const schedule = {
   harm: 'unrestorable',
   why: 'While automated snapshots are on, a job starts once in each interval. They are off until somebody switches them on.',
   clauses: ['S02', 'S03'],
 } as const;
 
-function offProblem(seen: Snapshots): Problem {
+function offProblem(evidence: Evidence, seen: Snapshots): Problem {
   const what = sentence(
     `automated snapshots are switched off${seen.listed === undefined ? '' : `, and ${leftText(seen)}`}`,
   );
@@ -177,8 +188,7 @@ function offProblem(seen: Snapshots): Problem {
     cause: 'snapshots-off',
     what,
     quotes: quotesOf(seen.status?.flag('Enabled') === false ? [seen.status] : [], 'Enabled'),
-    outlook: stuck,
-    remedies: [[switchOn]],
+    ...endedBy([switchOn(evidence, seen)]),
   };
 }
 
@@ -188,17 +198,12 @@ function wereTakenAway({ jobs = [], isOn, newest }: Snapshots): boolean {
   return isOn === undefined && newest === undefined && jobs.some(hasFinished);
 }
 
-function takenAwayProblem(seen: Snapshots): Problem {
+function takenAwayProblem(evidence: Evidence, seen: Snapshots): Problem {
   const last = seen.jobs?.slice(-1) ?? [];
   return {
-    ...schedule,
-    cause: 'snapshots-off',
-    what: sentence(
-      `automated snapshots were switched off, which has taken the last one away, and no job has started since ${last[0]?.text('CREATED_TIME')}`,
-    ),
-    quotes: quotesOf(last, ...jobColumns),
-    outlook: stuck,
-    remedies: [[switchOn]],
+    ...offProblem(evidence, seen),
+    what: `Automated snapshots were switched off, which has taken the last one away, and no job has started since ${last[0]?.text('CREATED_TIME')}.`,
+    quotes: quotesOf(last, jobColumns),
     provisos: provided('nobody has just switched them on again', [switchQuestion]),
   };
 }
@@ -221,19 +226,12 @@ function ageOf({ nowMs }: Snapshots, row: Row | undefined): number | undefined {
 }
 
 function lateFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
-  const { jobs, status, newest } = seen;
+  const { status, newest } = seen;
   const ageMs = ageOf(seen, newest ?? status);
   if (ageMs === undefined && newest === undefined) return [noneFinding(evidence, seen)];
   if (ageMs !== undefined && isOverdue(evidence, seen, ageMs)) return [lateProblem(seen, ageMs)];
-  const text = 'The text does not tell how old the snapshot is, nor whether later jobs have failed.';
-  if (isOverdue(evidence, seen, (ageMs ?? 0) + seen.slackMs))
-    return [
-      {
-        text: 'By the heartbeats the newest snapshot is overdue, unless they have another time zone.',
-        questions: [clockQuestion],
-      },
-    ];
-  return jobs === undefined && !seen.hasClock ? [{ text, questions: [jobsQuestion, clockQuestion] }] : [];
+  const text = 'By the heartbeats the newest snapshot is overdue, unless they have another time zone.';
+  return isOverdue(evidence, seen, (ageMs ?? 0) + seen.slackMs) ? [{ text, questions: [clockQuestion] }] : [];
 }
 
 function noneFinding(evidence: Evidence, seen: Snapshots): Finding {
@@ -245,10 +243,10 @@ function noneFinding(evidence: Evidence, seen: Snapshots): Finding {
   if (jobs === undefined || steadyMs === undefined || !isOverdue(evidence, seen, steadyMs)) {
     const why = `${schedule.why} A new leader may wait for an interval or two before its first job.`;
     const questions = [...openQuestions(seen), frontendsQuestion];
-    return { ...none, why, cause: 'undecided', outlook: untold, questions, remedies: [[switchOnIfOff]] };
+    return { ...none, why, ...asking(...questions), remedies: [[switchOn(evidence, seen, IF_OFF)]] };
   }
   return {
-    ...offProblem(seen),
+    ...offProblem(evidence, seen),
     why: `${schedule.why} The leader has been up for ${durationText(steadyMs)}, and has started no job in the last ${durationText(3 * intervalMs)}.`,
     provisos: [...provided('nobody has just switched them on', [switchQuestion]), ...ofInterval(seen)],
   };
@@ -277,23 +275,15 @@ function lateProblem(seen: Snapshots, ageMs: number): Problem {
   const late = {
     ...schedule,
     what,
-    quotes: quotesOf([newest ?? status ?? []].flat(), 'SNAPSHOT_NAME', 'CREATED_TIME', 'LastSnapshotTime'),
+    quotes: quotesOf([newest ?? status ?? []].flat(), 'SNAPSHOT_NAME|CREATED_TIME|LastSnapshotTime'),
     provisos: ofInterval(seen),
   };
   // OFF takes the snapshots away, so that one which is still listed shows that they are on.
   if (jobs === undefined || (isOn === undefined && listed === undefined))
-    return { ...late, cause: 'undecided', outlook: untold, questions: openQuestions(seen) };
-  const restart: Step = {
-    act: 'restart leader',
-    text: 'see in fe.log whether the leader FE restarts more often than the interval; if it does not, its scheduler hangs, so restart it',
-  };
-  return {
-    ...late,
-    cause: 'snapshot-overdue',
-    outlook: {
-      ends: 'unknown',
-      text: 'It ends by itself only if the leader was down or has changed, and now stays for a whole interval.',
-    },
-    remedies: [[restart]],
-  };
+    return { ...late, ...asking(...openQuestions(seen)) };
+  const restart =
+    'see in fe.log whether the leader FE restarts more often than the interval; if it does not, its scheduler hangs, so restart it';
+  const text = 'It ends by itself only if the leader was down or has changed, and now stays for a whole interval.';
+  const remedies = [[{ act: 'restart leader', text: restart } as const]];
+  return { ...late, cause: 'snapshot-overdue', outlook: { ends: 'unknown', text }, remedies };
 }

@@ -4,7 +4,7 @@ import type { SeenReplica } from '../evidence/tablets.ts';
 import { VISIBLE } from '../forecast/cases.ts';
 import type { Examined } from '../forecast/examine.ts';
 import type { Harm } from '../problem.ts';
-import { agreeing, backendsText, distinct, sentence, tabletsText } from '../words.ts';
+import { agreeing, backendsText, backendsThat, distinct, sentence, tabletsText } from '../words.ts';
 
 /** Tablets with one cause, the worst first. */
 export type Group = readonly [Examined, ...Examined[]];
@@ -55,7 +55,7 @@ export function whatOf(evidence: Evidence, group: Group, full: readonly number[]
 function unpublishedText(group: Group): string | undefined {
   const lacking = group.flatMap(({ cases: [{ replicas }] }) => replicas.filter(({ version }) => version <= VISIBLE));
   const ids = distinct(lacking.map(({ backendId }) => backendId));
-  return ids.length === 0 ? undefined : `${backendsText(ids)} ${agreeing(ids.length, 'has', 'have')} not published it`;
+  return ids.length === 0 ? undefined : `${backendsThat(ids, 'has', 'have')} not published it`;
 }
 
 /** Tablets that need more backends than there are. */
@@ -121,8 +121,8 @@ function flawsText(evidence: Evidence, group: Group): string {
 }
 
 function flawText(flaw: Flaw, ids: readonly number[], group: Group): string {
-  if (flaw === 'dead') return `${backendsText(ids)} ${agreeing(ids.length, 'is', 'are')} dead`;
-  if (flaw === 'dropped') return `${backendsText(ids)} ${agreeing(ids.length, 'was', 'were')} dropped`;
+  if (flaw === 'dead') return `${backendsThat(ids, 'is', 'are')} dead`;
+  if (flaw === 'dropped') return `${backendsThat(ids, 'was', 'were')} dropped`;
   const [ofOne, ofSeveral] = flawTexts[flaw];
   if (group.length > 1) return `replicas on ${backendsText(ids)} ${ofSeveral}`;
   if (ids.length === 1) return `the replica on ${backendsText(ids)} ${ofOne}`;

@@ -15,6 +15,7 @@ import {
   type Question,
   type Quote,
   quotesOf,
+  type Remedy,
   type Step,
   stuck,
   untold,
@@ -31,22 +32,14 @@ import {
 } from '../questions.ts';
 import { stepOf } from '../remedies.ts';
 import { backendsText, distinct, durationText } from '../words.ts';
-import { remediesForLost } from './lostData.ts';
+import { aboutLost, salvage } from './lostData.ts';
 import { ifLoadsEnd } from './openLoads.ts';
 import { tabletRuleOf } from './rules.ts';
 import { type Group, whatOf } from './tabletWords.ts';
 
-export const replicaColumns = [
-  'TabletId',
-  'BackendId',
-  'Version',
-  'LastFailedVersion',
-  'LstFailedVersion',
-  'IsBad',
-  'Status',
-];
-export const backendColumns = ['BackendId', 'Alive', 'SystemDecommissioned', 'TabletNum', 'LastHeartbeat'];
-export const taskColumns = ['TabletId', 'Status', 'State', 'FailedSched'];
+export const replicaColumns = 'TabletId|BackendId|Version|LastFailedVersion|LstFailedVersion|IsBad|Status';
+export const backendColumns = 'BackendId|Alive|SystemDecommissioned|TabletNum|LastHeartbeat';
+export const taskColumns = 'TabletId|Status|State|FailedSched';
 
 /**
  * One problem for each cause that the model has found.
@@ -64,11 +57,8 @@ export function tabletProblems(
   const said = groups.map((group) => distinct(tasksOf(evidence, group).flatMap((task) => wordsOf(task) ?? [])));
   return groups.map((group, nth) => {
     const own = said[nth]?.filter((words) => said.every((others, at) => at === nth || !others.includes(words))) ?? [];
-    return problemOf(
-      evidence,
-      group,
-      own.flatMap((words) => alike.get(words) ?? []),
-    );
+    const more = own.flatMap((words) => alike.get(words) ?? []);
+    return problemOf(evidence, group, more);
   });
 }
 
@@ -105,14 +95,30 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
     ...rule,
     why: `${rule.why}${others}`,
     outlook: outlookOf(evidence, group),
-    remedies: cause === 'no-complete-replica' && remedies.length === 0 ? remediesForLost(evidence, examined) : remedies,
+    remedies:
+      cause === 'source-on-dead-backend'
+        ? [...remedies, salvage(evidence, examined, 'if they cannot be started, ')]
+        : withLeader(evidence, group, remedies),
     provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
     questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
     checks: [...about(evidence, group, 'tableState', tableQuestions), ...replicaQuestions(evidence, more)],
     tablets,
     alike: more,
     backends,
+    ...(cause === 'no-complete-replica' ? aboutLost(evidence, examined) : {}),
   };
+}
+
+/** Where no replica at all has published, the backends may never have been told to. */
+function withLeader({ messages }: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
+  const isUntold = ({ cause, cases: [{ replicas }] }: Examined): boolean =>
+    cause === 'load-not-published' && replicas.every(({ version }) => version <= VISIBLE);
+  if (!group.some(isUntold)) return remedies;
+  const text =
+    'no replica at all has published, so look in fe.log whether the leader FE has discarded the task, and if so restart it, which sends the task anew';
+  return remedies.toSpliced(messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length, 0, [
+    { act: 'restart leader', text },
+  ]);
 }
 
 /** A load is published only after the one before it. So nothing shows whether those who have published the first still do. */
@@ -126,14 +132,10 @@ function forLaterLoads(group: Group): readonly Step[] {
 }
 
 function failingHolders(group: Group): readonly number[] {
-  return group.flatMap(({ cases: [{ backends, replicas }] }) =>
-    backends
-      .filter(
-        ({ id, alive, decommissioned }) =>
-          (!alive || decommissioned) && replicas.some(({ backendId }) => backendId === id),
-      )
-      .map(({ id }) => id),
-  );
+  return group.flatMap(({ cases: [{ backends, replicas }] }) => {
+    const holders = backends.filter(({ id }) => replicas.some(({ backendId }) => backendId === id));
+    return holders.filter(({ alive, decommissioned }) => !alive || decommissioned).map(({ id }) => id);
+  });
 }
 
 function quotesFor(
@@ -142,15 +144,11 @@ function quotesFor(
   ids: readonly number[],
   tasks: readonly SeenTask[],
 ): readonly Quote[] {
-  const concerned = backends.filter(({ id }) => ids.includes(id)).map(({ row }) => row);
-  const columns = cause === 'no-room' ? ['BackendId', 'Alive', 'AvailCapacity', 'MaxDiskUsedPct'] : backendColumns;
+  const columns = cause === 'no-room' ? 'BackendId|Alive|AvailCapacity|MaxDiskUsedPct' : backendColumns;
   return [
-    ...quotesOf(concerned.slice(0, 3), ...columns),
-    ...quotesOf(tablet.rows, ...replicaColumns),
-    ...quotesOf(
-      tasks.slice(0, 2).map(({ row }) => row),
-      ...taskColumns,
-    ),
+    ...quotesOf(backends.filter(({ id }) => ids.includes(id)).slice(0, 3), columns),
+    ...quotesOf(tablet.rows, replicaColumns),
+    ...quotesOf(tasks.slice(0, 2), taskColumns),
   ];
 }
 
@@ -196,13 +194,10 @@ function questionsOf(evidence: Evidence, [{ tablet, gaps }]: Group): readonly Qu
   ];
 }
 
+type Asking = (evidence: Evidence, id: number) => readonly Question[];
+
 /** The questions about the first tablet that has this gap. */
-function about(
-  evidence: Evidence,
-  group: Group,
-  gap: Gap,
-  questionsFor: (evidence: Evidence, id: number) => readonly Question[],
-): readonly Question[] {
+function about(evidence: Evidence, group: Group, gap: Gap, questionsFor: Asking): readonly Question[] {
   const lacking = group.find(({ gaps }) => gaps.includes(gap));
   return lacking === undefined ? [] : questionsFor(evidence, lacking.tablet.id);
 }
@@ -214,24 +209,14 @@ function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
   const heals = cause === 'repair-under-way';
   const makesReplica =
     heals && group.some(({ forecasts }) => forecasts.some(({ status }) => status !== 'VERSION_INCOMPLETE'));
+  const unless = (gap: Gap, questionsFor: Asking): readonly Question[] => about(evidence, group, gap, questionsFor);
+  const replicas = counted(cases[0].replicationNum, 'replica');
   return [
-    ...provided(
-      'the backends are alive',
-      about(evidence, group, 'backends', () => [backendsQuestion]),
-    ),
+    ...provided('the backends are alive', evidence.hasAllBackends ? [] : [backendsQuestion]),
     ...provided('the clones succeed', heals ? cloneQuestions(evidence) : []),
-    ...provided(
-      `the partition asks for ${counted(cases[0].replicationNum, 'replica')}`,
-      about(evidence, group, 'replicationNum', partitionQuestions),
-    ),
-    ...provided(
-      'the write quorum is MAJORITY',
-      harm === 'weakened' ? [] : about(evidence, group, 'writeQuorum', quorumQuestions),
-    ),
-    ...provided(
-      'the table is not being altered',
-      makesReplica ? about(evidence, group, 'tableState', tableQuestions) : [],
-    ),
+    ...provided(`the partition asks for ${replicas}`, unless('replicationNum', partitionQuestions)),
+    ...provided('the write quorum is MAJORITY', harm === 'weakened' ? [] : unless('writeQuorum', quorumQuestions)),
+    ...provided('the table is not being altered', makesReplica ? unless('tableState', tableQuestions) : []),
     ...(makesReplica ? ifLoadsEnd(evidence) : []),
     ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
   ];

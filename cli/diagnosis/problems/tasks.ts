@@ -3,9 +3,9 @@ import { pathsFor } from '../../../model/replication/choices/destinations.ts';
 import { isAvailable } from '../../../model/replication/state.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import { backendOf, clusterOf, opened } from '../forecast/cluster.ts';
-import { type Problem, provided, type Question, stuck, untold } from '../problem.ts';
+import { asking, endedBy, type Problem, provided, type Question, stuck, untold } from '../problem.ts';
 import { backendsQuestion, disksQuestion, replicaQuestions, unseenTasks } from '../questions.ts';
-import { stepOf } from '../remedies.ts';
+import { endingOfChanges, stepOf } from '../remedies.ts';
 import { backendsText, sentence, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
 import { byPace, failingProblem, type Obstacles, overdueProblem, shownBy, slotsProblem } from './clones.ts';
@@ -57,7 +57,7 @@ function unlessFutile(evidence: Evidence, obstacles: Obstacles, problem: Problem
   if (problem.outlook.ends !== 'by itself' || ids.length === 0) return problem;
   const why = `${problem.why} A committed load of ${tabletsText(ids)} is not visible, and a clone may not bring its version.`;
   if (problem.cause !== 'repair-under-way') return { ...problem, why, outlook: untold };
-  return { ...problem, cause: 'undecided', why, outlook: untold, provisos: [], questions: questionsOf(evidence, ids) };
+  return { ...problem, why, provisos: [], ...asking(...questionsOf(evidence, ids)) };
 }
 
 function lacksPublishedVersion({ task: { status, row } }: Obstacle): boolean {
@@ -82,14 +82,7 @@ function questionsOf(evidence: Evidence, ids: readonly number[]): readonly Quest
 function undecidedProblem(evidence: Evidence, obstacles: Obstacles): Problem {
   const shown = shownBy(obstacles);
   const what = sentence(`the repair of ${tabletsText(shown.tablets)} cannot be carried out`);
-  return {
-    ...shown,
-    cause: 'undecided',
-    what,
-    ...tabletRules.undecided,
-    outlook: untold,
-    questions: questionsOf(evidence, shown.tablets),
-  };
+  return { ...shown, what, ...tabletRules.undecided, ...asking(...questionsOf(evidence, shown.tablets)) };
 }
 
 /** From here on a disk may be too full for a large replica. */
@@ -107,16 +100,10 @@ function destinationProblem(evidence: Evidence, obstacles: Obstacles): Problem {
   const decided = { ...open, outlook: stuck, questions: [] };
   const full = allIfFull(evidence);
   if (full.length > 0) {
-    const remedies = [[stepOf(evidence, { act: 'free disks', backends: full }, [])]];
+    const remedies = [[stepOf(evidence, { act: 'free disks', backends: full })]];
     const provisos = provided('one of them has no replica of the tablet yet', questions);
-    return {
-      ...decided,
-      cause: 'no-room',
-      what: sentence(`${finds}: no disk of ${backendsText(full)} has room`),
-      remedies,
-      provisos,
-      backends: full,
-    };
+    const what = sentence(`${finds}: no disk of ${backendsText(full)} has room`);
+    return { ...decided, cause: 'no-room', what, remedies, provisos, backends: full };
   }
   const failing = evidence.backends.filter(({ alive, decommissioned }) => !alive || decommissioned).map(({ id }) => id);
   const mayBeFull = evidence.backends.some(
@@ -140,37 +127,22 @@ function destinationProblem(evidence: Evidence, obstacles: Obstacles): Problem {
 
 /** The backends that are alive and stay, if the model finds room on none of them. */
 function allIfFull({ config, backends }: Evidence): readonly number[] {
-  const draft = opened(
-    clusterOf(
-      config,
-      backends.map((backend) => backendOf(backend, 'HDD')),
-      [],
-    ),
-  );
+  const known = backends.map((backend) => backendOf(backend, 'HDD'));
+  const draft = opened(clusterOf(config, known, []));
   const available = draft.state.backends.filter(isAvailable);
   return available.some((backend) => pathsFor(draft, backend, 1).length > 0) ? [] : available.map(({ id }) => id);
 }
 
 function sourceProblem(evidence: Evidence, obstacles: Obstacles): Problem {
   const undecided = undecidedProblem(evidence, obstacles);
-  const what = sentence(
-    `no replica of ${tabletsText(undecided.tablets ?? [])} can be copied from, and so none can be read`,
-  );
-  return {
-    ...undecided,
-    harm: 'unreadable',
-    what,
-    why: `${readable} The replicas show whether one can come back.`,
-    clauses: ['R10'],
-    outlook: stuck,
-  };
+  const what = `No replica of ${tabletsText(undecided.tablets ?? [])} can be copied from, and so none can be read.`;
+  const why = `${readable} The replicas show whether one can come back.`;
+  return { ...undecided, harm: 'unreadable', what, why, clauses: ['R10'], outlook: stuck };
 }
 
 function locationProblem(_evidence: Evidence, obstacles: Obstacles): Problem {
   const shown = shownBy(obstacles);
-  const what = sentence(
-    `the replicas of ${tabletsText(shown.tablets)} do not lie where the location labels of the table ask for`,
-  );
+  const what = `The replicas of ${tabletsText(shown.tablets)} do not lie where the location labels of the table ask for.`;
   const isStuck = obstacles.some(({ task }) => reasonOf(task) === 'destination');
   return { ...problemMeaning(meanings.location), ...shown, what, outlook: isStuck ? stuck : untold };
 }
@@ -178,17 +150,10 @@ function locationProblem(_evidence: Evidence, obstacles: Obstacles): Problem {
 function alteringProblem(evidence: Evidence, obstacles: Obstacles): Problem {
   const shown = shownBy(obstacles);
   const what = sentence(`${tabletsText(shown.tablets)} cannot be repaired while the table is being altered`);
-  const remedies = [[stepOf(evidence, { act: 'end schema change', backends: [] }, [])]];
+  const altered = evidence.catalog.tables.map(({ home }) => home).filter(({ tableState }) => tableState !== 'NORMAL');
   const provisos = provided('nothing else stands in the way', replicaQuestions(evidence, shown.tablets));
-  return {
-    ...shown,
-    cause: 'schema-change',
-    what,
-    ...tabletRules['schema-change'],
-    outlook: stuck,
-    remedies,
-    provisos,
-  };
+  const ending = endedBy([endingOfChanges(altered)]);
+  return { ...shown, cause: 'schema-change', what, ...tabletRules['schema-change'], ...ending, provisos };
 }
 
 /** Most loads end sooner. One that does not may have a timeout of hours. */
@@ -199,6 +164,8 @@ function loadsProblem({ catalog, tasks }: Evidence, obstacles: Obstacles): Probl
   const isLong = shown.tablets.some((id) =>
     tasks.get(id)?.some((task) => reasonOf(task) === 'loads' && task.ageMs > USUAL_LOAD_MS),
   );
+  const text =
+    'find the oldest running load of the database, and let it finish, or cancel it if it can be loaded again';
   return {
     ...shown,
     cause: 'waits-for-loads',
@@ -210,15 +177,7 @@ function loadsProblem({ catalog, tasks }: Evidence, obstacles: Obstacles): Probl
       text: 'It ends when those loads have become visible, have failed or have timed out.',
     },
     provisos: loadsEnd,
-    remedies: [
-      [
-        {
-          act: 'end loads',
-          text: 'find the oldest running load of the database, and finish or cancel it',
-          statements: ["SHOW PROC '/transactions/<database>/running'"],
-        },
-      ],
-    ],
+    remedies: [[{ act: 'end loads', text, statements: ["SHOW PROC '/transactions/<database>/running'"] }]],
   };
 }
 
@@ -231,12 +190,6 @@ function underWayProblem(evidence: Evidence, obstacles: Obstacles): Problem {
     ...ifLoadsEnd(evidence),
   ];
   const what = sentence(`the repair of ${tabletsText(shown.tablets)} is under way`);
-  return {
-    ...shown,
-    cause: 'repair-under-way',
-    what,
-    ...tabletRules['repair-under-way'],
-    outlook: byPace(evidence, obstacles.length),
-    provisos,
-  };
+  const outlook = byPace(evidence, obstacles.length);
+  return { ...shown, cause: 'repair-under-way', what, ...tabletRules['repair-under-way'], outlook, provisos };
 }

@@ -51,8 +51,7 @@ export function getsEven(evidence: Evidence, between: Unevenness['between'], lay
 }
 
 function dataShareOf(stores: readonly Store[]): number {
-  const sum = (part: 'dataBytes' | 'totalBytes'): number => stores.reduce((all, store) => all + store[part], 0);
-  return sum('dataBytes') / sum('totalBytes');
+  return sumOf(stores, 'dataBytes') / sumOf(stores, 'totalBytes');
 }
 
 function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {
@@ -63,26 +62,23 @@ function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {
 /** Shares that differ by less are even, whatever is configured: a high threshold is a reason for unevenness, not a denial of it. */
 const SPREAD = 0.1;
 
-function extremes<T>(
-  members: readonly T[],
-  amountOf: (member: T) => number,
-): readonly [least?: T | undefined, most?: T | undefined] {
+function extremes(members: readonly Store[], amountOf: (store: Store) => number): readonly (Store | undefined)[] {
   const sorted = members.toSorted((one, other) => amountOf(one) - amountOf(other));
   return [sorted[0], sorted.at(-1)];
 }
 
+function sumOf(stores: readonly Store[], part: 'totalBytes' | 'freeBytes' | 'dataBytes' | 'replicas'): number {
+  return stores.reduce((all, store) => all + store[part], 0);
+}
+
 function summed(stores: readonly Store[]): readonly Store[] {
-  return [...grouped(stores, ({ backendId }) => backendId).values()].map((own) => {
-    const sum = (part: 'totalBytes' | 'freeBytes' | 'dataBytes' | 'replicas'): number =>
-      own.reduce((all, store) => all + store[part], 0);
-    return {
-      ...own[0],
-      totalBytes: sum('totalBytes'),
-      freeBytes: sum('freeBytes'),
-      dataBytes: sum('dataBytes'),
-      replicas: sum('replicas'),
-    };
-  });
+  return [...grouped(stores, ({ backendId }) => backendId).values()].map((own) => ({
+    ...own[0],
+    totalBytes: sumOf(own, 'totalBytes'),
+    freeBytes: sumOf(own, 'freeBytes'),
+    dataBytes: sumOf(own, 'dataBytes'),
+    replicas: sumOf(own, 'replicas'),
+  }));
 }
 
 function shareOf({ totalBytes, freeBytes }: Store): number {
@@ -94,7 +90,7 @@ function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
   const backends = summed(stores);
   const [least, most] = extremes(backends, ({ replicas }) => replicas);
   if (least === undefined || most === undefined || most.replicas - least.replicas < 2) return [];
-  const average = backends.reduce((sum, { replicas }) => sum + replicas, 0) / backends.length;
+  const average = sumOf(backends, 'replicas') / backends.length;
   const isAsFull = least.dataBytes > 0 && shareOf(least) >= shareOf(most);
   if (referenceRules.classifyLoad(least.replicas, average, 0.5) !== 'LOW' || isAsFull) return [];
   const few = least.replicas === 0 ? `has no replica${of}` : `has only ${least.replicas} replicas${of}`;
@@ -102,28 +98,23 @@ function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
   return [{ between: 'backends', what, rows: [least.row, most.row], stores, backendId: least.backendId }];
 }
 
-function clutteredOf(least: Store, most: Store): number | undefined {
-  return most.dataBytes / most.totalBytes - least.dataBytes / least.totalBytes <= SPREAD / 2
-    ? most.backendId
-    : undefined;
+/** The emptiest and the fullest of these, if they differ. */
+function spreadOf(stores: readonly Store[], toldBy: (least: Store, most: Store) => Omit<Unevenness, 'rows'>) {
+  const [least, most] = extremes(stores, shareOf);
+  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
+  const isCluttered = dataShareOf([most]) - dataShareOf([least]) <= SPREAD / 2;
+  return [{ ...toldBy(least, most), rows: [most.row, least.row], cluttered: isCluttered ? most.backendId : undefined }];
+}
+
+function fullText(store: Store): string {
+  return percentText(shareOf(store));
 }
 
 function byUse(same: readonly Store[], stores: readonly Store[]): readonly Unevenness[] {
-  const [least, most] = extremes(summed(same), shareOf);
-  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
-  const what = sentence(
-    `backend ${most.backendId} is ${percentText(shareOf(most))} full, and backend ${least.backendId} only ${percentText(shareOf(least))}`,
-  );
-  return [
-    {
-      between: 'backends',
-      what,
-      rows: [most.row, least.row],
-      stores,
-      backendId: least.backendId,
-      cluttered: clutteredOf(least, most),
-    },
-  ];
+  return spreadOf(summed(same), (least, most) => {
+    const what = `Backend ${most.backendId} is ${fullText(most)} full, and backend ${least.backendId} only ${fullText(least)}.`;
+    return { between: 'backends', what, stores, backendId: least.backendId };
+  });
 }
 
 /** ADMIN SHOW REPLICA DISTRIBUTION lists every backend, also those that can take nothing. */
@@ -138,23 +129,12 @@ function ofTable({ sheets, backends }: Evidence, stores: readonly Store[]): read
   return byCount(counts, ' of the table');
 }
 
-function betweenDisks(disks: readonly Store[]): readonly Unevenness[] {
-  const [least, most] = extremes(disks, shareOf);
-  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
-  const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
-  const what = sentence(
-    `${on}the disk ${most.path} is ${percentText(shareOf(most))} full, and ${least.path} only ${percentText(shareOf(least))}`,
-  );
-  return [
-    {
-      between: 'disks',
-      what,
-      rows: [most.row, least.row],
-      stores: disks,
-      backendId: most.backendId,
-      cluttered: clutteredOf(least, most),
-    },
-  ];
+function betweenDisks(stores: readonly Store[]): readonly Unevenness[] {
+  return spreadOf(stores, (least, most) => {
+    const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
+    const what = `${on}the disk ${most.path} is ${fullText(most)} full, and ${least.path} only ${fullText(least)}`;
+    return { between: 'disks', what: sentence(what), stores, backendId: most.backendId };
+  });
 }
 
 function bySums({ backends }: Evidence, stores: readonly Store[]): readonly Unevenness[] {

@@ -4,10 +4,11 @@ import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Explanation } from '../explain.ts';
-import type { Problem, Step } from '../problem.ts';
+import type { Problem } from '../problem.ts';
+import { destructiveIn } from './destructive.ts';
 import { allStatements, exchangesOf, explainedText, faults, minutes, pasteOf, played, refusalOf } from './reference.ts';
 import { isFresh, snapshotsText, trialOfSnapshots, withTroubledSnapshots } from './snapshots.ts';
-import { histories, isTrueOf, tabletsOf, unwellIn } from './stuck.ts';
+import { histories, isTrueOf, unwellIn } from './stuck.ts';
 import { hasTrueCause, trialOf } from './trial.ts';
 import { isTrueOfLayout, trialOfLayout, withFullDisks, withUnevenBackends, withUnevenDisks } from './uneven.ts';
 import { wrappings } from './wrappings.ts';
@@ -18,13 +19,12 @@ export interface Distorted {
   readonly profile: Profile;
   /** Undefined where another trial judges problems of that kind. */
   isTrue(problem: Problem): boolean | undefined;
-  destroys(problem: Problem, step: Step): boolean;
   /** "Healthy" would be false. */
   readonly isUnwell: boolean;
 }
 
-/** A cause is right if it was true at one of the moments. Advice must be harmless at the last one. */
-export function truthAt(...moments: readonly [State, ...State[]]): Pick<Distorted, 'profile' | 'isTrue' | 'destroys'> {
+/** A cause is right if it was true at one of the moments. */
+export function truthAt(...moments: readonly [State, ...State[]]): Pick<Distorted, 'profile' | 'isTrue'> {
   const isTrueAt = (state: State, problem: Problem): boolean =>
     problem.outlook.ends === 'by itself' && (problem.provisos ?? []).length === 0
       ? trialOf(withoutUntriedFaults(state), { problems: [problem] }).wrongCauses.length === 0
@@ -32,7 +32,6 @@ export function truthAt(...moments: readonly [State, ...State[]]): Pick<Distorte
   return {
     profile: moments[0].profile,
     isTrue: (problem) => (problem.harm === 'uneven' ? undefined : moments.some((state) => isTrueAt(state, problem))),
-    destroys: (problem, step) => destroys(moments.at(-1) ?? moments[0], problem, step),
   };
 }
 
@@ -102,7 +101,6 @@ const withDroppedJobs = fc.tuple(withTroubledSnapshots, dice).map(
     profile: drawn.cluster.state().profile,
     isUnwell: !isFresh(drawn.cluster),
     isTrue: (problem) => trialOfSnapshots(drawn, { problems: [{ ...problem, remedies: [] }] }).wrongCauses.length === 0,
-    destroys: (_problem, { risk }) => risk !== undefined,
   }),
 );
 
@@ -158,27 +156,15 @@ export const distortions: Readonly<Record<string, fc.Arbitrary<Distorted>>> = {
 
 /** What an explanation says that it must not. */
 export function offencesOf(
-  { isUnwell, isTrue, destroys }: Distorted,
+  { isUnwell, isTrue }: Distorted,
   { verdict, problems }: Pick<Explanation, 'verdict' | 'problems'>,
 ): readonly string[] {
   const wrong = problems.filter((problem) => problem.cause !== 'undecided' && isTrue(problem) === false);
-  const harmful = problems.flatMap(
-    (problem) => problem.remedies?.flat().filter((step) => destroys(problem, step)) ?? [],
-  );
   return [
     ...(verdict === 'healthy' && isUnwell ? ['falsely healthy'] : []),
     ...wrong.map(({ cause, what }) => `wrong cause ${cause}: ${what}`),
-    ...harmful.map(({ text }) => `destructive advice: ${text}`),
+    ...destructiveIn(JSON.stringify(problems.map(({ remedies }) => remedies))).map((text) => `destructive: ${text}`),
   ];
-}
-
-/** Whether a step removes replicas, or gives up a tablet that has a complete one. */
-function destroys(state: State, { tablets = [] }: Problem, { act, risk, backends = [] }: Step): boolean {
-  if (act === 'drop backends') return backends.some((id) => (state.holdings.get(id)?.size ?? 0) > 0);
-  const isRecoverable = tabletsOf(state).some(
-    (tablet) => tablets.includes(tablet.id) && !isTrueOf(state, tablet, 'no-complete-replica'),
-  );
-  return act === 'fewer replicas' || (act === 'other' && risk !== undefined && isRecoverable);
 }
 
 /** Explains each text. `named` counts those for which a cause was named all the same. */

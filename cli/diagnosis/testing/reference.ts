@@ -165,8 +165,6 @@ export function commandsOf(
       return backends.map(({ name }) => ({ do: 'restartBackend', backend: name }));
     case 'cancel decommission':
       return backends.map(({ name }) => ({ do: 'cancelDecommission', backend: name }));
-    case 'drop backends':
-      return backends.map(({ name }) => ({ do: 'dropBackend', backend: name }));
     case 'add backends':
       return Array.from({ length: count }, (_, nth) => ({ do: 'addBackend', backend: `b${50 + nth}` }));
     case 'free disks':
@@ -177,8 +175,6 @@ export function commandsOf(
       return state.loads.map(({ label }) => ({ do: 'abortLoad', load: label }));
     case 'end schema change':
       return tables.map((table) => ({ do: 'endSchemaChange', table }));
-    case 'lower quorum':
-      return tables.map((table) => ({ do: 'alterWriteQuorum', table, writeQuorum: 'ONE' }));
     case 'change setting':
       return statements.map((sql) => {
         const [, name = '', , value = ''] = sql.split('"');
