@@ -139,11 +139,15 @@ function isBlank(value: unknown): boolean {
   return value === null || value === undefined || (Array.isArray(value) && value.length === 0);
 }
 
+/** Truth values of YAML too. The parser leaves them as texts, because other files must keep their spelling. */
+const inCapitals = new Map<unknown, boolean>(Object.entries({ True: true, TRUE: true, False: false, FALSE: false }));
+
 /** The value that the option would have on the command line, where a switch that is off is absent. */
 function valueFor(option: Option, value: unknown): unknown {
   if (!option.required) {
-    if (typeof value !== 'boolean') throw new UsageError('it is neither true nor false');
-    return option.negate ? value : value || undefined;
+    const isOn = typeof value === 'boolean' ? value : inCapitals.get(value);
+    if (isOn === undefined) throw new UsageError('it is neither true nor false');
+    return option.negate ? isOn : isOn || undefined;
   }
   const parts = option.parseArg === undefined ? [value] : [value].flat();
   if (parts.some((part) => typeof part !== 'string' && typeof part !== 'number'))
