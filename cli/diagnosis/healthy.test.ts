@@ -51,6 +51,7 @@ describe('a cluster is healthy', () => {
     ['with its frontends', tablets + frontends('fe2,FOLLOWER,7,true,true,89998,')],
     ['with sound replicas', tablets + replicas('50,10013,9,-1,NORMAL,3')],
     ['with a finished repair', tablets + tasks('50,REPAIR,FINISHED,2026-03-04 09:59:00,')],
+    ['with a task that went wrong days ago', tablets + tasks('50,REPAIR,UNEXPECTED,2026-03-01 09:59:00,odd')],
     ['with a usual setting', tablets + setting('tablet_sched_disable_balance,false')],
     ['with no task', tablets + answer("SHOW PROC '/cluster_balance/pending_tablets'", '')],
     [
@@ -125,7 +126,7 @@ describe('a cluster is not called healthy', () => {
     ['no leader', frontends().replace('LEADER', 'FOLLOWER')],
     ['a replica in an unknown state', replicas('50,10013,9,-1,RECOVER,3')],
     ['a replica with many versions', replicas('50,10013,9,-1,NORMAL,990')],
-    ['a task in an unknown state', tasks('50,REPAIR,UNEXPECTED,2026-03-04 09:59:00,')],
+    ['a task in an unknown state', tasks('50,REPAIR,PARKED,2026-03-01 09:59:00,')],
     ['a task that has just been given up', tasks('50,REPAIR,CANCELLED,2026-03-04 09:59:00,odd')],
     [
       'a move that has waited for days',

@@ -33,7 +33,7 @@ const cells: readonly (readonly [RegExp, string])[] = [
   [/^(?:LEADER|MASTER|FOLLOWER|OBSERVER)$/, 'Role'],
   [/^(?:N\/A|Status: (?:Normal|Disabled)(?:, \w+Usage: [\w./ ]+)*)$/i, 'DataCacheMetrics'],
   // Below 90 %, and fewer than half of the versions at which a tablet refuses loads.
-  [/^(?:[1-8]?\d(?:\.\d+)? ?%?|N\/A)$/, shares],
+  [/^(?:-?[1-8]?\d(?:\.\d+)? ?%?|N\/A)$/, shares],
   [/^(?:-1|[1-4]?\d?\d)$/, 'VersionCount VersionNum'],
   [/^(?:\d{4}-[\d :.T-]{14,}|N\/A|-1|)$/, times],
   [/^(?:-?[\d.]+(?:E-?\d+)? ?(?:[KMGTP]?B|%|(?:SECOND|MINUTE|HOUR|DAY)S?)?|Total|N\/A|)$/, amounts],

@@ -26,7 +26,7 @@ const views: readonly View[] = [
   [['RootPath', 'State', 'AvailCapacity', 'TotalCapacity'], hasRoom],
   [['UnhealthyTabletNum'], addsUp],
   [['UnhealthyTablets|DetailCmd|IsStable|Create Table|Storage Volume|Enabled']],
-  [['Graph|CapCoeff'], (row, { backends }) => backends.some(({ id }) => id === row.id('BackendId', 'BeId'))],
+  [['Graph|CapCoeff'], isOfListedBackend],
   [['TabletId', 'State', 'Type|ErrMsg|DestBe|OrigPrio'], isHarmlessTask, /^(?:State|Status|ErrMsg)$/i],
   [['BackendId', 'Version', 'LastFailedVersion|LstFailedVersion'], isWellReplica],
   [['TableName|PartitionName', 'State'], (row, known) => (row.id('ReplicationNum') ?? 0) <= hostsLeft(known)],
@@ -117,6 +117,11 @@ function fitsHeartbeats(row: Row, { sheets }: Known): boolean {
   return Math.abs(nowMs - (latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat') ?? nowMs)) <= ZONES_MS;
 }
 
+/** The balancer of a running cluster may not know yet that a backend is gone. */
+function isOfListedBackend(row: Row, { backends, isCopied }: Known): boolean {
+  return !isCopied || backends.some(({ id }) => id === row.id('BackendId', 'BeId'));
+}
+
 function isPublished(row: Row): boolean {
   return row.id('NEXT_VERSION') === (row.id('VISIBLE_VERSION') ?? 0) + 1;
 }
@@ -132,7 +137,8 @@ const HOUR_MS = 3_600_000;
 function isHarmlessTask(row: Row, { tasks, isCopied }: Known): boolean {
   const own = tasks.get(row.id('TabletId') ?? -1) ?? [];
   const task = own.find((each) => each.row === row);
-  if (task === undefined || !/^(?:PENDING|RUNNING|FINISHED|CANCELLED|TIMEOUT|EXPIRED)$/.test(task.state)) return false;
+  if (task === undefined || !/^(?:PENDING|RUNNING|FINISHED|CANCELLED|TIMEOUT|EXPIRED|UNEXPECTED)$/.test(task.state))
+    return false;
   if (isOpen(task)) return task.isMove && task.ageMs < HOUR_MS && ['none', 'slots'].includes(reasonOf(task));
   const isMadeGood = own.at(-1)?.state === 'FINISHED' && /^$|replica is deleted$/.test(own.at(-1)?.message ?? '');
   return !isCopied || isMadeGood || task.message === 'tablet is healthy' || task.agoMs > HOUR_MS;
