@@ -49,7 +49,9 @@ export async function onVirtualClock(
     const [target, frontends] = [`frontend:${nameOf(from)}?clock=virtual`, countOf(from, options, 'virtual')];
     const { adapter, latest } = await startStepped({ target, boot, profile, release, frontends, isLogged, keeperOf });
     if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
-    if (!latest().readsInside) tell('the views of this frontend cannot be read inside its JVM, so the run is slower');
+    const { whyReadBySql } = latest();
+    if (whyReadBySql !== undefined)
+      tell(`the views of this frontend cannot be read inside its JVM, so the run is slower: ${whyReadBySql}`);
     const keep = async (): Promise<void> => {
       tell(keptText(latest().keeper, latest().jvm.access));
       latest().runFreely().catch(stop);

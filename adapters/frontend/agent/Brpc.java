@@ -35,14 +35,14 @@ public final class Brpc {
     /** Makes a call. Where nothing listens, it fails as the client's pool of connections does. */
     public static Object transport(Object channel, Object connection, Object request, Object callback) throws Exception {
         Peer peer = PEERS.get(channel);
-        Object response = request.getClass().getConstructor().newInstance();
+        Object response = Member.NEW_PACKAGE.call();
         try {
-            Object bytes = Network.call(peer.host, peer.port, (byte[]) Frontend.call(request, "write"));
-            Frontend.call(response, "read", bytes);
+            Object bytes = Network.call(peer.host, peer.port, (byte[]) Member.WRITE_PACKAGE.of(request));
+            Member.READ_PACKAGE.of(response, bytes);
         } catch (ConnectException e) {
             throw new RuntimeException("Unable to validate object", new NoSuchElementException().initCause(e));
         }
-        Frontend.call(callback, "run", response);
+        Member.CALL_BACK.of(callback, response);
         return Hooks.SKIP;
     }
 }

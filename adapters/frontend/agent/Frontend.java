@@ -1,6 +1,5 @@
 package tabletproof;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -59,12 +58,6 @@ final class Frontend {
             TYPES.put(name, ClassLoader.getSystemClassLoader().loadClass(name));
         }
         return TYPES.get(name);
-    }
-
-    static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 
     /** Calls a public method, a static one if the target is a class. Throws what that throws. */

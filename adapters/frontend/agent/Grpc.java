@@ -20,20 +20,19 @@ public final class Grpc {
     public static void serving(Object created) throws Exception {
         if (service == null) {
             service = created;
-            definition = Frontend.call(created, "bindService");
+            definition = Member.BIND_SERVICE.of(created);
         }
     }
 
     /** For a blocking stub. */
     public static Serializable call(Object channel, Object method, Object options, Object message) throws Exception {
-        String[] peer = ((String) Frontend.call(channel, "authority")).split(":");
-        byte[] request = Network.headed(FIRST_BYTE + (String) Frontend.call(method, "getFullMethodName"), bytesOf(message));
+        String[] peer = ((String) Member.AUTHORITY.of(channel)).split(":");
+        byte[] request = Network.headed(FIRST_BYTE + (String) Member.METHOD_PATH.of(method), bytesOf(message));
         try {
             byte[] reply = Network.call(peer[0], Integer.parseInt(peer[1]), request);
-            return (Serializable) Frontend.call(method, "parseResponse", new ByteArrayInputStream(reply));
+            return (Serializable) Member.PARSE_RESPONSE.of(method, new ByteArrayInputStream(reply));
         } catch (ConnectException e) {
-            Object status = Frontend.type("io.grpc.Status").getField("UNAVAILABLE").get(null);
-            throw (RuntimeException) Frontend.call(status, "asRuntimeException");
+            throw (RuntimeException) Member.AS_EXCEPTION.of(Member.UNAVAILABLE.call());
         }
     }
 
@@ -43,22 +42,25 @@ public final class Grpc {
         for (int next = rest.read(); next > '\n'; next = rest.read()) {
             path.append((char) next);
         }
-        Object method = Frontend.call(Frontend.call(definition, "getMethod", path.substring(1)), "getMethodDescriptor");
+        Object method = Member.DESCRIPTOR.of(Member.SERVICE_METHOD.of(definition, path.substring(1)));
         String name = path.substring(path.lastIndexOf("/") + 1);
-        Object message = Frontend.call(method, "parseRequest", rest);
+        Object message = Member.PARSE_REQUEST.of(method, rest);
         return bytesOf(responseOf(Character.toLowerCase(name.charAt(0)) + name.substring(1), message));
     }
 
+    /** The service has just named this method itself, so it is no {@link Member}. */
     private static Object responseOf(String name, Object message) throws Exception {
         AtomicReference<Object> response = new AtomicReference<>();
         InvocationHandler keep = (proxy, method, given) ->
                 method.getName().equals("onNext") ? response.getAndSet(given[0]) : null;
-        Class<?>[] observer = {Frontend.type("io.grpc.stub.StreamObserver")};
-        Frontend.call(service, name, message, Proxy.newProxyInstance(ClassLoader.getSystemClassLoader(), observer, keep));
+        Class<?>[] observer = {Member.ON_NEXT.owner()};
+        String form = name + "(" + message.getClass().getSimpleName() + ",StreamObserver)";
+        Object proxy = Proxy.newProxyInstance(ClassLoader.getSystemClassLoader(), observer, keep);
+        Reflection.use(Reflection.find(service.getClass(), form), service, message, proxy);
         return response.get();
     }
 
     private static byte[] bytesOf(Object message) throws Exception {
-        return (byte[]) Frontend.call(message, "toByteArray");
+        return (byte[]) Member.MESSAGE_BYTES.of(message);
     }
 }

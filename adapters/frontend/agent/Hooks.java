@@ -5,9 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
-/** Every method that the agent knows by name. {@link CallRewriter} has the calls that it replaces. */
+/** Every method that the agent hooks. {@link CallRewriter} has the calls that it replaces. */
 final class Hooks {
     /** A handler's result for a method that shall return nothing, null or zero. */
     static final Object SKIP = new Object();
@@ -119,8 +120,8 @@ final class Hooks {
     }
 
     /** The methods that this frontend or this JDK does not have. */
-    static String missing() {
-        TreeSet<String> missing = new TreeSet<>();
+    static Set<String> missing() {
+        Set<String> missing = new TreeSet<>();
         BY_CLASS.forEach((type, hooks) -> {
             String name = type.replace('/', '.');
             boolean exists = loads(name);
@@ -130,13 +131,13 @@ final class Hooks {
                 }
             }
         });
-        return String.join(", ", missing);
+        return missing;
     }
 
     private static boolean loads(String name) {
         try {
             return Frontend.type(name) != null;
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException | LinkageError e) {
             return false;
         }
     }

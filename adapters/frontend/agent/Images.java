@@ -30,6 +30,12 @@ public final class Images {
         }
     }
 
+    /** Has the frontend load the latest. In 3.4 it must be told the folder. */
+    static void load(Object state) throws Exception {
+        Object[] arguments = {folder().toString()};
+        Member.LOAD_IMAGE.of(state, Arrays.copyOf(arguments, Member.LOAD_IMAGE.parameterCount()));
+    }
+
     /** For Hadoop, which would upload them in the order of this machine's file system. */
     public static File[] listInOrder(File folder) {
         File[] files = folder.listFiles();
@@ -39,8 +45,12 @@ public final class Images {
         return files;
     }
 
+    private static Path folder() {
+        return Path.of(System.getenv("STARROCKS_HOME"), "meta/image");
+    }
+
     private static List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.walk(Path.of(System.getenv("STARROCKS_HOME"), "meta/image"))) {
+        try (Stream<Path> all = Files.walk(folder())) {
             return all.filter(Files::isRegularFile).collect(Collectors.toList());
         }
     }

@@ -1,6 +1,5 @@
 package tabletproof;
 
-import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,11 +45,11 @@ public final class Journal {
     private static void persist() throws Exception {
         long firstId = baseId + 1;
         isInMemory = false;
-        Frontend.call(journal, "batchWriteBegin");
+        Member.BEGIN_BATCH.of(journal);
         for (int i = 0; i < ENTRIES.size(); i++) {
-            Frontend.call(journal, "batchWriteAppend", firstId + i, ENTRIES.get(i));
+            Member.APPEND.of(journal, firstId + i, ENTRIES.get(i));
         }
-        Frontend.call(journal, "batchWriteCommit");
+        Member.COMMIT_BATCH.of(journal);
         baseId = firstId - 1;
         isInMemory = true;
     }
@@ -58,26 +57,21 @@ public final class Journal {
     /** The frontend forgets all, and replays its journal. With an image it then makes one, and starts from that. */
     static void changeLeader(boolean withImage) throws Exception {
         long nowMs = Clock.millis();
-        Object state = Frontend.call(Frontend.type(Frontend.PACKAGE + "server.GlobalStateMgr"), "getCurrentState");
+        Object state = Member.STATE.call();
         Baseline.restore(nowMs);
         persist();
         replayedId(state).set(baseId);
-        Frontend.call(state, "replayJournal", lastId());
+        Member.REPLAY.of(state, lastId());
         if (withImage) {
-            Frontend.call(state, "saveImage");
+            Images before = new Images();
+            Member.SAVE_IMAGE.of(state);
             Baseline.restore(nowMs);
-            Frontend.call(state, "loadImage");
-            removeImages();
+            Images.load(state);
+            before.restore();
         }
     }
 
-    static AtomicLong replayedId(Object state) throws ReflectiveOperationException {
-        return (AtomicLong) Frontend.field(state, "replayedJournalId");
-    }
-
-    private static void removeImages() {
-        for (File file : new File(System.getenv("STARROCKS_HOME"), "meta/image/v2").listFiles()) {
-            file.delete();
-        }
+    static AtomicLong replayedId(Object state) throws Exception {
+        return (AtomicLong) Member.REPLAYED_ID.of(state);
     }
 }

@@ -1,5 +1,7 @@
 package tabletproof;
 
+import java.util.Set;
+
 /** What the kit can ask of the agent. Each order runs as an actor. */
 final class Orders {
     private Orders() {}
@@ -8,8 +10,10 @@ final class Orders {
     static String obey(String text) throws Exception {
         String[] parts = text.split("\n", 2);
         switch (parts[0]) {
-            case "missingHooks":
-                return Hooks.missing();
+            case "missing":
+                return String.join(", ", missing());
+            case "missingForViews":
+                return String.join(", ", Member.missing(Member.Use.VIEWS));
             case "show":
                 return Views.show(parts[1].split("\n"));
             case "listing":
@@ -20,6 +24,14 @@ final class Orders {
                 change(parts[0], parts[1]);
                 return "";
         }
+    }
+
+    /** What a run in this mode could come to need, and the frontend or the JDK lacks. */
+    private static Set<String> missing() {
+        Member.Use mode = Frontend.HAS_SHARED_DATA ? Member.Use.SHARED_DATA : Member.Use.SHARED_NOTHING;
+        Set<String> missing = Member.missing(Member.Use.ALWAYS, mode);
+        missing.addAll(Hooks.missing());
+        return missing;
     }
 
     private static void change(String order, String argument) throws Exception {

@@ -35,7 +35,7 @@ public final class SharedJournals {
         }
         if (!Network.isCut()) {
             isRenumbered = true;
-            Frontend.call(journal, "batchWriteAppend", lastId(journal) + 1, entry);
+            Member.APPEND.of(journal, lastId(journal) + 1, entry);
         }
         return Hooks.SKIP;
     }
@@ -54,30 +54,25 @@ public final class SharedJournals {
 
     /** It starts from its last image and the journal after that, and the star manager from its whole journal. */
     static void recover() throws Exception {
-        recoverStarManager(current("staros.StarMgrServer"));
-        Object state = current("server.GlobalStateMgr");
-        Object journal = Frontend.call(state, "getJournal");
-        discardIds(state, "getBatchEndId", "setId");
+        recoverStarManager(Member.STAR_SERVER.call());
+        Object state = Member.STATE.call();
+        Object journal = Member.JOURNAL.of(state);
+        discardIds(Member.IDS.of(state), Member.LAST_RESERVED_ID, Member.SET_ID);
         Journal.replayedId(state).set(BASE_IDS.get(journal));
-        Frontend.call(state, "loadImage");
-        Frontend.call(state, "replayJournal", lastId(journal));
+        Images.load(state);
+        Member.REPLAY.of(state, lastId(journal));
     }
 
     private static void recoverStarManager(Object server) throws Exception {
-        Object system = Frontend.call(server, "getJournalSystem");
-        Object journal = Frontend.call(system, "getJournal");
-        discardIds(Frontend.call(server, "getStarMgr"), "getNextPersistentId", "setNextId");
-        Frontend.call(system, "setReplayId", BASE_IDS.get(journal));
-        Frontend.call(system, "replayTo", lastId(journal));
+        Object system = Member.STAR_SYSTEM.of(server);
+        Object journal = Member.STAR_JOURNAL.of(system);
+        discardIds(Member.STAR_IDS.of(Member.STAR_MANAGER.of(server)), Member.STAR_LAST_RESERVED_ID, Member.STAR_SET_ID);
+        Member.STAR_SET_REPLAYED_ID.of(system, BASE_IDS.get(journal));
+        Member.STAR_REPLAY.of(system, lastId(journal));
     }
 
     /** Ids are reserved in batches. A new process does not know how much of the baseline's batch was used. */
-    private static void discardIds(Object owner, String getter, String setter) throws Exception {
-        Object ids = Frontend.field(owner, "idGenerator");
-        Frontend.call(ids, setter, (Long) Frontend.call(ids, getter) + 1);
-    }
-
-    private static Object current(String name) throws Exception {
-        return Frontend.call(Frontend.type(Frontend.PACKAGE + name), "getCurrentState");
+    private static void discardIds(Object ids, Member getter, Member setter) throws Exception {
+        setter.of(ids, (Long) getter.of(ids) + 1);
     }
 }

@@ -2,8 +2,6 @@ package tabletproof;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.Socket;
 
 /** Hands the calls of backends to the frontend's Thrift service. */
@@ -34,12 +32,10 @@ public final class Thrift {
 
     static byte[] serve(byte[] request) throws Exception {
         ByteArrayOutputStream reply = new ByteArrayOutputStream();
-        Object transport = Frontend.type(LIBRARY + "transport.TIOStreamTransport")
-                .getConstructor(InputStream.class, OutputStream.class)
-                .newInstance(new ByteArrayInputStream(request), reply);
-        Object protocol = protocolOn(transport);
-        Frontend.call(events, "processContext", connection(), transport, transport);
-        Frontend.call(processor, "process", protocol, protocol);
+        Object transport = Member.NEW_STREAM_TRANSPORT.call(new ByteArrayInputStream(request), reply);
+        Object protocol = Member.NEW_PROTOCOL.call(transport);
+        Member.PROCESS_CONTEXT.of(events, connection(), transport, transport);
+        Member.PROCESS.of(processor, protocol, protocol);
         return reply.toByteArray();
     }
 
@@ -47,16 +43,9 @@ public final class Thrift {
     private static Object connection() throws Exception {
         if (connection == null) {
             Socket socket = new VirtualSocket("127.0.0.1", 1, LIBRARY);
-            Class<?> transport = Frontend.type(LIBRARY + "transport.TSocket");
-            Object protocol = protocolOn(transport.getConstructor(Socket.class).newInstance(socket));
-            connection = Frontend.call(events, "createContext", protocol, protocol);
+            Object protocol = Member.NEW_PROTOCOL.call(Member.NEW_SOCKET_TRANSPORT.call(socket));
+            connection = Member.CREATE_CONTEXT.of(events, protocol, protocol);
         }
         return connection;
-    }
-
-    private static Object protocolOn(Object transport) throws ReflectiveOperationException {
-        return Frontend.type(LIBRARY + "protocol.TBinaryProtocol")
-                .getConstructor(Frontend.type(LIBRARY + "transport.TTransport"))
-                .newInstance(transport);
     }
 }

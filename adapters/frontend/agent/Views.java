@@ -24,9 +24,9 @@ final class Views {
 
     static void noteSession() {
         try {
-            session = session != null ? session : Frontend.call(own("qe.ConnectContext"), "get");
+            session = session != null ? session : Member.SESSION.call();
         } catch (Exception e) {
-            // Then `show` fails, and the kit reads by SQL.
+            // The kit is told of that at the start, and reads by SQL.
             session = null;
         }
     }
@@ -37,7 +37,7 @@ final class Views {
     }
 
     static String show(String[] statements) throws Exception {
-        Frontend.call(session, "setThreadLocalInfo");
+        Member.ENTER_SESSION.of(session);
         StringBuilder answers = new StringBuilder();
         for (String sql : statements) {
             String answer = answerTo(sql);
@@ -60,26 +60,24 @@ final class Views {
 
     /** The statement would compute the result twice, once for the names of its columns. */
     private static String proc(String path) throws Exception {
-        Object node = Frontend.call(Frontend.call(own("common.proc.ProcService"), "getInstance"), "open", path);
-        Object result = Frontend.call(node, "fetchResult");
-        return textOf((List<?>) Frontend.call(result, "getColumnNames"), (List<?>) Frontend.call(result, "getRows"));
+        Object result = Member.FETCH_PROC.of(Member.OPEN_PROC.of(Member.PROC_SERVICE.call(), path));
+        return textOf((List<?>) Member.PROC_NAMES.of(result), (List<?>) Member.PROC_ROWS.of(result));
     }
 
     private static Object execute(String sql) throws Exception {
         if (!PARSED.containsKey(sql)) {
-            Object variables = Frontend.call(session, "getSessionVariable");
-            PARSED.put(sql, ((List<?>) Frontend.call(own("sql.parser.SqlParser"), "parse", sql, variables)).get(0));
+            PARSED.put(sql, ((List<?>) Member.PARSE.call(sql, Member.VARIABLES.of(session))).get(0));
         }
-        Frontend.call(own("sql.analyzer.Analyzer"), "analyze", PARSED.get(sql), session);
-        return Frontend.call(own("qe.ShowExecutor"), "execute", PARSED.get(sql), session);
+        Member.ANALYZE.call(PARSED.get(sql), session);
+        return Member.SHOW.call(PARSED.get(sql), session);
     }
 
     private static String textOf(Object result) throws Exception {
         List<Object> names = new ArrayList<>();
-        for (Object column : (List<?>) Frontend.call(Frontend.call(result, "getMetaData"), "getColumns")) {
-            names.add(Frontend.call(column, "getName"));
+        for (Object column : (List<?>) Member.SHOWN_COLUMNS.of(Member.SHOWN_HEAD.of(result))) {
+            names.add(Member.COLUMN_NAME.of(column));
         }
-        return textOf(names, (List<?>) Frontend.call(result, "getResultRows"));
+        return textOf(names, (List<?>) Member.SHOWN_ROWS.of(result));
     }
 
     private static String textOf(List<?> names, List<?> rows) {
@@ -96,9 +94,5 @@ final class Views {
         for (Object cell : cells) {
             text.append(CELL_START).append(cell == null ? NULL : cell);
         }
-    }
-
-    private static Class<?> own(String name) throws ClassNotFoundException {
-        return Frontend.type(Frontend.PACKAGE + name);
     }
 }

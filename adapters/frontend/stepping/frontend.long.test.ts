@@ -61,7 +61,7 @@ async function started(): Promise<Instance> {
 describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONTEND', () => {
   test('views inside the JVM agree with SQL, and a new leader by replay agrees with a real restart', async () => {
     const instance = await started();
-    expect(instance.readsInside).toBe(true);
+    expect(instance.whyReadBySql).toBeUndefined();
     const session = await instance.open(plainCluster(3), 'compared');
     for (const command of history) await session.apply(command, []).then(() => session.confirm?.([]));
     const before = await catalogOf(instance.jvm);

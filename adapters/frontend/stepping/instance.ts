@@ -23,8 +23,8 @@ export type Reading = 'inside' | 'compared' | 'sql';
 export class Instance {
   readonly keeper: Keeper;
   readonly jvm: Jvm;
-  /** False where the agent does not find the classes that run SHOW statements. */
-  readonly readsInside: boolean;
+  /** Why SHOW statements cannot be run inside its JVM; undefined where they can. */
+  readonly whyReadBySql: string | undefined;
   /** A scenario has ended its JVM. */
   isSpent = false;
   readonly #isLogged: boolean;
@@ -39,15 +39,14 @@ export class Instance {
   static async start(keeper: Keeper, boot: Boot, isLogged: boolean): Promise<Instance> {
     const configuration = [...(isLogged ? [] : ['sys_log_level = ERROR']), ...boot.configuration];
     const jvm = await explained(keeper, startJvm(keeper, { ...boot, configuration }));
-    const probe = await new Views(jvm.simulation).ask("SHOW PROC '/dbs'").catch(() => undefined);
-    return new Instance(keeper, jvm, probe?.kind === 'rows', isLogged, { ...boot, configuration });
+    return new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, { ...boot, configuration });
   }
 
-  private constructor(keeper: Keeper, jvm: Jvm, readsInside: boolean, isLogged: boolean, boot: Boot) {
+  private constructor(keeper: Keeper, jvm: Jvm, whyReadBySql: string | undefined, isLogged: boolean, boot: Boot) {
     this.#boot = boot;
     this.keeper = keeper;
     this.jvm = jvm;
-    this.readsInside = readsInside;
+    this.whyReadBySql = whyReadBySql;
     this.#isLogged = isLogged;
   }
 
@@ -56,7 +55,7 @@ export class Instance {
     const { keeper, jvm } = this;
     const setting = {
       jvm,
-      readsBySql: reading === 'sql' || !this.readsInside,
+      readsBySql: reading === 'sql' || this.whyReadBySql !== undefined,
       log: (line: string) => this.#log(line),
       notOffered: keeper.notOffered,
     };
@@ -115,6 +114,13 @@ export class Instance {
     const time = new Date(this.jvm.simulation.clock.nowMs).toISOString();
     appendFileSync(this.keeper.logs.files[1], `${time} ${JSON.stringify(line).slice(1, -1)}\n`);
   }
+}
+
+async function obstacleToViews({ simulation }: Jvm): Promise<string | undefined> {
+  const missing = await simulation.order('missingForViews');
+  if (missing !== '') return `it lacks ${missing}`;
+  const probe = await new Views(simulation).ask("SHOW PROC '/dbs'").catch(() => undefined);
+  return probe?.kind === 'rows' ? undefined : 'a first attempt has failed';
 }
 
 /** If the frontend has ended, its log says more than the line to the agent. */

@@ -102,8 +102,8 @@ export async function bootJvm(
   const simulation = new Simulation(line, (await line.opened).nowMs);
   await prepare?.(simulation);
   simulation.hear((await line.opened).frames);
-  const missing = await simulation.order('missingHooks');
-  if (missing !== '') throw new SteppingError(`it lacks methods that the agent hooks: ${missing}`);
+  const missing = await simulation.order('missing');
+  if (missing !== '') throw new SteppingError(`it lacks what the agent needs: ${missing}`);
   const dial = () => connect(socketsIn(keeper.folder).mysql);
   const access = { host: 'the frontend', port: 0, user: 'root', password, timeoutMs, dial };
   const { real, isProtected } = await logIn(
