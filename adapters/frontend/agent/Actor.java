@@ -1,27 +1,45 @@
 package tabletproof;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A thread of the frontend, a task of one of its pools, or a request: whatever takes turns. */
 final class Actor extends Timer {
-    /** The classes in which it waits while the frontend has nothing to do. */
-    final Set<String> idleSites = new HashSet<>();
+    /** What becomes of it at a reset, when it has left its code. */
+    enum Fate { ENDS, RESTARTS, AWAITS_START }
+
+    private static final AtomicLong COUNT = new AtomicLong();
+
+    /** In the order of their creation. */
+    final long number = COUNT.incrementAndGet();
+    /** Those that wait for its end. */
+    final List<Actor> joiners = new ArrayList<>(0);
     /** A task has none until its first turn. */
     Thread thread;
     Runnable task;
+    /** The fields of a task of the boot before it began, since a future runs only once. */
+    List<SavedField> unstarted = List.of();
+    Fate fate = Fate.ENDS;
     volatile boolean hasTurn;
     /** The class in which it waits; null while it runs or is ready to. */
     String site;
     boolean isParked;
     boolean hasPermit;
     boolean awaitsFirstTurn;
+    /** How long it rests before it enters its code for the first time. */
+    long firstRestMs;
+    /** The agent has called its code, and so can do that again. Not so for the main thread and for statements. */
+    boolean hasBegun;
+    /** Its code has ended, and is not about to begin again. */
+    boolean isOver;
     /** What it waits for now is the agent's business, and real. */
     boolean isInAgent;
 
     Actor(String name, Thread thread) {
         super(name);
         this.thread = thread;
+        state = thread;
     }
 
     @Override

@@ -13,7 +13,8 @@ public final class Agent implements ClassFileTransformer {
     /** Connects to the kit, on the file descriptor that is the agent's option, and installs the hooks. */
     public static void premain(String descriptor, Instrumentation instrumentation) throws Exception {
         // What a hook needs must be loaded before the first hook runs, or loading it would call that hook.
-        Class<?>[] parts = {Scheduler.class, Pools.class, Dice.class, Hooks.class, CallRewriter.class, MethodRewriter.class};
+        Class<?>[] parts = {Scheduler.class, Threads.class, Pools.class, Dice.class, Hooks.class, CallRewriter.class,
+            MethodRewriter.class};
         for (Class<?> part : parts) {
             Class.forName(part.getName());
         }

@@ -1,18 +1,20 @@
 package tabletproof;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /** The idle frontend that every scenario and every new leader starts from. */
 final class Baseline {
     private static final long MINUTE_MS = 60_000;
-    /** Work that is under way gets 1 ms to end, then 4 ms, and so on up to this. */
-    private static final long LONGEST_DRAIN_MS = 300_000;
-    private static final long LONGEST_PAUSE_MS = 100;
+    /** What is due after a reset, each with the time between its rounds. It is 0 for an actor that begins at once. */
     private static final Map<Timer, Long> SPANS = new LinkedHashMap<>();
+    /** Actors that begin at once and have no timer. They cost no time, so they are never muted. */
+    private static final List<Actor> UNTIMED = new ArrayList<>();
 
+    private static String muted = "";
     private static boolean isBooted;
     private static boolean isSaved;
 
@@ -22,17 +24,37 @@ final class Baseline {
         return isBooted;
     }
 
-    static void noteWait(Actor actor) {
-        if (isBooted && !isSaved) {
-            actor.idleSites.add(actor.site);
+    static boolean isSaved() {
+        return isSaved;
+    }
+
+    /** Decides when a new thread has its first round, and what a reset does with it. */
+    static void noteStart(Actor actor) {
+        if (!isBooted && actor.thread.getClass().getName().startsWith(Frontend.PACKAGE + "lake.snapshot.")) {
+            // Its first round cleans up after the last leader. That must be still to come, so the kit wakes it.
+            actor.firstRestMs = Long.MAX_VALUE;
+        } else if (isSaved && Heap.classInInitialiser() != null) {
+            adopt(actor);
+        } else if (Heap.holds(actor.thread)) {
+            actor.fate = Actor.Fate.AWAITS_START;
         }
     }
 
-    /** A daemon that pauses briefly within its round would go on from there in the next scenario. */
-    private static boolean pausesInRound(Actor actor) {
-        return !Scheduler.isBetweenRounds(actor.site) && actor.spanMs <= LONGEST_PAUSE_MS
-            && Timers.all().contains(actor)
-            && actor.idleSites.stream().anyMatch(Scheduler::isBetweenRounds);
+    /** A class is initialised only once, so a thread that it starts then must be there in all later scenarios too. */
+    private static void adopt(Actor actor) {
+        actor.fate = Actor.Fate.RESTARTS;
+        if (!isDaemon(actor.thread.getClass())) {
+            UNTIMED.add(actor);
+        } else if (actor.name.matches(muted)) {
+            actor.firstRestMs = Scheduler.FOREVER;
+        } else {
+            SPANS.put(actor, 1L);
+            actor.firstRestMs = delayOf(1);
+        }
+    }
+
+    private static boolean isDaemon(Class<?> type) {
+        return type != null && (Scheduler.isBetweenRounds(type.getName()) || isDaemon(type.getSuperclass()));
     }
 
     /** However long the boot took, all timers begin anew at this moment. The frontend idles for a minute and is saved. */
@@ -40,7 +62,27 @@ final class Baseline {
         align(fromMs);
         letRunAlone(MINUTE_MS);
         saveTimers();
-        Heap.save(Scheduler.ACTORS.keySet());
+        List<Actor> actors = new ArrayList<>(Scheduler.ACTORS.values());
+        actors.removeIf(actor -> !actor.hasBegun || actor == Scheduler.me());
+        actors.sort(Comparator.comparingLong(actor -> actor.number));
+        actors.forEach(Baseline::keep);
+        Unwinding.unwindAll();
+        actors.forEach(actor -> actor.unstarted.forEach(SavedField::restore));
+        List<Object> roots = new ArrayList<>();
+        actors.forEach(actor -> roots.add(actor.state));
+        SPANS.keySet().forEach(timer -> roots.add(timer.state));
+        Heap.save(roots);
+        restoreTimers(Clock.millis());
+    }
+
+    /** A daemon that is between two rounds begins again with the next one, and any other actor at once. */
+    private static void keep(Actor actor) {
+        actor.fate = Actor.Fate.RESTARTS;
+        if (!SPANS.containsKey(actor)) {
+            UNTIMED.add(actor);
+        } else if (!Scheduler.isBetweenRounds(actor.site) && !Threads.RESTING.equals(actor.site)) {
+            SPANS.put(actor, 0L);
+        }
     }
 
     /** That is enough for a frontend that is never reset. */
@@ -54,6 +96,7 @@ final class Baseline {
 
     /** These daemons get no more turns. That only saves time, so a name that no longer exists does no harm. */
     static void mute(String pattern) {
+        muted = pattern;
         SPANS.keySet().removeIf(timer -> timer.name.matches(pattern));
     }
 
@@ -63,13 +106,12 @@ final class Baseline {
             List<Timer> timers = Timers.all();
             Timers.restartAt(ms);
             timers.forEach(timer -> Timers.arm(timer, timer.spanMs, true));
-            Scheduler.ACTORS.values().forEach(Baseline::noteWait);
         }
     }
 
-    /** Goes back to it. As after a real start, the daemons all have a round at once: at the next whole second. */
+    /** Goes back to it. */
     static void restore(long nowMs) {
-        drain();
+        Unwinding.unwindAll();
         Heap.restore();
         restoreTimers(nowMs);
     }
@@ -77,21 +119,21 @@ final class Baseline {
     static void restoreTimers(long nowMs) {
         synchronized (Scheduler.LOCK) {
             Timers.restartAt(nowMs);
-            SPANS.forEach((timer, ms) -> Timers.arm(timer, ms > MINUTE_MS ? ms : 1000 - nowMs % 1000, false));
+            SPANS.forEach((timer, ms) -> rearm(timer, delayOf(ms)));
+            UNTIMED.forEach(actor -> rearm(actor, 0));
         }
     }
 
-    /** Stacks do not go back. So whoever is in the middle of something must end it, with nothing left to work on. */
-    private static void drain() {
-        for (long ms = 1; !busyActors().isEmpty(); ms *= 4) {
-            if (ms > LONGEST_DRAIN_MS) {
-                throw new IllegalStateException("threads do not come to rest: " + busyActors());
-            }
-            if (ms > 1000) {
-                Heap.restore();
-            }
-            letRunAlone(ms);
+    private static void rearm(Timer timer, long ms) {
+        if (timer instanceof Actor) {
+            ((Actor) timer).isOver = false;
         }
+        Timers.arm(timer, ms, false);
+    }
+
+    /** As after a real start, the daemons all have a round at once: at the next whole second. */
+    private static long delayOf(long spanMs) {
+        return spanMs == 0 || spanMs > MINUTE_MS ? spanMs : 1000 - Clock.millis() % 1000;
     }
 
     private static void letRunAlone(long ms) {
@@ -102,15 +144,5 @@ final class Baseline {
             Scheduler.block(Scheduler.me(), 1, Baseline.class.getName());
         }
         Network.setCut(false);
-    }
-
-    private static String busyActors() {
-        TreeSet<String> busy = new TreeSet<>();
-        for (Actor actor : Scheduler.ACTORS.values()) {
-            if (actor.site != null && (!actor.idleSites.contains(actor.site) || pausesInRound(actor))) {
-                busy.add(actor.name + " in " + actor.site);
-            }
-        }
-        return String.join(", ", busy);
     }
 }

@@ -65,8 +65,14 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         replace("java/util/Set.stream()Ljava/util/stream/Stream;", "HashOrder", "stream", Hooks.OWN);
         withSite("java/lang/Object.wait()V", "Monitors", "await");
         withSite("java/lang/Object.wait(J)V", "Monitors", "await");
+        withSite("java/lang/Object.wait(JI)V", "Monitors", "await");
+        withSite(CONCURRENT + "TimeUnit.timedWait(Ljava/lang/Object;J)V", "Monitors", "await");
         withSite("java/lang/Thread.sleep(J)V", "Waits", "sleep");
-        withSite(CONCURRENT + "TimeUnit.sleep(J)V", "Waits", "sleep");
+        withSite("java/lang/Thread.sleep(JI)V", "Waits", "sleep");
+        withSite("java/lang/Thread.sleep(Ljava/time/Duration;)V", "Waits", "sleep");
+        replace(CONCURRENT + "locks/Condition.awaitUninterruptibly()V", "Waits", "awaitUninterruptibly", Hooks.OWN);
+        replace(CONCURRENT + "Semaphore.acquireUninterruptibly()V", "Waits", "acquireUninterruptibly", Hooks.OWN);
+        replace(CONCURRENT + "Semaphore.acquireUninterruptibly(I)V", "Waits", "acquireUninterruptibly", Hooks.OWN);
         withSite("java/util/Collections.shuffle(Ljava/util/List;)V", "Dice", "shuffle");
         replace("java/util/PriorityQueue.poll()Ljava/lang/Object;", "Ties", "poll", Hooks.OWN);
         withSite("java/util/List.sort(Ljava/util/Comparator;)V", "Ties", "sort");
@@ -147,6 +153,8 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
     private Substitute substituteFor(String owner, String name, String descriptor) {
         // From JDK 18 on, the compiler names an interface as the owner of a method of Object that is called on it.
         String declaring = name.equals("wait") || name.startsWith("notify") ? "java/lang/Object" : owner;
+        // A thread may call `sleep` as a method of its own class.
+        declaring = name.equals("sleep") ? ClassFiles.declarerOf(owner, name + descriptor) : declaring;
         return declaring.startsWith("j") ? substitutes.get(declaring + "." + name + descriptor) : null;
     }
 

@@ -40,7 +40,8 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
         hasInitialiser |= name.equals("<clinit>");
         int kept = isOwn ? access & ~ACC_SYNCHRONIZED : access;
         MethodVisitor next = super.visitMethod(kept, name, descriptor, signature, thrown);
-        return new CallRewriter(new MethodRewriter(next, type, access, name, descriptor), type);
+        MethodVisitor rewriter = new CallRewriter(new MethodRewriter(next, type, access, name, descriptor), type);
+        return Hooks.mayCatchReset(type) ? new CatchRewriter(rewriter) : rewriter;
     }
 
     @Override

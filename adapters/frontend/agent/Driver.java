@@ -107,7 +107,7 @@ final class Driver {
         Scheduler.spawn(name, () -> {
             try {
                 send(Kind.REPLY, id, work.call());
-            } catch (Exception | LinkageError e) {
+            } catch (Exception | LinkageError | Unwinding.Signal e) {
                 e.printStackTrace();
                 send(Kind.REFUSAL, id, bytes(e.toString()));
             }

@@ -12,16 +12,19 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
+import java.util.stream.Stream;
 
 /** Remembers every field that the frontend's static fields lead to, and writes them back in place. */
 public final class Heap {
     private static final String[] FOLLOWED = {Frontend.PACKAGE, "java.util.", "com.google.common.",
         "com.github.benmanes.", "com.codahale.metrics.", "it.unimi.", "org.roaringbitmap.",
-        "org.apache.commons.collections"};
+        "org.apache.commons.collections", "tabletproof.Pools$Scheduled"};
     /** What belongs to threads, sockets and files, none of which goes back. */
     private static final String[] LEFT = {"java.util.concurrent.locks.", "java.util.concurrent.Synchronous",
-        "java.util.concurrent.FutureTask", "java.util.concurrent.CountDownLatch", "java.util.concurrent.Semaphore",
         "java.util.logging.", "java.util.regex.", "java.util.zip.", "java.util.jar.", "java.util.Timer",
         "java.util.WeakHashMap", "java.util.Locale", "com.starrocks.journal.", "com.starrocks.rpc.",
         "com.starrocks.mysql.", "com.starrocks.http.", "com.starrocks.common.ThriftServer"};
@@ -93,6 +96,24 @@ public final class Heap {
         }
     }
 
+    /** Whether a reset brings this object back. */
+    static synchronized boolean holds(Object object) {
+        return SEEN.contains(object);
+    }
+
+    /** The fields of a task that is a future, and of the futures that it completes. */
+    static synchronized List<SavedField> fieldsOfFutures(Object task) {
+        List<SavedField> saved = new ArrayList<>();
+        if (task instanceof Future) {
+            for (Field field : FIELDS.computeIfAbsent(task.getClass(), Heap::instanceFields)) {
+                SavedField own = new SavedField(task, field);
+                saved.add(own);
+                saved.addAll(own.reference instanceof CompletableFuture ? fieldsOfFutures(own.reference) : List.of());
+            }
+        }
+        return saved;
+    }
+
     private static void reach(Object object) {
         if (object != null && !(object instanceof ExecutorService) && SEEN.add(object)) {
             UNVISITED.add(object);
@@ -125,6 +146,11 @@ public final class Heap {
         List<Field> fields = new ArrayList<>();
         for (Class<?> each = type; isFollowed(each); each = each.getSuperclass()) {
             fields.addAll(declaredIn(each, false));
+        }
+        if (isFollowed(type) && AbstractQueuedSynchronizer.class.isAssignableFrom(type)) {
+            // The count of a latch or a semaphore goes back. Its waiters have left.
+            Stream.of(AbstractQueuedSynchronizer.class.getDeclaredFields())
+                    .filter(field -> field.getName().equals("state")).forEach(fields::add);
         }
         return fields;
     }

@@ -18,6 +18,8 @@ final class Hooks {
     private static final String BRPC = "com/baidu/jprotobuf/pbrpc/transport/RpcChannel";
     private static final String JOURNAL = OWN + "journal/bdbje/BDBJEJournal";
     private static final Map<String, List<Hook>> BY_CLASS = new HashMap<>();
+    /** Also for each method `run` of the frontend, which may override that one. */
+    static final Hook RUN = on("java/lang/Thread", "run()", Threads.class, "running");
 
     /**
      * The handler runs first, with as many of `this` and the arguments as it takes. If it returns anything but null,
@@ -33,9 +35,12 @@ final class Hooks {
 
     static {
         on("java/lang/Thread", "start()", Threads.class, "starting");
-        on("java/lang/Thread", "run()", Threads.class, "running");
+        on("java/lang/Thread", "getState()", Threads.class, "stateOf");
+        on("java/lang/Thread", "join()", Threads.class, "join");
+        on("java/lang/Thread", "join(J)", Threads.class, "joinFor");
         on("java/lang/Thread", "exit()", Threads.class, "ending");
         on("java/lang/Thread", "interrupt()", Waits.class, "interrupting");
+        on(CONCURRENT + "TimeUnit", "sleep(", Waits.class, "sleepIn");
         if (Runtime.version().feature() < 17) {
             on("java/time/Clock$SystemClock", "instant()", Clock.class, "instantIfSimulated");
         } else {
@@ -44,6 +49,8 @@ final class Hooks {
         on(CONCURRENT + "ThreadPoolExecutor", "<init>(", Pools.class, "created");
         on(CONCURRENT + "ThreadPoolExecutor", "execute(", Pools.class, "execute");
         on(CONCURRENT + "ThreadPoolExecutor", "prestartAllCoreThreads(", Pools.class, "prestart");
+        on(CONCURRENT + "ThreadPoolExecutor", "addWorker(", Pools.class, "grow");
+        on(CONCURRENT + "ThreadPoolExecutor", "tryTerminate(", Pools.class, "terminate");
         on(CONCURRENT + "ForkJoinPool", "execute(Ljava/lang/Runnable;", Pools.class, "executeInCommon");
         on(CONCURRENT + "ScheduledThreadPoolExecutor", "schedule(", Pools.class, "schedule");
         on(CONCURRENT + "ScheduledThreadPoolExecutor", "scheduleAtFixedRate(", Pools.class, "repeat");
@@ -87,6 +94,11 @@ final class Hooks {
         return type.startsWith(OWN) || (Frontend.HAS_SHARED_DATA && Frontend.isStarManager(type.replace('/', '.')));
     }
 
+    /** Guava has loops that wait again after an interrupt. */
+    static boolean mayCatchReset(String type) {
+        return isOwn(type) || type.equals("com/google/common/util/concurrent/Uninterruptibles");
+    }
+
     private static Hook on(String type, String signature, Class<?> owner, String name) {
         Hook hook = new Hook();
         hook.signature = signature;
@@ -105,7 +117,7 @@ final class Hooks {
     }
 
     static boolean concern(String type) {
-        return isOwn(type) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
+        return mayCatchReset(type) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
     }
 
     /** The hook of a method that is being rewritten, or null. */

@@ -2,7 +2,6 @@ package tabletproof;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -73,17 +72,15 @@ final class Listing {
         }
     }
 
-    private static void appendSubject(StringBuilder text, String type) throws IOException {
+    private static void appendSubject(StringBuilder text, String type) {
         appendRow(text, "class", type);
-        try (InputStream file = ClassLoader.getSystemResourceAsStream(type + SUFFIX)) {
-            ClassNode parsed = Probes.parse(file.readAllBytes());
-            appendRow(text, "method", Digests.unnumbered(type) + ".<declaration>", Declaration.digestOf(parsed));
-            for (MethodNode method : parsed.methods) {
-                Digests digests = new Digests(method);
-                appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
-                for (SourceLine line : digests.lines) {
-                    appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line));
-                }
+        ClassNode parsed = ClassFiles.parse(type);
+        appendRow(text, "method", Digests.unnumbered(type) + ".<declaration>", Declaration.digestOf(parsed));
+        for (MethodNode method : parsed.methods) {
+            Digests digests = new Digests(method);
+            appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
+            for (SourceLine line : digests.lines) {
+                appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line));
             }
         }
     }

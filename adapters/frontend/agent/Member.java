@@ -88,7 +88,7 @@ enum Member {
     private final String[] forms;
     private AccessibleObject found;
 
-    /** `~` stands for the frontend's package. The forms are those of different releases, as {@link Reflection} takes them. */
+    /** `~` stands for the frontend's package. Releases differ in the forms, which {@link Reflection} describes. */
     Member(Use use, String className, String... forms) {
         this.use = use;
         this.className = className.replace("~", Frontend.PACKAGE);

@@ -11,7 +11,6 @@ import org.objectweb.asm.Type;
 final class MethodRewriter extends MethodVisitor implements Opcodes {
     private static final Method ENTER = Hooks.handler(Monitors.class, "enter");
     private static final Method EXIT = Hooks.handler(Monitors.class, "exit");
-    private static final Method RUNNING = Hooks.handler(Threads.class, "running");
     private static final Method INITIALISING = Hooks.handler(Heap.class, "initialising");
     private static final Method INITIALISED = Hooks.handler(Heap.class, "initialised");
     /** Room on the stack for the arguments of any handler. */
@@ -31,7 +30,8 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
         this.access = access;
         this.name = name;
         this.descriptor = descriptor;
-        hook = Hooks.take(type, name, descriptor);
+        boolean isRun = Hooks.isOwn(type) && !isStatic() && name.equals("run") && descriptor.equals("()V");
+        hook = isRun ? Hooks.RUN : Hooks.take(type, name, descriptor);
     }
 
     @Override
@@ -47,9 +47,6 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
     }
 
     private void beginOwn() {
-        if (name.equals("run") && descriptor.equals("()V") && !isStatic()) {
-            callWithOwner(RUNNING);
-        }
         if (name.equals("<clinit>")) {
             callWithOwner(INITIALISING);
             atExit.push(INITIALISED);

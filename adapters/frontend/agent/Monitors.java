@@ -88,6 +88,18 @@ public final class Monitors {
         Waits.throwIfInterrupted();
     }
 
+    /** For Object.wait with nanoseconds. */
+    public static void await(Object monitor, long ms, int nanos, String site) throws InterruptedException {
+        await(monitor, nanos > 0 ? ms + 1 : ms, site);
+    }
+
+    /** For TimeUnit.timedWait. */
+    public static void await(Object unit, Object monitor, long count, String site) throws InterruptedException {
+        if (count > 0) {
+            await(monitor, Waits.wholeMs(count, (TimeUnit) unit), site);
+        }
+    }
+
     /** For Object.notify. */
     public static void signal(Object monitor) {
         expectHeld(monitor);

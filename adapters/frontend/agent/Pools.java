@@ -1,6 +1,5 @@
 package tabletproof;
 
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -12,43 +11,22 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The frontend's executors get no threads. Their tasks become actors, in the order in which they were given. */
+/** The frontend's executors get no threads. Their tasks become actors. */
 public final class Pools {
     private static final Map<Object, Pool> OWN = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private static final class Pool {
-        final ArrayDeque<Runnable> queued = new ArrayDeque<>();
-        int running;
-
-        void start(String name, Runnable task) {
-            running++;
-            Scheduler.spawn(name, () -> {
-                try {
-                    task.run();
-                } finally {
-                    running--;
-                    if (!queued.isEmpty()) {
-                        start(name, queued.poll());
-                    }
-                }
-            });
-        }
-    }
-
     private static final class Scheduled<T> extends FutureTask<T> implements ScheduledFuture<T> {
-        private final Callable<T> task;
         private final long periodMs;
         private final Timer timer = new Timer(String.valueOf(Frontend.caller())) {
             @Override
             void fire() {
-                // The star manager's tasks schedule their successors, so after a reset one is due that has run before.
-                Scheduler.spawn(name, Frontend.isStarManager(name) && isDone() ? new FutureTask<>(task) : Scheduled.this);
+                Scheduler.spawn(name, Scheduled.this);
             }
         };
 
         Scheduled(Callable<T> task, long delayMs, long periodMs) {
             super(task);
-            this.task = task;
+            timer.state = this;
             this.periodMs = periodMs;
             arm(delayMs);
         }
@@ -93,19 +71,30 @@ public final class Pools {
         return OWN.containsKey(executor) ? Hooks.SKIP : null;
     }
 
-    /** As a real pool, it grows past its core only when its queue is full. */
+    /** For execute. An executor that is shut down rejects the task itself. */
     public static Object execute(ThreadPoolExecutor executor, Runnable task) {
         Pool pool = Scheduler.isMyTurn() && !executor.isShutdown() ? OWN.get(executor) : null;
         if (pool == null) {
             return null;
         }
-        boolean isFull = pool.queued.size() >= executor.getQueue().remainingCapacity();
-        if (pool.running < (isFull ? executor.getMaximumPoolSize() : Math.max(1, executor.getCorePoolSize()))) {
-            pool.start(Scheduler.me().name, task);
-        } else {
-            pool.queued.add(task);
-        }
+        pool.execute(executor, task);
         return Hooks.SKIP;
+    }
+
+    /** For addWorker, by which an executor gets threads when its core grows. */
+    public static Object grow(ThreadPoolExecutor executor) {
+        Pool pool = Scheduler.isMyTurn() ? OWN.get(executor) : null;
+        if (pool == null) {
+            return null;
+        }
+        pool.startQueued(executor);
+        return Hooks.SKIP;
+    }
+
+    /** For tryTerminate, which knows only of real threads. */
+    public static Object terminate(Object executor) {
+        Pool pool = OWN.get(executor);
+        return pool != null && pool.isBusy() ? Hooks.SKIP : null;
     }
 
     /** For the pool of CompletableFuture and of caches. */

@@ -19,14 +19,8 @@ final class Probes implements Opcodes {
 
     private Probes() {}
 
-    static ClassNode parse(byte[] bytes) {
-        ClassNode type = new ClassNode();
-        ClassFiles.reader(bytes).accept(type, 0);
-        return type;
-    }
-
     static byte[] insertInto(byte[] bytes) {
-        ClassNode type = parse(bytes);
+        ClassNode type = ClassFiles.parse(bytes);
         int id = Coverage.reserve(type.name, countIn(type));
         for (MethodNode method : type.methods) {
             method.maxStack += MORE_STACK;

@@ -15,12 +15,18 @@ final class Scheduler {
 
     private static final ArrayDeque<Actor> READY = new ArrayDeque<>();
     private static volatile Actor running;
+    private static Actor main;
 
     private Scheduler() {}
 
     /** Gives the first turn to the main thread. */
     static void begin() {
-        running = enrol("main", Thread.currentThread());
+        main = enrol("main", Thread.currentThread());
+        running = main;
+    }
+
+    static boolean isMain(Actor actor) {
+        return actor == main;
     }
 
     static Actor enrol(String name, Thread thread) {
@@ -44,8 +50,17 @@ final class Scheduler {
     }
 
     static void spawn(String name, Runnable task) {
+        spawn(name, task, task);
+    }
+
+    /** Runs a task of the frontend within some code of the agent. */
+    static void spawn(String name, Runnable task, Runnable around) {
         Actor actor = new Actor(name, null);
-        actor.task = task;
+        actor.task = around;
+        actor.state = task;
+        if (!Baseline.isSaved()) {
+            actor.unstarted = Heap.fieldsOfFutures(task);
+        }
         makeReady(actor);
     }
 
@@ -73,12 +88,11 @@ final class Scheduler {
             if (ms != FOREVER) {
                 Timers.arm(actor, ms, isBetweenRounds(site));
             }
-            Baseline.noteWait(actor);
         }
     }
 
     static boolean isBetweenRounds(String site) {
-        return site != null && site.endsWith("Daemon");
+        return site != null && site.endsWith(".Daemon");
     }
 
     /** Lets the others run until this actor is woken and has its turn again. */

@@ -5,6 +5,8 @@ abstract class Timer implements Comparable<Timer> {
     final String name;
     /** What orders it within a moment. */
     String rank;
+    /** The object of the frontend that it works on, which is reset with the heap. */
+    Object state;
     long dueMs;
     long spanMs;
     long serial;

@@ -1,9 +1,16 @@
 package tabletproof;
 
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
 
 /** Sleeping and parking. A wait inside a library is real and keeps the turn: it is just a slow call. */
 public final class Waits {
+    private interface Wait {
+        void run() throws InterruptedException;
+    }
+
     private Waits() {}
 
     /** Rounds up. Otherwise a task that tries again after some microseconds would keep the clock from ever moving. */
@@ -26,12 +33,54 @@ public final class Waits {
         throwIfInterrupted();
     }
 
-    /** For TimeUnit.sleep. */
-    public static void sleep(Object unit, long count, String site) throws InterruptedException {
-        sleep(wholeMs(count, (TimeUnit) unit), site);
+    /** For Thread.sleep with nanoseconds. */
+    public static void sleep(long ms, int nanos, String site) throws InterruptedException {
+        sleep(nanos > 0 ? ms + 1 : ms, site);
     }
 
+    /** For Thread.sleep with a duration. */
+    public static void sleep(Duration duration, String site) throws InterruptedException {
+        sleep(wholeMs(TimeUnit.NANOSECONDS.convert(duration), TimeUnit.NANOSECONDS), site);
+    }
+
+    /** For TimeUnit.sleep, which Guava calls too. */
+    public static Object sleepIn(TimeUnit unit, long count) throws InterruptedException {
+        String site = Scheduler.me() == null ? null : Frontend.caller();
+        if (site == null) {
+            return null;
+        }
+        sleep(wholeMs(count, unit), site);
+        return Hooks.SKIP;
+    }
+
+    /** For Condition.awaitUninterruptibly. Only an interrupt takes a waiter out of the JDK's queue, as a reset must. */
+    public static void awaitUninterruptibly(Object condition) {
+        uninterruptibly(((Condition) condition)::await);
+    }
+
+    /** For Semaphore.acquireUninterruptibly. */
+    public static void acquireUninterruptibly(Object semaphore) {
+        acquireUninterruptibly(semaphore, 1);
+    }
+
+    /** The same for several permits. */
+    public static void acquireUninterruptibly(Object semaphore, int permits) {
+        uninterruptibly(() -> ((Semaphore) semaphore).acquire(permits));
+    }
+
+    private static void uninterruptibly(Wait wait) {
+        try {
+            wait.run();
+        } catch (InterruptedException e) {
+            Unwinding.check();
+            uninterruptibly(wait);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A reset interrupts every wait too. */
     static void throwIfInterrupted() throws InterruptedException {
+        Unwinding.check();
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -40,14 +89,20 @@ public final class Waits {
     /** For LockSupport, and so for all locks, queues and futures. */
     public static void park(Object unsafe, boolean isAbsolute, long time) {
         Actor me = Scheduler.me();
-        String site = me == null || me.isInAgent || me.thread.isInterrupted() ? null : siteOf(me);
+        String site = me == null || me.isInAgent ? null : siteOf(me);
         if (site == null) {
             Scheduler.UNSAFE.park(isAbsolute, time);
-        } else if (isAbsolute) {
-            parkFor(me, Math.max(0, time - Clock.millis()), site);
-        } else {
-            parkFor(me, time == 0 ? Scheduler.FOREVER : TimeUnit.NANOSECONDS.toMillis(time - 1) + 1, site);
+        } else if (!Unwinding.endsPark(me) && !me.thread.isInterrupted()) {
+            parkFor(me, spanOf(isAbsolute, time), site);
+            Unwinding.endsPark(me);
         }
+    }
+
+    private static long spanOf(boolean isAbsolute, long time) {
+        if (isAbsolute) {
+            return Math.max(0, time - Clock.millis());
+        }
+        return time == 0 ? Scheduler.FOREVER : wholeMs(time, TimeUnit.NANOSECONDS);
     }
 
     private static String siteOf(Actor me) {

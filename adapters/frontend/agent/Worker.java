@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 /** A thread for tasks. The one that was freed last is taken first, so that tasks in a row need no switch. */
 final class Worker extends Thread {
     private static final ArrayDeque<Worker> FREE = new ArrayDeque<>();
-    private static final long LOCALS = Scheduler.UNSAFE.objectFieldOffset(Thread.class, "threadLocals");
 
     private volatile Actor actor;
 
@@ -34,23 +33,13 @@ final class Worker extends Thread {
             }
             Scheduler.awaitTurn(actor);
             if (actor.task != null) {
-                carryOut(actor.task);
+                Threads.live(actor, actor.task);
+                Thread.interrupted();
             }
             actor = null;
             Scheduler.ACTORS.remove(this);
             FREE.push(this);
             Scheduler.handTo(Scheduler.next());
         }
-    }
-
-    private void carryOut(Runnable task) {
-        try {
-            task.run();
-        } catch (Throwable e) {
-            getUncaughtExceptionHandler().uncaughtException(this, e);
-        }
-        // Which worker a task gets depends on earlier scenarios, so none may leave a trace.
-        References.put(this, LOCALS, null);
-        Thread.interrupted();
     }
 }

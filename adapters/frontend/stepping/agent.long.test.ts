@@ -24,13 +24,23 @@ let jar = '';
 
 beforeAll(() => {
   jar = buildAgent(javaHome(process.env), root, cache, asm);
-  execFileSync(tool('javac'), ['-g', '-d', root, sourceOf('Toy'), sourceOf('Quorum')]);
+  execFileSync(tool('javac'), [
+    '-g',
+    '-d',
+    root,
+    ...['Toy', 'Daemon', 'Waiter', 'Limits', 'Quorum', 'GlobalStateMgr'].map(sourceOf),
+  ]);
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
-async function startToy(bootMs = 0, hangSeconds = 100, classPath = root): Promise<Simulation> {
+async function startToy(
+  bootMs = 0,
+  hangSeconds = 100,
+  classPath = root,
+  ways: readonly string[] = [],
+): Promise<Simulation> {
   const options = [...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath];
-  const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy'], {
+  const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy', ...ways], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
   onTestFinished(() => void java.kill('SIGKILL'));
@@ -105,21 +115,76 @@ test('a reset brings back fields, lists, and classes that were loaded later', as
   expect(await play(toy, ['count'])).toEqual(['[true, [1], 1]']);
 });
 
-test('a reset lets work end that is under way, and names a thread that never ends it', async () => {
+test('a reset ends work that is under way, and names the threads of a deadlock', async () => {
   const toy = await startToy();
   expect(await play(toy, ['monitor'], 1)).toEqual([]);
   expect(await play(toy, ['monitor', 'block'])).toEqual(['[30, 40]']);
-  await expect(play(toy, [])).rejects.toThrow('do not come to rest: main in com.starrocks.toy.Toy$Wishes');
+  expect(await play(toy, ['monitor', 'deadlock'])).toEqual(['[30, 40]']);
+  await expect(play(toy, [])).rejects.toThrow('nobody releases: toy in synchronized, toy in synchronized');
+});
+
+test.each(['sleep', 'park', 'monitor', 'condition', 'latch', 'semaphore', 'queue', 'future', 'task', 'join'])(
+  'a reset brings back a thread that waits by %s, for any time and in any place',
+  async (way) => {
+    const toy = await startToy(0, 100, root, [way]);
+    const wakingsAfter = async (...wishes: string[]) => {
+      const answers = await play(toy, [...wishes, 'count', 'wakings'], 6);
+      return (answers.at(-1) ?? '').split(',');
+    };
+    const released = await wakingsAfter('provoke', 'count', 'count', 'release');
+    const [left, idle] = [await wakingsAfter('provoke', 'count', 'count', 'count'), await wakingsAfter()];
+    const [short, long] = [/ 700 .*=[1-9]$/, (wakings: number) => new RegExp(`( 0| 86400000) .*=${wakings}$`)];
+    expect(released).toHaveLength(18);
+    expect(released.filter((each) => !short.test(each) && !long(Number(way !== 'sleep')).test(each))).toEqual([]);
+    expect(left.filter((each) => !short.test(each) && !long(0).test(each))).toEqual([]);
+    expect(idle.filter((each) => /provoked=[^0]/.test(each))).toEqual([]);
+    expect(await wakingsAfter('provoke', 'count', 'count', 'release')).toEqual(released);
+  },
+);
+
+test('threads that begin after the boot do the same in the first scenario and in later ones', async () => {
+  const toy = await startToy();
+  const wishes = ['startLate', 'startLate', 'startLate'];
+  const [first, second] = [await play(toy, wishes), await play(toy, wishes)];
+  const counts = (answers: readonly string[]) => answers.map((each) => Number(JSON.parse(each)[0]));
+  expect([counts(first), counts(second)]).toEqual([
+    [0, 202, 303],
+    [0, 202, 303],
+  ]);
+  // The thread of a static initialiser stays, and the others do not.
+  expect(await play(toy, ['pool', 'startLate'])).toEqual([expect.anything(), '[0, 2]']);
+});
+
+test('a full pool leaves a task to its handler, and a queue keeps its own order', async () => {
+  const toy = await startToy();
+  const wishes = ['discard', 'abort', 'waitLong', 'waitBriefly', 'priority'].map((name) => `pool.${name}`);
+  const answers = [];
+  for (const wish of wishes) answers.push(...(await play(toy, [wish])));
+  expect(answers).toEqual([
+    '[a 10, b 10]',
+    '[d refused 0, a 10, c 10, b 20]',
+    '[a 10, b 20, c 30, d 40]',
+    '[c refused 7, a 10, b 20, d 30]',
+    '[a 10, d 20, c 30, b 40]',
+  ]);
 });
 
 test('a step that hangs is told with its thread and stack', async () => {
-  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'main'.*Wishes.hang/s);
+  await expect(play(await startToy(0, 10), ['hang'])).rejects.toThrow(/not ended after 10 s.*'toy'.*Wishes.hang/s);
 });
 
-test('hooks that a program lacks are named, and this JDK has all of its own', async () => {
-  const missing = (await (await startToy()).order('missingHooks')).split(', ');
-  expect(missing).toContain('com.starrocks.qe.ConnectProcessor.processOnce');
-  expect(missing.filter((name) => name.startsWith('java.'))).toEqual([]);
+test('hooks and members that a program lacks are named at the start, and this JDK has all of its own', async () => {
+  const toy = await startToy();
+  const missing = (await toy.order('missing')).split(', ');
+  expect(missing).toEqual(
+    expect.arrayContaining([
+      'com.starrocks.qe.ConnectProcessor.processOnce',
+      'com.starrocks.server.GlobalStateMgr.replayJournal(long)',
+      'org.apache.thrift.transport.TSocket',
+    ]),
+  );
+  expect(missing.filter((name) => /^java\.|loadImage|getCurrentState|StarMgr|ShowExecutor/.test(name))).toEqual([]);
+  expect(await toy.order('missingForViews')).toContain('com.starrocks.qe.ShowExecutor');
 });
 
 test('a call from a thread that is not stepped ends the simulation, and is named', async () => {
@@ -203,5 +268,5 @@ test('edited lines are found in a jar, and shifted lines, slots, constants and l
     'continue;',
   ]);
   expect(otherChangedFiles(target, base)).toEqual([]);
-  expect(otherChangedFiles(target, { ...base, others: {} })).toEqual(['com/starrocks/toy/Toy.java']);
+  expect(otherChangedFiles(target, { ...base, others: {} })).toContain('com/starrocks/toy/Toy.java');
 });

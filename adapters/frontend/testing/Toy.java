@@ -25,12 +25,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** A program in the frontend's package for the tests of the agent. Each second it asks a backend what to do. */
 public final class Toy {
     private static final ExecutorService POOL = Executors.newFixedThreadPool(2);
     private static final List<Integer> STATE = new ArrayList<>();
     private static int count;
+    private static final Daemon LAZY = new Daemon("lazy", () -> count++);
 
     private enum Colour { RED, GREEN, BLUE, BLACK }
 
@@ -39,16 +41,30 @@ public final class Toy {
         static long count;
     }
 
+    /** Starts a thread when it is first used. */
+    private static final class Starter {
+        static int rounds;
+
+        static {
+            new Daemon("late", () -> rounds++).start();
+        }
+    }
+
     private Toy() {}
 
-    /** Runs for ever. */
-    public static void main(String[] arguments) throws Exception {
-        for (;;) {
-            Thread.sleep(1000);
-            String wish = tell("?");
-            if (!wish.isEmpty()) {
-                tell(wish.matches("\\d") ? Quorum.decide(Integer.parseInt(wish)) : String.valueOf(Wishes.carryOut(wish)));
-            }
+    /** Starts the waiters of each way that is given, and runs for ever. */
+    public static void main(String[] ways) throws InterruptedException {
+        for (String way : ways) {
+            Waiter.startAll(way);
+        }
+        new Daemon("toy", Toy::serve).start();
+        Thread.sleep(Long.MAX_VALUE);
+    }
+
+    private static void serve() throws Exception {
+        String wish = tell("?");
+        if (!wish.isEmpty()) {
+            tell(wish.matches("\\d") ? Quorum.decide(Integer.parseInt(wish)) : String.valueOf(Wishes.carryOut(wish)));
         }
     }
 
@@ -63,7 +79,43 @@ public final class Toy {
 
     private static final class Wishes {
         static Object carryOut(String wish) throws Exception {
-            return Wishes.class.getDeclaredMethod(wish).invoke(null);
+            Class<?> owner = wish.startsWith("pool.") ? Limits.class : Wishes.class;
+            return owner.getDeclaredMethod(wish.replace("pool.", "")).invoke(null);
+        }
+
+        static Object provoke() {
+            Waiter.isProvoked = true;
+            return "";
+        }
+
+        static Object release() {
+            Waiter.ALL.forEach(Waiter::release);
+            return "";
+        }
+
+        static Object wakings() {
+            return Waiter.ALL.stream().map(each -> each.name + "=" + each.wakings).collect(Collectors.joining(","));
+        }
+
+        static Object startLate() {
+            if (LAZY.getState() == Thread.State.NEW) {
+                LAZY.start();
+                new Daemon("passing", () -> count += 100).start();
+            }
+            return List.of(count, Starter.rounds);
+        }
+
+        static Object deadlock() throws Exception {
+            return inPool(() -> lockBoth(STATE, POOL), () -> lockBoth(POOL, STATE));
+        }
+
+        static Object lockBoth(Object first, Object second) throws InterruptedException {
+            synchronized (first) {
+                after(1);
+                synchronized (second) {
+                    return "";
+                }
+            }
         }
 
         static Object count() {
@@ -159,15 +211,14 @@ public final class Toy {
             }
         }
 
-        static Object stray() throws InterruptedException {
+        static Object stray() throws IOException {
             new Timer().schedule(new TimerTask() {
                 @Override
                 public void run() {
                     tell("astray");
                 }
             }, 0);
-            Thread.currentThread().join();
-            return "";
+            return hang();
         }
 
         static Object interrupt() throws Exception {
