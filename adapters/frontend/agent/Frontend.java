@@ -1,13 +1,9 @@
 package tabletproof;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tells the frontend's code from that of libraries, and calls both by name: the agent is compiled without them. */
+/** Tells the frontend's code from that of libraries. */
 final class Frontend {
     static final String PACKAGE = "com.starrocks.";
 
@@ -18,8 +14,6 @@ final class Frontend {
     private static final String[] UTILITIES = {"com.google.common.", "com.github.benmanes.",
         "org.apache.hadoop.util.BlockingThreadPoolExecutorService", "org.apache.hadoop.util.SemaphoredDelegatingExecutor"};
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-    private static final Map<String, Class<?>> TYPES = new HashMap<>();
-    private static final Map<Class<?>, Map<String, Method>> METHODS = new HashMap<>();
 
     private Frontend() {}
 
@@ -54,41 +48,6 @@ final class Frontend {
     }
 
     static Class<?> type(String name) throws ClassNotFoundException {
-        if (!TYPES.containsKey(name)) {
-            TYPES.put(name, ClassLoader.getSystemClassLoader().loadClass(name));
-        }
-        return TYPES.get(name);
-    }
-
-    /** Calls a public method, a static one if the target is a class. Throws what that throws. */
-    static Object call(Object target, String name, Object... arguments) throws Exception {
-        Class<?> type = target instanceof Class<?> ? (Class<?>) target : target.getClass();
-        Map<String, Method> known = METHODS.computeIfAbsent(type, each -> new HashMap<>());
-        if (!known.containsKey(name)) {
-            known.put(name, find(type, name, arguments));
-        }
-        try {
-            return known.get(name).invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof Exception ? (Exception) e.getCause() : e;
-        }
-    }
-
-    private static Method find(Class<?> type, String name, Object[] arguments) throws NoSuchMethodException {
-        for (Method method : type.getMethods()) {
-            if (method.getName().equals(name) && accepts(method.getParameterTypes(), arguments)) {
-                method.trySetAccessible();
-                return method;
-            }
-        }
-        throw new NoSuchMethodException(type.getName() + "." + name);
-    }
-
-    private static boolean accepts(Class<?>[] parameters, Object[] arguments) {
-        boolean fits = parameters.length == arguments.length;
-        for (int i = 0; fits && i < arguments.length; i++) {
-            fits = (parameters[i].isPrimitive() ? Number.class : parameters[i]).isInstance(arguments[i]);
-        }
-        return fits;
+        return ClassLoader.getSystemClassLoader().loadClass(name);
     }
 }

@@ -77,7 +77,17 @@ enum Member {
     AUTHORITY(SHARED_DATA, "io.grpc.Channel", "authority()"),
     UNAVAILABLE(SHARED_DATA, "io.grpc.Status", "UNAVAILABLE"),
     AS_EXCEPTION(SHARED_DATA, UNAVAILABLE, "asRuntimeException()"),
-    ON_NEXT(SHARED_DATA, "io.grpc.stub.StreamObserver", "onNext(Object)");
+    ON_NEXT(SHARED_DATA, "io.grpc.stub.StreamObserver", "onNext(Object)"),
+
+    LOCAL_FILES(SHARED_DATA, "org.apache.hadoop.fs.FileSystem", "getLocal(Configuration)"),
+    OPEN_FILE(SHARED_DATA, LOCAL_FILES, "open(Path)"),
+    CONFIGURATION(SHARED_DATA, "org.apache.hadoop.fs.FileSystem", "getConf()"),
+    SETTING(SHARED_DATA, CONFIGURATION, "get(String)"),
+    NEW_PATH(SHARED_DATA, "org.apache.hadoop.fs.Path", "new(String)"),
+    PATH_URI(SHARED_DATA, NEW_PATH, "toUri()"),
+    NEW_STATUS(SHARED_DATA, "org.apache.hadoop.fs.FileStatus", "new(long,boolean,int,long,long,Path)"),
+    NEW_OUTPUT(SHARED_DATA, "org.apache.hadoop.fs.FSDataOutputStream", "new(OutputStream,Statistics)"),
+    NEW_ALREADY_EXISTS(SHARED_DATA, "org.apache.hadoop.fs.FileAlreadyExistsException", "new(String)");
 
     /** What needs a member. Without those of the views, the kit reads by SQL. */
     enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, VIEWS }

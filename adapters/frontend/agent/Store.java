@@ -46,7 +46,7 @@ public final class Store {
     public static void initialize(Object self, URI uri, Object configuration) throws Exception {
         StringBuilder login = new StringBuilder();
         for (String name : List.of("endpoint", "access.key", "secret.key")) {
-            login.append('\t').append(Frontend.call(configuration, "get", "fs.s3a." + name));
+            login.append('\t').append(Member.SETTING.of(configuration, "fs.s3a." + name));
         }
         ACCESS.put(self, new Access(uri.resolve("/"), login.toString()));
     }
@@ -75,8 +75,8 @@ public final class Store {
     public static Object open(Object self, Object path) throws Exception {
         byte[] content = ask(head(self, "get", path));
         Path copy = Files.write(Files.createTempFile("object", null), content);
-        Object local = Frontend.call(type("FileSystem"), "getLocal", Frontend.call(self, "getConf"));
-        Object stream = Frontend.call(local, "open", pathOf(copy.toString()));
+        Object local = Member.LOCAL_FILES.call(Member.CONFIGURATION.of(self));
+        Object stream = Member.OPEN_FILE.of(local, pathOf(copy.toString()));
         Files.delete(copy);
         return stream;
     }
@@ -96,8 +96,7 @@ public final class Store {
                 }
             }
         };
-        return type("FSDataOutputStream").getConstructor(OutputStream.class, type("FileSystem$Statistics"))
-                .newInstance(content, null);
+        return Member.NEW_OUTPUT.call(content, null);
     }
 
     /** Makes a folder. */
@@ -125,7 +124,7 @@ public final class Store {
     }
 
     private static String head(Object self, String operation, Object path) throws Exception {
-        String key = ((URI) Frontend.call(path, "toUri")).getPath().replaceAll("^/|/$", "");
+        String key = ((URI) Member.PATH_URI.of(path)).getPath().replaceAll("^/|/$", "");
         return String.join("\t", operation, key, getUri(self).getAuthority()) + ACCESS.get(self).login;
     }
 
@@ -149,15 +148,15 @@ public final class Store {
 
     private static IOException alreadyExists(String key) {
         try {
-            return (IOException) type("FileAlreadyExistsException").getConstructor(String.class).newInstance(key);
-        } catch (ReflectiveOperationException e) {
+            return (IOException) Member.NEW_ALREADY_EXISTS.call(key);
+        } catch (Exception e) {
             throw new IllegalStateException(e);
         }
     }
 
     private static Object statusesIn(Object self, byte[] reply) throws Exception {
         List<String> lines = new String(reply, StandardCharsets.UTF_8).lines().collect(Collectors.toList());
-        Object statuses = Array.newInstance(type("FileStatus"), lines.size());
+        Object statuses = Array.newInstance(Member.NEW_STATUS.owner(), lines.size());
         for (int i = 0; i < lines.size(); i++) {
             String[] cells = lines.get(i).split("\t");
             Array.set(statuses, i, statusOf(getUri(self) + cells[0], Long.parseLong(cells[1])));
@@ -166,15 +165,10 @@ public final class Store {
     }
 
     private static Object statusOf(String path, long bytes) throws Exception {
-        return type("FileStatus").getConstructor(long.class, boolean.class, int.class, long.class, long.class, type("Path"))
-                .newInstance(bytes, path.endsWith("/"), 1, bytes, 0L, pathOf(path));
+        return Member.NEW_STATUS.call(bytes, path.endsWith("/"), 1, bytes, 0L, pathOf(path));
     }
 
-    private static Object pathOf(String text) throws ReflectiveOperationException {
-        return type("Path").getConstructor(String.class).newInstance(text);
-    }
-
-    private static Class<?> type(String name) throws ClassNotFoundException {
-        return Frontend.type("org.apache.hadoop.fs." + name);
+    private static Object pathOf(String text) throws Exception {
+        return Member.NEW_PATH.call(text);
     }
 }
