@@ -13,7 +13,10 @@ Boot-Class-Path: ${[JAR, ...libraries.map((name) => `${name}.jar`)].join(' ')}
 `;
 
 /** Where Debian and Ubuntu install libraries. */
-const SYSTEM_LIBRARIES = '/usr/share/java';
+export const SYSTEM_LIBRARIES = '/usr/share/java';
+
+/** The JDKs on which it runs. It uses their internal classes. */
+export const agentVersions = { from: 11, to: 25 };
 
 /** The file descriptor on which the JVM inherits its line to the kit. */
 export const LINE_DESCRIPTOR = 3;
@@ -28,13 +31,13 @@ export const agentExports = ['jdk.internal.misc', 'sun.nio.ch'].map(
  * the agent's copy too.
  * @throws Error with the cure when none has
  */
-export function asmJars(...folders: readonly string[]): readonly string[] {
-  for (const folder of [...folders, SYSTEM_LIBRARIES].filter((each) => existsSync(each))) {
+export function asmJars(folders: readonly string[]): readonly string[] {
+  for (const folder of folders.filter((each) => existsSync(each))) {
     const files = readdirSync(folder).sort();
     const jars = libraries.flatMap((name) => files.findLast((file) => isJarOf(name, file)) ?? []);
     if (jars.length === libraries.length) return jars.map((jar) => join(folder, jar));
   }
-  const places = [...folders, SYSTEM_LIBRARIES].join(' or ');
+  const places = folders.join(' or ');
   throw new Error(
     `the agent needs the jars asm and asm-tree of ASM 9, which are not in ${places}: install libasm-java`,
   );
@@ -53,7 +56,8 @@ export function agentSources(): readonly string[] {
 }
 
 /**
- * Puts the agent's jar into a folder, beside copies of these {@link asmJars}. It is compiled once for each JDK and each version of its source.
+ * Puts the agent's jar into a folder, beside copies of these {@link asmJars}. It is compiled once for each JDK and each version of
+ * its source.
  * @returns its path
  * @throws Error with the cure when this Java cannot compile it
  */
@@ -90,7 +94,9 @@ function runTool(javaHome: string, name: string, words: readonly string[]): void
   if (status === 0) return;
   const why =
     error === undefined ? `its ${name} says "${/error: (.*)/.exec(stderr)?.[1] ?? status}"` : `it has no ${name}`;
-  throw new Error(`the Java in ${javaHome} cannot build the agent: ${why}. Set JAVA_HOME to a JDK 17 or 21`);
+  throw new Error(
+    `the Java in ${javaHome} cannot build the agent: ${why}. Set JAVA_HOME to a JDK ${agentVersions.from} to ${agentVersions.to}`,
+  );
 }
 
 function keep(jar: string, cached: string): void {

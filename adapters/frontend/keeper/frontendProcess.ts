@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Login } from '../backends/streamLoads.ts';
-import { asmJars, buildAgent, LINE_DESCRIPTOR } from './agent.ts';
+import { asmJars, buildAgent, LINE_DESCRIPTOR, SYSTEM_LIBRARIES } from './agent.ts';
 import { configure, frontendIn, furnish, plainJava, START_SCRIPT } from './home.ts';
 import { javaHome } from './java.ts';
 import type { Boot } from './orders.ts';
@@ -75,7 +75,12 @@ export class FrontendProcess {
    * @throws Error when its Java cannot compile that
    */
   buildAgent(boot: Boot, cache: string): string {
-    return buildAgent(javaHome(process.env), this.#home, cache, asmJars(join(folderOf(boot), 'lib')));
+    return buildAgent(
+      javaHome(process.env),
+      this.#home,
+      cache,
+      asmJars([join(folderOf(boot), 'lib'), SYSTEM_LIBRARIES]),
+    );
   }
 
   /** Ends it as `kill -9` does, and waits until it is gone. */

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { agentVersions } from '../keeper/agent.ts';
 import { START_SCRIPT } from '../keeper/home.ts';
 import { hasJava, JAVA_CURE, javaHomes, javaVersion } from '../keeper/java.ts';
 import { configurationIn, variableIn } from '../keeper/variables.ts';
@@ -7,9 +8,6 @@ import type { FrontendOptions } from '../options.ts';
 import type { Choice } from './choice.ts';
 
 type Use = Pick<FrontendOptions, 'clock' | 'hasSharedData' | 'configuration'>;
-
-/** The agent uses internal classes of the JDK. */
-const agentVersions = { from: 11, to: 21 };
 
 /** Hadoop before 3.4.3 calls `Subject.getSubject`, which throws from Java 23 on. The frontend starts all the same. */
 const oldHadoop = { jar: /^hadoop-(?:common|client-api)-3\.(?:[0-3]\.\d+|4\.[0-2])\.jar$/, newestJava: 22 };

@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import { asmJars } from '../keeper/agent.ts';
 import { frontendIn } from '../keeper/home.ts';
 import { GIB, heapOption } from '../keeper/memory.ts';
 import { javaOptionLines } from '../keeper/variables.ts';
@@ -69,7 +70,7 @@ describe('Java', () => {
   test.each<[string, FrontendOptions, string]>([
     ['jdk1.8', {}, 'is Java 8, and this frontend needs at least 17'],
     ['jdk25', { hasSharedData: true }, 'hadoop-common-3.4.1.jar uploads snapshots only up to Java 22'],
-    ['jdk25', { clock: 'virtual' }, 'the virtual clock needs 11 to 21'],
+    ['jdk26', { clock: 'virtual' }, 'the virtual clock needs 11 to 25'],
     ['jre17', { clock: 'virtual' }, 'has no javac'],
   ])('%s is replaced for %j, or else refused', (name, use, why) => {
     const env = { JAVA_HOME: join(installed(name), name) };
@@ -78,11 +79,17 @@ describe('Java', () => {
   });
 
   test('is one for the virtual clock if there is any, where either clock will do', () => {
-    const env = { JAVA_HOME: join(installed('jdk25'), 'jdk25') };
+    const env = { JAVA_HOME: join(installed('jdk26'), 'jdk26') };
     const taken = [installed('jdk17'), installed()].map((system) =>
       chosen(frontendWith(), { clock: 'auto' }, env, system),
     );
-    expect(taken).toEqual(['jdk17', 'jdk25']);
+    expect(taken).toEqual(['jdk17', 'jdk26']);
+  });
+
+  test('may be 11 or 25 on the virtual clock', () => {
+    const old = folderWith({ 'bin/start_fe.sh': 'MIN_JDK_VERSION=11\n' });
+    const taken = ['jdk11', 'jdk25'].map((name) => chosen(old, { clock: 'virtual' }, {}, installed(name)));
+    expect(taken).toEqual(['jdk11', 'jdk25']);
   });
 
   test('may be 25 with a newer Hadoop', () => {
@@ -98,6 +105,18 @@ describe('Java', () => {
     const kept = ['KIND = G1', 'GC="-XX:+Use$KIND"', 'JAVA_OPTS="$GC -Xloggc:$LOG_DIR/gc"'];
     expect(javaOptionLines(['LOG_DIR=/var/log', 'TOKEN=x', ...kept, 'JAVA_OPTS_FOR_JDK_11=-Xmx8g'])).toEqual(kept);
   });
+});
+
+test('ASM comes from the first folder that has all of its jars in version 9', () => {
+  const jars = (...names: readonly string[]) =>
+    folderWith(Object.fromEntries(names.map((name) => [`${name}.jar`, ''])));
+  const [old, half, whole] = [
+    jars('asm-3.1', 'asm-tree-3.1'),
+    jars('asm-9.4'),
+    jars('asm-9.4', 'asm-tree-9.4', 'asm-util-9.4'),
+  ];
+  expect(asmJars([old, half, whole])).toEqual([join(whole, 'asm-9.4.jar'), join(whole, 'asm-tree-9.4.jar')]);
+  expect(() => asmJars([old, half])).toThrow(`not in ${old} or ${half}: install libasm-java`);
 });
 
 test('the heap leaves room for the rest, and too little memory is refused', () => {

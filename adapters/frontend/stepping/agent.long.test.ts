@@ -6,7 +6,7 @@ import { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { changedMethods, otherChangedFiles } from '../../adapter.ts';
-import { agentExports, agentSources, asmJars, buildAgent, LINE_DESCRIPTOR } from '../keeper/agent.ts';
+import { agentExports, agentSources, asmJars, buildAgent, LINE_DESCRIPTOR, SYSTEM_LIBRARIES } from '../keeper/agent.ts';
 import { javaHome } from '../keeper/java.ts';
 import { agentOptions } from './jvm.ts';
 import { greeted, Line } from './line.ts';
@@ -19,7 +19,7 @@ const folder = (): string => mkdtempSync(join(root, 'f'));
 const tool = (name: string): string => join(javaHome(process.env), 'bin', name);
 const sourceOf = (name: string): string => fileURLToPath(new URL(`../testing/${name}.java`, import.meta.url));
 const cache = join(root, 'cache');
-const asm = asmJars();
+const asm = asmJars([SYSTEM_LIBRARIES]);
 let jar = '';
 
 beforeAll(() => {
@@ -195,7 +195,7 @@ test('the agent is compiled once, and a Java without a compiler is told the cure
   const [cached = ''] = readdirSync(cache);
   writeFileSync(join(cache, cached), 'from the cache');
   expect(readFileSync(buildAgent(javaHome(process.env), folder(), cache, asm), 'utf8')).toBe('from the cache');
-  expect(() => buildAgent(root, folder(), cache, asm)).toThrow(/it has no javac.*JDK 17 or 21/);
+  expect(() => buildAgent(root, folder(), cache, asm)).toThrow(/it has no javac.*JDK 11 to 25/);
 });
 
 test('the compiler has no warning about the agent', () => {
