@@ -18,6 +18,7 @@ public final class Unwinding {
 
     /** The actor that unwinds the others, while it does. */
     private static Actor author;
+    private static boolean isEndingPark;
 
     /** What leaves the frontend's code. */
     static final class Signal extends Error {
@@ -68,6 +69,14 @@ public final class Unwinding {
     }
 
     /**
+     * An actor that gets its lock after all interrupts itself again, and goes on to its next wait. On the way it may call
+     * Berkeley DB, which closes for good when it meets an interrupt.
+     */
+    static boolean withholdsInterrupt() {
+        return concernsMe() && !isEndingPark;
+    }
+
+    /**
      * True if this actor must not park. It is interrupted first, so that the JDK takes it out of its queues. If it parks
      * again, it waits for a lock until the owner has left, and is thrown out of anything else.
      */
@@ -78,7 +87,9 @@ public final class Unwinding {
         Object blocker = LockSupport.getBlocker(me.thread);
         if (!BLOCKERS.containsKey(me) || BLOCKERS.get(me) != blocker) {
             BLOCKERS.put(me, blocker);
+            isEndingPark = true;
             me.thread.interrupt();
+            isEndingPark = false;
             return true;
         } else if (blocker == null || !blocker.getClass().getName().contains("Lock")) {
             throw new Signal();

@@ -144,10 +144,14 @@ public final class Waits {
     }
 
     /** An interrupt ends a wait. */
-    public static void interrupting(Thread thread) {
+    public static Object interrupting(Thread thread) {
+        if (thread == Thread.currentThread()) {
+            return Unwinding.withholdsInterrupt() ? Hooks.SKIP : null;
+        }
         Actor actor = Scheduler.ACTORS.get(thread);
-        if (actor != null && thread != Thread.currentThread()) {
+        if (actor != null) {
             Scheduler.wake(actor);
         }
+        return null;
     }
 }

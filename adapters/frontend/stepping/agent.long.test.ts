@@ -123,6 +123,12 @@ test('a reset ends work that is under way, and names the threads of a deadlock',
   await expect(play(toy, [])).rejects.toThrow('nobody releases: toy in synchronized, toy in synchronized');
 });
 
+test('a thread that gets its lock during a reset goes on without an interrupt', async () => {
+  const toy = await startToy();
+  expect(await play(toy, ['queueForLock'])).toEqual([]);
+  expect(await play(toy, ['wasInterrupted'])).toEqual(['false']);
+});
+
 test.each(['sleep', 'park', 'monitor', 'condition', 'latch', 'semaphore', 'queue', 'future', 'task', 'join'])(
   'a reset brings back a thread that waits by %s, for any time and in any place',
   async (way) => {

@@ -25,6 +25,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /** A program in the frontend's package for the tests of the agent. Each second it asks a backend what to do. */
@@ -116,6 +118,26 @@ public final class Toy {
                     return "";
                 }
             }
+        }
+
+        static Object queueForLock() throws Exception {
+            Lock lock = new ReentrantLock();
+            // The property outlasts a reset.
+            return inPool(() -> holding(lock, Wishes::block), () -> holding(lock,
+                    () -> System.setProperty("interrupted", String.valueOf(Thread.currentThread().isInterrupted()))));
+        }
+
+        static Object holding(Lock lock, Callable<?> work) throws Exception {
+            lock.lock();
+            try {
+                return work.call();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        static Object wasInterrupted() {
+            return System.getProperty("interrupted");
         }
 
         static Object count() {
