@@ -3,6 +3,7 @@ import {
   cases,
   convention,
   excuses,
+  type Facts,
   Folders,
   implied,
   Jobs,
@@ -70,9 +71,11 @@ export const volumeProperties: readonly SharedDataProperty[] = [
 /** Jobs remember the volume that was in force when they were created. */
 function watchVolumes(): Watcher<SharedDataStep> {
   const expected = new Map<string, string>();
+  const overtaken = new Set<string>();
   return (step, say) => {
     const { after, story, command } = step;
     if (command.do === 'restore') expected.clear();
+    for (const name of overtakenIn(step)) overtaken.add(name);
     if (!leaderAnswers(step) || isUnsettled(say, step)) return;
     const isChanging = command.do === 'enableSnapshots' || command.do === 'setDefaultVolume';
     const volume = isChanging ? undefined : story.automation.volume;
@@ -86,12 +89,20 @@ function watchVolumes(): Watcher<SharedDataStep> {
       say.exercised();
       if (is !== wanted)
         say.violated('wrong volume', `${name} was begun while snapshots went to ${wanted}, but lies on ${is}`);
-      else judgePlace(step, say, name, wanted);
+      else judgePlace(step, say, name, wanted, overtaken.has(name) ? { switchedOnBeforeUpload: true } : {});
     }
   };
 }
 
-function judgePlace(step: SharedDataStep, say: Say, name: string, wanted: string): void {
+/** The jobs of an earlier ON that have not begun to upload when the next one comes (storage.md#old-volumes). */
+function overtakenIn({ command, outcome, before }: SharedDataStep): readonly string[] {
+  if (command.do !== 'enableSnapshots' || outcome.kind !== 'done') return [];
+  return before.jobs
+    .filter((row) => Jobs.isUnfinished(row) && row.STATE !== 'UPLOADING')
+    .map((row) => row.SNAPSHOT_NAME);
+}
+
+function judgePlace(step: SharedDataStep, say: Say, name: string, wanted: string, facts: Facts): void {
   const { after } = step;
   const found = Folders.ownNamed(step, name);
   const isGone = !after.catalog.volumes.some((other) => other.name === wanted);
@@ -100,7 +111,7 @@ function judgePlace(step: SharedDataStep, say: Say, name: string, wanted: string
   const placeOf = (volume: string): string =>
     Folders.normalised(after.catalog.volumes.find((other) => other.name === volume)?.location ?? volume);
   if (!found.some((folder) => placeOf(folder.volume) === placeOf(wanted)))
-    say.violated('folder on another volume', `the folder of ${name} should be on ${wanted}, but is not there`);
+    say.violated('folder on another volume', `the folder of ${name} should be on ${wanted}, but is not there`, facts);
 }
 
 function watchOldVolume(): Watcher<SharedDataStep> {

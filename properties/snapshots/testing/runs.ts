@@ -2,7 +2,7 @@ import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
-import { enterStory, newStory, sharedDataPlan } from '../../judging/index.ts';
+import { enterStory, type Facts, newStory, sharedDataPlan } from '../../judging/index.ts';
 import { restoreProperties, snapshotProperties } from '../index.ts';
 import { look, type Patch } from './looks.ts';
 
@@ -19,6 +19,8 @@ export interface Said {
   readonly kinds: readonly string[];
   readonly exercised: number;
   readonly reasons: readonly string[];
+  /** Those that were noted with any failure. */
+  readonly facts: Facts;
 }
 
 /** A command that ends well, at once. */
@@ -69,6 +71,7 @@ export function judged(
   const kinds: string[] = [];
   const reasons = new Set<string>();
   let exercised = 0;
+  let facts: Facts = {};
   const plan = sharedDataPlan(
     [property],
     () => ({
@@ -76,7 +79,10 @@ export function judged(
         exercised += 1;
       },
       skipped: (reason) => reasons.add(reason),
-      violated: (kind) => kinds.push(kind),
+      violated: (kind, _message, noted) => {
+        kinds.push(kind);
+        facts = { ...facts, ...noted };
+      },
     }),
     profile,
   );
@@ -88,5 +94,5 @@ export function judged(
     enterStory(story, step);
     [before, beforeMs] = [after, beforeMs + ms];
   }
-  return { kinds: [...new Set(kinds)], exercised, reasons: [...reasons] };
+  return { kinds: [...new Set(kinds)], exercised, reasons: [...reasons], facts };
 }
