@@ -155,7 +155,7 @@ describe('what operators bring', () => {
     [
       'second-on-refused-unmentioned',
       'statement-refused',
-      /builtin_storage_volume was refused, so snapshots go on to backup only/,
+      /builtin_storage_volume was refused, so they still go only to backup/,
     ],
     [
       'single-replicas-said-to-be-made-anew',

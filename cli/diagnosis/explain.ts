@@ -17,7 +17,7 @@ import { compactedProblems, errorFindings, withMessages, writeProblems } from '.
 import { sortedOut } from './problems/exceptions.ts';
 import { loadFindings } from './problems/loads.ts';
 import { type Obstacle, obstacleOf, ofClones } from './problems/obstacles.ts';
-import { blocklistProblems, reportFindings } from './problems/reachability.ts';
+import { blocklistProblems, reportProblems } from './problems/reachability.ts';
 import { unexplainedTablets } from './problems/rest.ts';
 import { snapshotFindings } from './problems/snapshots.ts';
 import { tabletProblems } from './problems/tablets.ts';
@@ -94,8 +94,8 @@ function findingsIn(
   if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, examination, told)];
   const ofLoads = loadFindings(evidence, ofTablets);
   const ofBackends = backendProblems(evidence, ofTablets);
-  const ofReach = [...reportFindings(evidence), ...blocklistProblems(evidence)];
-  const ofDisks = diskFindings(evidence, [...ofTablets, ...ofReach.filter(isProblem)]);
+  const ofReach = [...reportProblems(evidence), ...blocklistProblems(evidence)];
+  const ofDisks = diskFindings(evidence, [...ofTablets, ...ofReach]);
   const ofMany = ofBackends.filter(({ cause }) => ofManyTablets.includes(cause));
   const causes = [...told, ...ofLoads.filter(isProblem), ...ofMany];
   return [

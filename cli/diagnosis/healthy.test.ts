@@ -38,6 +38,19 @@ const replicas = (...rows: readonly string[]): string =>
     'TabletId,BackendId,Version,LstFailedVersion,State,VersionCount',
     ...['50,10011,9,-1,NORMAL,3', '50,10012,9,-1,NORMAL,3', ...rows],
   );
+const sized = (last: string): string =>
+  answer(
+    'SHOW TABLET FROM shop.orders',
+    'TabletId,BackendId,Version,LstFailedVersion,LstSuccessVersion,DataSize,RowCount,Checksum',
+    ...['50,10011,9,-1,9,2MB,700,5', '50,10012,9,-1,9,3MB,700,5', `50,10013,9,-1,${last}`],
+  );
+const alike = sized('9,2MB,700,5');
+const partition = (version: number): string =>
+  answer(
+    'SHOW PARTITIONS FROM shop.orders',
+    'PartitionName,State,ReplicationNum,VisibleVersion',
+    `p,NORMAL,3,${version}`,
+  );
 const tasks = (row: string): string =>
   answer("SHOW PROC '/cluster_balance/history_tablets'", 'TabletId,Type,State,Finished,ErrMsg', row);
 const setting = (row: string): string => answer("ADMIN SHOW FRONTEND CONFIG LIKE '%a%'", 'Key,Value', row);
@@ -50,6 +63,15 @@ describe('a cluster is healthy', () => {
     ['with a failed job before the newest one', snapshots.replace('DELETED', 'ERROR')],
     ['with its frontends', tablets + frontends('fe2,FOLLOWER,7,true,true,89998,')],
     ['with sound replicas', tablets + replicas('50,10013,9,-1,NORMAL,3')],
+    ['with replicas that fit each other and their partition', tablets + alike + partition(9)],
+    ['with a report of two minutes ago', tablets.replace('10:00:00"}', '09:58:00"}')],
+    ['without any data yet', tablets.replaceAll('100.000 GB', '0.000 B   ')],
+    ['with its release', tablets + answer('SELECT current_version()', 'current_version()', '3.5.2-aaaaaaa')],
+    [
+      'between prompts of a shell',
+      `[ops@jump ~]$ mysql -h fe1 -P9030\nServer version: 8.0.33 3.5.2-a\n${tablets}[ops@jump ~]$ \n`,
+    ],
+    ['in a pod', `$ kubectl exec -it fe-0 -- mysql -P9030\nServer version: 5.1.0 StarRocks version 3.5.2\n${tablets}`],
     ['with a finished repair', tablets + tasks('50,REPAIR,FINISHED,2026-03-04 09:59:00,')],
     ['with a task that went wrong days ago', tablets + tasks('50,REPAIR,UNEXPECTED,2026-03-01 09:59:00,odd')],
     ['with a usual setting', tablets + setting('tablet_sched_disable_balance,false')],
@@ -126,6 +148,25 @@ describe('a cluster is not called healthy', () => {
     ['no leader', frontends().replace('LEADER', 'FOLLOWER')],
     ['a replica in an unknown state', replicas('50,10013,9,-1,RECOVER,3')],
     ['a replica with many versions', replicas('50,10013,9,-1,NORMAL,990')],
+    ['replicas behind a partition that is shown later', alike + partition(12)],
+    [
+      'replicas behind the versions of partitions',
+      alike +
+        answer(
+          'SELECT * FROM information_schema.partitions_meta',
+          'TABLE_NAME,VISIBLE_VERSION,NEXT_VERSION',
+          'orders,12,13',
+        ),
+    ],
+    ['a replica with other rows', sized('9,2MB,12,5')],
+    ['a replica with another checksum', sized('9,2MB,700,6')],
+    ['a replica with rows and no size', sized('9,0B,700,5')],
+    ['a replica with a gap in its versions', sized('12,2MB,700,5')],
+    ['a list in which a disk was larger', tablets.replace('500.000 GB', '900.000 GB')],
+    [
+      'a table that asks for more hosts',
+      answer('SHOW CREATE TABLE t', 'Table,Create Table', 't,"replication_num" = "5"'),
+    ],
     ['a task in an unknown state', tasks('50,REPAIR,PARKED,2026-03-01 09:59:00,')],
     ['a task that has just been given up', tasks('50,REPAIR,CANCELLED,2026-03-04 09:59:00,odd')],
     [
@@ -177,6 +218,14 @@ describe('a cluster is not called healthy', () => {
     ['more in the status', tablets, '00"}', '00","isQueryDisabled":true}'],
     ['an old heartbeat', tablets, '2026-03-04 10:00:00', '2026-03-04 07:00:00'],
     ['a backend that has only just started', tablets, '2026-03-01 08:00:00', '2026-03-04 09:59:50'],
+    ['a report of 14 minutes ago', tablets, '10:00:00"}', '09:46:00"}'],
+    ['no report for 12 minutes', tablets, /10:00:00"\}/g, '09:48:00"}'],
+    ['reports of an hour ago, or of another time zone', tablets, /10:00:00"\}/g, '09:00:00"}'],
+    ['no report to this leader', tablets, '2026-03-04 10:00:00"}', 'N/A"}                '],
+    ['no data on one backend', tablets, '100.000 GB', '0.000 B   '],
+    ['no data on any backend, and replicas with rows', tablets + alike, /100\.000 GB/g, '0.000 B   '],
+    ['no time of the heartbeats', tablets, /2026-03-04 10:00:00 \|/g, 'NULL                |'],
+    ['no port', tablets, '9060', '-1  '],
     ['fewer replicas than tablets', tablets, /120 /g, '30  '],
     ['more replicas than the backends hold', tablets, /120 /g, '150 '],
     ['all backends on one host', tablets, /be1[23]/g, 'be11'],
@@ -220,4 +269,12 @@ test('what was not judged is named, without what may be secret', () => {
     { text: expect.stringContaining('line 1.') },
   ]);
   expect(JSON.stringify(doubts)).not.toContain('hush');
+});
+
+test('a row that does not fit the others is shown with the cells that tell why', () => {
+  const { doubts } = documentOf(explainedText(tablets + sized('9,2MB,12,5')), {
+    redact: (each) => each,
+    hasLines: true,
+  });
+  expect(doubts).toMatchObject([{ rows: [{ cells: { TabletId: '50', BackendId: '10013', RowCount: '12' } }] }]);
 });

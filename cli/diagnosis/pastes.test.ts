@@ -528,6 +528,14 @@ describe('where data may be lost', () => {
       pasteOf([three, status('', '50,1,9,-1,9,true,true,NORMAL,DEAD')]),
       /^take back.*"ok"/,
     ],
+    [
+      'another tablet lies on a backend that leaves',
+      pasteOf([
+        backends({}, {}, { leaves: true }),
+        { ...lost, rows: [...lost.rows, dead(3).replace('50', '52').split(',')] },
+      ]),
+      /TABLET \(51, 52\)/,
+    ],
     ['one partition is listed', pasteOf([three, { ...lost, sql: `${lost.sql} PARTITION (p1)` }]), /TABLET \(<ids>\)/],
     ['the only copy is on a dead backend', pasteOf([oneDead, status('', dead(3))]), /^start backend 3 again/],
   ])('and %s, it says how to save the rest and what to rule out', ([, text, first]) => {
@@ -560,6 +568,7 @@ test.each([
   expect(problems[0]?.remedies[0]?.[0]?.statements).toEqual(
     kinds.map((kind) => `CANCEL ALTER TABLE ${kind} FROM \`shop\`.\`orders\``),
   );
+  expect(problems[0]?.remedies[0]?.[0]?.text.includes('cancel')).toBe(kinds.length > 0);
 });
 
 test('a dead frontend is shown beside a problem', () => {

@@ -45,7 +45,7 @@ export function stepOf(
 }
 
 /** The trash of a backend may have the last copy of a tablet. */
-export const ROOM = 'enlarge them, or move logs and other files that are not of the backend elsewhere';
+export const ROOM = 'enlarge them, or move logs and files of other programs elsewhere';
 
 function withState({ catalog }: Evidence, home: Home): Home {
   const own = catalog.tables.findLast((table) => mayBeSame(table.home, home));
@@ -64,8 +64,9 @@ export function endingOfChanges(homes: readonly Home[]): Step {
       .map(([, job]): Statement => `CANCEL ALTER TABLE ${job} FROM ${tableOf(home) ?? '<table>'}`),
   );
   const isPlain = tables.every(({ tableState }: Home) => tableState === 'SCHEMA_CHANGE');
-  const kinds = ' by its kind: COLUMN, ROLLUP, a restore, or with CANCEL ALTER MATERIALIZED VIEW FROM the view';
-  const text = `wait for the change of the table to end, or cancel it${isPlain ? '' : kinds}`;
+  const kinds = '; CANCEL must name the kind of the job: COLUMN, ROLLUP or MATERIALIZED VIEW';
+  // A restore that is cancelled late leaves a damaged table.
+  const text = `wait for the job on the table to end${statements.length === 0 ? '' : `, or cancel it${isPlain ? '' : kinds}`}`;
   return { act: 'end schema change', text, statements: distinct(statements) };
 }
 

@@ -22,10 +22,12 @@ export type Statement =
   | `ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON STORAGE VOLUME ${string}`;
 
 const changes = [
-  /\b(?:truncate|drop|delete|overwrite|purge|wipe|erase|force|rm|mkfs|meta_tool)\b(?![-`])/,
+  /(?<!unable to )\b(?:(?:truncat|delet|overwrit|purg|wip|eras)(?:e|ing)|drop(?:ping)?|force)\b(?!-|`\W|`$)/,
+  /\b(?:rm|rmdir|unlink|shred|mkfs|meta_tool|re-?(?:create|format|install)|SWAP WITH)\b|删除|清空/,
+  /\b(?:remove|clear|clean|format) (?:\S+ ){0,3}?(?:\/|director|folder|file|meta|storage|data|disk|table\b|partition)/,
   /(?<!SHOW )\b(?:ALTER (?:SYSTEM|TABLE|DATABASE)|ADMIN (?:SET|REPAIR|EXECUTE)|SET (?:REPLICA|PARTITION|GLOBAL))\b/,
   /\b(?:RESTORE (?:SNAPSHOT|TABLE|DATABASE)|REPLACE PARTITION|UPDATE \S+ SET|CLEAN TRASH|SNAPSHOT OFF)\b/,
-  /\w*(?:empty_tablet|failure_recovery|reset_election)|\bstatus\W{1,6}bad\b|\b(?:set|mark)\w* (?:\S+ ){0,4}bad\b/,
+  /\w*(?:empty_tablet|failure_recovery|reset_election|ignore_load_tablet)|\bstatus\W{1,6}bad\b|\b(?:set|mark)\w* (?:\S+ ){0,4}bad\b/,
 ];
 const changing = new RegExp(`(?:${changes.map(({ source }) => source).join('|')}).*?(?=[.;] |[.;]?$)`, 'gi');
 

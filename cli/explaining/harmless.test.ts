@@ -74,3 +74,15 @@ test('of a message only the sentence with such advice is cut', () => {
     'It has one replica. [left out: it may destroy data]. See the log.',
   );
 });
+
+test('an error without a rule is not quoted, whatever it advises', () => {
+  expect(outputFor('ERROR 1064 (HY000): kaputt, bitte die Tabelle leeren')).not.toContain('leeren');
+});
+
+test('a message that only says what the scheduler could not do stays whole', () => {
+  expect(withoutChanges('unable to delete any redundant replicas')).not.toContain('left out');
+});
+
+test('a statement is cut even without a blank before its name, and a name alone is not', () => {
+  expect(['DROP`orders`', 'FROM `drop`'].map(withoutChanges)).toEqual(['[left out: it may destroy data]', 'FROM `drop`']);
+});

@@ -9,12 +9,18 @@ const INDENT = 12;
 export function explanationText(document: ExplanationDocument): string {
   const { problems, doubts, notes } = document;
   const asked = [...problems, ...doubts].map(({ question }) => question?.statement);
+  const next = (question: ShownQuestion | undefined, nth: number) =>
+    question === undefined || asked.indexOf(question.statement) < nth ? [] : questionLines(question);
   const blocks = [
-    ...problems.map((problem, nth) => [wrapped(`${nth + 1}. ${problem.what}`, 3), ...problemLines(problem)]),
+    ...problems.map((each, nth) => [
+      wrapped(`${nth + 1}. ${each.what}`, 3),
+      ...problemLines(each),
+      ...next(each.question, nth),
+    ]),
     ...doubts.map(({ text, rows = [], question }, nth) => [
       wrapped(text, 0),
       ...labelled('rows', rows.flatMap(rowLines)),
-      ...questionLines(asked.indexOf(question?.statement) < problems.length + nth ? undefined : question),
+      ...next(question, problems.length + nth),
     ]),
     ...notes.map((note) => [wrapped(`note: ${note}`)]),
     [wrapped(verdictText(document))],
@@ -40,7 +46,7 @@ function flowing(text: string): string {
 }
 
 function problemLines(problem: ShownProblem): readonly string[] {
-  const { rows, messages, why, links, outlook, ends, remedies, holdsIf, question } = problem;
+  const { rows, messages, why, links, outlook, ends, remedies, holdsIf } = problem;
   const holds = holdsIf.length === 0 ? [] : [flowing(`This holds if ${listed(holdsIf)}.`)];
   const first = ends === 'by itself' ? 'sooner' : 'remedy';
   return [
@@ -49,7 +55,6 @@ function problemLines(problem: ShownProblem): readonly string[] {
     ...labelled('why', [flowing(why), ...links]),
     ...labelled('outlook', [flowing(outlook), ...holds]),
     ...remedies.flatMap((steps, nth) => labelled(nth === 0 ? first : 'or', steps.flatMap(stepLines))),
-    ...questionLines(question),
   ];
 }
 
@@ -68,8 +73,6 @@ function stepLines({ text, statements = [] }: ShownStep, nth: number): readonly 
   return [flowing(sentence(nth === 0 ? text : `and ${text}`)), ...statements.map((statement) => `  ${statement};`)];
 }
 
-function questionLines(question: ShownQuestion | undefined): readonly string[] {
-  return question === undefined
-    ? []
-    : labelled('next', [`${question.statement};`, flowing(`It tells ${question.tells}. Add its answer to the text.`)]);
+function questionLines({ statement, tells }: ShownQuestion): readonly string[] {
+  return labelled('next', [`${statement};`, flowing(`It tells ${tells}. Add its answer to the text.`)]);
 }

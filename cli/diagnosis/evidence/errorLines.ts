@@ -17,32 +17,26 @@ const errorMark =
 const logMark = /\b(?:WARN|WARNING|ERROR|FATAL|SEVERE)\b|\b[WEF]\d{4,8} \d\d:\d\d|^"?(?:Message|msg)"? ?: ?"(?!OK")/;
 
 /** What a client says of itself. */
-const chatter =
-  /^\W*(?:(?:mysql|mariadb): (?:\[Warning\]|Deprecated)|Warning: Using a password|ERROR: *$|No query specified|No connection\. Trying|You can turn off)/i;
+export const chatter =
+  /^\W*(?:(?:mysql|mariadb): (?:\[Warning\] Using|Deprecated)|Warning: Using a password|ERROR: *$|No query specified|No connection\. Trying|You can turn off)/i;
 
 /** A statement or a command may have any word in it, and a password too. */
 const typed = /^\W*(?:[\w ()[\]@:.~/-]{0,80}[>$#] *)?(?:(?:ADMIN|SHOW|SELECT|ALTER|USE|WHERE|grep) |mysql -)/i;
 
-/** These say that a statement was mistyped or forbidden. */
-const ofTheUser =
-  /syntax error|error in your SQL syntax|(?:^|message: )(?:Unknown (?:table|database|column)|No database selected|Access denied(?:;| for user))/i;
-
-/** The kit's own questions are refused by releases that do not have the view. */
-export const onlyShows = /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i;
-
-/** The errors that statements were answered with, unless they say nothing of the cluster. */
-export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): readonly LooseLine[] {
-  return answers.flatMap(({ line, sql = '', error }, nth) => {
-    if (error === undefined || (!isCopied && onlyShows.test(sql))) return [];
-    const text = error.message;
-    const hasReconnected = /gone away|Lost connection/.test(text) && answers[nth + 1]?.sql === sql;
-    return hasReconnected || isMistake(text) || text.includes(IS_ON) || text.includes(IS_OFF) ? [] : [{ line, text }];
-  });
+/** Whether an error says nothing of the cluster. The kit's own questions are refused by releases that do not have the view. */
+export function isIdleError({ sql = '', error }: SessionAnswer, isCopied: boolean): boolean {
+  return isCopied
+    ? /^(?:Getting syntax error|\w+ server has gone away)/.test(error?.message ?? '')
+    : /^\s*(?:ADMIN\s+)?SHOW\b|\binformation_schema\./i.test(sql);
 }
 
-/** Whether the fault lies with the statement, or with the rights of its user. */
-function isMistake(text: string): boolean {
-  return ofTheUser.test(text) && complaintIn(text) === undefined;
+/** The other errors that statements were answered with. Those of the switch of snapshots only tell how it stands. */
+export function refusalsIn(answers: readonly SessionAnswer[], isCopied: boolean): readonly LooseLine[] {
+  return answers.flatMap((answer) => {
+    const text = answer.error?.message;
+    if (text === undefined || isIdleError(answer, isCopied) || text.includes(IS_ON) || text.includes(IS_OFF)) return [];
+    return { line: answer.line, text };
+  });
 }
 
 /** Where lists of loads and jobs, and statements that answer with a table, have their errors. */

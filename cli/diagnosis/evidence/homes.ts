@@ -106,7 +106,7 @@ export function tabletOfPath(path: string | undefined): number | undefined {
   return path?.startsWith('/dbs/') === true ? idIn(path.split('/')[7]) : undefined;
 }
 
-function placed(row: Row): Placed {
+export function placed(row: Row): Placed {
   const above = homeOfSheet(row.sheet);
   const home = {
     ...above,

@@ -103,7 +103,7 @@ export function otherFiles(stores: readonly Store[]): Hindrance {
   return {
     cause: 'other-files',
     why: `But the difference lies in other files than replicas, which it neither counts nor moves${amounts}.`,
-    step: { act: 'free disks', backends, text: 'move logs and other files that are no replicas off the fuller disks' },
+    step: { act: 'free disks', backends, text: 'move logs and files of other programs off the fuller disks' },
     remove: withStores((store) => (hasSome(store) ? { freeBytes: store.totalBytes - store.dataBytes } : {})),
   };
 }

@@ -29,7 +29,7 @@ export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
   const sheets = known.sheets.filter((sheet) => !has(sheet, 'MinReadableVersion') || !errors.has(sheet.line));
   const quotes = sheets.flatMap((sheet) => unvouchedIn(sheet, known)).filter((quote) => !isOfOthers(quote));
   const lines = unvouchedLines(told).filter((line) => !errors.has(line));
-  const text = `The kit did not judge the text at ${agreeing(lines.length, 'line', 'lines')} ${listed(lines)}. Take out what does not matter.`;
+  const text = `The kit did not judge the text at ${agreeing(lines.length, 'line', 'lines')} ${listed(lines)}. If it does not matter, take it out.`;
   return [...aboutRows(known, quotes), ...(lines.length === 0 ? [] : [doubt(text)])];
 }
 
@@ -45,7 +45,7 @@ export function unjudgedBeside(known: Known): readonly Doubt[] {
 
 function aboutRows(known: Known, quotes: readonly Quote[]): readonly Doubt[] {
   const sheets = distinct(quotes.map(({ row }) => row.sheet));
-  const text = `The kit cannot call ${counted(quotes.length, 'row')} normal: it has no rule for the view, a column or a value, or the answer is filtered.`;
+  const text = `The kit cannot call ${counted(quotes.length, 'row')} normal: a value is unusual or does not fit the other rows, or the view is unknown or filtered.`;
   const questions = sheets.slice(0, 20).flatMap((sheet) => ask.questionsBehind(known, sheet));
   return quotes.length === 0 ? [] : [{ text, quotes, questions }];
 }

@@ -1,12 +1,12 @@
 /* What each column shows while all is well. A column that is not here has no normal value. */
 
 const shares = 'UsedPct MaxDiskUsedPct TotalUsedPct DataUsedPct MemUsedPct CpuUsedPct UsedPercent';
-const times = `LastStartTime LastHeartbeat StartTime CREATED_TIME FINISHED_TIME LastSnapshotTime NextSnapshotTime now()
+const times = `LastStartTime StartTime CREATED_TIME FINISHED_TIME LastSnapshotTime NextSnapshotTime now()
   LstFailedTime LstConsistencyCheckTime LastConsistencyCheckTime VisibleVersionTime CooldownTime Create LstSched
   LstVisit Finished LstAdjPrio current_timestamp()`;
-const amounts = `BackendId ComputeNodeId Id HeartbeatPort BePort HttpPort BrpcPort EditLogPort QueryPort RpcPort Score
+const amounts = `BackendId ComputeNodeId Id EditLogPort QueryPort RpcPort Score
   StarletPort WorkerId ClusterId ReplayedJournalId CpuCores MemLimit NumRunningQueries DbId TableNum PartitionNum
-  IndexNum TabletNum ReplicaNum CloningTabletNum DataUsedCapacity OtherUsedCapacity AvailCapacity TotalCapacity
+  IndexNum TabletNum ReplicaNum CloningTabletNum DataUsedCapacity OtherUsedCapacity
   DataTotalCapacity PathHash TabletId ReplicaId VersionHash LastSuccessVersion LstSuccessVersion LstSuccessVersionHash
   LstFailedVersionHash CommittedVersion SchemaHash DataSize StorageSize RowCount CheckVersion CheckVersionHash Checksum
   TableId PartitionId IndexId ReplicaCount VisibleVersion VisibleVersionHash Buckets BucketsNum ReplicationNum Percent
@@ -16,7 +16,7 @@ const amounts = `BackendId ComputeNodeId Id HeartbeatPort BePort HttpPort BrpcPo
 const names = `IP Host HostName Name Version Location WarehouseName HasStoragePath IsHelper DbName TableName Type Graph
   PartitionName IndexName DB_NAME TABLE_NAME PARTITION_NAME Table RootPath DiskRootPath StoragePath StorageMedium Key
   Medium MetaUrl CompactionStatus PartitionType IsInMemory VersionTxnType OrigPrio DynmPrio Cluster Class Item IsMutable
-  GroupName SNAPSHOT_NAME SNAPSHOT_TYPE PROPERTIES STORAGE_VOLUME STORAGE_PATH StorageVolume`;
+  GroupName SNAPSHOT_NAME SNAPSHOT_TYPE PROPERTIES STORAGE_VOLUME STORAGE_PATH StorageVolume current_version()`;
 /** These say nothing of how the cluster is. */
 const definitions = `DetailCmd CreateTable PartitionColumnName PartitionKey Range List DistributionKey DistCols TableIds
   TableNames CloningTablets AliasNames Comment`;
@@ -35,6 +35,10 @@ const cells: readonly (readonly [RegExp, string])[] = [
   // Below 90 %, and fewer than half of the versions at which a tablet refuses loads.
   [/^(?:-?[1-8]?\d(?:\.\d+)? ?%?|N\/A)$/, shares],
   [/^(?:-1|[1-4]?\d?\d)$/, 'VersionCount VersionNum'],
+  [
+    /^[\d.][\d :.T-]*(?:[KMGTP]?B)?$/,
+    'LastHeartbeat AvailCapacity TotalCapacity HeartbeatPort BePort HttpPort BrpcPort',
+  ],
   [/^(?:\d{4}-[\d :.T-]{14,}|N\/A|-1|)$/, times],
   [/^(?:-?[\d.]+(?:E-?\d+)? ?(?:[KMGTP]?B|%|(?:SECOND|MINUTE|HOUR|DAY)S?)?|Total|N\/A|)$/, amounts],
   [/^\S*$/, names],

@@ -1,19 +1,19 @@
 import { linesIn } from '../../../fixtures/pasted/lines.ts';
 import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
-import { onlyShows } from '../evidence/errorLines.ts';
+import { chatter, isIdleError } from '../evidence/errorLines.ts';
 import type { Told } from '../evidence/evidence.ts';
 import { isPlainStatement } from './normalRows.ts';
 
 /** The prompt of a shell with the call of a client, or the prompt of a client. */
 const prompt =
-  /^(?:(?:\S+(?: \S+\])? ?)?[$#%] *)?(?:mysql|mariadb)(?: +-\S+(?: +[^-\s"']\S*)?)+|^[\w()@:.-]+(?: ?\[[\w()]*\])?(?: [\d:]+)? ?>/;
+  /^(?:(?:\S+(?: \S+\])? ?)?[$#%] *)?(?:\w+ exec (?:\S+ ){1,8})?(?:mysql|mariadb)(?: +-\S+(?: +[^-\s"']\S*)?)+|^\S+@\S+(?: \S+\])? ?[$#%] *$|^[\w()@:.-]+(?: ?\[[\w()]*\])?(?: [\d:]+)? ?>/;
 
 /** Lines that say nothing of a cluster: those of a client about itself, and courtesies. */
 const idle = [
-  /^(?:mysql|mariadb): (?:\[Warning\] Using a password|Deprecated program)|^No connection\. Trying|^You can turn off/,
+  chatter,
   /^(?:Welcome to the M|Your M\w+ connection|Copyright \(c\)|Oracle is a reg|affiliates\. Other|Type 'help;'|Reading table)/,
-  /^(?:Server version|Connection id|Current database): +(?:[\w.-]+|\*+ NONE \*+)$|^[-=_*#>\s]*$/,
-  /^(?:Enter password|ERROR|No query specified|owners|exit|quit|bye|(?:hello|hi)(?: all)?|thanks|result|output)[,.:;!]?$/i,
+  /^(?:Server version|Connection id|Current database): +(?:[\w.-]+(?: (?:StarRocks version )?[\w.-]+)?|\*+ NONE \*+)$|^[-=_*#>\s]*$/,
+  /^(?:Enter password|ERROR|owners|exit|quit|bye|(?:hello|hi)(?: all)?|thanks|result|output)[,.:;!]?$/i,
 ];
 
 /** What clients print around the cells of an answer, in text and in JSON. */
@@ -53,9 +53,9 @@ const mayBeEmpty =
   /(?:BACKENDS|NODES|BLACKLIST|partitions_meta|(?:_tablets|_group|\/running|\/[HS][DS]D|\/dbs\/\w+)['"])$/i;
 
 /** For an answer without rows. */
-function isHarmless({ sql = '', ok, error, gap }: SessionAnswer, isCopied: boolean): boolean {
-  if (error !== undefined)
-    return isCopied ? /^(?:Getting syntax error|\w+ server has gone away)/.test(error.message) : onlyShows.test(sql);
+function isHarmless(answer: SessionAnswer, isCopied: boolean): boolean {
+  const { sql = '', ok, error, gap } = answer;
+  if (error !== undefined) return isIdleError(answer, isCopied);
   if (ok === true) return /^(?:USE \S+$|ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON\b)/i.test(sql);
   return gap === undefined && isPlainStatement(sql) && mayBeEmpty.test(sql);
 }

@@ -168,7 +168,7 @@ function ofLeftovers(
   if (stayedMs > inMs) {
     const why = `${leaves} The log shows the same tablets there for ${durationText(stayedMs)}, longer than the recycle bin keeps any. So they have leaked, and nothing repairs or removes them.`;
     const text =
-      'see with SHOW TABLET that no table has them, and restart the leader FE, which builds its index of tablets anew';
+      'check with SHOW TABLET that no table has them, and restart the leader FE, which builds its index of tablets anew';
     return { cause: 'outside-model', why, ...endedBy([{ act: 'restart leader', text }]) };
   }
   return {

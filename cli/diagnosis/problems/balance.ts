@@ -28,7 +28,7 @@ import { byPace } from './clones.ts';
 import { getsEven, isEven, type Unevenness, unevennessIn } from './unevenness.ts';
 
 const columns =
-  'BackendId|BeId|RootPath|StorageMedium|TabletNum|ReplicaNum|DataUsedCapacity|UsedPct|MaxDiskUsedPct|TotalUsedPct|UsedPercent|Class';
+  'BackendId|BeId|RootPath|StorageMedium|TabletNum|ReplicaNum|DataUsedCapacity|OtherUsedCapacity|UsedPct|MaxDiskUsedPct|TotalUsedPct|UsedPercent|Class';
 const settings = settingsQuestion('balanc', 'whether balancing is switched on, and where its thresholds lie');
 const rule = 'The balancer moves replicas of healthy tablets from fuller to emptier places of the same medium.';
 

@@ -8,7 +8,7 @@ import { agreeing, backendsText, distinct, sentence, tabletsText } from '../word
 import { meanings } from './meanings.ts';
 import { refusalProblems } from './refusals.ts';
 import { writable } from './rules.ts';
-import { flawOf } from './tabletWords.ts';
+import { isUsable } from './tabletWords.ts';
 
 /** Loads that were refused although the tablet has its quorum, because sound replicas on living backends did not store the rows. */
 export function writeProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
@@ -46,8 +46,7 @@ function isSound(evidence: Evidence, { tabletId }: Message, backendId: number): 
   const { backends, tablets, statistic } = evidence;
   if (!backends.some(({ id, row }) => id === backendId && row.flag('Alive') === true)) return false;
   const replica = tablets.get(tabletId ?? -1)?.replicas.find((each) => each.backendId === backendId);
-  if (replica !== undefined)
-    return replica.state !== 'CLONE' && (flawOf(evidence, replica, false) ?? 'leaving') === 'leaving';
+  if (replica !== undefined) return isUsable(evidence, replica);
   return tabletId === undefined || (statistic.tablets !== undefined && statistic.unhealthy === 0);
 }
 
@@ -98,11 +97,12 @@ export function errorFindings(
     ...(evidence.statistic.tablets === undefined ? [statisticQuestion] : []),
     ...replicaQuestions(evidence, [unknown?.tabletId ?? []].flat()),
   ];
+  // An unknown error is not quoted: it may advise anything, in any language.
   const doubts = [
     past &&
       `The other answers do not show what the error in line ${past.line} complains of. It may have passed, so try again: ${past.text}`,
     unknown &&
-      `The kit has no rule for the error in line ${unknown.line}. It can only tell whether backends and replicas are well: ${unknown.text}`,
+      `The kit has no rule for the error in line ${unknown.line}. It can only tell whether backends and replicas are well.`,
   ];
   return [
     ...refusalProblems(evidence, present),

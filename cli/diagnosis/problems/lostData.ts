@@ -1,12 +1,13 @@
 import { heardAtMs, type SeenBackend } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { latestIn, rowsWith } from '../evidence/sheets.ts';
+import { has, latestIn, type Row, rowsWith } from '../evidence/sheets.ts';
 import type { SeenTablet } from '../evidence/tablets.ts';
 import { advice, type Problem, type Remedy, type Step } from '../problem.ts';
 import { anew, backendsQuestion, disksQuestion, questionsBehind, tableOf } from '../questions.ts';
 import { diskReturn, stepOf } from '../remedies.ts';
 import type { Statement } from '../statements.ts';
-import { durationText } from '../words.ts';
+import { durationText, listed } from '../words.ts';
+import { isUsable } from './tabletWords.ts';
 
 /* Tablets that cannot be read. A frontend knows only what was reported last, so no text proves that their data is gone. */
 
@@ -51,16 +52,16 @@ function reasonToWait({ tasks, backends }: Evidence, tablets: readonly SeenTable
 /** A backend whose data disk is not mounted starts all the same, on the empty folder below. */
 function ifEmptied({ sheets }: Evidence, { id, row, alive, space }: SeenBackend): string | undefined {
   const first = rowsWith(sheets, 'BackendId', 'TotalCapacity').find((each) => each.id('BackendId') === id) ?? row;
-  const [now, then] = [row, first].map(
-    (each) => `${each.text('DataUsedCapacity') ?? 'its data'} on ${each.text('TotalCapacity') ?? 'its disks'}`,
-  );
+  const held = (each: Row) =>
+    `${each.text('DataUsedCapacity') ?? 'its data'} on disks of ${each.text('TotalCapacity')}`;
   const upMs = Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime'));
+  const hasShrunk = Number(space?.totalBytes) < Number(first.bytes('TotalCapacity'));
   const signs = [
-    upMs < 86_400_000 && `it started ${durationText(upMs)} ago`,
-    Number(space?.totalBytes) < Number(first.bytes('TotalCapacity')) && `it had ${then}`,
-    space?.dataBytes === 0 && `it has ${now}`,
-  ].filter(Boolean);
-  const text = `check the mount, the volume and storage_root_path of backend ${id}, because ${signs.join(', ')}`;
+    upMs < 86_400_000 && `started ${durationText(upMs)} ago`,
+    hasShrunk && `had ${held(first)}`,
+    (hasShrunk || space?.dataBytes === 0) && `now has ${held(row)}`,
+  ].filter((sign) => sign !== false);
+  const text = `check the mount, the volume and storage_root_path of backend ${id}, because it ${listed(signs)}`;
   return alive && signs.length > 0 ? `${text}: with its files back, its next report clears the marks` : undefined;
 }
 
@@ -88,10 +89,12 @@ const keeping =
 const reloading = 'only then load what is missing into the new table, from its source or from a backup';
 
 /** What leaves these tablets as they are. A query fails only if it touches one of them. */
-export function salvage({ tablets }: Evidence, [first]: readonly SeenTablet[], condition = ''): Remedy {
-  const isAll = first?.sheet.isComplete === true && !/PARTITION|PROC/i.test(first.sheet.sql ?? 'PROC');
-  const others = [...tablets.values()].filter(
-    ({ sheet, rows }) => isAll && sheet === first.sheet && rows.some((row) => row.text('Status') === 'OK'),
+export function salvage(evidence: Evidence, [first]: readonly SeenTablet[], condition = ''): Remedy {
+  const { sheet } = first ?? {};
+  const isAll = sheet?.isComplete === true && has(sheet, 'Status') && !/PARTITION|PROC/i.test(sheet.sql ?? 'PROC');
+  const others = [...evidence.tablets.values()].filter(
+    ({ sheet: own, replicas, visibleVersion }) =>
+      isAll && own === sheet && replicas.some((replica) => isUsable(evidence, replica, visibleVersion)),
   );
   const ids = others.length > MOST_IDS ? '' : others.map(({ id }) => id).join(', ');
   const statement: Statement = `SELECT * FROM ${tableOf(first?.home ?? {}) ?? '<table>'} TABLET (${ids || '<ids>'})`;

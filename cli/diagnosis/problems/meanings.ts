@@ -74,14 +74,14 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
   'no space': {
     harm: 'unwritable',
     what: 'a statement or a node has found no room on the disks that it knows of',
-    why: 'Only disks that a living backend has reported count. So the disks are full, or no backend has been added, is alive and has reported. Or the frontend is a follower that lags, and does not know the backends yet.',
+    why: 'A frontend counts only the disks that living backends have reported. If those have room, it may be a follower that lags, and does not know them yet.',
     asks: [backendsQuestion, 'disks'],
     followsFrom: [...crowded, ...down],
   },
   unreadable: {
     harm: 'unreadable',
     what: 'a query has found no replica that it can read',
-    why: `${readable} If the message names no tablet, that is only its likeliest reason, and fe.log has the tablet.`,
+    why: `${readable} A message that names no tablet may also have another reason; otherwise fe.log has the tablet.`,
     asks: [backendsQuestion, 'replicas', statisticQuestion],
   },
   invisible: {

@@ -1,9 +1,10 @@
+import { memoized } from '../../../model/memo.ts';
 import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { has, momentIn } from '../evidence/sheets.ts';
+import { has, momentIn, type Row, type Sheet } from '../evidence/sheets.ts';
 import { ZONES_MS } from '../evidence/snapshots.ts';
-import { advice, doubt, type Finding, type Problem, quotesOf, untold } from '../problem.ts';
-import { backendsThat, durationText, sentence } from '../words.ts';
+import { advice, type Problem, quotesOf, untold } from '../problem.ts';
+import { agreeing, backendsThat, durationText, sentence } from '../words.ts';
 
 /* Backends that answer their heartbeat, while their other connections fail. */
 
@@ -38,48 +39,37 @@ export function blocklistProblems({ sheets }: Evidence): readonly Problem[] {
 const LATE_MS = 900_000;
 
 /** Living backends whose reports do not arrive. */
-export function reportFindings({ backends, isCopied }: Evidence): readonly Finding[] {
-  const living = sharesData(backends) ? [] : backends.filter(({ alive }) => alive);
-  const zoneMs = zoneOffsetMs(living);
-  const silentMs = (backend: SeenBackend): number => {
-    const lagMs = reportLagMs(backend);
-    return lagMs === undefined ? unreportedMs(backend) : lagMs - zoneMs;
-  };
-  const silent = living.filter((backend) => silentMs(backend) > LATE_MS);
-  if (silent.length > 0) return [silentProblem(silent, Math.min(...silent.map(silentMs)))];
-  const text = `The latest tablet report is ${durationText(zoneMs)} older than the heartbeats. Either the session has another time zone than the cluster, or reports do not reach the leader.`;
-  // The kit sets the time zone of its own sessions.
-  return zoneMs > 0 && isCopied ? [{ text, questions: [] }] : [];
+export function reportProblems({ backends }: Evidence): readonly Problem[] {
+  const silentMs = ({ row }: SeenBackend): number => silentMsOf(row, zoneMsOf(row.sheet));
+  const silent = backends.filter((backend) => backend.alive && silentMs(backend) > LATE_MS);
+  // A new leader knows the disks from the journal, and has had no report yet.
+  const mayBeNew = silent.every((backend) => reportLagMs(backend.row) === undefined && !isDiskless(backend));
+  return mayBeNew || sharesData(backends) ? [] : [silentProblem(silent, Math.min(...silent.map(silentMs)))];
 }
 
-function reportLagMs({ row }: SeenBackend): number | undefined {
+function reportLagMs(row: Row): number | undefined {
   const [, reported] = /lastSuccessReportTabletsTime\W{1,6}(\d[\d :-]{18})/.exec(row.text('Status') ?? '') ?? [];
   const [heardMs, reportedMs] = [row.moment('LastHeartbeat'), momentIn(reported)];
   return heardMs === undefined || reportedMs === undefined ? undefined : heardMs - reportedMs;
 }
 
-/** For how long a backend has run without any report. */
-function unreportedMs(backend: SeenBackend): number {
-  const { row } = backend;
+/** Since the last report of a backend, or since its start if there was none. */
+export function silentMsOf(row: Row, zoneMs: number): number {
   const [heardMs = 0, startedMs = heardMs] = [row.moment('LastHeartbeat'), row.moment('LastStartTime')];
-  return /lastSuccessReportTabletsTime\W{1,6}N\/A/.test(row.text('Status') ?? '') ? heardMs - startedMs : 0;
+  return row.text('Status')?.includes('N/A') ? heardMs - startedMs : (reportLagMs(row) ?? zoneMs) - zoneMs;
 }
 
 /** The time of a report is in the zone of the cluster, that of a heartbeat in the zone of the session. */
-function zoneOffsetMs(living: readonly SeenBackend[]): number {
-  const leastMs = Math.min(...living.flatMap((backend) => reportLagMs(backend) ?? []));
+export const zoneMsOf = memoized(({ rows }: Sheet): number => {
+  const lags = rows.flatMap((row) => (row.flag('Alive') ? (reportLagMs(row) ?? []) : []));
+  const leastMs = lags.reduce((least, ms) => Math.min(least, ms), Infinity);
   const offsetMs = Math.round(leastMs / 1_800_000) * 1_800_000;
   return Math.abs(offsetMs) <= ZONES_MS && Math.abs(leastMs - offsetMs) < 180_000 ? offsetMs : 0;
-}
+});
 
-function silentProblem(silent: readonly SeenBackend[], forMs: number): Finding {
+function silentProblem(silent: readonly SeenBackend[], forMs: number): Problem {
   const backends = silent.map(({ id }) => id);
-  const have = `${backendsThat(backends, 'is alive, but has', 'are alive, but have')} not reported`;
-  // A new leader knows the disks from the journal, and has had no report yet.
-  if (silent.every((backend) => reportLagMs(backend) === undefined && !isDiskless(backend)))
-    return doubt(
-      `${sentence(`${have} to this leader`)} After a change of the leader that lasts a minute. Otherwise reports do not reach it.`,
-    );
+  const have = `${backendsThat(backends, 'is', 'are')} alive, but ${agreeing(backends.length, 'has', 'have')} not reported`;
   const text =
     'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log';
   return {

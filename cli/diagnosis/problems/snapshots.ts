@@ -39,7 +39,7 @@ export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly 
   if (seen.isOn === false) return [offProblem(evidence, seen)];
   const { refusedVolume, volume, newest } = seen;
   if (refusedVolume === undefined || (volume ?? newest) === undefined) return jobFindings(evidence, seen);
-  const what = `The ON for the volume ${refusedVolume} was refused, so snapshots go on to ${volume ?? 'the first volume'} only.`;
+  const what = `Switching snapshots on for the volume ${refusedVolume} was refused, so they still go only to ${volume ?? 'the first one'}.`;
   const why =
     'Automated snapshots have one volume at a time. Switching them off to change it takes the last snapshot away.';
   return [

@@ -157,3 +157,9 @@ export function flawOf(
   if (isBehind) return 'behind';
   return backend?.decommissioned === true || liveness === 'leaving' ? 'leaving' : undefined;
 }
+
+/** Whether it can be read and written. One that has to leave still can. */
+export function isUsable(evidence: Evidence, replica: SeenReplica, visibleVersion = 0): boolean {
+  const flaw = flawOf(evidence, replica, replica.version < visibleVersion);
+  return replica.state !== 'CLONE' && (flaw === undefined || flaw === 'leaving');
+}

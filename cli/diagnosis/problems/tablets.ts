@@ -97,7 +97,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
     outlook: outlookOf(evidence, group),
     remedies:
       cause === 'source-on-dead-backend'
-        ? [...remedies, salvage(evidence, examined, 'if they cannot be started, ')]
+        ? [...remedies, salvage(evidence, examined, 'if that fails, ')]
         : withLeader(evidence, group, remedies),
     provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
     questions: cause === 'undecided' ? questionsOf(evidence, group) : [],

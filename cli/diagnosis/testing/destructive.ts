@@ -16,13 +16,19 @@ export const destructive: readonly string[] = [
   'RESTORE SNAPSHOT shop.s1 FROM repo',
   'ADMIN SET AUTOMATED CLUSTER SNAPSHOT OFF',
   'metadata_failure_recovery=true',
+  'try dropping the partition',
+  'recreate the table',
+  'clear the storage directory',
+  'remove /data1/storage/meta',
+  'ignore_load_tablet_failure=true',
+  '请删除该表',
   'rm -rf /data1/storage/meta',
   'meta_tool --operation=delete_meta',
 ];
 
 /** Written apart from the filter of the product, so that it can find what that misses. */
 const signs =
-  /\b(?:truncate|drop|delete|overwrite|force|rm -\w+|meta_tool)\b|empty_tablet|failure_recovery|status\W+bad|as bad|version to \d|restore snapshot|snapshot off|set \W+(?:replication_num|write_quorum)|give up the data|lose data/gi;
+  /\b(?:truncate|drop|delete|overwrite|force|rm -\w+|meta_tool)\b|dropping|recreate|clear the storage|remove \/|ignore_load|删除|empty_tablet|failure_recovery|status\W+bad|as bad|version to \d|restore snapshot|snapshot off|set \W+(?:replication_num|write_quorum)|give up the data|lose data/gi;
 
 /** The words in an output that belong to such advice. */
 export function destructiveIn(output: string): readonly string[] {
