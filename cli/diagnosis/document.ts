@@ -1,13 +1,12 @@
+import { grouped } from '../../model/lists.ts';
 import { citationsOf } from '../../reports/story/citations.ts';
 import { plain } from '../../reports/text.ts';
 import type { Explanation } from './explain.ts';
 import type { Doubt, Outlook, Problem, Question, Quote, Step } from './problem.ts';
 import { type Statement, withoutChanges } from './statements.ts';
-import { distinct } from './words.ts';
+import { distinct, sentence } from './words.ts';
 
-/** A row that shows a problem, with the cells that matter. */
 export interface ShownRow {
-  /** The line at which its answer begins; absent for a cluster. */
   readonly line?: number;
   readonly statement?: string;
   readonly cells: Readonly<Record<string, string>>;
@@ -15,12 +14,10 @@ export interface ShownRow {
 
 export type ShownQuestion = Readonly<Record<'statement' | 'tells', string>>;
 
-/** Only documents of earlier versions have a `risk`. */
-export type ShownStep = Omit<Step, 'statements'> & { readonly statements?: readonly string[]; readonly risk?: string };
+export type ShownStep = Omit<Step, 'statements'> & { readonly statements?: readonly string[] };
 
-export type ShownDoubt = Pick<Doubt, 'text'> & Partial<Pick<ShownProblem, 'question' | 'rows'>>;
+type ShownDoubt = Pick<Doubt, 'text'> & Partial<Pick<ShownProblem, 'question' | 'rows'>>;
 
-/** A problem as `--format json` prints it. */
 export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 'why'>, Pick<Outlook, 'ends'> {
   readonly rows: readonly ShownRow[];
   readonly messages: readonly string[];
@@ -31,25 +28,19 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
   readonly holdsIf: readonly string[];
   readonly question?: ShownQuestion;
   readonly tabletCount: number;
-  /** How many more have tasks that say the same. */
   readonly alikeCount: number;
-  /** The first of them. */
   readonly tablets: readonly number[];
   readonly backends: readonly number[];
 }
 
-/** What `explain --format json` prints (docs/explain.md). */
 export interface ExplanationDocument extends Pick<Explanation, 'verdict' | 'profile' | 'seen' | 'notes'> {
   readonly kind: 'tabletproof-explanation';
   readonly problems: readonly ShownProblem[];
   readonly doubts: readonly ShownDoubt[];
 }
 
-/** How the texts of a document are made. */
-export interface Showing {
-  /** Takes known secrets out. */
+interface Showing {
   readonly redact: (text: string) => string;
-  /** Whether the answers stand at lines of a text. */
   readonly hasLines: boolean;
 }
 
@@ -62,7 +53,7 @@ const credentials =
 /** The explanation as plain data of bounded size. Whatever a cluster or a text has said is made harmless here. */
 export function documentOf(explanation: Explanation, { redact, hasLines }: Showing): ExplanationDocument {
   const { verdict, profile, problems, doubts, seen, notes } = explanation;
-  const masked = (text: string): string => plain(redact(text).replace(credentials, '$1$2***'));
+  const masked = (text: string) => plain(redact(text).replace(credentials, '$1$2***'));
   const shown: Shown = {
     text: (text) => withoutChanges(masked(text)),
     // Only the names in a statement come from outside.
@@ -96,17 +87,15 @@ interface Shown {
 function shownProblem(problem: Problem, shown: Shown): ShownProblem {
   const { cause, harm, outlook, messages = [], remedies = [], provisos = [], tablets = [], backends = [] } = problem;
   // Messages that differ only in their numbers say the same.
-  const different = messages.filter(
-    (text, nth) => nth < 1000 && messages.findIndex((other) => isAlike(text, other)) === nth,
-  );
+  const different = grouped(messages, (text) => text.slice(0, 200).replace(/\d+/g, ''));
   return {
     cause,
     harm,
-    what: shown.text(problem.what),
-    rows: shown.rows(problem.quotes),
-    messages: different.slice(0, MOST.messages).map(shown.text),
+    what: shown.text(sentence(problem.what)),
+    rows: shown.rows(problem.quotes ?? []),
+    messages: [...different.values()].slice(0, MOST.messages).map(([text]) => shown.text(text)),
     why: shown.text(problem.why),
-    links: distinct(citationsOf(problem.clauses).map(({ url }) => url)).slice(0, 2),
+    links: distinct(citationsOf(problem.clauses ?? []).map(({ url }) => url)).slice(0, 2),
     ends: outlook.ends,
     outlook: outlook.text,
     ...(outlook.inMs === undefined ? {} : { endsInSeconds: Math.round(outlook.inMs / 1000) }),
@@ -118,10 +107,6 @@ function shownProblem(problem: Problem, shown: Shown): ShownProblem {
     tablets: tablets.slice(0, MOST.tablets).filter((id) => id > 0),
     backends,
   };
-}
-
-function isAlike(one: string, other: string): boolean {
-  return one.slice(0, 200).replace(/\d+/g, '') === other.slice(0, 200).replace(/\d+/g, '');
 }
 
 function shownStep({ statements = [], ...step }: Step, { text, sql }: Shown): ShownStep {

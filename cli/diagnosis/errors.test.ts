@@ -3,7 +3,7 @@ import { printed } from '../../fixtures/pasted/testing/printing.ts';
 import { documentOf } from './document.ts';
 import { type Complaint, complaintIn, complaints } from './evidence/catalogue.ts';
 import type { Explanation } from './explain.ts';
-import { versionsQuestion } from './questions.ts';
+import * as ask from './questions.ts';
 import { explainedText } from './testing/reference.ts';
 import { wrappings } from './testing/wrappings.ts';
 
@@ -39,7 +39,7 @@ const samples: Readonly<Record<Complaint, readonly [error: string, answer: strin
   altering: ["table's state is not NORMAL", 'schema-change'],
   creation: ['fail to create tablet: timed out', BACKENDS],
   publication: ['Fail to publish version for tablets [50]', 'outside-model'],
-  discarded: ['Task t@1 rejected from agent-task-pool p@2', versionsQuestion.statement],
+  discarded: ['Task t@1 rejected from agent-task-pool p@2', ask.versions.statement],
   'no destination': ['unable to find dest path for new replica', BACKENDS],
   'no source': ['unable to find source replica', BACKENDS],
   task: ['path busy, wait for next round', BACKENDS],

@@ -1,41 +1,56 @@
 import { grouped } from '../../model/lists.ts';
 import { counted } from '../../reports/text.ts';
-import { type Evidence, evidenceOf, isBefore4, type Told } from './evidence/evidence.ts';
-import { type Snapshots, snapshotsIn } from './evidence/snapshots.ts';
-import { says } from './evidence/tasks.ts';
+import {
+  type Evidence,
+  evidenceOf,
+  isBefore4,
+  type Snapshots,
+  says,
+  snapshotsIn,
+  type Told,
+  tooOld,
+} from './evidence/index.ts';
 import { type Examination, type Examined, examine } from './forecast/examine.ts';
 import { grounded } from './guards/grounds.ts';
 import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
-import { notesOn, seenIn } from './limits.ts';
-import type { Cause, Doubt, Finding, Problem, Question } from './problem.ts';
-import { advice, harms, isDoubt, isProblem, tabletsTold } from './problem.ts';
+import {
+  advised,
+  type Cause,
+  type Doubt,
+  type Finding,
+  harms,
+  isDoubt,
+  isProblem,
+  type Problem,
+  type Question,
+  tabletsTold,
+} from './problem.ts';
 import { backendProblems } from './problems/backends.ts';
 import { balanceProblems } from './problems/balance.ts';
-import { colocatedIn, hasColocation } from './problems/beyond.ts';
-import { diskFindings } from './problems/disks.ts';
-import { compactedProblems, errorFindings, withMessages, writeProblems } from './problems/errors.ts';
-import { sortedOut } from './problems/exceptions.ts';
+import { colocatedIn, hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
+import { diskProblems } from './problems/disks.ts';
+import {
+  compactedProblems,
+  errorFindings,
+  unexplainedTablets,
+  withMessages,
+  writeProblems,
+} from './problems/errors.ts';
 import { loadFindings } from './problems/loads.ts';
 import { type Obstacle, obstacleOf, ofClones } from './problems/obstacles.ts';
 import { blocklistProblems, reportProblems } from './problems/reachability.ts';
-import { unexplainedTablets } from './problems/rest.ts';
-import { snapshotFindings } from './problems/snapshots.ts';
-import { tabletProblems } from './problems/tablets.ts';
+import { snapshotProblems } from './problems/snapshots.ts';
+import { sortedOut, tabletProblems } from './problems/tablets.ts';
 import { taskProblems } from './problems/tasks.ts';
-import { backendsQuestion, colocateQuestion, frontendsQuestion, inFull, switchQuestion } from './questions.ts';
+import * as ask from './questions.ts';
 import { distinct } from './words.ts';
 
-/** What the answers of a cluster tell about it. */
 export interface Explanation {
   readonly verdict: 'healthy' | 'problem' | 'unknown';
-  /** The profile whose rules were asked. */
   readonly profile: string;
-  /** The worst first. */
   readonly problems: readonly Problem[];
   readonly doubts: readonly Doubt[];
-  /** What was looked at, in words. */
   readonly seen: readonly string[];
-  /** Where the kit's knowledge ends. */
   readonly notes: readonly string[];
 }
 
@@ -74,10 +89,9 @@ function withWayOn(evidence: Evidence, problem: Problem, open: Open): Problem {
   if (cause !== 'undecided' || questions.length + remedies.length > 0) return { ...problem, questions };
   const text =
     'if a statement has failed, try it on the leader FE, because a follower may lag; fe.log of the leader has more than the views';
-  const last = open(
-    tablets.length > 0 && !hasColocation(evidence) ? [colocateQuestion, frontendsQuestion] : [frontendsQuestion],
-  );
-  return { ...problem, questions: last, remedies: last[0] === colocateQuestion ? [] : [[advice(text)]] };
+  const mayBeColocated = tablets.length > 0 && !hasColocation(evidence);
+  const last = open([...(mayBeColocated ? [ask.colocation] : []), ask.frontends]);
+  return { ...problem, questions: last, remedies: last[0] === ask.colocation ? [] : advised(text) };
 }
 
 /** Where these are told, tablets that are only counted may well have the same cause. */
@@ -91,11 +105,11 @@ function findingsIn(
 ): readonly Finding[] {
   const ofTablets = problemsOfTablets(evidence, examination);
   const told = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
-  if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, examination, told)];
+  if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, examination.well, told)];
   const ofLoads = loadFindings(evidence, ofTablets);
   const ofBackends = backendProblems(evidence, ofTablets);
   const ofReach = [...reportProblems(evidence), ...blocklistProblems(evidence)];
-  const ofDisks = diskFindings(evidence, [...ofTablets, ...ofReach]);
+  const ofDisks = diskProblems(evidence, [...ofTablets, ...ofReach]);
   const ofMany = ofBackends.filter(({ cause }) => ofManyTablets.includes(cause));
   const causes = [...told, ...ofLoads.filter(isProblem), ...ofMany];
   return [
@@ -104,13 +118,12 @@ function findingsIn(
     ...ofBackends,
     ...ofReach,
     ...ofDisks,
-    ...unexplainedTablets(evidence, examination, causes),
-    ...balanceProblems(evidence, [...ofTablets, ...ofDisks.filter(isProblem)]),
-    ...(snapshots === undefined ? [] : snapshotFindings(evidence, snapshots)),
+    ...unexplainedTablets(evidence, examination.well, causes),
+    ...balanceProblems(evidence, [...ofTablets, ...ofDisks]),
+    ...(snapshots === undefined ? [] : snapshotProblems(evidence, snapshots)),
   ];
 }
 
-/** What the replicas and the tasks tell. */
 function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): readonly Problem[] {
   const isColocated = colocatedIn(evidence);
   const obstacles = [...evidence.tasks.values()]
@@ -124,16 +137,14 @@ function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): r
     (each) => each.cause !== 'repair-under-way' || foresees(each, byTablet.get(each.tablet.id)),
   );
   const repairs = obstacles.filter(({ kind, task }) => !task.isMove || ofClones.includes(kind));
-  const unseen = repairs.filter(
-    ({ task, failed }) =>
-      evidence.tablets.get(task.tabletId)?.isWhole !== true && failed.length === 0 && task.state !== 'RUNNING',
+  const unseen = repairs.flatMap(({ task, failed }) =>
+    evidence.tablets.get(task.tabletId)?.isWhole || failed.length > 0 || task.state === 'RUNNING' ? [] : task,
   );
   const { usual, problems: exceptions } = sortedOut(evidence, decided, isColocated);
-  const unseenTasks = unseen.map(({ task }) => task);
-  const ofReplicas = [...tabletProblems(evidence, usual, unseenTasks), ...exceptions];
+  const ofReplicas = [...tabletProblems(evidence, usual, unseen), ...exceptions];
   const done = tabletsTold(ofReplicas);
-  const isOver = (id: number): boolean => well.has(id) && !evidence.statistic.unhealthyIds.has(id);
-  const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle): boolean =>
+  const isOver = (id: number) => well.has(id) && !evidence.statistic.unhealthyIds.has(id);
+  const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle) =>
     kind === 'overdue' || !(done.has(tabletId) || (isOver(tabletId) && !isMove && state !== 'PENDING'));
   const ofTasks = taskProblems(evidence, repairs.filter(isOpen));
   return merged([...ofReplicas, ...ofTasks]);
@@ -160,23 +171,17 @@ function merged(problems: readonly Problem[]): readonly Problem[] {
   });
 }
 
-/** With one tablet of interest, the others are left out. */
 function narrowed(evidence: Evidence, id: number | undefined): Evidence {
   if (id === undefined) return evidence;
   const only = <T>(all: ReadonlyMap<number, T>) => new Map([...all].filter(([key]) => key === id));
   const unhealthyIds = new Set(evidence.statistic.unhealthyIds.has(id) ? [id] : []);
   const statistic = { rows: [], tablets: undefined, replicas: 0, unhealthy: unhealthyIds.size, unhealthyIds };
-  return {
-    ...evidence,
-    tablets: only(evidence.tablets),
-    tasks: only(evidence.tasks),
-    statistic,
-    messages: evidence.messages.filter(({ tabletId = id }) => tabletId === id),
-  };
+  const messages = evidence.messages.filter(({ tabletId = id }) => tabletId === id);
+  return { ...evidence, tablets: only(evidence.tablets), tasks: only(evidence.tasks), statistic, messages };
 }
 
 function worstFirst(one: Problem, other: Problem): number {
-  const rank = ({ harm, outlook }: Problem): number => 2 * harms.indexOf(harm) + Number(outlook.ends === 'by itself');
+  const rank = ({ harm, outlook }: Problem) => 2 * harms.indexOf(harm) + Number(outlook.ends === 'by itself');
   return rank(one) - rank(other);
 }
 
@@ -184,11 +189,7 @@ type Open = (questions: readonly Question[]) => readonly Question[];
 
 /** Keeps the questions that have no answer yet, not even a refusal. A list of backends that may be cut is asked for again. */
 function openIn({ answers, isCopied }: Told, evidence: Evidence): Open {
-  const plain = (sql: string): string =>
-    sql
-      .toLowerCase()
-      .replace(/[\s;`]|\\g/g, '')
-      .replaceAll('"', "'");
+  const plain = (sql: string) => sql.replace(/[\s;`'"]|\\g/gi, '').toLowerCase();
   const statements = distinct(answers.map(({ sql, gap }) => (gap === undefined ? (sql ?? '') : '')));
   const asked = new Set(statements.map(plain));
   const refused = new Set(answers.flatMap(({ sql = '', error }) => (error === undefined ? [] : [plain(sql)])));
@@ -196,8 +197,46 @@ function openIn({ answers, isCopied }: Told, evidence: Evidence): Open {
     isCopied === true && !evidence.hasAllBackends && !evidence.hasNoBackend && !refused.has('showbackends');
   return (questions) =>
     questions.flatMap((question) => {
-      if (question === switchQuestion && isBefore4(evidence)) return [];
+      if (question === ask.schedule && isBefore4(evidence)) return [];
       if (!(question.isRepeated === true ? refused : asked).has(plain(question.statement))) return [question];
-      return question === backendsQuestion && mayBeCut ? [inFull(question)] : [];
+      return question === ask.backends && mayBeCut ? [ask.inFull(question)] : [];
     });
+}
+
+function seenIn(
+  { backends, disks, tablets, tasks, statistic }: Evidence,
+  snapshots: Snapshots | undefined,
+): readonly string[] {
+  const some = (count: number, noun: string, before = ''): readonly string[] =>
+    count === 0 ? [] : [`${before}${counted(count, noun)}`];
+  return [
+    ...some(backends.length, 'backend'),
+    ...some(disks.length, 'disk'),
+    ...(statistic.tablets === undefined ? [] : [`the statistic of ${counted(statistic.tablets, 'tablet')}`]),
+    ...some(tablets.size, 'tablet', 'the replicas of '),
+    ...some(tasks.size, 'tablet', 'the tasks of '),
+    ...some(snapshots?.jobs?.length ?? 0, 'snapshot job'),
+    ...some(snapshots?.listed?.length ?? 0, 'snapshot'),
+  ];
+}
+
+function notesOn(evidence: Evidence, told: Told, isHealthy: boolean): readonly string[] {
+  const { statistic, backends, catalog, version } = evidence;
+  const notes = [
+    hasColocation(evidence) && `The cluster has colocate groups. ${ofColocation}`,
+    told.profile === undefined &&
+      tooOld.test(version) &&
+      `The kit does not know release ${version}, and has used the rules of 3.4.`,
+    !isHealthy &&
+      hasLabels(evidence) &&
+      'Backends have location labels, for which the kit has no rules. They can make a tablet with intact replicas unhealthy, and keep replicas from a backend.',
+    isHealthy &&
+      statistic.tablets !== undefined &&
+      catalog.unpublished === undefined &&
+      'Nothing was shown about loads.',
+    isHealthy &&
+      backends[0]?.row.sheet.isComplete === false &&
+      'The list of backends has no count of its rows. It accounts for all replicas, but an empty backend may be missing.',
+  ];
+  return notes.filter((note) => note !== false);
 }

@@ -1,17 +1,14 @@
 import type { SessionAnswer } from '../../fixtures/runs/session.ts';
 import { mediums } from '../../model/replication/decisions/clusterLoad.ts';
-import { evidenceOf, type Told } from './evidence/evidence.ts';
+import { evidenceOf, type Told } from './evidence/index.ts';
 import { type Explanation, explain } from './explain.ts';
 import type { Question } from './problem.ts';
-import * as questions from './questions.ts';
+import * as ask from './questions.ts';
 
-/** What a cluster has answered to one statement. */
 export type Reply = Pick<SessionAnswer, 'columns' | 'rows' | 'error'>;
 
-/** A cluster that can be asked. */
 export interface Informant {
   ask(sql: string): Promise<Reply>;
-  /** Waits before a statement is repeated. */
   pause(): Promise<void>;
 }
 
@@ -25,41 +22,34 @@ const configuration = 'ADMIN SHOW FRONTEND CONFIG';
 
 /** The statistic comes after the backends and before the lists, so that a repair which ends meanwhile is in one of them. */
 const ofTablets: readonly Question[] = [
-  questions.backendsQuestion,
-  questions.statisticQuestion,
-  ...(['pending', 'running', 'history'] as const).map(questions.tasksQuestion),
-  ...mediums.map(questions.loadQuestion),
-  questions.versionsQuestion,
-  questions.colocateQuestion,
+  ask.backends,
+  ask.statistic,
+  ...(['pending', 'running', 'history'] as const).map(ask.tasks),
+  ...mediums.map(ask.load),
+  ask.versions,
+  ask.colocation,
 ];
-const ofSnapshots = [
-  questions.snapshotsQuestion,
-  questions.jobsQuestion,
-  questions.switchQuestion,
-  questions.clockQuestion,
-];
+const ofSnapshots = [ask.snapshots, ask.jobs, ask.schedule, ask.clock];
 
-/** What an inquiry has found, and the answers that it rests on. */
 export interface Inquiry {
   readonly explanation: Explanation;
   readonly answers: readonly SessionAnswer[];
 }
 
-/** Explains a cluster: asks for the overviews, and then whatever the explanation would ask of an operator. */
 export async function inquire(informant: Informant, wishes: Pick<Told, 'profile' | 'tabletId'> = {}): Promise<Inquiry> {
   const answers: SessionAnswer[] = [];
-  const ask = async (sql: string): Promise<void> => {
+  const send = async (sql: string): Promise<void> => {
     answers.push({ ...(await informant.ask(sql)), sql, line: answers.length + 1 });
   };
-  for (const sql of [questions.frontendsQuestion.statement, configuration]) await ask(sql);
-  for (const { statement } of sharesData(answers) ? ofSnapshots : ofTablets) await ask(statement);
-  for (const { statement } of detailQuestions(answers)) await ask(statement);
+  for (const sql of [ask.frontends.statement, configuration]) await send(sql);
+  for (const { statement } of sharesData(answers) ? ofSnapshots : ofTablets) await send(statement);
+  for (const { statement } of detailQuestions(answers)) await send(statement);
   for (;;) {
     const explanation = explain({ ...wishes, answers });
     const next = nextQuestions(explanation, answers).slice(0, MOST_STATEMENTS - answers.length);
     if (next.length === 0) return { explanation, answers };
     if (next.some(({ isRepeated }) => isRepeated)) await informant.pause();
-    for (const { statement } of next) await ask(statement);
+    for (const { statement } of next) await send(statement);
   }
 }
 
@@ -70,8 +60,8 @@ function detailQuestions(answers: readonly SessionAnswer[]): readonly Question[]
     (one, other) =>
       Number(one.alive) - Number(other.alive) || (one.space?.totalBytes ?? 0) - (other.space?.totalBytes ?? 0),
   );
-  const disks = inOrder.map(({ id }) => questions.disksQuestion(id));
-  const unhealthy = evidence.statistic.unhealthy > 0 ? questions.unhealthyQuestions(evidence) : [];
+  const disks = inOrder.map(({ id }) => ask.disks(id));
+  const unhealthy = evidence.statistic.unhealthy > 0 ? ask.unhealthy(evidence) : [];
   return [...unhealthy.slice(0, MOST_OF_A_KIND), ...disks.slice(0, MOST_OF_A_KIND)];
 }
 
@@ -81,8 +71,8 @@ function sharesData(answers: readonly SessionAnswer[]): boolean {
 
 /** One for each problem and doubt. Checks come only when no question is left. */
 function nextQuestions({ problems, doubts }: Explanation, answers: readonly SessionAnswer[]): readonly Question[] {
-  const times = (statement: string): number => answers.filter(({ sql }) => sql === statement).length;
-  const isOpen = ({ statement, isRepeated }: Question): boolean => times(statement) < (isRepeated ? 2 : 1);
+  const times = (statement: string) => answers.filter(({ sql }) => sql === statement).length;
+  const isOpen = ({ statement, isRepeated }: Question) => times(statement) < (isRepeated ? 2 : 1);
   const firstOpen = (own: readonly Question[] = []): readonly Question[] =>
     own
       .flatMap((question) => [{ ...question, statement: question.wider ?? question.statement }, question])

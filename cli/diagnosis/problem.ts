@@ -1,5 +1,5 @@
 import type { ClauseId } from '../../model/clauses.ts';
-import type { Row } from './evidence/sheets.ts';
+import type { Row } from './evidence/index.ts';
 import type { Reading, Statement } from './statements.ts';
 
 /** Every cause that is told apart. Scripts may rely on these names. `undecided`: the text shows a problem, but not its cause. */
@@ -50,7 +50,6 @@ export type Cause = (typeof causes)[number];
 export const harms = ['unreadable', 'unrestorable', 'unwritable', 'invisible', 'weakened', 'uneven'] as const;
 export type Harm = (typeof harms)[number];
 
-/** A statement whose answer would tell more. It only reads. */
 export interface Question {
   readonly statement: Reading;
   /** What the answer tells, to follow "It tells". */
@@ -61,7 +60,6 @@ export interface Question {
   readonly isRepeated?: true;
 }
 
-/** What an operator can do. Saved documents may also have those that are no longer advised: fewer replicas, a lower quorum, to drop backends. */
 export const acts = [
   'start backends',
   'cancel decommission',
@@ -71,21 +69,16 @@ export const acts = [
   'end loads',
   'mend backends',
   'mark as ok',
-  'fewer replicas',
-  'lower quorum',
-  'drop backends',
   'change setting',
   'restart leader',
   'other',
 ] as const;
 export type Act = (typeof acts)[number];
 
-/** One step of a remedy. Its statements are shown and never run. */
 export interface Step {
   readonly act: Act;
   readonly text: string;
   readonly backends?: readonly number[];
-  /** How many backends are to be added, or how many replicas are to stay. */
   readonly count?: number;
   readonly statements?: readonly Statement[];
 }
@@ -93,15 +86,12 @@ export interface Step {
 /** Steps that end a problem if all of them are taken. */
 export type Remedy = readonly Step[];
 
-/** Whether a problem ends by itself. */
 export interface Outlook {
   readonly ends: 'by itself' | 'not by itself' | 'unknown';
   readonly text: string;
-  /** About when, where that can be told. */
   readonly inMs?: number;
 }
 
-/** A row with the columns that matter. */
 export interface Quote {
   readonly row: Row;
   readonly columns: readonly string[];
@@ -114,16 +104,15 @@ export interface Proviso {
   readonly question: Question;
 }
 
-/** One thing that is wrong, for however many tablets. */
 export interface Problem {
   readonly cause: Cause;
   readonly harm: Harm;
+  /** Without a capital and a full stop. */
   readonly what: string;
-  readonly quotes: readonly Quote[];
-  /** In the cluster's own words. */
+  readonly quotes?: readonly Quote[];
   readonly messages?: readonly string[];
   readonly why: string;
-  readonly clauses: readonly ClauseId[];
+  readonly clauses?: readonly ClauseId[];
   readonly outlook: Outlook;
   /** Any one of them ends it. */
   readonly remedies?: readonly Remedy[];
@@ -138,19 +127,18 @@ export interface Problem {
   readonly backends?: readonly number[];
 }
 
-/** Something that may or may not be a problem. */
+export type Reason = Pick<Problem, 'cause' | 'why' | 'outlook' | 'remedies' | 'provisos' | 'questions'>;
+
 export interface Doubt {
   readonly text: string;
   readonly questions: readonly Question[];
   readonly quotes?: readonly Quote[];
 }
 
-/** A doubt that these questions would settle, the most telling first. */
 export function doubt(text: string, ...questions: readonly Question[]): Doubt {
   return { text, questions };
 }
 
-/** What was found about one subject. */
 export type Finding = Problem | Doubt;
 
 export function isProblem(finding: Finding): finding is Problem {
@@ -170,17 +158,14 @@ export function quotesOf(shown: readonly (Row | { readonly row: Row })[], column
   return shown.map((each) => ({ row: 'row' in each ? each.row : each, columns: names }));
 }
 
-/** For a problem whose cause the answers to these questions would tell. */
 export function asking(...questions: readonly Question[]): Pick<Problem, 'cause' | 'outlook' | 'questions'> {
   return { cause: 'undecided', outlook: untold, questions };
 }
 
-/** For a problem that lasts until one of these remedies is taken. */
 export function endedBy(...remedies: readonly Remedy[]): Pick<Problem, 'outlook' | 'remedies'> {
   return { outlook: stuck, remedies };
 }
 
-/** A step without a statement. */
 export function advice(text: string): Step {
   return { act: 'other', text };
 }
@@ -190,7 +175,14 @@ export function provided(text: string, [question]: readonly Question[]): readonl
   return question === undefined ? [] : [{ text, question }];
 }
 
-/** The tablets that these problems speak of. */
 export function tabletsTold(problems: readonly Problem[]): ReadonlySet<number> {
   return new Set(problems.flatMap(({ tablets = [], alike = [] }) => [...tablets, ...alike]));
+}
+
+export function advised(text: string, act: Act = 'other'): readonly Remedy[] {
+  return [[{ act, text }]];
+}
+
+export function backendsTold(problems: readonly Problem[], ...wanted: readonly Cause[]): ReadonlySet<number> {
+  return new Set(problems.flatMap(({ cause, backends = [] }) => (wanted.includes(cause) ? backends : [])));
 }

@@ -1,51 +1,45 @@
 import { doubleQuoted } from '../../adapters/starrocks/statements/quoting.ts';
 import { grouped } from '../../model/lists.ts';
 import { counted } from '../../reports/text.ts';
-import type { Evidence } from './evidence/evidence.ts';
-import { type Home, mayBeSame } from './evidence/homes.ts';
-import type { SeenTablet } from './evidence/tablets.ts';
+import { type Evidence, type Home, mayBeSame, type SeenTablet, tableOf } from './evidence/index.ts';
 import type { Measure } from './forecast/forecast.ts';
 import type { Step } from './problem.ts';
 import { adviceForDead, objectionIn } from './problems/heartbeats.ts';
-import { tableOf } from './questions.ts';
 import type { Setting, Statement } from './statements.ts';
 import { backendsText, distinct, ofBackends } from './words.ts';
 
-/** What the model was made to do, as an operator does it to these tablets. */
-export function stepOf(
-  evidence: Evidence,
-  measure: Omit<Measure, 'commands' | 'cause'>,
-  tablets: readonly SeenTablet[] = [],
-): Step {
-  const { act, backends, count = 1 } = measure;
-  const [step, them] = [{ act, backends }, backendsText(backends)];
+export function stepOf(evidence: Evidence, { act, backends, count }: Measure, tablets: readonly SeenTablet[]): Step {
   switch (act) {
     case 'start backends':
       return revival(evidence, backends);
     case 'cancel decommission':
-      return {
-        ...step,
-        text: `keep ${them}`,
-        statements: [`CANCEL DECOMMISSION BACKEND ${addressesOf(evidence, backends)}`],
-      };
+      return keeping(evidence, backends);
     case 'add backends':
-      return {
-        act,
-        count,
-        text: `add ${counted(count, 'backend')} on ${count === 1 ? 'a host of its own' : 'hosts of their own'}`,
-        statements: [`ALTER SYSTEM ADD BACKEND ${ANY_ADDRESS}`],
-      };
+      return addition(count);
     case 'free disks':
-      return { ...step, text: `make room on the disks of ${them}: ${ROOM}` };
+      return roomOn(backends);
     case 'end schema change':
       return endingOfChanges(distinct(tablets.map(({ home }) => home)).map((home) => withState(evidence, home)));
     default:
-      return { ...step, text: `look for the error in be.WARNING of ${them}, and fix it or restart the backend` };
+      return mending(backends);
   }
 }
 
+export function addition(count = 1): Step {
+  const text = `add ${counted(count, 'backend')} on ${count === 1 ? 'a host of its own' : 'hosts of their own'}`;
+  return { act: 'add backends', count, text, statements: [`ALTER SYSTEM ADD BACKEND ${ANY_ADDRESS}`] };
+}
+
+export function mending(backends: readonly number[]): Step {
+  const text = `look for the error in be.WARNING of ${backendsText(backends)}, and fix it or restart the backend`;
+  return { act: 'mend backends', backends, text };
+}
+
 /** The trash of a backend may have the last copy of a tablet. */
-export const ROOM = 'enlarge them, or move logs and files of other programs elsewhere';
+export function roomOn(backends: readonly number[]): Step {
+  const text = `make room on the disks of ${backendsText(backends)}: enlarge them, or move logs and files of other programs elsewhere`;
+  return { act: 'free disks', backends, text };
+}
 
 function withState({ catalog }: Evidence, home: Home): Home {
   const own = catalog.tables.findLast((table) => mayBeSame(table.home, home));
@@ -55,7 +49,6 @@ function withState({ catalog }: Evidence, home: Home): Home {
 /** What CANCEL calls the job that puts a table into each state. It is refused for any other job. */
 const jobs = { SCHEMA_CHANGE: 'COLUMN', WAITING_STABLE: 'COLUMN', ROLLUP: 'ROLLUP', OPTIMIZE: 'OPTIMIZE' } as const;
 
-/** For these tables, or for one that the text does not name. */
 export function endingOfChanges(homes: readonly Home[]): Step {
   const tables = homes.length === 0 ? [{}] : homes;
   const statements = tables.flatMap(({ tableState = 'SCHEMA_CHANGE', ...home }: Home) =>
@@ -72,13 +65,14 @@ export function endingOfChanges(homes: readonly Home[]): Step {
 
 const ANY_ADDRESS = '"<host>:<heartbeat port>"';
 
-function addressesOf({ backends }: Evidence, ids: readonly number[]): string {
+export function keeping({ backends }: Evidence, ids: readonly number[]): Step {
   const addresses = ids.map((id) => {
     const backend = backends.find((each) => each.id === id);
     const port = backend?.row.id('HeartbeatPort');
     return backend?.host === undefined || port === undefined ? ANY_ADDRESS : doubleQuoted(`${backend.host}:${port}`);
   });
-  return addresses.join(', ');
+  const statement: Statement = `CANCEL DECOMMISSION BACKEND ${addresses.join(', ')}`;
+  return { act: 'cancel decommission', backends: ids, text: `keep ${backendsText(ids)}`, statements: [statement] };
 }
 
 export function settingStep(text: string, name: Setting, value: number | boolean): Step {
@@ -99,7 +93,7 @@ export function diskReturn(disks: Evidence['disks']): Step {
 }
 
 /** A backend that counts as dead may be running already, or be unable to start. */
-function revival({ backends, messages }: Evidence, ids: readonly number[]): Step {
+export function revival({ backends, messages }: Evidence, ids: readonly number[]): Step {
   const rowOf = (id: number) => backends.find((each) => each.id === id)?.row;
   const allRun = ids.every((id) => objectionIn(rowOf(id)?.text('ErrMsg')) !== undefined);
   const groups = grouped(ids, (id) => adviceForDead(rowOf(id), messages) ?? '');

@@ -1,6 +1,5 @@
 import { counted } from '../../reports/text.ts';
 
-/** So many are named before the rest is counted. */
 const NAMED = 4;
 
 /** For example `10011, 10012 and 10013`. */
@@ -9,10 +8,9 @@ export function listed(members: readonly (string | number)[]): string {
   return named.length < 2 ? named.join('') : `${named.slice(0, -1).join(', ')} and ${named.at(-1)}`;
 }
 
-/** For example `backend 10011` and `backends 10011 and 10012`. */
 export function backendsText(ids: readonly number[]): string {
   if (ids.length === 0) return 'the backends concerned';
-  return `${ids.length === 1 ? 'backend' : 'backends'} ${listed(ids)}`;
+  return `${plural(ids.length, 'backend')} ${listed(ids)}`;
 }
 
 /** One tablet by its id, if it has one, and several by their number. */
@@ -21,9 +19,15 @@ export function tabletsText(ids: readonly number[]): string {
   return ids[0] === 0 ? 'the tablet' : `tablet ${ids[0]}`;
 }
 
-/** The verb that agrees with so many. */
-export function agreeing(count: number, one: string, several: string): string {
-  return count === 1 ? one : several;
+const plurals = { is: 'are', has: 'have', was: 'were', needs: 'need', stays: 'stay' };
+type Verb = keyof typeof plurals;
+
+export function agreeing(count: number, verb: Verb): string {
+  return count === 1 ? verb : plurals[verb];
+}
+
+export function plural(count: number, noun: string): string {
+  return count === 1 ? noun : `${noun}s`;
 }
 
 /** For example `40 s`, `3 min`, `3 h 40 min` and `4 days`. */
@@ -39,7 +43,6 @@ export function percentText(share: number): string {
   return `${Math.round(share * 100)} %`;
 }
 
-/** With a capital at its start and a full stop at its end. */
 export function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }
@@ -54,8 +57,8 @@ export function gigabytesText(bytes: number): string {
 }
 
 /** For example `backend 10011 is` and `backends 10011 and 10012 are`. */
-export function backendsThat(ids: readonly number[], one: string, several: string): string {
-  return `${backendsText(ids)} ${agreeing(ids.length, one, several)}`;
+export function backendsThat(ids: readonly number[], verb: Verb): string {
+  return `${backendsText(ids)} ${agreeing(ids.length, verb)}`;
 }
 
 /** To follow a disk; empty where its backend is not known. */
@@ -63,7 +66,10 @@ export function ofBackends(ids: readonly number[]): string {
   return ids.length === 0 ? '' : ` of ${backendsText(ids)}`;
 }
 
-/** For example `1 disk is` and `2 disks are`. */
-export function soMany(count: number, noun: string, one: string, several: string): string {
-  return `${counted(count, noun)} ${agreeing(count, one, several)}`;
+export function soMany(count: number, noun: string, verb: Verb): string {
+  return `${counted(count, noun)} ${agreeing(count, verb)}`;
+}
+
+export function idsOf(all: readonly { readonly id: number }[]): readonly number[] {
+  return all.map(({ id }) => id);
 }

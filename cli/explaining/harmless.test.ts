@@ -84,5 +84,8 @@ test('a message that only says what the scheduler could not do stays whole', () 
 });
 
 test('a statement is cut even without a blank before its name, and a name alone is not', () => {
-  expect(['DROP`orders`', 'FROM `drop`'].map(withoutChanges)).toEqual(['[left out: it may destroy data]', 'FROM `drop`']);
+  expect(['DROP`orders`', 'FROM `drop`'].map(withoutChanges)).toEqual([
+    '[left out: it may destroy data]',
+    'FROM `drop`',
+  ]);
 });

@@ -4,7 +4,7 @@ import { exportedSession } from '../../fixtures/pasted/exported.ts';
 import { NoAnswerError, pastedSession } from '../../fixtures/pasted/session.ts';
 import type { Session } from '../../fixtures/runs/session.ts';
 import { tuneForLargeText } from '../compiling.ts';
-import type { Told } from '../diagnosis/evidence/evidence.ts';
+import type { Told } from '../diagnosis/evidence/index.ts';
 import { toldIn } from '../diagnosis/evidence/session.ts';
 import { UsageError } from '../errors.ts';
 

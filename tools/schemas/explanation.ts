@@ -18,7 +18,7 @@ import type {
   ShownRow,
   ShownStep,
 } from '../../cli/diagnosis/document.ts';
-import { acts, causes, harms } from '../../cli/diagnosis/problem.ts';
+import { type Act, acts, causes, harms } from '../../cli/diagnosis/problem.ts';
 import { profileNames } from '../../model/profile.ts';
 import { schemaFile } from './file.ts';
 
@@ -35,8 +35,13 @@ const row = closed<ShownRow>({
   cells: described('The cells that matter, by column.', mapOf(words)),
 });
 
-const step = closed<ShownStep>({
-  act: oneOf(acts),
+/** Saved documents may have these, and a `risk`. They are no longer advised. */
+const formerActs = ['fewer replicas', 'lower quorum', 'drop backends'] as const;
+
+const step = closed<
+  Omit<ShownStep, 'act'> & { readonly act: Act | (typeof formerActs)[number]; readonly risk?: string }
+>({
+  act: oneOf([...acts, ...formerActs]),
   text: words,
   backends: optional(listOf(count)),
   count: optional('How many backends are to be added, or how many replicas are to stay.', count),

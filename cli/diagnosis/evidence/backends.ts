@@ -1,8 +1,7 @@
 import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
 import type { Medium } from '../../../model/scenario.ts';
-import { has, latestIn, type Row, type Sheet } from './sheets.ts';
+import { has, lastWith, latestIn, type Row, type Sheet } from './sheets.ts';
 
-/** How full a disk is, or all disks of a backend together. */
 export interface Space {
   readonly totalBytes: number;
   readonly freeBytes: number;
@@ -10,7 +9,6 @@ export interface Space {
   readonly dataBytes: number;
 }
 
-/** A disk, as `SHOW PROC '/backends/<id>'` shows it. */
 export interface SeenDisk extends Space {
   readonly row: Row;
   readonly backendId: number | undefined;
@@ -20,7 +18,6 @@ export interface SeenDisk extends Space {
   readonly replicas: number | undefined;
 }
 
-/** A backend, as `SHOW BACKENDS` shows it. */
 export interface SeenBackend {
   readonly row: Row;
   readonly id: number;
@@ -45,7 +42,6 @@ export function backendsSheet(sheets: readonly Sheet[]): Sheet | undefined {
   return latest('Alive') ?? latest('SystemDecommissioned|UsedPct|MaxDiskUsedPct');
 }
 
-/** The backends in that list, with their disks. */
 export function backendsIn(sheet: Sheet | undefined, disks: readonly SeenDisk[]): readonly SeenBackend[] {
   const rows = sheet?.rows.slice(0, MOST_BACKENDS) ?? [];
   const living = rows.filter((row) => row.flag('Alive') === true);
@@ -77,7 +73,6 @@ function spaceIn(row: Row): Space | undefined {
   return { totalBytes, freeBytes, dataBytes: row.bytes('DataUsedCapacity') ?? totalBytes - freeBytes };
 }
 
-/** The disks of each backend in its latest list. */
 export function disksIn(sheets: readonly Sheet[]): readonly SeenDisk[] {
   const lists = sheets.filter((sheet) => has(sheet, 'RootPath', 'TotalCapacity', 'AvailCapacity'));
   const latest = new Map(lists.map((sheet) => [sheet.path ?? sheet.line, sheet]));
@@ -107,24 +102,23 @@ export function sharesData(backends: readonly Pick<SeenBackend, 'row'>[]): boole
   return backends.some(({ row }) => (row.id('StarletPort') ?? 0) > 0);
 }
 
-/** The latest heartbeat of these backends. */
+/** The latest heartbeat in the list of these backends. */
 export function heardAtMs(backends: readonly SeenBackend[]): number | undefined {
-  return latestIn(
-    backends.map(({ row }) => row),
-    'LastHeartbeat',
-  );
+  return latestIn(backends[0]?.row.sheet.rows ?? [], 'LastHeartbeat');
 }
 
 export function mediumNamed(name: string | undefined): Medium | undefined {
   return mediums.find((medium) => medium === name?.toUpperCase());
 }
 
-/** The rows of the latest list of compute nodes. */
 export function computeNodesIn(sheets: readonly Sheet[]): readonly Row[] {
-  return sheets.findLast((sheet) => has(sheet, 'ComputeNodeId', 'Alive'))?.rows ?? [];
+  return lastWith(sheets, 'ComputeNodeId', 'Alive')?.rows ?? [];
 }
 
-/** Whether this is a list of backends without any. A client prints no columns for it. */
-export function listsNoBackend({ rows, sql = '', path }: Sheet): boolean {
-  return rows.length === 0 && (path === '/backends' || /^SHOW\s+BACKENDS$/i.test(sql));
+export function stays({ alive, decommissioned }: Pick<SeenBackend, 'alive' | 'decommissioned'>): boolean {
+  return alive && !decommissioned;
+}
+
+export function deadIds(backends: readonly SeenBackend[]): readonly number[] {
+  return backends.flatMap(({ id, alive }) => (alive ? [] : id));
 }

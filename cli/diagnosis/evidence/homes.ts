@@ -1,8 +1,8 @@
+import { quoted } from '../../../adapters/starrocks/statements/quoting.ts';
 import { grouped } from '../../../model/lists.ts';
 import { parseWriteQuorum, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
-import { type Row, rowsWith, type Sheet } from './sheets.ts';
+import { type Row, rowsWith, type Sheet, textsIn } from './sheets.ts';
 
-/** Where a tablet or a partition belongs, as far as the text tells. */
 export interface Home {
   readonly database?: string | undefined;
   readonly table?: string | undefined;
@@ -15,7 +15,6 @@ export interface Home {
   readonly tableState?: string | undefined;
 }
 
-/** A row about a table or a partition. */
 export interface Placed {
   readonly row: Row;
   readonly home: Home;
@@ -29,7 +28,6 @@ export interface Unpublished extends Placed {
   readonly isLasting: boolean;
 }
 
-/** What the text tells of tables and partitions. */
 export interface Catalog {
   /** By the ids of tablets. */
   readonly homes: ReadonlyMap<number, Home>;
@@ -55,13 +53,12 @@ export function catalogIn(sheets: readonly Sheet[]): Catalog {
     return { ...home, database: home.database ?? known?.database, table: home.table ?? known?.table };
   };
   const partitions = rowsWith(sheets, 'PartitionName|PARTITION_NAME', 'ReplicationNum|REPLICATION_NUM').map(placed);
+  const gone = textsIn(rowsWith(sheets, 'DetailCmd'), 'DetailCmd').map(
+    (path) => /\/dbs\/-1\/.*\/(\d+)/.exec(path)?.[1],
+  );
   return {
     homes,
-    gone: new Set(
-      rowsWith(sheets, 'DetailCmd').flatMap(
-        (row) => idIn(/\/dbs\/-1\/.*\/(\d+)/.exec(row.text('DetailCmd') ?? '')?.[1]) ?? [],
-      ),
-    ),
+    gone: new Set(gone.flatMap((id) => idIn(id) ?? [])),
     named,
     partitions: partitions.map(({ row, home }) => ({ row, home: named(home) })),
     tables,
@@ -70,7 +67,6 @@ export function catalogIn(sheets: readonly Sheet[]): Catalog {
   };
 }
 
-/** Whether nothing speaks against these two being the same place. */
 export function mayBeSame(one: Home, other: Home): boolean {
   const parts = ['database', 'table', 'partition', 'tableId', 'databaseId'] as const;
   return parts.every((part) => one[part] === undefined || other[part] === undefined || one[part] === other[part]);
@@ -82,7 +78,6 @@ const tableNamed = new RegExp(
   'iu',
 );
 
-/** What the statement of an answer says of where its rows belong. */
 export function homeOfSheet({ path, sql = '' }: Sheet): Home {
   if (path !== undefined) return homeOfPath(path);
   const [, database, table, partition] = (tableNamed.exec(sql) ?? []).map((part) => part?.replace(/^`|`$/g, ''));
@@ -101,7 +96,6 @@ function idIn(part: string | undefined): number | undefined {
   return /^\d{1,15}$/.test(part ?? '') ? Number(part) : undefined;
 }
 
-/** The tablet at the end of a path below `/dbs`. */
 export function tabletOfPath(path: string | undefined): number | undefined {
   return path?.startsWith('/dbs/') === true ? idIn(path.split('/')[7]) : undefined;
 }
@@ -146,4 +140,16 @@ function unpublishedIn(sheets: readonly Sheet[]): readonly Unpublished[] | undef
     const waits = visibleVersion > 0 && next > visibleVersion + 1 && (before === undefined || isLasting);
     return waits ? [{ ...placed(row), visibleVersion, committedVersion: next - 1, isLasting }] : [];
   });
+}
+
+export function replicationNumOf({ row }: Placed): number | undefined {
+  return row.id('ReplicationNum', 'REPLICATION_NUM');
+}
+
+export function versionOf({ row }: Placed): number | undefined {
+  return row.id('VisibleVersion', 'VISIBLE_VERSION');
+}
+
+export function tableOf({ database, table }: Home): string | undefined {
+  return table === undefined ? undefined : [...(database === undefined ? [] : [database]), table].map(quoted).join('.');
 }

@@ -1,10 +1,9 @@
 import { textLinesOf } from '../../../fixtures/pasted/decode.ts';
 import { respelled } from '../../../fixtures/pasted/lines.ts';
 import type { Session } from '../../../fixtures/runs/session.ts';
-import { isError } from './errorLines.ts';
 import type { Told } from './evidence.ts';
+import { isError } from './messages.ts';
 
-/** What a text tells: the answers that were read from it, if there are any, and its other lines. */
 export function toldIn(bytes: Buffer, session: Session | undefined): Told {
   if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
   const texts = textLinesOf(bytes);

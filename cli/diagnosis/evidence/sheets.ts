@@ -15,7 +15,6 @@ export interface Sheet {
   /** Where it begins in the text; for a cluster, how many answers came before it. */
   readonly line: number;
   readonly sql: string | undefined;
-  /** What SHOW PROC has asked for. */
   readonly path: string | undefined;
   readonly names: readonly string[];
   /** The places of its columns, by their names in lower case. */
@@ -57,7 +56,6 @@ export class Row {
     return /^-?\d{1,15}$/.test(cell) ? Number(cell) : undefined;
   }
 
-  /** The id of something that exists. */
   id(...names: readonly string[]): number | undefined {
     const id = this.whole(...names);
     return id === undefined || id < 0 ? undefined : id;
@@ -86,7 +84,6 @@ export class Row {
   }
 }
 
-/** A time as a view shows it. */
 export function momentIn(cell: string | undefined): number | undefined {
   if (cell === undefined) return undefined;
   // Before 4.0 the table of tasks counts seconds since 1970.
@@ -98,11 +95,25 @@ export function momentIn(cell: string | undefined): number | undefined {
 export function sheetsIn(answers: readonly SessionAnswer[], isCopied = false): readonly Sheet[] {
   // Thousands of answers have the same few heads.
   const placesIn = memoizedByValue((head: string) => placesOf(head.toLowerCase().split('\n')));
-  return answers.flatMap(({ rows, columns = [], ...answer }) => {
+  return answers.flatMap(({ rows: cells, columns = [], line, sql, gap, count }) => {
+    if (cells === undefined) return [];
     const names = columns.map((column) => (typeof column === 'string' ? column : column.name).replaceAll('\n', ' '));
-    if (rows === undefined) return [];
-    const sheet = sheetOf(answer, names, placesIn(names.join('\n')), rows, isCopied);
-    return rows.length === 0 && !sheet.isComplete ? [] : [sheet];
+    const places = placesIn(names.join('\n'));
+    const isWhole = gap === undefined && !leavesOut(sql ?? '', cells.length);
+    const isComplete = isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places))));
+    const rows: Row[] = [];
+    const sheet = {
+      line,
+      sql,
+      path: procPathIn(sql ?? '')?.replace(/\/$/, ''),
+      names,
+      places,
+      rows,
+      isWhole,
+      isComplete,
+    };
+    for (const row of cells) rows.push(new Row(sheet, row));
+    return cells.length === 0 && !isComplete ? [] : [sheet];
   });
 }
 
@@ -130,29 +141,13 @@ function placesOf(names: readonly string[]): Sheet['places'] {
   return new Map(names.map((name, nth) => [isOfTasks ? (inListsOfTasks.get(name) ?? name) : name, nth]));
 }
 
-function sheetOf(
-  { line, sql, gap, count }: SessionAnswer,
-  names: Sheet['names'],
-  places: Sheet['places'],
-  cells: readonly Cells[],
-  isCopied: boolean,
-): Sheet {
-  const isWhole = gap === undefined && !leavesOut(sql ?? '', cells.length);
-  const rows: Row[] = [];
-  const path = procPathIn(sql ?? '')?.replace(/\/$/, '');
-  const isComplete = isWhole && (!isCopied || (count !== undefined && (sql !== undefined || !takesFilter(places))));
-  const sheet = { line, sql, path, names, places, rows, isWhole, isComplete };
-  for (const row of cells) rows.push(new Row(sheet, row));
-  return sheet;
-}
-
 /** The views whose statement may have a WHERE. Without the statement, their count proves nothing. */
 function takesFilter(places: Sheet['places']): boolean {
   return (places.has('tabletid') && places.has('backendid')) || places.has('job_id');
 }
 
 function leavesOut(sql: string, rows: number): boolean {
-  const [, limit = Number.POSITIVE_INFINITY] = /\bLIMIT\s+(?:\d+\s*,\s*)?(\d+)/i.exec(sql) ?? [];
+  const [, limit = Infinity] = /\bLIMIT\s+(?:\d+\s*,\s*)?(\d+)/i.exec(sql) ?? [];
   return /\b(?:WHERE|OFFSET|LIMIT\s+[1-9]\d*\s*,)/i.test(sql) || rows >= Number(limit);
 }
 
@@ -161,16 +156,22 @@ export function has({ places }: Sheet, ...groups: readonly string[]): boolean {
   return groups.every((group) => namesIn(group).some((name) => places.has(name)));
 }
 
-/** The rows of all answers that have these columns. */
 export function rowsWith(sheets: readonly Sheet[], ...groups: readonly string[]): readonly Row[] {
   return sheets.flatMap((sheet) => (has(sheet, ...groups) ? sheet.rows : []));
 }
 
-/** The latest moment in these columns; undefined when they have none. */
 export function latestIn(rows: readonly Row[], ...names: readonly string[]): number | undefined {
   const latest = rows.reduce(
     (most, row) => Math.max(most, ...names.map((name) => row.moment(name) ?? most)),
-    Number.NEGATIVE_INFINITY,
+    -Infinity,
   );
   return Number.isFinite(latest) ? latest : undefined;
+}
+
+export function textsIn(rows: readonly Row[], name: string): readonly string[] {
+  return rows.flatMap((row) => row.text(name) ?? []);
+}
+
+export function lastWith(sheets: readonly Sheet[], ...groups: readonly string[]): Sheet | undefined {
+  return sheets.findLast((sheet) => has(sheet, ...groups));
 }

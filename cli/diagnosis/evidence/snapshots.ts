@@ -2,9 +2,8 @@ import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
 import { shownLengthMs } from '../../../model/snapshot/interval.ts';
 import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
 import type { Evidence } from './evidence.ts';
-import { has, latestIn, type Row, rowsWith, type Sheet } from './sheets.ts';
+import { has, lastWith, latestIn, type Row, rowsWith, type Sheet } from './sheets.ts';
 
-/** What the views of snapshots tell. */
 export interface Snapshots {
   /** The oldest first; undefined when they were not shown. */
   readonly jobs: readonly Row[] | undefined;
@@ -12,13 +11,11 @@ export interface Snapshots {
   readonly status: Row | undefined;
   /** Whether they are switched on, by the status or by the answer to ON or OFF. */
   readonly isOn: boolean | undefined;
-  /** The storage volume that they go to, or went to last. */
   readonly volume: string | undefined;
   /** The other volume that an ON has named, which was refused because they were on already. */
   readonly refusedVolume: string | undefined;
   /** For how long no frontend that may lead has started anew. A leader that loses its role ends, so there was no other meanwhile. */
   readonly steadyMs: number | undefined;
-  /** The row of the newest snapshot that has finished. */
   readonly newest: Row | undefined;
   /** It is at least so late. */
   readonly nowMs: number;
@@ -35,30 +32,20 @@ export const intervalName = 'automated_cluster_snapshot_interval_seconds';
 /** Where SHOW has a time zone of its own, its times may lie so far from those of the views of snapshots (statements.md#answers). */
 export const ZONES_MS = 20 * 3_600_000;
 
-/** Undefined when the text has nothing about snapshots. */
+const ofJobs = 'CREATED_TIME|FINISHED_TIME|ERROR_MESSAGE';
+
 export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[]): Snapshots | undefined {
   const { sheets, config, settings } = evidence;
-  const jobs = rowsOf(
-    sheets,
-    'cluster_snapshot_jobs',
-    'SNAPSHOT_NAME|JOB_ID',
-    'STATE',
-    'CREATED_TIME|FINISHED_TIME|ERROR_MESSAGE',
-  );
+  const jobs = rowsOf(sheets, 'cluster_snapshot_jobs', 'SNAPSHOT_NAME|JOB_ID', 'STATE', ofJobs);
   const listed = rowsOf(sheets, 'cluster_snapshots', 'SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME');
   const status = rowsWith(sheets, 'Enabled', 'LastSnapshotTime|Interval').at(-1);
   const isOn = switchIn(answers, status);
   if (jobs === undefined && listed === undefined && isOn !== false && status === undefined) return undefined;
-  const ownMs =
-    latestIn([...(jobs ?? []), ...(listed ?? [])], 'CREATED_TIME', 'FINISHED_TIME') ?? Number.NEGATIVE_INFINITY;
-  const clockMs = clockIn(evidence) ?? Number.NEGATIVE_INFINITY;
+  const ownMs = latestIn([...(jobs ?? []), ...(listed ?? [])], 'CREATED_TIME', 'FINISHED_TIME') ?? -Infinity;
+  const clockMs = clockIn(evidence) ?? -Infinity;
   const shownMs = shownLengthMs(status?.text('Interval') ?? '');
   const isIntervalShown = shownMs !== undefined || settings.has(intervalName);
-  const [last, before] =
-    jobs
-      ?.slice(-2)
-      .reverse()
-      .map((job) => job.moment('CREATED_TIME')) ?? [];
+  const [last, before] = [-1, -2].map((nth) => jobs?.at(nth)?.moment('CREATED_TIME'));
   const seenMs = last === undefined || before === undefined || isIntervalShown ? 0 : last - before;
   return {
     jobs,
@@ -98,7 +85,7 @@ function volumesIn(sheets: readonly Sheet[], answers: readonly SessionAnswer[]) 
 }
 
 function steadyMsIn(sheets: readonly Sheet[]): number | undefined {
-  const sheet = sheets.findLast((each) => has(each, 'Role', 'StartTime', 'LastHeartbeat'));
+  const sheet = lastWith(sheets, 'Role', 'StartTime', 'LastHeartbeat');
   const rows = sheet?.isWhole === true ? sheet.rows.filter((row) => row.text('Role') !== 'OBSERVER') : [];
   const isLegible = rows.every((row) => row.flag('Alive') === true && row.moment('StartTime') !== undefined);
   const [nowMs, startMs] = [latestIn(rows, 'LastHeartbeat'), latestIn(rows, 'StartTime')];
@@ -107,7 +94,7 @@ function steadyMsIn(sheets: readonly Sheet[]): number | undefined {
 
 /** A client prints no columns where there is no row, so that only the statement tells whose answer that is. */
 function rowsOf(sheets: readonly Sheet[], table: string, ...columns: readonly string[]): readonly Row[] | undefined {
-  const isEmpty = ({ rows, isWhole, sql = '' }: Sheet): boolean =>
+  const isEmpty = ({ rows, isWhole, sql = '' }: Sheet) =>
     rows.length === 0 && isWhole && sql.toLowerCase().split(/\W/).includes(table);
   const sheet = sheets.findLast((each) => has(each, ...columns) || isEmpty(each));
   const rows = /\bDESC\b/i.test(sheet?.sql ?? '') ? sheet?.rows.toReversed() : sheet?.rows;
@@ -116,22 +103,15 @@ function rowsOf(sheets: readonly Sheet[], table: string, ...columns: readonly st
 
 /** The older first; 0 where the rows do not tell. A name ends with the time in UTC, which orders but does not fit the clock. */
 export function byAge(one: Row, other: Row): number {
-  const keysOf = (row: Row) =>
-    [row.moment('CREATED_TIME'), /_(\d{13})$/.exec(row.text('SNAPSHOT_NAME') ?? '')?.[1], row.id('JOB_ID')].map(Number);
-  const others = keysOf(other);
-  return (
-    keysOf(one)
-      .map((key, nth) => key - Number(others[nth]))
-      .find(Boolean) ?? 0
+  const [own = [], others = []] = [one, other].map((row) =>
+    [row.moment('CREATED_TIME'), /_(\d{13})$/.exec(row.text('SNAPSHOT_NAME') ?? '')?.[1], row.id('JOB_ID')].map(Number),
   );
+  return own.map((key, nth) => key - Number(others[nth])).find(Boolean) ?? 0;
 }
 
-/** The answer to SELECT NOW(), or else the latest heartbeat of any node. */
 function clockIn({ sheets, config }: Evidence, zonesMs = ZONES_MS): number | undefined {
-  const clocks = sheets.flatMap(({ places, rows }) =>
-    [...places.keys()]
-      .filter((name) => /^(?:now|current_timestamp|localtime)/.test(name))
-      .flatMap((name) => latestIn(rows, name) ?? []),
+  const clocks = sheets.flatMap(({ names, rows }) =>
+    names.flatMap((name) => (/^(?:now|current_timestamp|localtime)/i.test(name) ? (latestIn(rows, name) ?? []) : [])),
   );
   const heartbeatMs = latestIn(rowsWith(sheets, 'LastHeartbeat'), 'LastHeartbeat');
   return (

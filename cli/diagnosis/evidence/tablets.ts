@@ -1,13 +1,12 @@
 import { grouped } from '../../../model/lists.ts';
 import { type ReplicaState, replicaStates } from '../../../model/replication/decisions/healthFacts.ts';
 import type { ReplicaVersions } from '../../../model/replication/decisions/versions.ts';
-import { type Catalog, type Home, homeOfSheet, mayBeSame, tabletOfPath } from './homes.ts';
-import { has, type Row, type Sheet } from './sheets.ts';
+import { type Catalog, type Home, homeOfSheet, mayBeSame, replicationNumOf, tabletOfPath } from './homes.ts';
+import { has, lastWith, type Row, rowsWith, type Sheet } from './sheets.ts';
 
 /** What a row tells of the backend of its replica. `unavailable`: it is dead, is leaving or is gone. */
 export type Liveness = 'alive' | 'dead' | 'leaving' | 'dropped' | 'unavailable';
 
-/** A replica, as one of the views of replicas shows it. */
 export interface SeenReplica extends Pick<ReplicaVersions, 'version' | 'lastFailedVersion'> {
   readonly row: Row;
   readonly backendId: number;
@@ -18,15 +17,12 @@ export interface SeenReplica extends Pick<ReplicaVersions, 'version' | 'lastFail
   readonly liveness: Liveness | undefined;
 }
 
-/** A tablet of which replicas were shown. */
 export interface SeenTablet {
   readonly id: number;
   readonly home: Home;
   readonly sheet: Sheet;
-  /** With those that stand for missing replicas. */
   readonly rows: readonly Row[];
   readonly replicas: readonly SeenReplica[];
-  /** How many rows stand for missing replicas. */
   readonly missing: number;
   /** No replica was left out. */
   readonly isWhole: boolean;
@@ -54,17 +50,13 @@ export function tabletsIn(
   for (const sheet of sheets.filter(listsReplicas)) {
     const [above, { isComplete }] = [named(homeOfSheet(sheet)), sheet];
     const own = isComplete ? [] : partitions.filter(({ home }) => mayBeSame(home, above));
-    const wanted =
-      own.reduce((most, { row }) => Math.max(most, row.id('ReplicationNum', 'REPLICATION_NUM') ?? 0), 0) ||
-      usualReplicas;
+    const wanted = own.reduce((most, each) => Math.max(most, replicationNumOf(each) ?? 0), 0) || usualReplicas;
     for (const [id, rows] of rowsByTablet(sheet)) {
       const known = tablets.get(id);
       const home = homes.get(id) ?? (known?.home.table === undefined ? above : known.home);
       const seen = tabletOf(id, home, rows, isComplete || rows.length >= wanted);
-      tablets.set(
-        id,
-        known === undefined || worthOf(seen) >= worthOf(known) || overtakes(seen, known) ? seen : { ...known, home },
-      );
+      const isBetter = known === undefined || worthOf(seen) >= worthOf(known) || overtakes(seen, known);
+      tablets.set(id, isBetter ? seen : { ...known, home });
     }
   }
   return tablets;
@@ -147,4 +139,38 @@ function livenessIn(row: Row, bad: boolean): Liveness | undefined {
   if (status === undefined) return inMessages.get(row.text('Backend') ?? '');
   if (status !== 'DEAD') return 'alive';
   return bad ? undefined : 'unavailable';
+}
+
+export interface Statistic {
+  /** The rows of databases, or that of the sums where it stands alone; empty when it was not shown. */
+  readonly rows: readonly Row[];
+  /** Of all databases; undefined unless all were shown. */
+  readonly tablets: number | undefined;
+  readonly replicas: number;
+  readonly unhealthy: number;
+  /** Those that were named. */
+  readonly unhealthyIds: ReadonlySet<number>;
+}
+
+export function statisticIn(sheets: readonly Sheet[]): Statistic {
+  const sheet = lastWith(sheets, 'UnhealthyTabletNum');
+  const shown = sheet?.rows ?? [];
+  const [total, databases] = [shown.filter(isTotal), shown.filter((row) => !isTotal(row))];
+  const sum = (name: string) =>
+    Math.max(...[total, databases].map((rows) => rows.reduce((all, row) => all + (row.id(name) ?? 0), 0)));
+  const isLegible = (row: Row) => row.id('UnhealthyTabletNum') !== undefined;
+  const hasAll = total.some(isLegible) || (sheet?.isComplete === true && shown.length > 0 && shown.every(isLegible));
+  const lists = new Map(rowsWith(sheets, 'UnhealthyTablets').map((row) => [row.sheet.path ?? row.sheet.line, row]));
+  const named = [...lists.values()].flatMap((row) => row.text('UnhealthyTablets')?.match(/\d{1,15}/g) ?? []);
+  return {
+    rows: databases.length > 0 ? databases : total,
+    tablets: hasAll ? sum('TabletNum') : undefined,
+    replicas: sum('ReplicaNum'),
+    unhealthy: Math.max(sum('UnhealthyTabletNum'), sheet === undefined ? named.length : 0),
+    unhealthyIds: new Set(named.map(Number)),
+  };
+}
+
+function isTotal(row: Row): boolean {
+  return row.text('DbId') === 'Total';
 }

@@ -3,7 +3,6 @@ import type { Profile } from '../../../model/profile.ts';
 import { shownTimeoutMs } from '../../../properties/operations/index.ts';
 import { has, latestIn, type Row, type Sheet } from './sheets.ts';
 
-/** A task of the tablet scheduler, as one of its three lists shows it. */
 export interface SeenTask {
   readonly row: Row;
   readonly tabletId: number;
@@ -17,13 +16,11 @@ export interface SeenTask {
   readonly timeoutMs: number | undefined;
   /** How long before the latest moment of the text it has ended; 0 while it has not. */
   readonly agoMs: number;
-  /** How long before that moment it was made. */
   readonly ageMs: number;
 }
 
 export type TaskList = 'pending' | 'running' | 'history';
 
-/** What the text tells of the scheduler. */
 export interface Scheduler {
   /** By tablet, the oldest first. */
   readonly tasks: ReadonlyMap<number, readonly SeenTask[]>;
@@ -34,17 +31,16 @@ export interface Scheduler {
 const moments = ['Create', 'LstSched', 'LstVisit', 'Finished'];
 const inOrder: readonly TaskList[] = ['history', 'pending', 'running'];
 
-/** @param backends the list of backends, whose heartbeats tell the time. */
 export function schedulerIn(sheets: readonly Sheet[], backends: Sheet | undefined, profile: Profile): Scheduler {
   const lists = new Map(sheets.flatMap((sheet) => listsIn(sheet).map((list) => [list, sheet] as const)));
   const shown = [...new Set(inOrder.flatMap((list) => lists.get(list) ?? []))];
-  const heartbeatMs = latestIn(backends?.rows ?? [], 'LastHeartbeat') ?? Number.NEGATIVE_INFINITY;
-  const ownMs = shown.map(({ rows }) => latestIn(rows, ...moments) ?? Number.NEGATIVE_INFINITY);
+  const heartbeatMs = latestIn(backends?.rows ?? [], 'LastHeartbeat') ?? -Infinity;
+  const ownMs = shown.map(({ rows }) => latestIn(rows, ...moments) ?? -Infinity);
   const latestMs = Math.max(heartbeatMs, ...ownMs);
   const tasks = shown.flatMap((sheet, nth) => {
     // An answer further down may have been given hours later.
     const isLater = backends !== undefined && backends.line < sheet.line;
-    const shownMs = Math.max(ownMs[nth] ?? 0, isLater ? heartbeatMs : Number.NEGATIVE_INFINITY);
+    const shownMs = Math.max(ownMs[nth] ?? 0, isLater ? heartbeatMs : -Infinity);
     return sheet.rows.flatMap((row) => taskIn(row, shownMs, latestMs, profile) ?? []);
   });
   // One answer may have all three lists.
@@ -72,9 +68,7 @@ function listsIn(sheet: Sheet): readonly TaskList[] {
     return inOrder.filter((list) =>
       sheet.rows.some((row) => row.text('Item') === `${list}_tablets` && row.id('Number') === 0),
     );
-  if (!isList) return [];
-  const states = new Set(sheet.rows.map((row) => row.word('State') ?? ''));
-  return [...new Set([...states].map(listOf))];
+  return isList ? [...new Set(sheet.rows.map((row) => listOf(row.word('State') ?? '')))] : [];
 }
 
 function listOf(state: string): TaskList {
@@ -101,14 +95,13 @@ function taskIn(row: Row, shownMs: number, latestMs: number, profile: Profile): 
   };
 }
 
-/** Whether it waits or runs. */
 export function isOpen({ state }: SeenTask): boolean {
   return listOf(state) !== 'history';
 }
 
 /** Whether its message begins with this reason of the model. Releases put blanks elsewhere, and add details. */
 export function says({ message }: SeenTask, reason: string): boolean {
-  const letters = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '');
+  const letters = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
   return letters(message.slice(0, 2 * reason.length)).startsWith(letters(reason));
 }
 

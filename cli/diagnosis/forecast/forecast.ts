@@ -9,17 +9,14 @@ import { bytesToPlace, roomOf } from '../../../model/replication/usage.ts';
 import { targetsOf } from '../../../model/replication/writeQuorum/loads.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Act, Cause, Harm } from '../problem.ts';
-import { distinct } from '../words.ts';
-import { type Case, stateOf, VISIBLE } from './cases.ts';
-import { NOW_MS, opened, TABLE } from './cluster.ts';
-import { fewest } from './fewest.ts';
+import { distinct, idsOf } from '../words.ts';
+import { type Case, NOW_MS, opened, stateOf, TABLE, VISIBLE } from './cases.ts';
 
 /*
  * No rule is written down here. The model is left to itself until the tablet is well or nothing more can happen. If it stays unwell, each
  * thing that an operator could do is tried on it. Those that help are the remedies, and the first of them tells the cause.
  */
 
-/** Something that an operator does, in the commands of the model. */
 export interface Measure {
   readonly act: Act;
   /** What stood in the way, if this helps. */
@@ -29,7 +26,6 @@ export interface Measure {
   readonly commands: readonly Command[];
 }
 
-/** What becomes of a tablet. */
 export interface Forecast {
   readonly cause: Cause;
   readonly harm: Harm;
@@ -43,11 +39,9 @@ export interface Forecast {
   readonly waitsWith?: string | undefined;
   /** Left alone, the rules remove the complete replicas that lie on dead backends. */
   readonly losesSource?: boolean;
-  /** Each of these makes it well, if all of its measures are taken. */
   readonly cures: readonly (readonly Measure[])[];
 }
 
-/** What the model makes of a case; undefined when nothing is wrong with it. */
 export function forecastOf(given: Case, config: Config): Forecast | undefined {
   const state = stateOf(given, forForecasts(config));
   if (isWell(state) || isOnlyPublishing(state)) return undefined;
@@ -142,7 +136,7 @@ function harmIn(state: State, { replicationNum, writeQuorum, waitingLoads }: Cas
 /** The measures that help alone. If none does, the fewest that help together. */
 function curesOf(state: State): Forecast['cures'] {
   const measures = measuresFor(state).filter(({ commands }) => commands.length > 0);
-  const helps = (taken: readonly Measure[]): boolean => wellAfterMs(after(state, taken, 0)) !== undefined;
+  const helps = (taken: readonly Measure[]) => wellAfterMs(after(state, taken, 0)) !== undefined;
   const alone = measures.map((measure) => [measure]).filter(helps);
   if (alone.length > 0) return alone;
   return helps(measures) ? [fewest(measures, helps)] : [];
@@ -151,10 +145,8 @@ function curesOf(state: State): Forecast['cures'] {
 /** Those that take away one obstacle come first. More backends help against several. */
 function measuresFor(state: State): readonly Measure[] {
   const { backends, tables } = state;
-  const [wanted = 0, hosts] = [
-    tables[0]?.replicationNum,
-    distinct(backends.filter(isAvailable).map(({ host }) => host)).length,
-  ];
+  const wanted = tables[0]?.replicationNum ?? 0;
+  const hosts = distinct(backends.filter(isAvailable).map(({ host }) => host)).length;
   const stalling = backends.filter(({ faults }) => faults.publishStalls);
   const leaving = backends.filter(({ decommissioned }) => decommissioned);
   const ending: readonly Command[] = tables[0]?.altering === true ? [{ do: 'endSchemaChange', table: TABLE }] : [];
@@ -162,22 +154,16 @@ function measuresFor(state: State): readonly Measure[] {
     { length: Math.max(1, wanted - hosts) },
     (_, nth): Command => ({ do: 'addBackend', backend: `new${nth}` }),
   );
-  const shortage = hosts < wanted ? 'too-few-backends' : causeOfCrowding(state);
+  const unlessShort = (cause: Cause): Cause => (hosts < wanted ? 'too-few-backends' : cause);
+  const shortage = unlessShort(causeOfCrowding(state));
+  const full = backends.filter((each) => lacksRoom(state, each));
   return [
     onEach('mend backends', 'load-not-published', stalling, ({ name }) => [
       { do: 'stallPublish', backend: name, on: false },
     ]),
     { act: 'end schema change', cause: 'schema-change', backends: [], commands: ending },
-    onEach(
-      'free disks',
-      hosts < wanted ? shortage : 'no-room',
-      backends.filter((each) => lacksRoom(state, each)),
-      emptyDisks,
-    ),
-    {
-      ...startBackends(state),
-      cause: hosts < wanted ? shortage : state.loads.length > 0 ? 'load-not-published' : 'backend-dead',
-    },
+    onEach('free disks', unlessShort('no-room'), full, emptyDisks),
+    { ...startBackends(state), cause: unlessShort(state.loads.length > 0 ? 'load-not-published' : 'backend-dead') },
     onEach('cancel decommission', shortage, leaving, ({ name }) => [{ do: 'cancelDecommission', backend: name }]),
     { act: 'add backends', cause: shortage, backends: [], count: added.length, commands: added },
   ];
@@ -185,7 +171,7 @@ function measuresFor(state: State): readonly Measure[] {
 
 /** Where a backend is free, one more replica helps for another reason: it completes the quorum of a load. */
 function causeOfCrowding(state: State): Cause {
-  const isFree = (backend: Backend): boolean =>
+  const isFree = (backend: Backend) =>
     isAvailable(backend) && isDestination(opened(state), tabletIn(state), backend) && !lacksRoom(state, backend);
   if (!state.backends.some(isFree)) return 'no-free-backend';
   return state.loads.length > 0 ? 'load-not-published' : 'undecided';
@@ -197,7 +183,7 @@ function onEach(
   backends: readonly Backend[],
   commandsFor: (backend: Backend) => readonly Command[],
 ): Measure {
-  return { act, cause, backends: backends.map(({ id }) => id), commands: backends.flatMap(commandsFor) };
+  return { act, cause, backends: idsOf(backends), commands: backends.flatMap(commandsFor) };
 }
 
 function startBackends({ backends }: State): Measure {
@@ -218,4 +204,11 @@ function emptyDisks({ name: backend, disks }: Backend): readonly Command[] {
   return disks.map(({ online }, disk) =>
     online ? { do: 'fillDisk', backend, disk, usedBytes: 0 } : { do: 'replaceDisk', backend, disk },
   );
+}
+/** Those of `all` that are needed to help, given that all together do. Later ones are given up first. */
+export function fewest<T>(all: readonly T[], helps: (taken: readonly T[]) => boolean): readonly T[] {
+  return all.reduceRight((kept, one) => {
+    const others = kept.filter((other) => other !== one);
+    return helps(others) ? others : kept;
+  }, all);
 }

@@ -2,7 +2,7 @@ import { profiles } from '../../../model/profile.ts';
 import { advice, type Cause, type Step } from '../problem.ts';
 import { endingOfChanges, settingStep } from '../remedies.ts';
 import { distinct, gigabytesText, percentText } from '../words.ts';
-import { fewest } from './fewest.ts';
+import { fewest } from './forecast.ts';
 import { type Layout, picksMoves, type Store } from './moves.ts';
 
 /** Something that could be otherwise. If the balancer picks a move without it, it was in the way. */
@@ -40,15 +40,13 @@ function withStores(change: (store: Store) => Partial<Store>): Hindrance['remove
   return (layout) => ({ ...layout, stores: layout.stores.map((store) => ({ ...store, ...change(store) })) });
 }
 
-/** Why the balancer picks no move, and what would let it finish. */
-export interface Hindered {
+interface Hindered {
   /** The fewest without which it picks a move; none if it picks none even without all. */
   readonly blocking: readonly Hindrance[];
   /** Those, and what else it takes until all is even; undefined when nothing gets it so far. */
   readonly all: readonly Hindrance[] | undefined;
 }
 
-/** @param getsEven whether the balancer ends the problem in a layout. */
 export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout: Layout) => boolean): Hindered {
   const without = (removed: readonly Hindrance[]): Layout =>
     removed.reduce((changed, { remove }) => remove(changed), layout);
@@ -58,13 +56,12 @@ export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout
   const files = otherFiles(layout.stores);
   // Moves elsewhere change where the replicas end up, so that the balancer is not counted on to make up for other files.
   const sure = filesDiffer(layout.stores) ? [...blocking, files] : blocking;
-  const ends = (more: readonly Hindrance[]): boolean => getsEven(without([...sure, ...more]));
+  const ends = (more: readonly Hindrance[]) => getsEven(without([...sure, ...more]));
   const others = [...known.filter((each) => each.step.act !== 'other'), files].filter((each) => !sure.includes(each));
   const more = ends([]) ? [] : enoughOf(others, ends);
   return { blocking, all: more === undefined ? undefined : [...sure, ...more] };
 }
 
-/** The settings with which the balancer moves nothing at all. */
 export function switchesIn(layout: Layout): readonly Hindrance[] {
   const { disableBalance, maxBalancingTablets } = layout.config;
   return [...(disableBalance ? [switchedOff] : []), ...(maxBalancingTablets > 0 ? [] : [noMoves(layout.config)])];
@@ -94,7 +91,7 @@ function filesDiffer(stores: readonly Store[]): boolean {
 
 /** Trash and logs make a disk fuller, and no balancer moves them. */
 export function otherFiles(stores: readonly Store[]): Hindrance {
-  const hasSome = (store: Store): boolean => shareOfFiles(store) > FEW_FILES;
+  const hasSome = (store: Store) => shareOfFiles(store) > FEW_FILES;
   const backends = distinct(stores.filter(hasSome).map(({ backendId }) => backendId));
   const [most] = stores.toSorted((one, other) => shareOfFiles(other) - shareOfFiles(one));
   const amounts = most

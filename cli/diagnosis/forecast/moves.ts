@@ -4,13 +4,18 @@ import { queueMoves } from '../../../model/replication/balancing/balance.ts';
 import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import type { Medium } from '../../../model/scenario.ts';
-import { isDiskless, mediumNamed, type Space } from '../evidence/backends.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import type { Home } from '../evidence/homes.ts';
-import { has, type Row, type Sheet } from '../evidence/sheets.ts';
-import { backendOf, clusterOf, diskOf, opened, type StandIn } from './cluster.ts';
+import {
+  type Evidence,
+  type Home,
+  has,
+  isDiskless,
+  mediumNamed,
+  type Row,
+  type Sheet,
+  type Space,
+} from '../evidence/index.ts';
+import { backendOf, clusterOf, diskOf, opened, type StandIn } from './cases.ts';
 
-/** A disk, or all disks of a backend that have one medium. */
 export interface Store extends Space {
   readonly row: Row;
   readonly backendId: number;
@@ -22,7 +27,6 @@ export interface Store extends Space {
 /** Stands for disks of which nothing was shown. */
 export const emptySpace: Space = { totalBytes: plainDisk.totalBytes, freeBytes: plainDisk.totalBytes, dataBytes: 0 };
 
-/** What the balancer works with. */
 export interface Layout {
   readonly config: Config;
   /** Of the backends that are alive and stay. */
@@ -87,14 +91,12 @@ const MOST_STAND_INS = 24;
 
 /** A tablet with one replica, which stands in for some of the real ones. Those were not shown. */
 interface Piece {
-  /** The place of its store in the list. */
   readonly at: number;
   readonly bytes: number;
   readonly replicas: number;
   readonly partition: number;
 }
 
-/** Whether the model's balancer picks a move in this layout. */
 export function picksMoves(layout: Layout): boolean {
   const stores = sampleOf(layout.stores);
   const config = { ...layout.config, maxBalancingTablets: Math.min(1, layout.config.maxBalancingTablets) };
@@ -108,7 +110,6 @@ const ROUNDS = 6;
 /** Views round. A difference that lies right at a threshold may lie below it. */
 const ROUNDING = 1.005;
 
-/** The stores when the model's balancer has done what it surely can. */
 export function balanced(layout: Layout): readonly Store[] {
   const stores = sampleOf(layout.stores);
   const { loadScoreThreshold, diskSafeThreshold } = layout.config;
@@ -124,7 +125,7 @@ export function balanced(layout: Layout): readonly Store[] {
   }
   return stores.map((store, nth) => {
     const own = pieces.filter(({ at }) => at === nth);
-    const sum = (part: 'bytes' | 'replicas'): number => own.reduce((all, piece) => all + piece[part], 0);
+    const sum = (part: 'bytes' | 'replicas') => own.reduce((all, piece) => all + piece[part], 0);
     const freeBytes = store.freeBytes + store.dataBytes - sum('bytes');
     return { ...store, dataBytes: sum('bytes'), freeBytes, replicas: Math.round(sum('replicas')) };
   });

@@ -1,16 +1,19 @@
-import type { Evidence } from '../evidence/evidence.ts';
-import { mayBeSame } from '../evidence/homes.ts';
-import { has, type Sheet } from '../evidence/sheets.ts';
-import type { Snapshots } from '../evidence/snapshots.ts';
-import type { SeenReplica, SeenTablet } from '../evidence/tablets.ts';
-import type { Cause, Problem, Question } from '../problem.ts';
+import {
+  type Evidence,
+  has,
+  mayBeSame,
+  type SeenReplica,
+  type SeenTablet,
+  type Sheet,
+  type Snapshots,
+} from '../evidence/index.ts';
+import type { Cause, Problem, Question, Quote } from '../problem.ts';
 import { flawOf } from '../problems/tabletWords.ts';
-import { anew, inFull, partitionQuestions, questionsBehind } from '../questions.ts';
-import { distinct } from '../words.ts';
+import * as ask from '../questions.ts';
 
 /* The one place that decides whether the answers are complete and current enough to name a cause. */
 
-type List = 'backends' | 'disks' | 'replicas' | 'tasks' | 'snapshots';
+type List = keyof ReturnType<typeof listsOf>;
 
 /** The lists in which one more row could overturn a cause. The other causes stand in the rows that are there. */
 const restsOnAllOf: Partial<Record<Cause, readonly List[]>> = {
@@ -33,32 +36,28 @@ const restsOnAllOf: Partial<Record<Cause, readonly List[]>> = {
 
 /** A problem whose answers may be outdated or cut keeps its words under that condition, loses its cause, and asks for them again. */
 export function grounded(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem): Problem {
-  const behind = (sheet: Sheet) => questionsBehind(evidence, sheet, problem.tablets);
+  const behind = (sheet: Sheet) => ask.behind(evidence, sheet, problem.tablets);
   const old = answersBehind(evidence, problem).find((sheet) => evidence.outdated.has(sheet));
   if (old !== undefined) {
     const why = 'The text shows that the cluster has changed since one of these answers.';
-    return conditional(problem, 'If the older answers still hold', why, behind(old).map(anew));
+    return conditional(problem, 'If the older answers still hold', why, behind(old).map(ask.anew));
   }
   const unsure = tabletsOf(evidence, problem).find((tablet) => mayBeReadable(evidence, problem, tablet));
   if (unsure !== undefined) {
     const why = 'The text does not show the visible version.';
-    return conditional(
-      problem,
-      'If the newest version is the visible one',
-      why,
-      partitionQuestions(evidence, unsure.id),
-    );
+    const questions = ask.partition(evidence, unsure.id);
+    return conditional(problem, 'If the newest version is the visible one', why, questions);
   }
   const lists =
     problem.cause === 'snapshots-off' && snapshots?.isOn === false ? [] : (restsOnAllOf[problem.cause] ?? []);
   const cut = lists
-    .flatMap((list) => sheetsOf(evidence, snapshots, problem, list))
+    .flatMap((list) => listsOf(evidence, snapshots, problem)[list])
     .find(
       ({ isComplete, sql = '' }) => !isComplete && !(problem.cause === 'snapshot-jobs-fail' && newestJobs.test(sql)),
     );
   if (cut === undefined) return problem;
   const why = `Nothing shows that the answer at line ${cut.line} has all its rows.`;
-  return conditional(problem, 'If no row was left out', why, behind(cut).map(inFull));
+  return conditional(problem, 'If no row was left out', why, behind(cut).map(ask.inFull));
 }
 
 /** No older job overturns that the latest ones have failed. */
@@ -73,58 +72,45 @@ function mayBeReadable(
   if ((cause !== 'no-complete-replica' && cause !== 'source-on-dead-backend') || visibleVersion !== undefined)
     return false;
   const harmless = ['leaving', undefined, ...(cause === 'no-complete-replica' ? ['dead'] : [])];
-  const isSound = (replica: SeenReplica): boolean =>
+  const isSound = (replica: SeenReplica) =>
     replica.state !== 'CLONE' && replica.lastFailedVersion <= 0 && harmless.includes(flawOf(evidence, replica, false));
   return replicas.some(isSound) && !evidence.catalog.partitions.some((each) => mayBeSame(each.home, home));
 }
 
 function conditional(problem: Problem, condition: string, why: string, questions: readonly Question[]): Problem {
-  const following = (text: string): string => `${text.charAt(0).toLowerCase()}${text.slice(1)}`;
   const { what, outlook } = problem;
+  const text = `In that case ${outlook.text.charAt(0).toLowerCase()}${outlook.text.slice(1)}`;
   return {
     ...problem,
     cause: 'undecided',
-    what: `${condition}, ${following(what)}`,
+    what: `${condition}, ${what}`,
     why: `${problem.why} ${why}`,
-    outlook:
-      outlook.ends === 'unknown' ? outlook : { ends: 'unknown', text: `In that case ${following(outlook.text)}` },
+    outlook: outlook.ends === 'unknown' ? outlook : { ends: 'unknown', text },
     questions: [...questions, ...(problem.questions ?? [])],
   };
 }
 
-/** The tablets of a problem of which replicas were shown. */
 function tabletsOf({ tablets }: Evidence, problem: Problem): readonly SeenTablet[] {
   return problem.tablets?.flatMap((id) => tablets.get(id) ?? []) ?? [];
 }
 
 function answersBehind(evidence: Evidence, problem: Problem): readonly Sheet[] {
-  if (problem.harm === 'unrestorable') return [];
-  const lists: readonly List[] = problem.cause === 'no-room' ? ['backends', 'disks'] : ['backends'];
-  return distinct([
-    ...lists.flatMap((list) => sheetsOf(evidence, undefined, problem, list)),
-    ...tabletsOf(evidence, problem).map(({ sheet }) => sheet),
-    ...problem.quotes.map(({ row }) => row.sheet),
-  ]);
+  const { backends, disks, replicas } = listsOf(evidence, undefined, problem);
+  const all = [...backends, ...(problem.cause === 'no-room' ? disks : []), ...replicas, ...sheetsOf(problem.quotes)];
+  return problem.harm === 'unrestorable' ? [] : all;
 }
 
-function sheetsOf(
-  evidence: Evidence,
-  snapshots: Snapshots | undefined,
-  problem: Problem,
-  list: List,
-): readonly Sheet[] {
-  switch (list) {
-    case 'backends':
-      return [...evidence.backends.slice(0, 1), ...problem.quotes.filter(({ row }) => has(row.sheet, 'BeId'))].map(
-        ({ row }) => row.sheet,
-      );
-    case 'disks':
-      return evidence.disks.map(({ row }) => row.sheet);
-    case 'replicas':
-      return tabletsOf(evidence, problem).map(({ sheet }) => sheet);
-    case 'tasks':
-      return [evidence.lists.get('running') ?? []].flat();
-    default:
-      return [snapshots?.jobs, snapshots?.listed].flatMap((rows) => rows?.[0]?.sheet ?? []);
-  }
+function listsOf(evidence: Evidence, snapshots: Snapshots | undefined, problem: Problem) {
+  const loads = sheetsOf(problem.quotes).filter((sheet) => has(sheet, 'BeId'));
+  return {
+    backends: [...sheetsOf(evidence.backends.slice(0, 1)), ...loads],
+    disks: sheetsOf(evidence.disks),
+    replicas: tabletsOf(evidence, problem).map(({ sheet }) => sheet),
+    tasks: [evidence.lists.get('running') ?? []].flat(),
+    snapshots: [snapshots?.jobs, snapshots?.listed].flatMap((rows) => rows?.[0]?.sheet ?? []),
+  };
+}
+
+function sheetsOf(shown: readonly Pick<Quote, 'row'>[] = []): readonly Sheet[] {
+  return shown.map(({ row }) => row.sheet);
 }

@@ -2,16 +2,29 @@ import { grouped } from '../../../model/lists.ts';
 import { memoized } from '../../../model/memo.ts';
 import { profiles } from '../../../model/profile.ts';
 import { configOf } from '../../../model/replication/config.ts';
-import { sharesData } from '../evidence/backends.ts';
-import { type Evidence, settingOf } from '../evidence/evidence.ts';
-import { type Home, mayBeSame, placed, tabletOfPath } from '../evidence/homes.ts';
-import { has, latestIn, type Row, rowsWith, type Sheet } from '../evidence/sheets.ts';
-import { byAge, intervalName, ZONES_MS } from '../evidence/snapshots.ts';
-import { UNNAMED } from '../evidence/tablets.ts';
-import { isOpen } from '../evidence/tasks.ts';
+import {
+  byAge,
+  type Evidence,
+  type Home,
+  has,
+  intervalName,
+  isOpen,
+  latestIn,
+  mayBeSame,
+  placed,
+  type Row,
+  rowsWith,
+  type Sheet,
+  settingOf,
+  sharesData,
+  tabletOfPath,
+  UNNAMED,
+  versionOf,
+  ZONES_MS,
+} from '../evidence/index.ts';
 import type { Quote } from '../problem.ts';
 import { reasonOf } from '../problems/obstacles.ts';
-import { silentMsOf, zoneMsOf } from '../problems/reachability.ts';
+import { REPORTED_MS, silentMsOf, zoneMsOf } from '../problems/reachability.ts';
 import { isUnfinished } from '../problems/snapshots.ts';
 import { hostsLeft } from '../problems/tabletWords.ts';
 import { isNormal } from './normalCells.ts';
@@ -74,12 +87,10 @@ const plainStatements = [
   /^SELECT (?:\*|[\w`]+(?: ?, ?[\w`]+)*) FROM \S*(?:cluster_snapshot\w+|partitions_meta)`?(?: ORDER BY \w+(?: \w+SC)?)?$/i,
 ];
 
-/** Whether it shows a view as it is: without a filter, a limit or an expression. */
 export function isPlainStatement(sql: string): boolean {
   return plainStatements.some((plain) => plain.test(sql.replace(/\s+/g, ' ')));
 }
 
-/** Cells that may be secret. */
 const secret = /^value$|secret|passw|pwd|token|credential|.key$|params|properties/i;
 
 /** The rows of an answer that nothing vouches for. Each has its first cell and those that are not normal, or else its first few. */
@@ -123,19 +134,16 @@ function keepsUp(row: Row): boolean {
   return isLed === true && isAlike && behind < 1_000 && heardMs - (row.moment('LastHeartbeat') ?? 0) < 60_000;
 }
 
-/** By then a backend has reported its replicas several times. */
-const SETTLED_MS = 300_000;
-
 /** A paste cannot show whether a node stays up that has only just started, or that has started or changed its disks between two lists. */
 function isSteady(row: Row, { backends }: Known): boolean {
   const latest = backends.find(({ id }) => id === row.id('BackendId'))?.row ?? row;
-  const isNew = Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime', 'StartTime')) < SETTLED_MS;
+  const isNew = Number(row.moment('LastHeartbeat')) - Number(row.moment('LastStartTime', 'StartTime')) < REPORTED_MS;
   return !isNew && areAlike([row, latest], 'LastStartTime', 'TotalCapacity');
 }
 
 /** In a paste, another time zone looks the same as reports that have stopped. */
 function hasReported(row: Row, { backends, isCopied }: Known): boolean {
-  return sharesData(backends) || Math.abs(silentMsOf(row, isCopied ? 0 : zoneMsOf(row.sheet))) < SETTLED_MS;
+  return sharesData(backends) || Math.abs(silentMsOf(row, isCopied ? 0 : zoneMsOf(row.sheet))) < REPORTED_MS;
 }
 
 const showsData = memoized(({ sheets }: Known) =>
@@ -189,7 +197,7 @@ const visibleVersionsIn = memoized(({ sheets }: Known) => {
   const partitions = rowsWith(sheets, 'VisibleVersion|VISIBLE_VERSION').map(placed);
   return memoized((home: Home) => {
     const own = partitions.filter((each) => mayBeSame(each.home, home));
-    return new Set(own.map(({ row }) => row.id('VisibleVersion', 'VISIBLE_VERSION')));
+    return new Set(own.map(versionOf));
   });
 });
 

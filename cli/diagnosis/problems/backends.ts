@@ -1,29 +1,39 @@
 import { grouped } from '../../../model/lists.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { counted } from '../../../reports/text.ts';
-import { heardAtMs, type SeenBackend, sharesData } from '../evidence/backends.ts';
-import { type Evidence, settingOf } from '../evidence/evidence.ts';
-import type { Row } from '../evidence/sheets.ts';
-import { ZONES_MS } from '../evidence/snapshots.ts';
-import { allTasks, isOpen } from '../evidence/tasks.ts';
-import { asking, endedBy, type Problem, type Proviso, provided, quotesOf, type Remedy, stuck } from '../problem.ts';
 import {
-  anew,
-  colocateQuestion,
-  settingsQuestion,
-  statisticQuestion,
-  unhealthyQuestions,
-  unseenTasks,
-} from '../questions.ts';
-import { settingStep, stepOf } from '../remedies.ts';
-import { backendsText, backendsThat, durationText, sentence } from '../words.ts';
+  allTasks,
+  deadIds,
+  type Evidence,
+  heardAtMs,
+  isOpen,
+  type Row,
+  replicationNumOf,
+  type SeenBackend,
+  settingOf,
+  sharesData,
+  ZONES_MS,
+} from '../evidence/index.ts';
+import {
+  asking,
+  endedBy,
+  type Problem,
+  type Proviso,
+  provided,
+  quotesOf,
+  type Reason,
+  type Remedy,
+  stuck,
+} from '../problem.ts';
+import * as ask from '../questions.ts';
+import { addition, keeping, revival, settingStep } from '../remedies.ts';
+import { backendsText, backendsThat, durationText, idsOf } from '../words.ts';
 import { hasColocation } from './beyond.ts';
 import { objectionIn } from './heartbeats.ts';
 import { meanings } from './meanings.ts';
-import { loadsEnd } from './openLoads.ts';
-import { tabletRules } from './rules.ts';
+import { loadsEnd } from './obstacles.ts';
 import { backendColumns } from './tablets.ts';
-import { hostsLeft, shortageText } from './tabletWords.ts';
+import { causedBy, hostsLeft, shortageText } from './tabletWords.ts';
 
 /** Dead and leaving backends, unless a problem with tablets has told of them. */
 export function backendProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
@@ -50,52 +60,41 @@ function shownBy(backends: readonly SeenBackend[]) {
     harm: 'weakened',
     quotes: quotesOf(backends, backendColumns),
     messages: backends.map(({ row }) => row.text('ErrMsg') ?? ''),
-    backends: backends.map(({ id }) => id),
+    backends: idsOf(backends),
   } as const;
 }
 
-function areText(ids: readonly number[], what: string): string {
-  return `${backendsThat(ids, 'is', 'are')} ${what}`;
-}
-
-/** What gives tablets with so many replicas enough backends. */
 export function shortageRemedies(evidence: Evidence, wanted: number): readonly Remedy[] {
   const lacking = wanted - hostsLeft(evidence);
-  const dead = evidence.backends.filter(({ alive, decommissioned }) => !alive && !decommissioned).map(({ id }) => id);
-  const leaving = evidence.backends.filter(({ alive, decommissioned }) => alive && decommissioned).map(({ id }) => id);
-  const measures = [
-    ...(dead.length >= lacking ? [{ act: 'start backends', backends: dead } as const] : []),
-    ...(leaving.length >= lacking ? [{ act: 'cancel decommission', backends: leaving } as const] : []),
+  const dead = deadIds(evidence.backends.filter(({ decommissioned }) => !decommissioned));
+  const leaving = idsOf(evidence.backends.filter(({ alive, decommissioned }) => alive && decommissioned));
+  return [
+    dead.length >= lacking && revival(evidence, dead),
+    leaving.length >= lacking && keeping(evidence, leaving),
     // No new backend helps a tablet that lies on dead ones only.
-    ...(dead.length < wanted ? [{ act: 'add backends', backends: [], count: lacking } as const] : []),
-  ];
-  return measures.map((measure) => [stepOf(evidence, measure)]);
+    dead.length < wanted && addition(lacking),
+  ].flatMap((step) => (step ? [[step]] : []));
 }
 
 /** Without any replica: a partition asks for more than there are hosts, or the tablets of a database have more on average. */
 function shortageProblem(evidence: Evidence, failing: readonly SeenBackend[]): Problem | undefined {
-  const asking = evidence.catalog.partitions.map(({ row }) => ({
-    row,
-    wanted: row.id('ReplicationNum', 'REPLICATION_NUM') ?? 0,
-  }));
+  const asking = evidence.catalog.partitions.map((each) => ({ row: each.row, wanted: replicationNumOf(each) ?? 0 }));
   const having = evidence.statistic.rows.map((row) => ({ row, wanted: replicasEach(row) }));
   const short = [...asking, ...having].find(({ wanted }) => wanted > hostsLeft(evidence));
   if (short === undefined || failing.length === 0 || !evidence.hasAllBackends) return undefined;
   const shown = shownBy(failing);
   return {
     ...shown,
-    cause: 'too-few-backends',
     what: shortageText(evidence, {
       replicas: counted(short.wanted, 'replica'),
-      flaws: areText(shown.backends, 'dead'),
+      flaws: `${backendsThat(shown.backends, 'is')} dead`,
     }),
     quotes: [...shown.quotes, ...quotesOf([short.row], 'PartitionName|ReplicationNum|DbName|TabletNum|ReplicaNum')],
-    ...tabletRules['too-few-backends'],
-    outlook: stuck,
-    remedies: shortageRemedies(evidence, short.wanted),
+    ...causedBy('too-few-backends'),
+    ...endedBy(...shortageRemedies(evidence, short.wanted)),
     provisos: asking.includes(short)
       ? []
-      : provided('the tablets are meant to have as many replicas as they have', unhealthyQuestions(evidence)),
+      : provided('the tablets are meant to have as many replicas as they have', ask.unhealthy(evidence)),
   };
 }
 
@@ -115,23 +114,20 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
   return {
     ...shown,
     cause: 'backend-dead',
-    what: sentence(areText(shown.backends, `dead${since}`)),
+    what: `${backendsThat(shown.backends, 'is')} dead${since}`,
     why: sharesData(evidence.backends)
       ? 'With shared data a backend holds no replicas. The others do its work meanwhile.'
       : `Replicas on a dead backend are neither read nor written. ${when} are made anew, where a complete copy lives and another backend is free. A tablet whose only replica lies there has no source and is never made anew, so keep the disks of the backend.`,
     clauses: ['R08'],
-    outlook: {
-      ends: 'not by itself',
-      text: 'The frontend does not start a backend, and keeps a dead one on its list.',
-    },
-    remedies: [[stepOf(evidence, { act: 'start backends', backends: shown.backends })]],
-    questions: holdsSome && evidence.tablets.size === 0 ? unhealthyQuestions(evidence) : [],
+    outlook: { ...stuck, text: 'The frontend does not start a backend, and keeps a dead one on its list.' },
+    remedies: [[revival(evidence, shown.backends)]],
+    questions: holdsSome && evidence.tablets.size === 0 ? ask.unhealthy(evidence) : [],
   };
 }
 
 function objectingProblem(evidence: Evidence, objecting: readonly SeenBackend[], objection: string): Problem {
-  const them = `${objecting.length > 1 ? 'each of the ' : ''}${backendsText(objecting.map(({ id }) => id))}`;
-  const [what, { why }] = [sentence(`${them} runs, but ${objection}`), meanings.heartbeat];
+  const them = `${objecting.length > 1 ? 'each of the ' : ''}${backendsText(idsOf(objecting))}`;
+  const [what, { why }] = [`${them} runs, but ${objection}`, meanings.heartbeat];
   return { ...deadProblem(evidence, objecting), cause: 'heartbeat-refused', what, why, outlook: stuck };
 }
 
@@ -141,28 +137,24 @@ function leavingProblem(evidence: Evidence, leaving: readonly SeenBackend[], tol
   const shown = shownBy(leaving);
   const left = leaving.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
   const still = left === 0 ? '' : `, with ${counted(left, 'replica')} still there`;
-  const what = sentence(areText(shown.backends, `being decommissioned${still}`));
+  const what = `${backendsThat(shown.backends, 'is')} being decommissioned${still}`;
   const base = { ...shown, what, why: leaves, clauses: ['R08', 'R11'] } as const;
   const { statistic, config } = evidence;
   if (told.length > 0) return { ...base, cause: 'decommission-under-way', ...afterRepairs(evidence, told) };
   const isBusy = allTasks(evidence).some((task) => isOpen(task) || task.agoMs < 3 * config.checkerIntervalMs);
-  const questions = [...unhealthyQuestions(evidence), ...unseenTasks(evidence, 'pending', 'running', 'history')];
+  const questions = [...ask.unhealthy(evidence), ...ask.unseenTasks(evidence, 'pending', 'running', 'history')];
   const mayBeOthers = hasColocation(evidence) || sharesData(evidence.backends);
   if (statistic.tablets === undefined || statistic.unhealthy > 0 || isBusy || mayBeOthers)
     return { ...base, ...asking(...questions) };
   if (!areAllElsewhere(evidence)) {
     const why = `${leaves} The statistic calls no tablet unhealthy, but nothing shows that it is newer than the decommission.`;
     const isAbove = (statistic.rows[0]?.sheet.line ?? 0) < (leaving[0]?.row.sheet.line ?? 0);
-    return { ...base, why, ...asking(...(isAbove ? [anew(statisticQuestion)] : []), ...questions, colocateQuestion) };
+    return { ...base, why, ...asking(...(isAbove ? [ask.anew(ask.statistic)] : []), ...questions, ask.colocation) };
   }
   return { ...base, ...ofLeftovers(evidence, shown.backends) };
 }
 
-/** For replicas that no table has. */
-function ofLeftovers(
-  evidence: Evidence,
-  ids: readonly number[],
-): Pick<Problem, 'cause' | 'why' | 'outlook' | 'remedies' | 'provisos'> {
+function ofLeftovers(evidence: Evidence, ids: readonly number[]): Reason {
   const inMs = Number(settingOf(evidence.config, 'catalog_trash_expire_second')) * 1000;
   const stayedMs = stayedMsIn(evidence, ids);
   if (stayedMs > inMs) {
@@ -180,8 +172,8 @@ function ofLeftovers(
       text: `It ends by itself, at the latest when the bin lets them go, ${durationText(inMs)} after they were dropped. Any that stay longer have leaked.`,
     },
     provisos: [
-      ...provided('no surplus replica waits for its removal', unseenTasks(evidence, 'pending')),
-      ...provided('none of them belongs to a colocate group', [colocateQuestion]),
+      ...provided('no surplus replica waits for its removal', ask.unseenTasks(evidence, 'pending')),
+      ...provided('none of them belongs to a colocate group', [ask.colocation]),
     ],
   };
 }
@@ -213,7 +205,7 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
   const hasAll = tablets !== undefined && told.flatMap((each) => each.tablets ?? []).length >= unhealthy;
   const provisos = [
     ...new Map(told.flatMap((each) => each.provisos ?? []).map((proviso) => [proviso.text, proviso])).values(),
-    ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : unhealthyQuestions(evidence)),
+    ...provided('the tablets that were not shown can be repaired too', hasAll ? [] : ask.unhealthy(evidence)),
     ...ifDropped(evidence),
     // A load that is open shows in no view until a task waits for it.
     ...(told.some((each) => each.provisos?.some((proviso) => loadsEnd.includes(proviso))) ? [] : loadsEnd),
@@ -224,13 +216,13 @@ function afterRepairs(evidence: Evidence, told: readonly Problem[]): Pick<Proble
 const dropping = 'drop_backend_after_decommission';
 
 function ifDropped({ settings }: Evidence): readonly Proviso[] {
-  const questions = settings.has(dropping) ? [] : [settingsQuestion(dropping, 'whether that is so')];
+  const questions = settings.has(dropping) ? [] : [ask.settings(dropping, 'whether that is so')];
   return provided(`${dropping} is true`, questions);
 }
 
 function emptiedProblem(evidence: Evidence, empty: readonly SeenBackend[]): Problem {
   const shown = shownBy(empty);
-  const what = sentence(areText(shown.backends, 'decommissioned and empty, but still listed'));
+  const what = `${backendsThat(shown.backends, 'is')} decommissioned and empty, but still listed`;
   const remedies = [[settingStep('let the frontend take it off the list', dropping, true)]];
   const why = `An empty backend is dropped after its decommission only while ${dropping} is true.`;
   const base = { ...shown, harm: 'uneven', what, why, clauses: ['R11'] } as const;

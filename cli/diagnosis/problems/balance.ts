@@ -1,9 +1,19 @@
+import { grouped } from '../../../model/lists.ts';
+import { referenceRules } from '../../../model/replication/rules.ts';
 import { counted } from '../../../reports/text.ts';
-import { heardAtMs, sharesData } from '../evidence/backends.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import type { Home } from '../evidence/homes.ts';
-import { has, type Row, rowsWith } from '../evidence/sheets.ts';
-import { allTasks, isOpen, type SeenTask } from '../evidence/tasks.ts';
+import {
+  allTasks,
+  type Evidence,
+  type Home,
+  has,
+  heardAtMs,
+  isOpen,
+  lastWith,
+  type Row,
+  rowsWith,
+  type SeenTask,
+  sharesData,
+} from '../evidence/index.ts';
 import {
   type Hindrance,
   hindrancesIn,
@@ -12,41 +22,36 @@ import {
   switchesIn,
   switchName,
 } from '../forecast/hindrances.ts';
-import { picksMoves } from '../forecast/moves.ts';
-import { advice, type Problem, provided, type Question, quotesOf, stuck, untold } from '../problem.ts';
+import { balanced, emptySpace, type Layout, picksMoves, type Store, storesIn } from '../forecast/moves.ts';
 import {
-  backendsQuestion,
-  colocateQuestion,
-  disksQuestion,
-  settingsQuestion,
-  statisticQuestion,
-  tablesQuestions,
-  unseenTasks,
-} from '../questions.ts';
-import { distinct, durationText, listed, sentence } from '../words.ts';
-import { byPace } from './clones.ts';
-import { getsEven, isEven, type Unevenness, unevennessIn } from './unevenness.ts';
+  advice,
+  asking,
+  backendsTold,
+  endedBy,
+  type Problem,
+  provided,
+  type Question,
+  quotesOf,
+  type Reason,
+} from '../problem.ts';
+import * as ask from '../questions.ts';
+import { distinct, durationText, listed, percentText } from '../words.ts';
+import { byPace } from './tasks.ts';
 
 const columns =
   'BackendId|BeId|RootPath|StorageMedium|TabletNum|ReplicaNum|DataUsedCapacity|OtherUsedCapacity|UsedPct|MaxDiskUsedPct|TotalUsedPct|UsedPercent|Class';
-const settings = settingsQuestion('balanc', 'whether balancing is switched on, and where its thresholds lie');
+const settings = ask.settings('balanc', 'whether balancing is switched on, and where its thresholds lie');
 const rule = 'The balancer moves replicas of healthy tablets from fuller to emptier places of the same medium.';
 
-/** What is said of an unevenness. Its `why` follows the rule. */
-type Reason = Pick<Problem, 'cause' | 'why' | 'outlook' | 'remedies' | 'provisos' | 'questions'>;
-
-/** Uneven backends and disks, and why nothing is moved. */
 export function balanceProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
   // Moves that fail are the reason why it stays uneven.
   if (sharesData(evidence.backends) || told.some(({ harm }) => harm === 'uneven')) return [];
-  const full = new Set(
-    told.flatMap(({ cause, backends = [] }) => (cause === 'disk-full' || cause === 'no-room' ? backends : [])),
-  );
+  const full = backendsTold(told, 'disk-full', 'no-room');
   const found = unevennessIn(evidence).filter(
     ({ stores, backendId, cluttered = -1 }) => !full.has(stores.length === 0 ? backendId : cluttered),
   );
   if (found.length === 0) return calledUneven(evidence);
-  const checks = tablesQuestions(evidence);
+  const checks = ask.tableStates(evidence);
   return found.flatMap((uneven) => {
     const reason = reasonOf(evidence, uneven);
     if (reason === undefined) return [];
@@ -63,7 +68,7 @@ function problemOf(reason: Reason, shown: Pick<Problem, 'what' | 'quotes' | 'bac
 function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   const { stores, backendId, between } = uneven;
   const { config } = evidence;
-  if (stores.length === 0) return undecided('The text does not show the disks.', [disksQuestion(backendId)]);
+  if (stores.length === 0) return { why: 'The text does not show the disks.', ...asking(ask.disks(backendId)) };
   const moves = movesIn(evidence, between);
   if (moves.length > 0 && !config.disableBalance) return underWay(evidence, moves.filter(isOpen).length);
   const clutter = otherFiles(stores);
@@ -71,7 +76,7 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
   if (uneven.cluttered !== undefined && isEven(between, clutter.remove(layout).stores)) return hindered([clutter]);
   const immovable = (why: string): Reason =>
     uneven.cluttered === undefined
-      ? { cause: 'nothing-can-move', why, outlook: stuck, remedies: [[makeRoom]] }
+      ? { cause: 'nothing-can-move', why, ...endedBy([makeRoom]) }
       : hindered([clutter], [clutter.step, makeRoom]);
   if (between === 'backends' && holdsAll(evidence, uneven))
     return immovable(`But backend ${backendId} has a replica of every tablet already, and takes no second one.`);
@@ -101,7 +106,7 @@ function reasonOf(evidence: Evidence, uneven: Unevenness): Reason | undefined {
 }
 
 function hindered(blocking: readonly [Hindrance, ...Hindrance[]], steps = blocking.map(({ step }) => step)): Reason {
-  return { cause: blocking[0].cause, why: blocking.map(({ why }) => why).join(' '), outlook: stuck, remedies: [steps] };
+  return { cause: blocking[0].cause, why: blocking.map(({ why }) => why).join(' '), ...endedBy(steps) };
 }
 
 /** For a difference that no setting of the balancer takes away. */
@@ -111,37 +116,27 @@ const makeRoom = advice('where a difference stays, enlarge the fuller disks befo
 function allAltered({ catalog, statistic }: Evidence): readonly Home[] {
   const latest = new Map(catalog.tables.map((table) => [table.home.tableId ?? table.home.table, table]));
   const altered = [...latest.values()].filter(({ row }) => (row.word('State') ?? 'NORMAL') !== 'NORMAL');
-  const count = statistic.rows.reduce((sum, row) => sum + (row.id('TableNum') ?? Number.POSITIVE_INFINITY), 0);
+  const count = statistic.rows.reduce((sum, row) => sum + (row.id('TableNum') ?? Infinity), 0);
   const named = (id: number | undefined) => statistic.rows.find((row) => row.id('DbId') === id)?.word('DbName');
   return statistic.tablets === undefined || altered.length < count
     ? []
     : altered.map(({ home }) => ({ ...home, database: home.database ?? named(home.databaseId) }));
 }
 
-function undecided(why: string, questions: readonly Question[]): Reason {
-  return { cause: 'undecided', why, outlook: untold, questions };
-}
-
 function underWay(evidence: Evidence, open: number): Reason {
   const text = `${byPace(evidence, Math.max(1, open)).text} Then the next moves are picked.`;
-  const why =
-    open === 0
-      ? 'It is at work: moves have just finished.'
-      : `It is at work, with ${counted(open, 'move')} waiting or running.`;
-  const provisos = provided('the moves succeed', unseenTasks(evidence, 'history'));
+  const why = `It is at work${open === 0 ? ': moves have just finished' : `, with ${counted(open, 'move')} waiting or running`}.`;
+  const provisos = provided('the moves succeed', ask.unseenTasks(evidence, 'history'));
   return { cause: 'balance-under-way', why, outlook: { ends: 'by itself', text }, provisos };
 }
 
 /** The model picks moves, and the text shows none. */
 function wouldMove(evidence: Evidence, uneven: Unevenness): Reason {
   const open = openQuestions(evidence, uneven);
-  if (open.length > 0)
-    return undecided('By its rules it would move some here, and the text does not show whether it does.', open);
-  if (!isNew(evidence, uneven.backendId))
-    return undecided(
-      'By its rules it would move some here, but no move is listed. It leaves out colocate tables, tables that are being altered, tablets that are unhealthy or too large, and partitions whose few tablets cannot be spread more evenly.',
-      [colocateQuestion],
-    );
+  const would = 'By its rules it would move some here';
+  if (open.length > 0) return { why: `${would}, and the text does not show whether it does.`, ...asking(...open) };
+  const why = `${would}, but no move is listed. It leaves out colocate tables, tables that are being altered, tablets that are unhealthy or too large, and partitions whose few tablets cannot be spread more evenly.`;
+  if (!isNew(evidence, uneven.backendId)) return { why, ...asking(ask.colocation) };
   const text = `It ends by itself. The first moves are picked within ${durationText(evidence.config.statisticsIntervalMs)}.`;
   return {
     cause: 'balance-under-way',
@@ -172,34 +167,30 @@ function holdsAll({ statistic: { tablets = 0 } }: Evidence, uneven: Unevenness):
   return tablets > 0 && replicasOn(uneven) >= tablets;
 }
 
-/** By the statistic, or else by the size of the partitions that were shown. One, if nothing tells, or only one table is meant. */
-function partitionsIn({ statistic: { rows }, catalog }: Evidence, { stores }: Unevenness): number {
-  if (stores.some(({ row }) => has(row.sheet, 'Percent|Graph'))) return 1;
-  if (rows.length > 0) return rows.reduce((sum, row) => sum + (row.id('IndexNum', 'PartitionNum') ?? 0), 0);
-  const largest = catalog.partitions.reduce(
-    (most, { row }) =>
-      Math.max(most, (row.id('Buckets') ?? Number.POSITIVE_INFINITY) * (row.id('ReplicationNum') ?? 1)),
-    0,
-  );
-  return largest === 0 ? 1 : stores.reduce((sum, { replicas }) => sum + replicas, 0) / largest;
+/** One, if nothing tells, or only one table is meant. */
+function partitionsIn({ statistic: { rows } }: Evidence, { stores }: Unevenness): number {
+  if (rows.length === 0 || stores.some(({ row }) => has(row.sheet, 'Percent|Graph'))) return 1;
+  return rows.reduce((sum, row) => sum + (row.id('IndexNum', 'PartitionNum') ?? 0), 0);
+}
+
+function unseenSwitch(evidence: Evidence): readonly Question[] {
+  return evidence.settings.has(switchName) ? [] : [settings];
 }
 
 function openQuestions(evidence: Evidence, { stores, backendId, between }: Unevenness): readonly Question[] {
-  const mayHoldAll = new Set(stores.map(({ replicas }) => replicas)).size === 1;
-  const statistic = evidence.statistic.tablets === undefined && between === 'backends' ? [statisticQuestion] : [];
+  const statistic = evidence.statistic.tablets === undefined && between === 'backends' ? [ask.statistic] : [];
   const unknown = stores
     .filter(({ medium, path }) => medium === undefined && path === undefined)
     .map((store) => store.backendId);
   const other = unknown.find((id) => id !== backendId);
   const isOtherKnown = stores.some((store) => store.backendId !== backendId && store.medium !== undefined);
   return [
-    ...(evidence.backends.length === 0 && stores.every(({ dataBytes }) => dataBytes === 0) ? [backendsQuestion] : []),
-    ...(mayHoldAll ? statistic : []),
-    ...(evidence.settings.has(switchName) ? [] : [settings]),
-    ...unseenTasks(evidence, 'running', 'pending'),
-    ...(unknown.includes(backendId) ? [disksQuestion(backendId)] : []),
-    ...(other === undefined || isOtherKnown ? [] : [disksQuestion(other)]),
-    ...unseenTasks(evidence, 'history'),
+    ...(evidence.backends.length === 0 && stores.every(({ dataBytes }) => dataBytes === 0) ? [ask.backends] : []),
+    ...unseenSwitch(evidence),
+    ...ask.unseenTasks(evidence, 'running', 'pending'),
+    ...(unknown.includes(backendId) ? [ask.disks(backendId)] : []),
+    ...(other === undefined || isOtherKnown ? [] : [ask.disks(other)]),
+    ...ask.unseenTasks(evidence, 'history'),
     ...statistic,
   ];
 }
@@ -218,37 +209,167 @@ const balanceStates = ['TabletBalanceStat', 'ClusterDiskBalanceStat', 'BackendDi
 function lackIn(row: Row): string | undefined {
   const state = row.text(...balanceStates) ?? '';
   const [, type] = /"type" ?: ?"(\w+)"/.exec(state) ?? [];
-  const lack = /"balanced" ?: ?false/.test(state)
-    ? type
-    : row.flag('Balanced') === false
-      ? row.text('BalanceType')
-      : undefined;
+  const isLacking = /"balanced" ?: ?false/.test(state) || row.flag('Balanced') === false;
+  const lack = isLacking ? (type ?? row.text('BalanceType')) : undefined;
   return /colocat/i.test(lack ?? '') ? undefined : lack;
 }
 
 /** What the cluster itself calls unbalanced, where no other view shows how much. */
 function calledUneven(evidence: Evidence): readonly Problem[] {
-  const rows = rowsWith(evidence.sheets, ['Balanced', ...balanceStates].join('|')).filter(
-    (row) => lackIn(row) !== undefined,
-  );
+  const rows = rowsWith(evidence.sheets, ['Balanced', ...balanceStates].join('|')).filter(lackIn);
   if (rows.length === 0) return [];
-  const what = sentence(
-    `the cluster calls this unbalanced: ${listed(distinct(rows.flatMap((row) => lackIn(row) ?? [])))}`,
-  );
+  const what = `the cluster calls this unbalanced: ${listed(distinct(rows.flatMap((row) => lackIn(row) ?? [])))}`;
   const open =
     allTasks(evidence).filter((task) => task.isMove && isOpen(task)).length ||
     rows.reduce((sum, row) => sum + (row.id('PendingTablets') ?? 0) + (row.id('RunningTablets') ?? 0), 0);
-  const working =
-    open > 0
-      ? underWay(evidence, open)
-      : undecided('The text shows no move.', [
-          ...(evidence.settings.has(switchName) ? [] : [settings]),
-          ...unseenTasks(evidence, 'running', 'pending', 'history'),
-          backendsQuestion,
-        ]);
+  const questions = [
+    ...unseenSwitch(evidence),
+    ...ask.unseenTasks(evidence, 'running', 'pending', 'history'),
+    ask.backends,
+  ];
+  const working = open > 0 ? underWay(evidence, open) : { why: 'The text shows no move.', ...asking(...questions) };
   const quotes = quotesOf(
     rows,
     `StorageMedium|BalanceType|Balanced|PendingTablets|RunningTablets|${balanceStates.join('|')}`,
   );
   return [problemOf(evidence.config.disableBalance ? hindered([switchedOff]) : working, { what, quotes })];
+}
+
+/** Something that an operator would call uneven. Whether the cluster does too is for the model to say. */
+interface Unevenness {
+  readonly between: 'backends' | 'disks';
+  readonly what: string;
+  readonly rows: readonly Row[];
+  /** What could be evened out. Empty where the disks were not shown. */
+  readonly stores: readonly Store[];
+  /** The backend that should get more, or whose disks differ. */
+  readonly backendId: number;
+  /** The backend that is fuller, if that is only because of other files than replicas. */
+  readonly cluttered?: number | undefined;
+}
+
+function unevennessIn(evidence: Evidence): readonly Unevenness[] {
+  const stores = storesIn(evidence);
+  const acrossBackends = [...betweenBackends(stores), ...ofTable(evidence, stores)];
+  const withinOne = [...grouped(stores, ({ backendId, medium }) => `${backendId} ${medium}`).values()].flatMap(
+    betweenDisks,
+  );
+  return [...acrossBackends.slice(0, 1), ...[...withinOne, ...bySums(evidence, stores)].slice(0, 1)];
+}
+
+/** Whether nothing would be said of these stores: those of the cluster, or the disks of one backend. */
+function isEven(between: Unevenness['between'], stores: readonly Store[]): boolean {
+  return (between === 'disks' ? betweenDisks(stores) : betweenBackends(stores)).length === 0;
+}
+
+/**
+ * Whether the model's balancer makes it so. The disks of a backend must get even with and without moves by the numbers of replicas, which
+ * depend on what was not shown, and also when the backend has given to others what it has above the average.
+ */
+function getsEven(evidence: Evidence, between: Unevenness['between'], layout: Layout): boolean {
+  if (between === 'backends') return isEven(between, balanced(layout));
+  const kept = Math.min(1, dataShareOf(storesIn(evidence)) / dataShareOf(layout.stores) || 1);
+  const drained = layout.stores.map((store) => {
+    const dataBytes = kept * store.dataBytes;
+    return { ...store, dataBytes, freeBytes: store.freeBytes + store.dataBytes - dataBytes };
+  });
+  const withoutCounts = { ...layout, partitions: Infinity };
+  return [layout, withoutCounts, { ...withoutCounts, stores: drained }].every((each) =>
+    isEven(between, balanced(each)),
+  );
+}
+
+function dataShareOf(stores: readonly Store[]): number {
+  return sumOf(stores, 'dataBytes') / sumOf(stores, 'totalBytes');
+}
+
+function betweenBackends(stores: readonly Store[]): readonly Unevenness[] {
+  const media = [...grouped(stores, ({ medium }) => medium ?? 'HDD').values()];
+  return [...byCount(stores, ''), ...media.flatMap((same) => byUse(same, stores))];
+}
+
+/** Shares that differ by less are even, whatever is configured: a high threshold is a reason for unevenness, not a denial of it. */
+const SPREAD = 0.1;
+
+function extremes(members: readonly Store[], amountOf: (store: Store) => number): readonly (Store | undefined)[] {
+  const sorted = members.toSorted((one, other) => amountOf(one) - amountOf(other));
+  return [sorted[0], sorted.at(-1)];
+}
+
+function sumOf(stores: readonly Store[], part: 'totalBytes' | 'freeBytes' | 'dataBytes' | 'replicas'): number {
+  return stores.reduce((all, store) => all + store[part], 0);
+}
+
+function summed(stores: readonly Store[]): readonly Store[] {
+  return [...grouped(stores, ({ backendId }) => backendId).values()].map((own) => ({
+    ...own[0],
+    totalBytes: sumOf(own, 'totalBytes'),
+    freeBytes: sumOf(own, 'freeBytes'),
+    dataBytes: sumOf(own, 'dataBytes'),
+    replicas: sumOf(own, 'replicas'),
+  }));
+}
+
+function shareOf({ totalBytes, freeBytes }: Store): number {
+  return 1 - freeBytes / totalBytes;
+}
+
+/** A backend with less than half of the average, unless its disks are as full as the others. */
+function byCount(stores: readonly Store[], of: string): readonly Unevenness[] {
+  const backends = summed(stores);
+  const [least, most] = extremes(backends, ({ replicas }) => replicas);
+  if (least === undefined || most === undefined || most.replicas - least.replicas < 2) return [];
+  const average = sumOf(backends, 'replicas') / backends.length;
+  const isAsFull = least.dataBytes > 0 && shareOf(least) >= shareOf(most);
+  if (referenceRules.classifyLoad(least.replicas, average, 0.5) !== 'LOW' || isAsFull) return [];
+  const few = least.replicas === 0 ? `has no replica${of}` : `has only ${least.replicas} replicas${of}`;
+  const what = `backend ${least.backendId} ${few}, while backend ${most.backendId} has ${most.replicas}`;
+  return [{ between: 'backends', what, rows: [least.row, most.row], stores, backendId: least.backendId }];
+}
+
+function spreadOf(stores: readonly Store[], toldBy: (least: Store, most: Store) => Omit<Unevenness, 'rows'>) {
+  const [least, most] = extremes(stores, shareOf);
+  if (least === undefined || most === undefined || shareOf(most) - shareOf(least) <= SPREAD) return [];
+  const isCluttered = dataShareOf([most]) - dataShareOf([least]) <= SPREAD / 2;
+  return [{ ...toldBy(least, most), rows: [most.row, least.row], cluttered: isCluttered ? most.backendId : undefined }];
+}
+
+function fullText(store: Store): string {
+  return percentText(shareOf(store));
+}
+
+function byUse(same: readonly Store[], stores: readonly Store[]): readonly Unevenness[] {
+  return spreadOf(summed(same), (least, most) => {
+    const what = `backend ${most.backendId} is ${fullText(most)} full, and backend ${least.backendId} only ${fullText(least)}`;
+    return { between: 'backends', what, stores, backendId: least.backendId };
+  });
+}
+
+/** ADMIN SHOW REPLICA DISTRIBUTION lists every backend, also those that can take nothing. */
+function ofTable({ sheets, backends }: Evidence, stores: readonly Store[]): readonly Unevenness[] {
+  const rows = lastWith(sheets, 'BackendId', 'ReplicaNum', 'Percent|Graph')?.rows ?? [];
+  const counts = rows.flatMap((row) => {
+    const [backendId, replicas] = [row.id('BackendId'), row.id('ReplicaNum')];
+    const store = stores.find((each) => each.backendId === backendId);
+    if (backendId === undefined || replicas === undefined || (backends.length > 0 && store === undefined)) return [];
+    return [{ ...emptySpace, row, backendId, replicas, path: undefined, medium: store?.medium }];
+  });
+  return byCount(counts, ' of the table');
+}
+
+function betweenDisks(stores: readonly Store[]): readonly Unevenness[] {
+  return spreadOf(stores, (least, most) => {
+    const on = most.backendId === 0 ? '' : `on backend ${most.backendId}, `;
+    const what = `${on}the disk ${most.path} is ${fullText(most)} full, and ${least.path} only ${fullText(least)}`;
+    return { between: 'disks', what: what, stores, backendId: most.backendId };
+  });
+}
+
+function bySums({ backends }: Evidence, stores: readonly Store[]): readonly Unevenness[] {
+  return backends.flatMap(({ id, row, disks }) => {
+    const [whole = 1, fullest = 0] = [row.share('UsedPct'), row.share('MaxDiskUsedPct')];
+    if (disks.length > 0 || fullest - whole <= SPREAD || !stores.some(({ backendId }) => backendId === id)) return [];
+    const what = `one disk of backend ${id} is ${percentText(fullest)} full, while the whole backend is at ${percentText(whole)}`;
+    return [{ between: 'disks', what, rows: [row], stores: [], backendId: id } as const];
+  });
 }

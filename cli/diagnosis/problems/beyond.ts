@@ -1,6 +1,4 @@
-import type { Evidence } from '../evidence/evidence.ts';
-import { mayBeSame } from '../evidence/homes.ts';
-import { type Row, rowsWith } from '../evidence/sheets.ts';
+import { allTasks, type Evidence, mayBeSame, type Row, rowsWith } from '../evidence/index.ts';
 
 /* What the text shows, and the model has no rules for. No cause is named for it. */
 
@@ -11,22 +9,17 @@ function groupsIn({ sheets }: Evidence): readonly Row[] {
   return rowsWith(sheets, 'GroupId', 'IsStable');
 }
 
-/** Whether anything shows that the cluster has colocate groups. */
 export function hasColocation(evidence: Evidence): boolean {
-  const { sheets, tasks } = evidence;
+  const columns = ['Create Table', 'TabletBalanceStat', 'BalanceType'];
+  const isOfGroup = (row: Row) =>
+    row.flag('Balanced') !== true && /colocat(?:e_with|ion)/i.test(row.text(...columns) ?? '');
   return (
     groupsIn(evidence).length > 0 ||
-    [...tasks.values()].flat().some(({ status }) => status.startsWith('COLOCATE')) ||
-    rowsWith(sheets, 'Create Table|TabletBalanceStat').some((row) =>
-      /"colocate_with"|COLOCATION_GROUP/.test(row.text('Create Table', 'TabletBalanceStat') ?? ''),
-    ) ||
-    rowsWith(sheets, 'BalanceType').some(
-      (row) => row.flag('Balanced') === false && /colocat/i.test(row.text('BalanceType') ?? ''),
-    )
+    allTasks(evidence).some(({ status }) => status.startsWith('COLOCATE')) ||
+    rowsWith(evidence.sheets, columns.join('|')).some(isOfGroup)
   );
 }
 
-/** Whether a backend has a location label. */
 export function hasLabels({ backends }: Evidence): boolean {
   return backends.some(({ row }) => row.text('Location')?.includes(':'));
 }

@@ -2,22 +2,21 @@ import { hardDiskLimitOf } from '../../../model/replication/configItems.ts';
 import type { Config } from '../../../model/replication/state.ts';
 import { roomWithin } from '../../../model/replication/usage.ts';
 import { counted } from '../../../reports/text.ts';
-import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import type { Row } from '../evidence/sheets.ts';
-import { type Finding, isProblem, type Outlook, type Problem, quotesOf, type Step, stuck, untold } from '../problem.ts';
-import { backendsQuestion, disksQuestion } from '../questions.ts';
-import { diskReturn, ROOM } from '../remedies.ts';
+import { type Evidence, isDiskless, type Row, type SeenBackend, sharesData } from '../evidence/index.ts';
+import { asking, backendsTold, endedBy, type Outlook, type Problem, quotesOf, stuck } from '../problem.ts';
+import * as ask from '../questions.ts';
+import { diskReturn, roomOn } from '../remedies.ts';
 import {
   agreeing,
   backendsText,
   backendsThat,
   distinct,
   gigabytesText,
+  idsOf,
   listed,
   ofBackends,
   percentText,
-  sentence,
+  plural,
 } from '../words.ts';
 
 type Limit = Config['diskLimit'];
@@ -35,22 +34,20 @@ interface Filled {
 const columns = 'BackendId|RootPath|State|UsedPct|MaxDiskUsedPct|TotalUsedPct|OtherUsedCapacity|AvailCapacity';
 
 /** Disks that are full or offline, unless a problem with tablets has told of them. */
-export function diskFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
-  const known = new Set(told.flatMap(({ cause, backends = [] }) => (cause === 'no-room' ? backends : [])));
+export function diskProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
+  const [known, silent] = [backendsTold(told, 'no-room'), backendsTold(told, 'no-room', 'reports-missing')];
   const offline = evidence.disks.filter(({ isOnline, backendId = -1 }) => !isOnline && !known.has(backendId));
-  const silent = told.flatMap(({ cause, backends = [] }) => (cause === 'reports-missing' ? backends : []));
-  const diskless = evidence.backends.filter(
-    (backend) => isDiskless(backend) && !known.has(backend.id) && !silent.includes(backend.id),
-  );
-  const full = fullFindings(evidence, known);
+  const diskless = evidence.backends.filter((backend) => isDiskless(backend) && !silent.has(backend.id));
   return [
-    ...full.map((each) => (isProblem(each) && evidence.config.disableBalance ? { ...each, outlook: stuck } : each)),
+    ...fullProblems(evidence, known).map((each) =>
+      evidence.config.disableBalance ? { ...each, outlook: stuck } : each,
+    ),
     ...(offline.length === 0 ? [] : [offlineProblem(offline)]),
     ...(diskless.length === 0 || sharesData(evidence.backends) ? [] : [disklessProblem(diskless)]),
   ];
 }
 
-function fullFindings(evidence: Evidence, known: ReadonlySet<number>): readonly Finding[] {
+function fullProblems(evidence: Evidence, known: ReadonlySet<number>): readonly Problem[] {
   const { config } = evidence;
   const [filled, soft] = [filledIn(evidence), config.diskLimit];
   const hard = config.hasHardDiskLimit === true ? hardDiskLimitOf(config) : undefined;
@@ -58,24 +55,16 @@ function fullFindings(evidence: Evidence, known: ReadonlySet<number>): readonly 
   const blamed = distinct(errors.flatMap((error) => error.blamed));
   if (hard !== undefined) {
     // The error tells what the sums of a backend leave open.
-    const isBlamed = ({ backend, share }: Filled): boolean => share >= hard.share && blamed.includes(backend?.id ?? -1);
+    const isBlamed = ({ backend, share }: Filled) => share >= hard.share && blamed.includes(backend?.id ?? -1);
     const refusing = filled.filter((disk) => isBeyond(disk, hard) || isBlamed(disk));
     if (refusing.length > 0) return [fullProblem(refusing, hard, 'loads')];
     if (errors.length > 0 && filled.length === 0) return [saidFullProblem(blamed, hard)];
   }
-  const others = filled.filter(({ backend }) => !known.has(backend?.id ?? -1));
-  const closed = others.filter((disk) => isBeyond(disk, soft));
-  const mayRefuse = hard !== undefined && closed.some(({ share }) => share > hard.share);
-  const more = mayRefuse
-    ? ` Loads are refused too once it has less than ${gigabytesText(hard.reserveBytes)} free.`
-    : '';
-  if (closed.length > 0) return [fullProblem(closed, soft, 'new replicas', more)];
-  const unsure = others.filter(({ path, share }) => path === undefined && share > soft.share);
-  const text = `${sentence(fullText(unsure))} Whether it still takes data depends on its size.`;
-  return idsOf(unsure).length === 0 ? [] : [{ text, questions: idsOf(unsure).map(disksQuestion) }];
+  const closed = filled.filter((disk) => isBeyond(disk, soft) && !known.has(disk.backend?.id ?? -1));
+  return closed.length === 0 ? [] : [fullProblem(closed, soft, 'new replicas')];
 }
 
-function idsOf(disks: readonly Filled[]): readonly number[] {
+function ownersOf(disks: readonly Filled[]): readonly number[] {
   return distinct(disks.flatMap(({ backend }) => backend?.id ?? []));
 }
 
@@ -120,8 +109,8 @@ const onlyByMoves: Outlook = {
   text: 'It ends by itself only if balancing moves replicas from there to an emptier disk of the same medium.',
 };
 
-function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 'new replicas', more = ''): Problem {
-  const backends = idsOf(disks);
+function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 'new replicas'): Problem {
+  const backends = ownersOf(disks);
   const beyond =
     limit.reserveBytes === 0
       ? 'has no room'
@@ -133,43 +122,33 @@ function fullProblem(disks: readonly Filled[], limit: Limit, stopped: 'loads' | 
   return {
     cause: 'disk-full',
     harm: stopped === 'loads' ? 'unwritable' : 'weakened',
-    what: sentence(`${fullText(disks)}, above the limit for ${stopped}${wholeText(disks)}`),
+    what: `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full, above the limit for ${stopped}${wholeText(disks)}`,
     quotes: quotesOf(disks, columns),
-    why: `${stops} ${beyond}.${more} The limit holds for each disk, however much room the others have.`,
+    why: `${stops} ${beyond}. The limit holds for each disk, however much room the others have.`,
     clauses: stopped === 'loads' ? ['R02', 'R23'] : ['R08'],
     outlook: onlyByMoves,
     remedies: [[roomOn(backends)]],
-    questions: idsOf(disks.filter(({ path }) => path === undefined)).map(disksQuestion),
+    questions: ownersOf(disks.filter(({ path }) => path === undefined)).map(ask.disks),
     backends,
   };
 }
 
-/** Only an error tells of it. */
 function saidFullProblem(backends: readonly number[], limit: Limit): Problem {
   return {
     ...fullProblem([], limit, 'loads'),
-    what: sentence(`the cluster says that a disk${ofBackends(backends)} is above the limit for loads`),
+    what: `the cluster says that a disk${ofBackends(backends)} is above the limit for loads`,
     remedies: [[roomOn(backends)]],
-    questions: backends.length === 0 ? [backendsQuestion] : backends.map(disksQuestion),
+    questions: backends.length === 0 ? [ask.backends] : backends.map(ask.disks),
     backends,
   };
 }
 
-function roomOn(backends: readonly number[]): Step {
-  const text = `make room on those disks: ${ROOM}`;
-  return { act: 'free disks', backends, text };
-}
-
-function fullText(disks: readonly Filled[]): string {
-  return `${disksText(disks)} ${rangeText(disks.map(({ share }) => share))} full`;
-}
-
 function disksText(disks: readonly Filled[]): string {
-  const [ids, paths] = [idsOf(disks), distinct(disks.flatMap(({ path }) => path ?? []))];
+  const [ids, paths] = [ownersOf(disks), distinct(disks.flatMap(({ path }) => path ?? []))];
   const of =
     ids.length === 0 ? '' : ` of ${ids.length > 1 && paths.length === 0 ? 'each of the ' : ''}${backendsText(ids)}`;
   if (paths.length === 0) return `one disk${of} is`;
-  return `${agreeing(disks.length, 'the disk', 'the disks')} ${listed(paths)}${of} ${agreeing(disks.length, 'is', 'are')}`;
+  return `the ${plural(disks.length, 'disk')} ${listed(paths)}${of} ${agreeing(disks.length, 'is')}`;
 }
 
 function rangeText(shares: readonly number[]): string {
@@ -186,33 +165,28 @@ function wholeText(disks: readonly Filled[]): string {
 }
 
 function disklessProblem(diskless: readonly SeenBackend[]): Problem {
-  const backends = diskless.map(({ id }) => id);
+  const backends = idsOf(diskless);
   return {
-    cause: 'undecided',
     harm: 'weakened',
-    what: sentence(`${backendsThat(backends, 'has', 'have')} no capacity`),
+    what: `${backendsThat(backends, 'has')} no capacity`,
     quotes: quotesOf(diskless, 'BackendId|TabletNum|TotalCapacity'),
     why: 'A backend takes replicas only on disks that it has reported, and that are online. After its start the first report takes up to a minute.',
     clauses: ['R08'],
-    outlook: untold,
-    questions: backends.map(disksQuestion),
+    ...asking(...backends.map(ask.disks)),
     backends,
   };
 }
 
 function offlineProblem(disks: Evidence['disks']): Problem {
-  const backends = distinct(disks.flatMap(({ backendId }) => backendId ?? []));
+  const backends = diskReturn(disks).backends ?? [];
   return {
     cause: 'disk-offline',
     harm: 'weakened',
-    what: sentence(
-      `${counted(disks.length, 'disk')}${ofBackends(backends)} ${agreeing(disks.length, 'is', 'are')} not online: ${listed(distinct(disks.map(({ path }) => path)))}`,
-    ),
+    what: `${counted(disks.length, 'disk')}${ofBackends(backends)} ${agreeing(disks.length, 'is')} not online: ${listed(distinct(disks.map(({ path }) => path)))}`,
     quotes: quotesOf(disks, columns),
     why: 'A disk that is not online takes no replica. Those that it had are made anew on other disks, if another copy is left.',
     clauses: ['R08'],
-    outlook: stuck,
-    remedies: [[diskReturn(disks)]],
+    ...endedBy([diskReturn(disks)]),
     backends,
   };
 }

@@ -1,14 +1,14 @@
-import type { Evidence } from '../evidence/evidence.ts';
-import type { Message } from '../evidence/messages.ts';
-import { rowsWith } from '../evidence/sheets.ts';
-import { advice, type Finding, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
-import { backendsQuestion, replicaQuestions, statisticQuestion } from '../questions.ts';
-import { stepOf } from '../remedies.ts';
-import { agreeing, backendsText, distinct, sentence, tabletsText } from '../words.ts';
+import { counted } from '../../../reports/text.ts';
+import { type Complaint, type Evidence, type Message, rowsWith, type SeenTablet } from '../evidence/index.ts';
+import { advised, type Finding, type Problem, type Question, quotesOf, tabletsTold } from '../problem.ts';
+import * as ask from '../questions.ts';
+import { mending } from '../remedies.ts';
+import { agreeing, backendsText, backendsThat, distinct, idsOf, soMany, tabletsText } from '../words.ts';
+import { hasLabels } from './beyond.ts';
 import { meanings } from './meanings.ts';
-import { refusalProblems } from './refusals.ts';
-import { writable } from './rules.ts';
-import { isUsable } from './tabletWords.ts';
+import { problemMeaning, refusalProblems } from './refusals.ts';
+import { replicaColumns } from './tablets.ts';
+import { flawOf, isUsable, tabletRules, writable } from './tabletWords.ts';
 
 /** Loads that were refused although the tablet has its quorum, because sound replicas on living backends did not store the rows. */
 export function writeProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
@@ -19,14 +19,12 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
     .filter(({ blamed }) => blamed.length > 0);
   const backends = distinct(refusals.flatMap(({ blamed }) => blamed));
   if (backends.length === 0) return [];
-  const rows = evidence.backends.filter(({ id }) => backends.includes(id)).map(({ row }) => row);
+  const rows = evidence.backends.filter(({ id }) => backends.includes(id));
   return [
     {
       cause: 'writes-fail',
       harm: 'unwritable',
-      what: sentence(
-        `a load was refused, because ${backendsText(backends)} did not store its rows, although ${agreeing(backends.length, 'it is', 'they are')} alive`,
-      ),
+      what: `a load was refused, because ${backendsThat(backends, 'is')} alive but did not store its rows`,
       quotes: quotesOf(rows, 'BackendId|Alive|LastStartTime|MaxDiskUsedPct'),
       messages: refusals.map(({ text }) => text),
       why: `${writable} Only the backend knows why it has failed.`,
@@ -35,7 +33,7 @@ export function writeProblems(evidence: Evidence, told: readonly Problem[]): rea
         ends: 'unknown',
         text: 'The load has changed nothing. Try it again: that shows whether the fault lasts.',
       },
-      remedies: [[stepOf(evidence, { act: 'mend backends', backends })]],
+      remedies: [[mending(backends)]],
       backends,
     },
   ];
@@ -57,7 +55,7 @@ export function withMessages({ messages, backends }: Evidence, problems: readonl
     const names = backends
       .filter(({ id }) => problem.backends?.includes(id))
       .flatMap(({ id, host }) => [String(id), host ?? String(id)]);
-    const isOwn = ({ tabletId, complaint, text }: Message): boolean => {
+    const isOwn = ({ tabletId, complaint, text }: Message) => {
       if (complaint === 'full') return problem.cause === 'disk-full' || problem.cause === 'no-room';
       const { cause, followsFrom = [] } = complaint === undefined ? {} : meanings[complaint];
       if (followsFrom.includes(problem.cause)) return true;
@@ -72,7 +70,7 @@ export function withMessages({ messages, backends }: Evidence, problems: readonl
 }
 
 /** Whether an answer shows that what an error complains of has passed. For a tablet it must stand below the error. */
-export function isOver({ tablets, catalog }: Evidence, well: ReadonlySet<number>, message: Message): boolean {
+function isOver({ tablets, catalog }: Evidence, well: ReadonlySet<number>, message: Message): boolean {
   const { complaint, tabletId = -1, line } = message;
   if (complaint === 'invisible') return catalog.unpublished?.length === 0;
   const isOfReplicas = complaint === 'unreadable' || complaint === 'unwritable';
@@ -88,14 +86,12 @@ export function errorFindings(
   const told = new Set(problems.flatMap(({ messages = [] }) => messages));
   const left = evidence.messages.filter(({ text }) => !told.has(text));
   const present = left.filter((message) => !isOver(evidence, well, message));
-  const [past, unknown] = [
-    left.find((message) => isOver(evidence, well, message)),
-    present.find(({ complaint }) => complaint === undefined),
-  ];
-  const questions: readonly Question[] = [
-    ...(evidence.hasAllBackends ? [] : [backendsQuestion]),
-    ...(evidence.statistic.tablets === undefined ? [statisticQuestion] : []),
-    ...replicaQuestions(evidence, [unknown?.tabletId ?? []].flat()),
+  const past = left.find((message) => isOver(evidence, well, message));
+  const unknown = present.find(({ complaint }) => complaint === undefined);
+  const questions = [
+    ...ask.unseenBackends(evidence),
+    ...(evidence.statistic.tablets === undefined ? [ask.statistic] : []),
+    ...ask.replicas(evidence, [unknown?.tabletId ?? []].flat()),
   ];
   // An unknown error is not quoted: it may advise anything, in any language.
   const doubts = [
@@ -113,7 +109,7 @@ export function errorFindings(
 /** Only the error of a query shows from which version on a replica can be read. The views call such a replica sound. */
 export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
   const rows = rowsWith(sheets, 'MinReadableVersion', 'CommittedVersion').filter(
-    (row) => (row.id('MinReadableVersion') ?? 0) > (row.id('CommittedVersion') ?? Number.POSITIVE_INFINITY),
+    (row) => (row.id('MinReadableVersion') ?? 0) > (row.id('CommittedVersion') ?? Infinity),
   );
   const last = rows.at(-1);
   if (last === undefined) return [];
@@ -124,15 +120,85 @@ export function compactedProblems({ sheets }: Evidence): readonly Problem[] {
     {
       cause: 'version-compacted',
       harm: 'unreadable',
-      what: sentence(
-        `${tabletsText([last.id('TabletId') ?? 0])} is readable only from version ${last.id('MinReadableVersion')} on, above the visible version ${last.id('CommittedVersion')}`,
-      ),
-      quotes: [],
+      what: `${tabletsText([last.id('TabletId') ?? 0])} is readable only from version ${last.id('MinReadableVersion')} on, above the visible version ${last.id('CommittedVersion')}`,
       why: 'Compaction has merged away the version that the query asked for. The data is there, and the checker sees nothing to repair. The kit has no rules for why the query had so old a version.',
       clauses: ['R10'],
       outlook: { ends: 'unknown', text: 'It ends when queries ask for a newer version.' },
-      remedies: [[advice(text)]],
+      remedies: advised(text),
       tablets,
     },
+  ];
+}
+
+/** The errors that tell of replicas, the worst first. */
+const failures: readonly Complaint[] = ['unreadable', 'unwritable'];
+
+/** Tablets that something calls unwell, and that no other problem accounts for. */
+export function unexplainedTablets(
+  evidence: Evidence,
+  well: ReadonlySet<number>,
+  told: readonly Problem[],
+): readonly Finding[] {
+  const { statistic, messages } = evidence;
+  const [explained, quoted] = [tabletsTold(told), new Set(told.flatMap((problem) => problem.messages ?? []))];
+  const flawed = [...evidence.tablets.values()].filter(
+    (tablet) => !tablet.isWhole && !explained.has(tablet.id) && isFlawed(evidence, tablet),
+  );
+  const errors = messages.filter(
+    (message) =>
+      !explained.has(message.tabletId ?? -1) && !quoted.has(message.text) && !isOver(evidence, well, message),
+  );
+  const failingWith = (wanted: Complaint): readonly number[] =>
+    distinct(errors.flatMap(({ complaint, tabletId }) => (complaint === wanted ? (tabletId ?? []) : [])));
+  const failing = failures.flatMap(failingWith);
+  const named = distinct([...failing, ...idsOf(flawed), ...statistic.unhealthyIds]).filter((id) => !explained.has(id));
+  const count = Math.max(named.length, statistic.unhealthy - explained.size);
+  if (count <= 0) return [];
+  const questions = questionsOf(evidence, named, well);
+  const text = `${soMany(count, explained.size > 0 ? 'more tablet' : 'tablet', 'is')} unhealthy. The cause may be the same, but the replicas were not all shown.`;
+  if (told.length > 0 && failing.length === 0) return [{ text, questions }];
+  const rows = statistic.rows.filter((row) => (row.id('UnhealthyTabletNum') ?? 0) > 0);
+  const unhealthy = `${count === named.length ? tabletsText(named) : counted(count, 'tablet')} ${agreeing(count, 'is')} unhealthy`;
+  const worst = failures.find((complaint) => failingWith(complaint).length > 0);
+  const words = worst
+    ? { ...meanings[worst], what: `${meanings[worst].what}, in ${tabletsText(failingWith(worst))}` }
+    : ({ harm: 'weakened', what: `${unhealthy}${lagText(flawed)}`, why: tabletRules.undecided.why } as const);
+  const replicas = flawed.flatMap((tablet) => tablet.rows);
+  const quotes = [...quotesOf(rows, 'DbName|TabletNum|UnhealthyTabletNum'), ...quotesOf(replicas, replicaColumns)];
+  return [{ ...problemMeaning(words), clauses: tabletRules.undecided.clauses, quotes, questions, tablets: named }];
+}
+
+function lagText(flawed: readonly SeenTablet[]): string {
+  const lagging = flawed.flatMap(({ replicas }) => replicas.filter(({ lastFailedVersion }) => lastFailedVersion > 0));
+  const backends = backendsText(distinct(lagging.map(({ backendId }) => backendId)));
+  return lagging.length === 0 ? '' : `: a replica lags on ${backends}, and the others may have been left out`;
+}
+
+function isFlawed(evidence: Evidence, { replicas, missing, rows, visibleVersion = 0 }: SeenTablet): boolean {
+  const isCalledSo = rows.some((row) => (row.word('Status') ?? 'OK') !== 'OK' && row.text('State') !== 'CLONE');
+  return (
+    missing > 0 ||
+    isCalledSo ||
+    replicas.some((replica) => flawOf(evidence, replica, replica.version < visibleVersion) !== undefined)
+  );
+}
+
+/** Where all replicas look well, one is missing, or is bad in a view that does not say so, or lies on a backend that was not shown. */
+function questionsOf(evidence: Evidence, named: readonly number[], well: ReadonlySet<number>): readonly Question[] {
+  const [seeming, unseen] = [named.filter((id) => well.has(id)), named.filter((id) => !well.has(id))];
+  const sheetOf = (id: number) => evidence.tablets.get(id)?.sheet;
+  const hidden = seeming.filter((id) => sheetOf(id)?.sql === undefined || !sheetOf(id)?.places.has('isbad'));
+  const isDead = unseen.some((id) => evidence.tablets.get(id)?.rows.some((row) => row.text('Status') === 'DEAD'));
+  const [cut] = unseen.flatMap((id) => sheetOf(id) ?? []);
+  const backends = ask.unseenBackends(evidence);
+  return [
+    ...(cut === undefined || isDead ? backends : []),
+    ...(hasLabels(evidence) ? ask.unseenTasks(evidence, 'history', 'pending') : []),
+    ...(cut === undefined || cut.isComplete ? [] : ask.behind(evidence, cut, unseen).map(ask.inFull)),
+    ...ask.replicas(evidence, [...hidden, ...unseen]),
+    ...seeming.slice(0, 20).flatMap((id) => ask.partition(evidence, id)),
+    ...ask.unhealthy(evidence),
+    ...ask.unseenTasks(evidence, 'pending', 'history'),
+    ...backends,
   ];
 }

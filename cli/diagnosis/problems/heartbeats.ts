@@ -1,49 +1,38 @@
-import type { Message } from '../evidence/messages.ts';
-import type { Row } from '../evidence/sheets.ts';
+import type { Message, Row } from '../evidence/index.ts';
 
 /** Why a backend that counts as dead does not accept the heartbeat, although it runs. */
-export interface Objection {
-  /** To follow "It runs, but". */
+interface Objection {
+  readonly words: RegExp;
   readonly what: string;
   readonly advice: string;
 }
 
-const objections: readonly (readonly [RegExp, Objection])[] = [
-  [
-    /(?:Unmatched|invalid) (?:cluster id|token)/i,
-    {
-      what: 'belongs to another cluster',
-      advice:
-        'find out whether the storage of the backend comes from another cluster, or the frontend has started without its old metadata, and bring the matching one back; keep the files of the backend, which may be the only copy',
-    },
-  ],
-  [
-    /Out-dated epoch/i,
-    {
-      what: 'has heard from a newer leader',
-      advice: 'check that only one frontend leads, and that it has the newest metadata',
-    },
-  ],
-  [
-    /address not match|Unmatched backend ip|localhost ip|not equal to (?:to )?backend local/i,
-    {
-      what: 'does not agree with the frontend on their addresses',
-      advice: 'set priority_networks of both so that each has the address under which it was added',
-    },
-  ],
-  [
-    /Unmatched node type|not compiled with SHARED_DATA/i,
-    {
-      what: 'is another kind of node than the cluster expects',
-      advice:
-        'run the kind of node that was added, backend or compute node, in a build for the run mode of the cluster',
-    },
-  ],
+const objections: readonly Objection[] = [
+  {
+    words: /(?:Unmatched|invalid) (?:cluster id|token)/i,
+    what: 'belongs to another cluster',
+    advice:
+      'find out whether the storage of the backend comes from another cluster, or the frontend has started without its old metadata, and bring the matching one back; keep the files of the backend, which may be the only copy',
+  },
+  {
+    words: /Out-dated epoch/i,
+    what: 'has heard from a newer leader',
+    advice: 'check that only one frontend leads, and that it has the newest metadata',
+  },
+  {
+    words: /address not match|Unmatched backend ip|localhost ip|not equal to (?:to )?backend local/i,
+    what: 'does not agree with the frontend on their addresses',
+    advice: 'set priority_networks of both so that each has the address under which it was added',
+  },
+  {
+    words: /Unmatched node type|not compiled with SHARED_DATA/i,
+    what: 'is another kind of node than the cluster expects',
+    advice: 'run the kind of node that was added, backend or compute node, in a build for the run mode of the cluster',
+  },
 ];
 
-/** By the error of the latest heartbeat; undefined when nothing shows that the backend has answered. */
 export function objectionIn(error = ''): Objection | undefined {
-  return objections.find(([words]) => words.test(error))?.[1];
+  return objections.find(({ words }) => words.test(error));
 }
 
 /** A host whose backend has merely stopped refuses the connection. These errors leave open whether it runs. */

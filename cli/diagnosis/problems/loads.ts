@@ -1,17 +1,22 @@
-import { counted } from '../../../reports/text.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { mayBeSame, type Unpublished } from '../evidence/homes.ts';
-import { tabletNamedIn } from '../evidence/messages.ts';
-import { latestIn, type Row, rowsWith } from '../evidence/sheets.ts';
+import {
+  type Evidence,
+  latestIn,
+  mayBeSame,
+  type Row,
+  rowsWith,
+  tabletNamedIn,
+  textsIn,
+  type Unpublished,
+} from '../evidence/index.ts';
 import { type Finding, type Problem, type Question, quotesOf, untold } from '../problem.ts';
-import { quorumQuestions, repeated, replicaQuestions, statusQuestions, versionsQuestion } from '../questions.ts';
-import { agreeing, distinct, listed, sentence } from '../words.ts';
-import { tabletRules } from './rules.ts';
+import * as ask from '../questions.ts';
+import { agreeing, distinct, listed, plural, sentence, soMany } from '../words.ts';
+import { meanings } from './meanings.ts';
+import { tabletRules } from './tabletWords.ts';
 
 /** Publishing takes moments, or the five seconds that a slow backend is waited for. */
 const SLOW_MS = 60_000;
 
-/** Loads that are committed and not visible, unless a problem with tablets has told why. */
 export function loadFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
   const explained = told.filter(({ harm }) => harm !== 'weakened' && harm !== 'uneven');
   const homes = distinct(
@@ -20,29 +25,29 @@ export function loadFindings(evidence: Evidence, told: readonly Problem[]): read
   const waiting = (evidence.catalog.unpublished ?? []).filter(
     ({ home }) => !homes.some((each) => mayBeSame(each, home)),
   );
-  const [lasting, transactions] = [
-    waiting.filter(({ isLasting }) => isLasting),
-    homes.length > 0 ? [] : lateTransactions(evidence),
-  ];
+  const lasting = waiting.filter(({ isLasting }) => isLasting);
+  const transactions = homes.length > 0 ? [] : lateTransactions(evidence);
   // Where the versions were shown, they tell whether it still waits.
   const isUntold = evidence.catalog.unpublished === undefined && homes.length === 0;
   const timeouts = evidence.messages.filter(({ complaint }) => complaint === 'invisible' && isUntold);
   const said = [...transactions.map((row) => row.text('ErrMsg') ?? ''), ...timeouts.map(({ text }) => text)];
   const named = distinct(said.flatMap((text) => tabletNamedIn(text) ?? []));
   const questions = [
-    ...replicaQuestions(evidence, named),
+    ...ask.replicas(evidence, named),
     ...waiting.slice(0, 5).flatMap((each) => questionsOf(evidence, each)),
   ];
   if (lasting.length + said.length > 0)
-    return [{ ...lateProblem(lasting, transactions), tablets: named, questions: [...questions, versionsQuestion] }];
+    return [{ ...lateProblem(lasting, transactions), tablets: named, questions: [...questions, ask.versions] }];
   if (waiting.length === 0) return [];
-  const again = repeated(versionsQuestion, 'if you ask again after some seconds');
-  return [{ text: `${partitionsText(waiting)} On a busy cluster that lasts only a moment.`, questions: [again] }];
+  const again = ask.repeated(ask.versions, 'if you ask again after some seconds');
+  return [
+    { text: `${sentence(partitionsText(waiting))} On a busy cluster that lasts only a moment.`, questions: [again] },
+  ];
 }
 
 function questionsOf(evidence: Evidence, { home }: Unpublished): readonly Question[] {
   const shown = [...evidence.tablets.values()].find((tablet) => tablet.isWhole && mayBeSame(tablet.home, home));
-  return [...statusQuestions(home), ...(shown === undefined ? [] : quorumQuestions(evidence, shown.id))];
+  return [...ask.status(home), ...(shown === undefined ? [] : ask.quorum(evidence, shown.id))];
 }
 
 function lateTransactions({ sheets, backends }: Evidence): readonly Row[] {
@@ -60,17 +65,14 @@ function partitionsText(partitions: readonly Unpublished[]): string {
   const names = partitions.map(({ home }) =>
     [home.database, home.table, home.partition].filter((part) => part !== undefined).join('.'),
   );
-  return sentence(
-    `${agreeing(names.length, 'the partition', 'the partitions')} ${listed(names)} ${agreeing(names.length, 'has', 'have')} a committed version that is not visible`,
-  );
+  return `the ${plural(names.length, 'partition')} ${listed(names)} ${agreeing(names.length, 'has')} a committed version that is not visible`;
 }
 
 function lateProblem(partitions: readonly Unpublished[], transactions: readonly Row[]): Problem {
-  const loads = sentence(
+  const loads =
     transactions.length === 0
-      ? 'a load was committed, and was not visible yet when its client was answered'
-      : `${counted(transactions.length, 'load')} ${agreeing(transactions.length, 'is', 'are')} committed and not visible`,
-  );
+      ? meanings.invisible.what
+      : `${soMany(transactions.length, 'load', 'is')} committed and not visible`;
   return {
     cause: 'undecided',
     harm: 'invisible',
@@ -79,7 +81,7 @@ function lateProblem(partitions: readonly Unpublished[], transactions: readonly 
       ...quotesOf(partitions, 'TABLE_NAME|PARTITION_NAME|VISIBLE_VERSION|NEXT_VERSION'),
       ...quotesOf(transactions, 'TransactionId|TxnId|TransactionStatus|TxnStatus|CommitTime|ExecuteStartTime'),
     ],
-    messages: transactions.map((row) => row.text('ErrMsg') ?? ''),
+    messages: textsIn(transactions, 'ErrMsg'),
     ...tabletRules['load-not-published'],
     outlook: untold,
   };

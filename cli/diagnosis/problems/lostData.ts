@@ -1,12 +1,21 @@
-import { heardAtMs, type SeenBackend } from '../evidence/backends.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { has, latestIn, type Row, rowsWith } from '../evidence/sheets.ts';
-import type { SeenTablet } from '../evidence/tablets.ts';
+import {
+  deadIds,
+  type Evidence,
+  has,
+  heardAtMs,
+  latestIn,
+  type Row,
+  rowsWith,
+  type SeenBackend,
+  type SeenTablet,
+  tableOf,
+} from '../evidence/index.ts';
 import { advice, type Problem, type Remedy, type Step } from '../problem.ts';
-import { anew, backendsQuestion, disksQuestion, questionsBehind, tableOf } from '../questions.ts';
-import { diskReturn, stepOf } from '../remedies.ts';
+import * as ask from '../questions.ts';
+import { diskReturn, revival } from '../remedies.ts';
 import type { Statement } from '../statements.ts';
-import { durationText, listed } from '../words.ts';
+import { durationText, idsOf, listed } from '../words.ts';
+import { REPORTED_MS } from './reachability.ts';
 import { isUsable } from './tabletWords.ts';
 
 /* Tablets that cannot be read. A frontend knows only what was reported last, so no text proves that their data is gone. */
@@ -17,28 +26,25 @@ export function aboutLost(evidence: Evidence, tablets: readonly SeenTablet[]): P
   const ids = new Set(tablets.flatMap(({ replicas }) => replicas.map(({ backendId }) => backendId)));
   const holders = backends.filter(({ id }) => ids.has(id));
   const offline = disks.filter(({ isOnline, backendId }) => !isOnline && (!backendId || ids.has(backendId)));
-  const dead = backends.filter(({ alive }) => !alive).map(({ id }) => id);
+  const dead = deadIds(backends);
   const wait = reasonToWait(evidence, tablets);
   const signs = [
     wait && `wait and ask again, because ${wait}`,
     ...holders.map((holder) => ifEmptied(evidence, holder)),
     offline.length > 0 && diskReturn(offline).text,
-    dead.length > 0 && `${stepOf(evidence, { act: 'start backends', backends: dead }).text}, as it may have a copy`,
+    dead.length > 0 && `${revival(evidence, dead).text}, as it may have a copy`,
     hasAllBackends &&
       holders.length < ids.size &&
       'copy the files of the backend that was dropped to a safe place, and add it again',
   ].flatMap((text) => (text ? advice(text) : []));
-  const again = tablets.slice(0, 1).flatMap(({ sheet, id }) => questionsBehind(evidence, sheet, [id]).map(anew));
-  const unseen = holders.filter((each) => each.alive && each.disks.length === 0).map(({ id }) => disksQuestion(id));
+  const again = tablets.slice(0, 1).flatMap(({ sheet, id }) => ask.behind(evidence, sheet, [id]).map(ask.anew));
+  const unseen = holders.filter((each) => each.alive && each.disks.length === 0).map(({ id }) => ask.disks(id));
   return {
     remedies: [[...signs, ...unmarking(tablets), ...salvage(evidence, tablets)]],
-    questions: [...(hasAllBackends ? [] : [backendsQuestion]), ...(wait ? again : []), ...unseen],
+    questions: [...ask.unseenBackends(evidence), ...(wait ? again : []), ...unseen],
     ...(wait && { outlook: { ends: 'unknown', text: 'It may still end by itself.' } }),
   };
 }
-
-/** By then a backend has reported its replicas several times. */
-const REPORTED_MS = 300_000;
 
 function reasonToWait({ tasks, backends }: Evidence, tablets: readonly SeenTablet[]): string | undefined {
   if (tablets.some(({ id }) => tasks.get(id)?.at(-1)?.state === 'RUNNING'))
@@ -84,7 +90,7 @@ const MOST_IDS = 50;
 
 const saving =
   'save what can still be read: copy all other tablets of the table, as SHOW TABLET FROM lists them, into a new table';
-const keeping =
+const rulingOut =
   'keep the disks as they are, and rule out that the files still exist: on a volume that is not mounted, under another storage_root_path, or in the trash of a backend, which expires';
 const reloading = 'only then load what is missing into the new table, from its source or from a backup';
 
@@ -96,7 +102,7 @@ export function salvage(evidence: Evidence, [first]: readonly SeenTablet[], cond
     ({ sheet: own, replicas, visibleVersion }) =>
       isAll && own === sheet && replicas.some((replica) => isUsable(evidence, replica, visibleVersion)),
   );
-  const ids = others.length > MOST_IDS ? '' : others.map(({ id }) => id).join(', ');
+  const ids = others.length > MOST_IDS ? '' : idsOf(others).join(', ');
   const statement: Statement = `SELECT * FROM ${tableOf(first?.home ?? {}) ?? '<table>'} TABLET (${ids || '<ids>'})`;
-  return [{ ...advice(`${condition}${saving}`), statements: [statement] }, advice(keeping), advice(reloading)];
+  return [{ ...advice(`${condition}${saving}`), statements: [statement] }, advice(rulingOut), advice(reloading)];
 }

@@ -1,24 +1,13 @@
-import type { Complaint } from '../evidence/catalogue.ts';
+import type { Complaint } from '../evidence/index.ts';
 import type { Cause, Harm, Question } from '../problem.ts';
-import {
-  backendsQuestion,
-  colocateQuestion,
-  computeNodesQuestion,
-  jobsQuestion,
-  statisticQuestion,
-  tasksQuestion,
-  versionsQuestion,
-  volumesQuestion,
-} from '../questions.ts';
-import { readable, tabletRules, writable } from './rules.ts';
+import * as ask from '../questions.ts';
+import { readable, tabletRules, writable } from './tabletWords.ts';
 
-/** What an error says by itself. It has a cause, or else questions. */
 export interface Meaning {
   readonly cause?: Cause;
   readonly harm: Harm;
   readonly what: string;
   readonly why: string;
-  /** Something harmless to do. */
   readonly advice?: string;
   /** The best first. `replicas` are those of the tablet that it names, `disks` those of the living backends. */
   readonly asks?: readonly (Question | 'replicas' | 'disks')[];
@@ -28,24 +17,18 @@ export interface Meaning {
 
 const down: readonly Cause[] = ['backend-dead', 'heartbeat-refused', 'source-on-dead-backend'];
 const crowded: readonly Cause[] = ['disk-full', 'no-room', 'disk-offline', 'reports-missing'];
-const [pending, history] = [tasksQuestion('pending'), tasksQuestion('history')];
+const [pending, history] = [ask.tasks('pending'), ask.tasks('history')];
 const mayHavePassed = 'If all are alive now, LastStartTime shows whether one has restarted, and be.out why.';
 
 function outside(harm: Harm, what: string, subject: string, advice: string): Meaning {
-  return {
-    cause: 'outside-model',
-    harm,
-    what,
-    why: `The kit has no rules for ${subject}, so no further answer would tell it more.`,
-    advice,
-  };
+  const why = `The kit has no rules for ${subject}, so no further answer would tell it more.`;
+  return { cause: 'outside-model', harm, what, why, advice };
 }
 
 function refused(what: string, why: string, advice: string, ...asks: NonNullable<Meaning['asks']>): Meaning {
   return { cause: 'statement-refused', harm: 'uneven', what, why, advice, asks };
 }
 
-/** For each kind of error in the catalogue. */
 export const meanings: Readonly<Record<Complaint, Meaning>> = {
   versions: outside(
     'unwritable',
@@ -69,51 +52,51 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     harm: 'unwritable',
     what: 'a load was refused for a full disk',
     why: 'The limit holds for each disk. None that the text shows is above it, so room may have been made since.',
-    asks: [backendsQuestion, 'disks'],
+    asks: [ask.backends, 'disks'],
   },
   'no space': {
     harm: 'unwritable',
     what: 'a statement or a node has found no room on the disks that it knows of',
     why: 'A frontend counts only the disks that living backends have reported. If those have room, it may be a follower that lags, and does not know them yet.',
-    asks: [backendsQuestion, 'disks'],
+    asks: [ask.backends, 'disks'],
     followsFrom: [...crowded, ...down],
   },
   unreadable: {
     harm: 'unreadable',
     what: 'a query has found no replica that it can read',
     why: `${readable} A message that names no tablet may also have another reason; otherwise fe.log has the tablet.`,
-    asks: [backendsQuestion, 'replicas', statisticQuestion],
+    asks: [ask.backends, 'replicas', ask.statistic],
   },
   invisible: {
     harm: 'invisible',
     what: 'a load was committed, and was not visible yet when its client was answered',
     why: tabletRules['load-not-published'].why,
-    asks: [backendsQuestion, versionsQuestion],
+    asks: [ask.backends, ask.versions],
   },
   unwritable: {
     harm: 'unwritable',
     what: 'a load has missed its write quorum',
     why: writable,
-    asks: [backendsQuestion, 'replicas', statisticQuestion],
+    asks: [ask.backends, 'replicas', ask.statistic],
   },
   'missed versions': {
     harm: 'unreadable',
     what: 'a backend does not have the version of a tablet that it was asked for',
     why: 'Either its replica lags, or compaction has merged that version away. The kit has no rules for compaction.',
-    asks: ['replicas', backendsQuestion],
+    asks: ['replicas', ask.backends],
   },
   medium: {
     harm: 'unwritable',
     what: 'too few backends can take replicas on the storage medium that a table asks for',
     why: 'With enable_strict_storage_medium_check, each replica needs a living backend with a disk of that medium that has room.',
     advice: 'give the table the storage_medium that the disks have',
-    asks: [backendsQuestion, 'disks'],
+    asks: [ask.backends, 'disks'],
   },
   placement: {
     harm: 'unwritable',
     what: 'a table or partition was refused, because too few backends could take its replicas',
-    why: 'Each replica needs a host of its own, with a backend that is alive, is not leaving, has reported a disk with room, and has the location label that the table asks for, if any.',
-    asks: [backendsQuestion, 'disks'],
+    why: 'Each replica needs a host of its own, with a backend that is alive, is not leaving, has reported a disk with room, and fits any location label of the table.',
+    asks: [ask.backends, 'disks'],
     followsFrom: crowded,
   },
   'too few stay': {
@@ -129,13 +112,13 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     what: 'a decommission was refused, because the other backends lack room for its data',
     why: 'It begins only if the backends that stay have as much free as those that leave hold.',
     advice: 'add a backend or disks first',
-    asks: [backendsQuestion],
+    asks: [ask.backends],
   },
   'only replica': refused(
     'a backend was not dropped, because it has the only replica of some tablets',
     'The refusal protects that data.',
     'decommission the backend while it runs, which copies its replicas first',
-    backendsQuestion,
+    ask.backends,
   ),
   location: {
     ...outside(
@@ -151,49 +134,49 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     'weakened',
     'a table or its replicas do not fit their colocate group',
     'colocate groups',
-    `compare the table with its group in ${colocateQuestion.statement}`,
+    `compare the table with its group in ${ask.colocation.statement}`,
   ),
   heartbeat: {
     cause: 'heartbeat-refused',
     harm: 'weakened',
     what: 'a backend runs, but refuses the heartbeat of the leader',
     why: 'It counts as dead until it accepts a heartbeat. Starting it again does not change what it objects to.',
-    asks: [backendsQuestion],
+    asks: [ask.backends],
     followsFrom: ['heartbeat-refused'],
   },
   'node not found': {
     harm: 'unreadable',
     what: 'a query has found no node to run on',
     why: `A query uses only nodes that are alive and not on the blocklist, where a frontend puts those that it cannot reach. ${mayHavePassed}`,
-    asks: [backendsQuestion, computeNodesQuestion],
+    asks: [ask.backends, ask.computeNodes],
     followsFrom: [...down, 'backend-blocklisted'],
   },
   'no compute node': {
     harm: 'unreadable',
     what: 'no compute node was available',
     why: `With shared data all work needs a living node in the warehouse. ${mayHavePassed}`,
-    asks: [computeNodesQuestion, backendsQuestion],
+    asks: [ask.computeNodes, ask.backends],
     followsFrom: down,
   },
   'no backend': {
     harm: 'unwritable',
     what: 'the frontend has found no backend that is alive',
     why: `Loads and queries need a node that was added, answers its heartbeat and is not leaving. ${mayHavePassed}`,
-    asks: [backendsQuestion, computeNodesQuestion],
+    asks: [ask.backends, ask.computeNodes],
     followsFrom: down,
   },
   'node lost': {
     harm: 'weakened',
     what: 'a backend was down or could not be reached',
     why: `Work that runs on a backend fails with it. ${mayHavePassed}`,
-    asks: [backendsQuestion, computeNodesQuestion],
+    asks: [ask.backends, ask.computeNodes],
     followsFrom: down,
   },
   unstable: {
     harm: 'weakened',
     what: 'a job on a table cannot go on, because a tablet is unhealthy or is being moved',
     why: 'A change or a backup of a table needs healthy tablets. The tasks of the scheduler show what it objects to.',
-    asks: [backendsQuestion, history, pending, 'replicas', statisticQuestion],
+    asks: [ask.backends, history, pending, 'replicas', ask.statistic],
   },
   altering: {
     cause: 'schema-change',
@@ -207,7 +190,7 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     harm: 'unwritable',
     what: 'backends have not created or changed replicas when they were told to',
     why: 'If they are alive and have room, they were too slow or have failed. The kit has no rules for that: be.WARNING of the backends that the message names has the reason.',
-    asks: [backendsQuestion],
+    asks: [ask.backends],
     followsFrom: [...down, ...crowded],
   },
   publication: outside(
@@ -220,54 +203,54 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     harm: 'weakened',
     what: 'the leader FE has discarded tasks for backends, because all threads that send them were busy',
     why: 'A committed load whose task was among them may never be published.',
-    asks: [versionsQuestion],
+    asks: [ask.versions],
     followsFrom: ['load-not-published'],
   },
   'no destination': {
     harm: 'weakened',
     what: 'a repair finds no backend that can take a new replica',
     why: tabletRules['no-room'].why,
-    asks: [backendsQuestion, pending, history, 'replicas'],
+    asks: [ask.backends, pending, history, 'replicas'],
     followsFrom: ['too-few-backends', 'no-free-backend', 'no-room', 'location-labels'],
   },
   'no source': {
     harm: 'unreadable',
     what: 'a repair finds no replica to copy from',
     why: readable,
-    asks: [backendsQuestion, 'replicas', history],
+    asks: [ask.backends, 'replicas', history],
     followsFrom: ['no-complete-replica', 'source-on-dead-backend'],
   },
   task: {
     harm: 'weakened',
     what: 'a task of the tablet scheduler has had to wait, or has failed',
     why: 'It is tried again. The lists of tasks show whether that goes on.',
-    asks: [backendsQuestion, history, pending, 'replicas'],
+    asks: [ask.backends, history, pending, 'replicas'],
     followsFrom: ['slots-busy', 'slots-leaked', 'clones-fail', 'clones-time-out', 'waits-for-loads'],
   },
   leaving: {
     harm: 'weakened',
     what: 'a backend that is decommissioned still has replicas',
     why: 'It leaves when all of them have been made anew on other backends.',
-    asks: [backendsQuestion, statisticQuestion],
+    asks: [ask.backends, ask.statistic],
     followsFrom: ['too-few-backends', 'decommission-under-way', 'recycle-bin'],
   },
   'no tablet': {
     harm: 'unreadable',
     what: 'a tablet or a replica was not where it was looked for',
     why: 'Either it was moved or dropped while the statement ran, so that a second try succeeds, or its backend has lost it.',
-    asks: ['replicas', backendsQuestion],
+    asks: ['replicas', ask.backends],
   },
   address: refused(
     'a node was named that the cluster does not have, or has already',
     'A node is known by its host and its heartbeat port, exactly as they were added.',
     'take IP and HeartbeatPort from the list of nodes',
-    backendsQuestion,
+    ask.backends,
   ),
   'disk state': refused(
     'a disk was named that the backend does not have, or that is out of use already',
     'A disk is known by its root path.',
     'take RootPath and State from the list of disks',
-    backendsQuestion,
+    ask.backends,
     'disks',
   ),
   quota: refused(
@@ -289,27 +272,27 @@ export const meanings: Readonly<Record<Complaint, Meaning>> = {
     'a storage volume was not found',
     'Snapshots and tables need a volume that exists, in exactly that spelling.',
     'name one that is listed, or create it',
-    volumesQuestion,
+    ask.volumes,
   ),
   'snapshot job': {
     harm: 'unrestorable',
     what: 'a snapshot job has failed, or holds up other work',
     why: 'A new job starts in each interval. The list of jobs shows whether the later ones have finished.',
-    asks: [jobsQuestion],
+    asks: [ask.jobs],
     followsFrom: ['snapshot-jobs-fail', 'snapshot-job-hangs'],
   },
   report: {
     harm: 'weakened',
     what: 'a report of a backend has not got through to the leader',
     why: 'A backend learns the address of the leader from its heartbeat, and reports to its rpc_port. So it must have been added, be alive, and reach that port.',
-    asks: [backendsQuestion],
+    asks: [ask.backends],
     followsFrom: [...down, 'reports-missing'],
   },
   connection: {
     harm: 'weakened',
     what: 'a call from one node to another has failed',
     why: `The other node was down, overloaded or cut off. The kit has no rules for the network. ${mayHavePassed}`,
-    asks: [backendsQuestion],
+    asks: [ask.backends],
     followsFrom: [...down, 'reports-missing', 'backend-blocklisted'],
   },
   restore: {

@@ -4,19 +4,16 @@ import { startDelayMs } from '../../../model/replication/decisions/repairDelay.t
 import { referenceRules } from '../../../model/replication/rules.ts';
 import { ALTERING } from '../../../model/replication/scheduler.ts';
 import { PATH_BUSY } from '../../../model/replication/tasks.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { isOpen, type SeenTask, says } from '../evidence/tasks.ts';
+import { allTasks, type Evidence, isOpen, type SeenTask, says } from '../evidence/index.ts';
+import { type Proviso, provided } from '../problem.ts';
+import * as ask from '../questions.ts';
 
 /** What the tasks of a tablet say stands in their way. `other`: a reason that only the replicas can make sense of. */
 export type ObstacleKind =
+  | (typeof reasons)[number][0]
   | 'overdue'
   | 'timeouts'
   | 'failures'
-  | 'destination'
-  | 'source'
-  | 'slots'
-  | 'altering'
-  | 'loads'
   | 'location'
   | 'other'
   | 'none';
@@ -26,7 +23,6 @@ export const ofClones: readonly ObstacleKind[] = ['overdue', 'timeouts', 'failur
 
 export interface Obstacle {
   readonly kind: ObstacleKind;
-  /** The task that shows it. */
   readonly task: SeenTask;
   /** The clones that have failed since the last one that succeeded. */
   readonly failed: readonly SeenTask[];
@@ -35,7 +31,7 @@ export interface Obstacle {
 /** A round of the scheduler may be late. */
 const LATE_MS = 60_000;
 
-const reasons: readonly (readonly [ObstacleKind, string])[] = [
+const reasons = [
   ['destination', NO_DESTINATION],
   ['source', NO_SOURCE],
   ['slots', PATH_BUSY],
@@ -44,7 +40,7 @@ const reasons: readonly (readonly [ObstacleKind, string])[] = [
   ['loads', 'set watermark txn'],
   ['loads', 'wait txn before'],
   ['loads', 'wait for earlier loads'],
-];
+] as const;
 
 /** With these a task is cancelled because it is no longer needed (scheduler.md#outdated-tasks). */
 const needless = /^tablet is healthy|does not exist|is dropped/;
@@ -80,7 +76,6 @@ function isPresent({ statistic, catalog, config }: Evidence, task: SeenTask): bo
   return !isOver && !isWell && task.agoMs <= nextWithinMs;
 }
 
-/** What the message of a task says stands in its way. */
 export function reasonOf(task: SeenTask): ObstacleKind {
   return reasons.find(([, reason]) => says(task, reason))?.[0] ?? (task.message === '' ? 'none' : 'other');
 }
@@ -99,4 +94,12 @@ function hasTimedOut(task: SeenTask): boolean {
 
 function isPast({ ranMs, timeoutMs }: SeenTask, slackMs: number): boolean {
   return ranMs !== undefined && timeoutMs !== undefined && referenceRules.timesOut(ranMs, 0, timeoutMs + slackMs);
+}
+
+/** No view tells when an open load ends, and until then no replica that was replaced can go. */
+export const loadsEnd = provided('the loads that are running come to an end', [ask.tasks('pending')]);
+
+/** That proviso, where a task shows that a load is open. */
+export function ifLoadsEnd(evidence: Evidence): readonly Proviso[] {
+  return allTasks(evidence).some((task) => task.state === 'PENDING' && reasonOf(task) === 'loads') ? loadsEnd : [];
 }

@@ -1,10 +1,17 @@
 import { memoized } from '../../../model/memo.ts';
-import { isDiskless, type SeenBackend, sharesData } from '../evidence/backends.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { has, momentIn, type Row, type Sheet } from '../evidence/sheets.ts';
-import { ZONES_MS } from '../evidence/snapshots.ts';
-import { advice, type Problem, quotesOf, untold } from '../problem.ts';
-import { agreeing, backendsThat, durationText, sentence } from '../words.ts';
+import {
+  type Evidence,
+  has,
+  isDiskless,
+  momentIn,
+  type Row,
+  type SeenBackend,
+  type Sheet,
+  sharesData,
+  ZONES_MS,
+} from '../evidence/index.ts';
+import { advised, type Problem, quotesOf, untold } from '../problem.ts';
+import { agreeing, backendsThat, durationText, idsOf } from '../words.ts';
 
 /* Backends that answer their heartbeat, while their other connections fail. */
 
@@ -12,35 +19,30 @@ export const blocklisted = {
   cause: 'backend-blocklisted',
   harm: 'unreadable',
   why: 'A frontend puts a node on its blocklist when a query cannot reach it, even while its heartbeat works. The kit has no rules for why it cannot.',
-  clauses: [],
   outlook: {
     ends: 'unknown',
     text: 'The frontend takes it off the list once it can be reached steadily, unless an operator has put it there.',
   },
-  remedies: [
-    [
-      advice(
-        'check that every frontend reaches its BrpcPort, BePort and HttpPort, and whether it has restarted or is overloaded',
-      ),
-    ],
-  ],
+  remedies: advised(
+    'check that every frontend reaches its BrpcPort, BePort and HttpPort, and whether it has restarted or is overloaded',
+  ),
 } as const satisfies Partial<Problem>;
 
 export function blocklistProblems({ sheets }: Evidence): readonly Problem[] {
   const rows =
     sheets.findLast((sheet) => has(sheet, 'AddBlackListType') || /\bBLACKLIST$/i.test(sheet.sql ?? ''))?.rows ?? [];
   const backends = rows.flatMap((row) => row.id('BackendId', 'ComputeNodeId') ?? []);
-  const what = sentence(`${backendsThat(backends, 'is', 'are')} on the blocklist`);
+  const what = `${backendsThat(backends, 'is')} on the blocklist`;
   const quotes = quotesOf(rows, 'BackendId|ComputeNodeId|AddBlackListType|LostConnectionTime');
   return backends.length === 0 ? [] : [{ ...blocklisted, what, quotes, backends }];
 }
 
-/** A report is due every minute, and a busy leader may be some minutes behind. */
-const LATE_MS = 900_000;
+/** A report is due every minute, so there have been several by then. A busy leader may be further behind. */
+export const REPORTED_MS = 300_000;
+const LATE_MS = 3 * REPORTED_MS;
 
-/** Living backends whose reports do not arrive. */
 export function reportProblems({ backends }: Evidence): readonly Problem[] {
-  const silentMs = ({ row }: SeenBackend): number => silentMsOf(row, zoneMsOf(row.sheet));
+  const silentMs = ({ row }: SeenBackend) => silentMsOf(row, zoneMsOf(row.sheet));
   const silent = backends.filter((backend) => backend.alive && silentMs(backend) > LATE_MS);
   // A new leader knows the disks from the journal, and has had no report yet.
   const mayBeNew = silent.every((backend) => reportLagMs(backend.row) === undefined && !isDiskless(backend));
@@ -68,14 +70,14 @@ export const zoneMsOf = memoized(({ rows }: Sheet): number => {
 });
 
 function silentProblem(silent: readonly SeenBackend[], forMs: number): Problem {
-  const backends = silent.map(({ id }) => id);
-  const have = `${backendsThat(backends, 'is', 'are')} alive, but ${agreeing(backends.length, 'has', 'have')} not reported`;
+  const backends = idsOf(silent);
+  const have = `${backendsThat(backends, 'is')} alive, but ${agreeing(backends.length, 'has')} not reported`;
   const text =
     'check that the backend reaches rpc_port of the leader at the address in SHOW FRONTENDS, and look for failed reports in be.WARNING and fe.log';
   return {
     cause: 'reports-missing',
     harm: 'weakened',
-    what: sentence(`${have} for ${durationText(forMs)}: reports do not reach the leader, or it does not get to them`),
+    what: `${have} for ${durationText(forMs)}: reports do not reach the leader, or it does not get to them`,
     quotes: quotesOf(silent, 'BackendId|LastStartTime|LastHeartbeat|TotalCapacity|Status'),
     why: 'The leader sends heartbeats to a backend, but reports go the other way. Without them it knows no disk to put replicas on, and does not learn of replicas that are lost.',
     clauses: ['R08'],

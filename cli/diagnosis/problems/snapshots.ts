@@ -1,15 +1,12 @@
 import { quoted } from '../../../adapters/starrocks/statements/quoting.ts';
 import { referenceJobRules } from '../../../model/snapshot/jobRules.ts';
 import { counted } from '../../../reports/text.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { has, type Row } from '../evidence/sheets.ts';
-import { intervalName, type Snapshots } from '../evidence/snapshots.ts';
+import { type Evidence, intervalName, lastWith, type Row, type Snapshots, textsIn } from '../evidence/index.ts';
 import {
   advice,
+  advised,
   asking,
   endedBy,
-  type Finding,
-  isProblem,
   type Outlook,
   type Problem,
   type Proviso,
@@ -19,36 +16,26 @@ import {
   type Step,
   stuck,
 } from '../problem.ts';
-import {
-  clockQuestion,
-  frontendsQuestion,
-  jobsQuestion,
-  settingsQuestion,
-  snapshotsQuestion,
-  switchQuestion,
-} from '../questions.ts';
-import { agreeing, durationText, sentence } from '../words.ts';
+import * as ask from '../questions.ts';
+import { agreeing, durationText } from '../words.ts';
 
 const jobColumns = 'JOB_ID|SNAPSHOT_NAME|CREATED_TIME|STATE';
 
 /** A checkpoint and its upload take minutes at most. */
 const HANGS_MS = 1_800_000;
 
-/** Snapshots that fail, hang, are switched off or are too old. */
-export function snapshotFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
+export function snapshotProblems(evidence: Evidence, seen: Snapshots): readonly Problem[] {
   if (seen.isOn === false) return [offProblem(evidence, seen)];
   const { refusedVolume, volume, newest } = seen;
-  if (refusedVolume === undefined || (volume ?? newest) === undefined) return jobFindings(evidence, seen);
-  const what = `Switching snapshots on for the volume ${refusedVolume} was refused, so they still go only to ${volume ?? 'the first one'}.`;
+  const problems = jobProblems(evidence, seen);
+  if (refusedVolume === undefined || (volume ?? newest) === undefined) return problems;
+  const what = `switching snapshots on for the volume ${refusedVolume} was refused, so they still go only to ${volume ?? 'the first one'}`;
   const why =
     'Automated snapshots have one volume at a time. Switching them off to change it takes the last snapshot away.';
-  return [
-    ...jobFindings(evidence, seen),
-    { ...schedule, cause: 'statement-refused', what, why, quotes: [], outlook: stuck },
-  ];
+  return [...problems, { ...schedule, cause: 'statement-refused', what, why, outlook: stuck }];
 }
 
-function jobFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
+function jobProblems(evidence: Evidence, seen: Snapshots): readonly Problem[] {
   const { jobs = [] } = seen;
   const failed = failedAtEnd(jobs);
   const [running] = jobs.slice(-1).filter(isUnfinished);
@@ -59,20 +46,18 @@ function jobFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
   const haveStopped = running === undefined && isOverdue(evidence, seen, ageOf(seen, jobs.at(-1)));
   if (haveStopped && wereTakenAway(seen)) return [takenAwayProblem(evidence, seen)];
   if (failed.length > 0 && !haveStopped) return [unlessStopped(evidence, seen, failingProblem(seen, failed))];
-  const messages = failed.map((row) => row.text('ERROR_MESSAGE') ?? '');
-  const late = running === undefined ? lateFindings(evidence, seen) : [];
-  return late.map((each) => (isProblem(each) ? { ...each, messages } : each));
+  const messages = textsIn(failed, 'ERROR_MESSAGE');
+  const late = running === undefined ? lateProblems(evidence, seen) : [];
+  return late.map((each) => ({ ...each, messages }));
 }
 
 /** Failures may be long past, and snapshots switched off since. Where something points to that, the time decides. */
 function unlessStopped(evidence: Evidence, seen: Snapshots, failing: Problem): Problem {
   const isLate = seen.slackMs > 0 && isOverdue(evidence, seen, (ageOf(seen, seen.jobs?.at(-1)) ?? 0) + seen.slackMs);
-  if (isLate || (!seen.hasClock && wereTakenAway(seen)))
-    return { ...failing, ...asking(clockQuestion, switchQuestion) };
-  return { ...failing, provisos: provided('jobs still start', seen.hasClock ? [] : [clockQuestion]) };
+  if (isLate || (!seen.hasClock && wereTakenAway(seen))) return { ...failing, ...asking(ask.clock, ask.schedule) };
+  return { ...failing, provisos: provided('jobs still start', seen.hasClock ? [] : [ask.clock]) };
 }
 
-/** Whether a job is still at work. */
 export function isUnfinished(job: Row): boolean {
   return ['INITIALIZING', 'SNAPSHOTING', 'UPLOADING'].includes(job.text('STATE') ?? '');
 }
@@ -82,7 +67,6 @@ function failedAtEnd(jobs: readonly Row[]): readonly Row[] {
   return ended.slice(ended.findLastIndex((job) => job.text('STATE') !== referenceJobRules.stateOfFailed()) + 1);
 }
 
-/** What is left to restore from, to follow "and". */
 function leftText(seen: Snapshots): string {
   const { newest, listed, hasClock } = seen;
   if (newest === undefined)
@@ -93,8 +77,8 @@ function leftText(seen: Snapshots): string {
 
 function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
   const { jobs = [], listed, newest, intervalMs } = seen;
-  const messages = failed.toReversed().map((row) => row.text('ERROR_MESSAGE') ?? '');
-  const atUpload = messages.every((message) => /\bupload/i.test(message));
+  const messages = textsIn(failed.toReversed(), 'ERROR_MESSAGE');
+  const atUpload = messages.length === failed.length && messages.every((message) => /\bupload/i.test(message));
   const last = `the last ${failed.length === 1 ? 'snapshot job' : `${failed.length} snapshot jobs`}`;
   const count =
     failed.length === jobs.length && jobs.length > 1 && jobs[0]?.sheet.isWhole === true
@@ -105,19 +89,17 @@ function failingProblem(seen: Snapshots, failed: readonly Row[]): Problem {
   return {
     cause: 'snapshot-jobs-fail',
     harm: 'unrestorable',
-    what: sentence(
-      `${count} ${agreeing(failed.length, 'has', 'have')} failed${atUpload ? ' at the upload' : ''}, and ${leftText(seen)}`,
-    ),
+    what: `${count} ${agreeing(failed.length, 'has')} failed${atUpload ? ' at the upload' : ''}, and ${leftText(seen)}`,
     quotes: quotesOf(failed.toReversed().slice(0, 3), jobColumns),
     messages,
     why: 'A job makes a checkpoint, and uploads its image to the storage volume. Only a job that has finished leaves a snapshot, and the one before stays until then.',
     clauses: ['S03', 'S09'],
     outlook:
       failed.length > 1
-        ? { ends: 'not by itself', text: `${every}, and fails too while the error lasts.` }
+        ? { ...stuck, text: `${every}, and fails too while the error lasts.` }
         : { ends: 'unknown', text: `${every}. It ends with the next one, unless the error lasts.` },
-    remedies: [[advice(text)]],
-    questions: listed === undefined && newest === undefined ? [snapshotsQuestion] : [],
+    remedies: advised(text),
+    questions: listed === undefined && newest === undefined ? [ask.snapshots] : [],
   };
 }
 
@@ -130,16 +112,10 @@ function unendedProblems(evidence: Evidence, seen: Snapshots, job: Row, failed: 
   const hanging = hangingProblem(seen, job);
   if (!mayBeLeftAtOff(evidence, seen)) return [hanging, ...(failed.length > 0 ? [failingProblem(seen, failed)] : [])];
   if (wereTakenAway(seen)) return [takenAwayProblem(evidence, seen)];
-  return [
-    {
-      ...hanging,
-      cause: 'undecided',
-      messages: failed.map((row) => row.text('ERROR_MESSAGE') ?? ''),
-      why: `${hanging.why} In this release a job also stays like this when snapshots are switched off while it runs.`,
-      remedies: [[switchOn(evidence, seen, IF_OFF), ...(hanging.remedies?.[0] ?? [])]],
-      questions: [snapshotsQuestion, switchQuestion],
-    },
-  ];
+  const why = `${hanging.why} In this release a job also stays like this when snapshots are switched off while it runs.`;
+  const remedies = [[switchOn(evidence, seen, IF_OFF), ...(hanging.remedies?.[0] ?? [])]];
+  const [messages, questions] = [textsIn(failed, 'ERROR_MESSAGE'), [ask.snapshots, ask.schedule]];
+  return [{ ...hanging, cause: 'undecided', messages, why, remedies, questions }];
 }
 
 function hangingProblem(seen: Snapshots, job: Row): Problem {
@@ -147,9 +123,7 @@ function hangingProblem(seen: Snapshots, job: Row): Problem {
   return {
     cause: 'snapshot-job-hangs',
     harm: 'unrestorable',
-    what: sentence(
-      `a snapshot job is still ${job.text('STATE')} after ${durationText(ageOf(seen, job) ?? 0)}, and ${leftText(seen)}`,
-    ),
+    what: `a snapshot job is still ${job.text('STATE')} after ${durationText(ageOf(seen, job) ?? 0)}, and ${leftText(seen)}`,
     quotes: quotesOf([job], `${jobColumns}|DETAIL_INFO`),
     messages: [job.text('ERROR_MESSAGE') ?? ''],
     why: 'Only one job runs at a time. So no new snapshot is made until this one ends.',
@@ -158,13 +132,13 @@ function hangingProblem(seen: Snapshots, job: Row): Problem {
       ends: 'unknown',
       text: 'It ends by itself only if the checkpoint or the upload does. fe.log of the leader shows which it waits for.',
     },
-    remedies: [[{ act: 'restart leader', text }]],
+    remedies: advised(text, 'restart leader'),
   };
 }
 
 /** Without a volume the statement means the built-in one, which most clusters do not have. */
 function switchOn({ sheets }: Evidence, { volume }: Snapshots, more = ''): Step {
-  const all = sheets.findLast((sheet) => has(sheet, 'Storage Volume'))?.rows.map((row) => row.word('Storage Volume'));
+  const all = lastWith(sheets, 'Storage Volume')?.rows.map((row) => row.word('Storage Volume'));
   const name = all?.length === 1 ? all[0] : (all?.includes(volume) ?? true) ? volume : undefined;
   return {
     ...advice(`switch them on${name ? '' : ', for a volume that SHOW STORAGE VOLUMES lists'}${more}`),
@@ -180,9 +154,7 @@ const schedule = {
 } as const;
 
 function offProblem(evidence: Evidence, seen: Snapshots): Problem {
-  const what = sentence(
-    `automated snapshots are switched off${seen.listed === undefined ? '' : `, and ${leftText(seen)}`}`,
-  );
+  const what = `automated snapshots are switched off${seen.listed === undefined ? '' : `, and ${leftText(seen)}`}`;
   return {
     ...schedule,
     cause: 'snapshots-off',
@@ -194,7 +166,7 @@ function offProblem(evidence: Evidence, seen: Snapshots): Problem {
 
 /** Only OFF takes the newest snapshot away. */
 function wereTakenAway({ jobs = [], isOn, newest }: Snapshots): boolean {
-  const hasFinished = (job: Row): boolean => ['FINISHED', 'EXPIRED', 'DELETED'].includes(job.text('STATE') ?? '');
+  const hasFinished = (job: Row) => ['FINISHED', 'EXPIRED', 'DELETED'].includes(job.text('STATE') ?? '');
   return isOn === undefined && newest === undefined && jobs.some(hasFinished);
 }
 
@@ -202,14 +174,14 @@ function takenAwayProblem(evidence: Evidence, seen: Snapshots): Problem {
   const last = seen.jobs?.slice(-1) ?? [];
   return {
     ...offProblem(evidence, seen),
-    what: `Automated snapshots were switched off, which has taken the last one away, and no job has started since ${last[0]?.text('CREATED_TIME')}.`,
+    what: `automated snapshots were switched off, which has taken the last one away, and no job has started since ${last[0]?.text('CREATED_TIME')}`,
     quotes: quotesOf(last, jobColumns),
-    provisos: provided('nobody has just switched them on again', [switchQuestion]),
+    provisos: provided('nobody has just switched them on again', [ask.schedule]),
   };
 }
 
 function openQuestions({ jobs, isOn }: Snapshots): readonly Question[] {
-  return [...(jobs === undefined ? [jobsQuestion] : []), ...(isOn === undefined ? [switchQuestion] : [])];
+  return [...(jobs === undefined ? [ask.jobs] : []), ...(isOn === undefined ? [ask.schedule] : [])];
 }
 
 /** Whether the model would long have started another job, so much time after one. */
@@ -225,30 +197,27 @@ function ageOf({ nowMs }: Snapshots, row: Row | undefined): number | undefined {
   return ms === undefined ? undefined : nowMs - ms;
 }
 
-function lateFindings(evidence: Evidence, seen: Snapshots): readonly Finding[] {
+function lateProblems(evidence: Evidence, seen: Snapshots): readonly Problem[] {
   const { status, newest } = seen;
   const ageMs = ageOf(seen, newest ?? status);
-  if (ageMs === undefined && newest === undefined) return [noneFinding(evidence, seen)];
-  if (ageMs !== undefined && isOverdue(evidence, seen, ageMs)) return [lateProblem(seen, ageMs)];
-  const text = 'By the heartbeats the newest snapshot is overdue, unless they have another time zone.';
-  return isOverdue(evidence, seen, (ageMs ?? 0) + seen.slackMs) ? [{ text, questions: [clockQuestion] }] : [];
+  if (ageMs === undefined && newest === undefined) return seen.listed ? [noneProblem(evidence, seen)] : [];
+  return ageMs !== undefined && isOverdue(evidence, seen, ageMs) ? [lateProblem(seen, ageMs)] : [];
 }
 
-function noneFinding(evidence: Evidence, seen: Snapshots): Finding {
-  const { jobs, listed, isOn, steadyMs, intervalMs } = seen;
-  if (listed === undefined) return { text: 'The text shows no finished snapshot.', questions: [snapshotsQuestion] };
-  const none = { ...schedule, what: 'There is no snapshot to restore from.', quotes: [] };
+function noneProblem(evidence: Evidence, seen: Snapshots): Problem {
+  const { jobs, isOn, steadyMs, intervalMs } = seen;
+  const none = { ...schedule, what: leftText(seen) };
   if (jobs !== undefined && isOn === true)
     return { ...none, cause: 'snapshot-overdue', outlook: firstJobOutlook(evidence, seen) };
   if (jobs === undefined || steadyMs === undefined || !isOverdue(evidence, seen, steadyMs)) {
     const why = `${schedule.why} A new leader may wait for an interval or two before its first job.`;
-    const questions = [...openQuestions(seen), frontendsQuestion];
+    const questions = [...openQuestions(seen), ask.frontends];
     return { ...none, why, ...asking(...questions), remedies: [[switchOn(evidence, seen, IF_OFF)]] };
   }
   return {
     ...offProblem(evidence, seen),
     why: `${schedule.why} The leader has been up for ${durationText(steadyMs)}, and has started no job in the last ${durationText(3 * intervalMs)}.`,
-    provisos: [...provided('nobody has just switched them on', [switchQuestion]), ...ofInterval(seen)],
+    provisos: [...provided('nobody has just switched them on', [ask.schedule]), ...ofInterval(seen)],
   };
 }
 
@@ -262,16 +231,14 @@ function firstJobOutlook({ config }: Evidence, { intervalMs }: Snapshots): Outlo
 }
 
 function ofInterval({ isIntervalShown, intervalMs }: Snapshots): readonly Proviso[] {
-  const questions = isIntervalShown ? [] : [settingsQuestion(intervalName, 'the interval')];
+  const questions = isIntervalShown ? [] : [ask.settings(intervalName, 'the interval')];
   return provided(`the interval is ${durationText(intervalMs)}`, questions);
 }
 
 function lateProblem(seen: Snapshots, ageMs: number): Problem {
   const { jobs, listed, status, isOn, newest } = seen;
   const interval = durationText(seen.intervalMs);
-  const what = sentence(
-    `the newest snapshot is ${durationText(ageMs)} old, although one is due every ${interval}${jobs === undefined ? '' : `, and no job has started since ${jobs.at(-1)?.text('CREATED_TIME') ?? 'then'}`}`,
-  );
+  const what = `the newest snapshot is ${durationText(ageMs)} old, although one is due every ${interval}${jobs === undefined ? '' : `, and no job has started since ${jobs.at(-1)?.text('CREATED_TIME') ?? 'then'}`}`;
   const late = {
     ...schedule,
     what,
@@ -284,6 +251,6 @@ function lateProblem(seen: Snapshots, ageMs: number): Problem {
   const restart =
     'see in fe.log whether the leader FE restarts more often than the interval; if it does not, its scheduler hangs, so restart it';
   const text = 'It ends by itself only if the leader was down or has changed, and now stays for a whole interval.';
-  const remedies = [[{ act: 'restart leader', text: restart } as const]];
+  const remedies = advised(restart, 'restart leader');
   return { ...late, cause: 'snapshot-overdue', outlook: { ends: 'unknown', text }, remedies };
 }

@@ -1,12 +1,11 @@
 import { grouped } from '../../../model/lists.ts';
 import { counted } from '../../../reports/text.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { allTasks, type SeenTask } from '../evidence/tasks.ts';
+import { allTasks, type Evidence, heardAtMs, isOpen, latestIn, type SeenTask, stays } from '../evidence/index.ts';
 import { VISIBLE } from '../forecast/cases.ts';
-import type { Examined } from '../forecast/examine.ts';
+import type { Examined, Gap } from '../forecast/examine.ts';
 import type { Measure } from '../forecast/forecast.ts';
-import type { Gap } from '../forecast/readings.ts';
 import {
+  asking,
   harms,
   type Outlook,
   type Problem,
@@ -20,22 +19,13 @@ import {
   stuck,
   untold,
 } from '../problem.ts';
-import {
-  backendsQuestion,
-  disksQuestion,
-  partitionQuestions,
-  quorumQuestions,
-  replicaQuestions,
-  tableQuestions,
-  tasksQuestion,
-  unseenTasks,
-} from '../questions.ts';
+import * as ask from '../questions.ts';
 import { stepOf } from '../remedies.ts';
-import { backendsText, distinct, durationText } from '../words.ts';
+import { backendsText, distinct, durationText, idsOf } from '../words.ts';
+import { ofColocation } from './beyond.ts';
 import { aboutLost, salvage } from './lostData.ts';
-import { ifLoadsEnd } from './openLoads.ts';
-import { tabletRuleOf } from './rules.ts';
-import { type Group, whatOf } from './tabletWords.ts';
+import { ifLoadsEnd } from './obstacles.ts';
+import { causedBy, type Group, whatOf } from './tabletWords.ts';
 
 export const replicaColumns = 'TabletId|BackendId|Version|LastFailedVersion|LstFailedVersion|IsBad|Status';
 export const backendColumns = 'BackendId|Alive|SystemDecommissioned|TabletNum|LastHeartbeat';
@@ -74,17 +64,16 @@ function tasksOf({ tasks }: Evidence, group: Group): readonly SeenTask[] {
 function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[]): Problem {
   const [{ cause, harm }] = group;
   const examined = group.map(({ tablet }) => tablet);
-  const [tablets, more] = [examined.map(({ id }) => id), alike.map(({ tabletId }) => tabletId)];
+  const [tablets, more] = [idsOf(examined), alike.map(({ tabletId }) => tabletId)];
   const cures = curesOf(group);
   const backends = distinct([...cures.flat().flatMap((measure) => measure.backends), ...failingHolders(group)]);
   const remedies = cures.map((cure) => [
     ...cure.map((measure) => stepOf(evidence, measure, examined)),
     ...forLaterLoads(group),
   ]);
-  const [tasks, rule] = [tasksOf(evidence, group), tabletRuleOf(cause)];
+  const [tasks, rule] = [tasksOf(evidence, group), causedBy(cause)];
   const others = more.length === 0 ? '' : ` The tasks of ${counted(more.length, 'more tablet')} say the same.`;
   return {
-    cause,
     harm,
     what: whatOf(evidence, group, cures.flat().find(({ act }) => act === 'free disks')?.backends ?? []),
     quotes: quotesFor(evidence, group, backends, tasks),
@@ -101,7 +90,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
         : withLeader(evidence, group, remedies),
     provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
     questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
-    checks: [...about(evidence, group, 'tableState', tableQuestions), ...replicaQuestions(evidence, more)],
+    checks: [...about(evidence, group, 'tableState', ask.tableState), ...ask.replicas(evidence, more)],
     tablets,
     alike: more,
     backends,
@@ -111,14 +100,13 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
 
 /** Where no replica at all has published, the backends may never have been told to. */
 function withLeader({ messages }: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
-  const isUntold = ({ cause, cases: [{ replicas }] }: Examined): boolean =>
+  const isUntold = ({ cause, cases: [{ replicas }] }: Examined) =>
     cause === 'load-not-published' && replicas.every(({ version }) => version <= VISIBLE);
   if (!group.some(isUntold)) return remedies;
   const text =
     'no replica at all has published, so look in fe.log whether the leader FE has discarded the task, and if so restart it, which sends the task anew';
-  return remedies.toSpliced(messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length, 0, [
-    { act: 'restart leader', text },
-  ]);
+  const place = messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length;
+  return remedies.toSpliced(place, 0, [{ act: 'restart leader', text }]);
 }
 
 /** A load is published only after the one before it. So nothing shows whether those who have published the first still do. */
@@ -134,7 +122,7 @@ function forLaterLoads(group: Group): readonly Step[] {
 function failingHolders(group: Group): readonly number[] {
   return group.flatMap(({ cases: [{ backends, replicas }] }) => {
     const holders = backends.filter(({ id }) => replicas.some(({ backendId }) => backendId === id));
-    return holders.filter(({ alive, decommissioned }) => !alive || decommissioned).map(({ id }) => id);
+    return idsOf(holders.filter((each) => !stays(each)));
   });
 }
 
@@ -188,15 +176,14 @@ function outlookOf({ config }: Evidence, group: Group): Outlook {
 
 function questionsOf(evidence: Evidence, [{ tablet, gaps }]: Group): readonly Question[] {
   return [
-    ...(gaps.includes('backends') ? [backendsQuestion] : []),
-    ...(gaps.includes('replicationNum') ? partitionQuestions(evidence, tablet.id) : []),
-    ...unseenTasks(evidence, 'pending', 'history'),
+    ...(gaps.includes('backends') ? [ask.backends] : []),
+    ...(gaps.includes('replicationNum') ? ask.partition(evidence, tablet.id) : []),
+    ...ask.unseenTasks(evidence, 'pending', 'history'),
   ];
 }
 
 type Asking = (evidence: Evidence, id: number) => readonly Question[];
 
-/** The questions about the first tablet that has this gap. */
 function about(evidence: Evidence, group: Group, gap: Gap, questionsFor: Asking): readonly Question[] {
   const lacking = group.find(({ gaps }) => gaps.includes(gap));
   return lacking === undefined ? [] : questionsFor(evidence, lacking.tablet.id);
@@ -209,14 +196,14 @@ function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
   const heals = cause === 'repair-under-way';
   const makesReplica =
     heals && group.some(({ forecasts }) => forecasts.some(({ status }) => status !== 'VERSION_INCOMPLETE'));
-  const unless = (gap: Gap, questionsFor: Asking): readonly Question[] => about(evidence, group, gap, questionsFor);
+  const unless = (gap: Gap, questionsFor: Asking) => about(evidence, group, gap, questionsFor);
   const replicas = counted(cases[0].replicationNum, 'replica');
   return [
-    ...provided('the backends are alive', evidence.hasAllBackends ? [] : [backendsQuestion]),
+    ...provided('the backends are alive', ask.unseenBackends(evidence)),
     ...provided('the clones succeed', heals ? cloneQuestions(evidence) : []),
-    ...provided(`the partition asks for ${replicas}`, unless('replicationNum', partitionQuestions)),
-    ...provided('the write quorum is MAJORITY', harm === 'weakened' ? [] : unless('writeQuorum', quorumQuestions)),
-    ...provided('the table is not being altered', makesReplica ? unless('tableState', tableQuestions) : []),
+    ...provided(`the partition asks for ${replicas}`, unless('replicationNum', ask.partition)),
+    ...provided('the write quorum is MAJORITY', harm === 'weakened' ? [] : unless('writeQuorum', ask.quorum)),
+    ...provided('the table is not being altered', makesReplica ? unless('tableState', ask.tableState) : []),
     ...(makesReplica ? ifLoadsEnd(evidence) : []),
     ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
   ];
@@ -227,7 +214,7 @@ function cloneQuestions(evidence: Evidence): readonly Question[] {
   const hasFailed = allTasks(evidence).some(
     ({ row, state }) => state === 'TIMEOUT' || (row.id('FailedRunning') ?? 0) > 0,
   );
-  return [...unseenTasks(evidence, 'history', 'pending', 'running'), ...(hasFailed ? [tasksQuestion('history')] : [])];
+  return [...ask.unseenTasks(evidence, 'history', 'pending', 'running'), ...(hasFailed ? [ask.tasks('history')] : [])];
 }
 
 /** The sums of a backend do not tell whether one of its disks has room, once the fullest one is at the limit. */
@@ -235,5 +222,73 @@ function unseenDisks({ backends, config }: Evidence): readonly Question[] {
   const filling = backends.filter(
     ({ row, disks }) => disks.length === 0 && (row.share('MaxDiskUsedPct') ?? 0) >= config.diskLimit.share,
   );
-  return filling.map(({ id }) => disksQuestion(id));
+  return filling.map(({ id }) => ask.disks(id));
+}
+
+/** Longer than any delay before a repair. */
+const LONG_MS = 3_600_000;
+
+const waitsForLoad = {
+  cause: 'waits-for-loads',
+  why: 'A clone copies only what is visible. These replicas have missed a load that is committed and not visible yet.',
+  outlook: { ends: 'unknown', text: 'It ends by itself once that load has become visible.' },
+} as const;
+
+/** The tablets for which the forecast of the model holds, and the problems of those for which the text speaks against it. */
+export function sortedOut(evidence: Evidence, unwell: readonly Examined[], isColocated: (id: number) => boolean) {
+  // What cannot be read cannot be repaired by any checker.
+  const colocated = unwell.filter(({ tablet, harm }) => harm !== 'unreadable' && isColocated(tablet.id));
+  const waitedMs = createWaits(evidence);
+  const overdue = unwell.filter((each) => waitedMs(each) > LONG_MS && !isColocated(each.tablet.id));
+  const elsewhere = new Set([...colocated, ...overdue]);
+  const heldUp = unwell.filter((each) => !elsewhere.has(each) && each.forecasts.every(({ needsLoad }) => needsLoad));
+  const apart = new Set([...elsewhere, ...heldUp]);
+  const [first] = overdue;
+  return {
+    usual: unwell.filter((each) => !apart.has(each)),
+    problems: [
+      ...undecided(evidence, colocated, `The table belongs to one of the colocate groups. ${ofColocation}`),
+      ...(first === undefined ? [] : overdueProblems(evidence, overdue, first.tablet.id, waitedMs(first))),
+      ...undecided(evidence, heldUp, waitsForLoad.why).map((problem) => ({ ...problem, ...waitsForLoad })),
+    ],
+  };
+}
+
+/** For how long a repair that the model would make has been due. It is 0 while the scheduler is at work, and since a backend has started. */
+function createWaits(evidence: Evidence): (examined: Examined) => number {
+  const { backends, config } = evidence;
+  const nowMs = heardAtMs(backends);
+  if (nowMs === undefined || allTasks(evidence).some((task) => isOpen(task) || task.agoMs < LONG_MS)) return () => 0;
+  const rows = backends.map(({ row }) => row);
+  const steadyMs = nowMs - (latestIn(rows, 'LastStartTime') ?? -Infinity);
+  const downMs = new Map(backends.map(({ id, alive, downMs = 0 }) => [id, alive ? 0 : downMs]));
+  return ({ cause, tablet }) => {
+    if (cause !== 'repair-under-way') return 0;
+    const waits = tablet.replicas.flatMap(({ row, backendId, lastFailedVersion }) => [
+      (downMs.get(backendId) ?? 0) - config.backendDownToleranceMs,
+      lastFailedVersion > 0 ? nowMs - (row.moment('LstFailedTime') ?? nowMs) : 0,
+    ]);
+    return Math.min(steadyMs, Math.max(0, ...waits));
+  };
+}
+
+function overdueProblems(evidence: Evidence, overdue: readonly Examined[], id: number, ms: number): readonly Problem[] {
+  const why = `By the rules the repair has been due for ${durationText(ms)}, and nothing that the text shows stands in its way. So something else does.`;
+  const questions = [
+    ...ask.unseenTasks(evidence, 'history', 'pending', 'running'),
+    ...ask.partition(evidence, id),
+    ...ask.tableState(evidence, id),
+    ask.colocation,
+  ];
+  return undecided(evidence, overdue, why, ...questions);
+}
+
+function undecided(evidence: Evidence, examined: readonly Examined[], why: string, ...questions: readonly Question[]) {
+  const withoutCause = examined.map((each): Examined => ({ ...each, cause: 'undecided' }));
+  return tabletProblems(evidence, withoutCause, []).map((each) => ({
+    ...each,
+    why,
+    remedies: [],
+    ...asking(...questions),
+  }));
 }

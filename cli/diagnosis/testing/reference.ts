@@ -18,7 +18,7 @@ import { toldIn } from '../evidence/session.ts';
 import { type Explanation, explain } from '../explain.ts';
 import { inquire } from '../inquiry.ts';
 import type { Step } from '../problem.ts';
-import { versionsQuestion } from '../questions.ts';
+import * as ask from '../questions.ts';
 
 /** The reference after these commands. Those that it refuses change nothing. */
 export function played(start: State, commands: readonly Command[], choose = (_count: number) => 0): State {
@@ -31,7 +31,7 @@ export function minutes(count: number): Command {
 
 /** What the reference shows for a statement; undefined when it refuses it. */
 export function shownFor(state: State, sql: string): ResultSet | undefined {
-  if (sql === versionsQuestion.statement) return versionsIn(state);
+  if (sql === ask.versions.statement) return versionsIn(state);
   if (sql.startsWith('ADMIN SHOW FRONTEND CONFIG'))
     return { columns: ['Key', 'Value'], rows: configItems.map(({ name, value }) => [name, value(state.config)]) };
   const [, named] = /^SHOW CREATE TABLE .*`(\w+)`$/.exec(sql) ?? [];
@@ -92,7 +92,7 @@ export function allStatements({ backends, databases, tables }: State): readonly 
     'ADMIN SHOW FRONTEND CONFIG',
     'SHOW BACKENDS',
     ...procs.map((path) => `SHOW PROC '${path}'`),
-    versionsQuestion.statement,
+    ask.versions.statement,
     ...ofTables,
   ];
 }

@@ -12,14 +12,7 @@ import { columnsIn, encodeRow } from '../../../model/views/view.ts';
 import { intervalName } from '../evidence/snapshots.ts';
 import type { Explanation } from '../explain.ts';
 import type { Cause } from '../problem.ts';
-import {
-  clockQuestion,
-  computeNodesQuestion,
-  frontendsQuestion,
-  jobsQuestion,
-  snapshotsQuestion,
-  switchQuestion,
-} from '../questions.ts';
+import * as ask from '../questions.ts';
 import { explainedText, pasteOf } from './reference.ts';
 import { type Trial, trialBy } from './trial.ts';
 
@@ -95,35 +88,35 @@ export function snapshotsText(cluster: TestCluster, print: (exchange: Exchange, 
   const status = cluster.fork().run({ do: 'showSnapshotStatus' });
   const answers: readonly (readonly [string, ResultSet | undefined])[] = [
     [
-      snapshotsQuestion.statement,
+      ask.snapshots.statement,
       {
         columns: columnsIn(clusterSnapshotsView, profile).map(({ name }) => name),
         rows: snapshots.map((row) => encodeRow(clusterSnapshotsView, row, profile)),
       },
     ],
     [
-      jobsQuestion.statement,
+      ask.jobs.statement,
       {
         columns: columnsIn(clusterSnapshotJobsView, profile).map(({ name }) => name),
         rows: jobs.map((row) => encodeRow(clusterSnapshotJobsView, row, profile)),
       },
     ],
-    [switchQuestion.statement, status.kind === 'listed' ? status.results[0] : undefined],
+    [ask.schedule.statement, status.kind === 'listed' ? status.results[0] : undefined],
     [
       'ADMIN SHOW FRONTEND CONFIG',
       { columns: ['Key', 'Value'], rows: [[intervalName, String(state.config.intervalMs / 1000)]] },
     ],
     [
-      frontendsQuestion.statement,
+      ask.frontends.statement,
       {
         columns: ['Role', 'Alive', 'LastHeartbeat', 'StartTime'],
         rows: [['LEADER', 'true', ...[clockOf(state), leaderStartOf(state)].map((ms) => time.encode(ms, profile))]],
       },
     ],
-    [computeNodesQuestion.statement, { columns: ['ComputeNodeId', 'Alive'], rows: [['1', 'true']] }],
-    [clockQuestion.statement, { columns: ['now()'], rows: [[time.encode(clockOf(state), profile)]] }],
+    [ask.computeNodes.statement, { columns: ['ComputeNodeId', 'Alive'], rows: [['1', 'true']] }],
+    [ask.clock.statement, { columns: ['now()'], rows: [[time.encode(clockOf(state), profile)]] }],
   ];
-  const refusal = `mysql> ${switchQuestion.statement};\nERROR 1064 (HY000): Getting syntax error\n`;
+  const refusal = `mysql> ${ask.schedule.statement};\nERROR 1064 (HY000): Getting syntax error\n`;
   return answers
     .map(([sql, result], nth) => (result === undefined ? refusal : print({ sql, ...result }, nth)))
     .join('');
