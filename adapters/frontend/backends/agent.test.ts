@@ -140,3 +140,20 @@ test('a ruined tablet is reported as unusable until it is dropped', async () => 
   await carryOut({ type: taskTypes.drop, signature: 7, drop: { tabletId: 7 } });
   expect(own.storage.tabletInfos()).toEqual([]);
 });
+
+test('only a new tablet raises the report version, and a creation tells it even when it fails', async () => {
+  const { own, agent, carryOut } = setting();
+  const creating = (tabletId: number): Task => ({
+    type: taskTypes.create,
+    signature: tabletId,
+    create: { tabletId, partitionId: 70, schema: { hash: 1 }, version: 1 },
+  });
+  expect(await carryOut(creating(8))).toMatchObject({ status: { code: 0 }, reportVersion: 10_001 });
+  expect(await carryOut(publishing(2))).toMatchObject({ reportVersion: 10_001 });
+  for (const disk of own.storage.disks) own.storage.fail(disk);
+  expect(await carryOut(creating(9))).toMatchObject({
+    status: { messages: [expect.any(String)] },
+    reportVersion: 10_001,
+  });
+  expect(agent.reportVersion).toBe(10_001);
+});

@@ -15,6 +15,8 @@ export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonl
 const telling = { tries: 3, pauseMs: 1_000 };
 /** The tasks whose answers `loseAnswers` hits. */
 const losable: readonly number[] = [taskTypes.publish, taskTypes.clone];
+/** The tasks whose answers carry the report version, also when they have failed. */
+const versioned: readonly number[] = [taskTypes.create, taskTypes.publish];
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
 const MOST = 100_000;
 
@@ -33,7 +35,7 @@ export class Agent {
     this.#reportVersion = bootSeconds * 10_000;
   }
 
-  /** Rises with each new tablet and each publication, so that the frontend knows a report that is older (agent/task_worker_pool.cpp). */
+  /** Rises when a tablet is created on a disk, so that the frontend knows an older report. Publications and clones leave it (agent/agent_task.cpp). */
   get reportVersion(): number {
     return this.#reportVersion;
   }
@@ -61,7 +63,12 @@ export class Agent {
       (result) => ({ status: ok, ...result }),
       (error: unknown) => ({ status: this.#failure(task, refusalOf(error)) }),
     );
-    const finished = { type, signature, ...ended };
+    const finished = {
+      type,
+      signature,
+      ...ended,
+      ...(versioned.includes(type) && { reportVersion: this.#reportVersion }),
+    };
     await this.#tellPatiently(finished);
     // As when the answer to the first call was lost.
     if (type !== taskTypes.clone || !this.#life.machine.switches.has('repeatReports', signature)) return;
@@ -100,12 +107,12 @@ export class Agent {
     switch (task.type) {
       case taskTypes.create: {
         const [request, { worker }] = [given(task.create, 'a tablet to create'), life.machine];
-        if (worker === undefined) return this.#withNews(this.#create(request));
+        if (worker === undefined) return this.#create(request);
         await (await worker.tablet(request.tabletId)).create(request.sharesFirstVersion === true);
-        return this.#withNews({});
+        return {};
       }
       case taskTypes.publish:
-        return this.#withNews(await publish(life, given(task.publish, 'versions to publish')));
+        return publish(life, given(task.publish, 'versions to publish'));
       case taskTypes.clone:
         return clone(life, given(task.clone, 'a tablet to clone'));
       case taskTypes.migrate: {
@@ -121,11 +128,6 @@ export class Agent {
     }
   }
 
-  #withNews(result: TaskResult): TaskResult {
-    this.#reportVersion += 1;
-    return { ...result, reportVersion: this.#reportVersion };
-  }
-
   #create({ tabletId, partitionId, schema, version, medium }: CreateRequest): TaskResult {
     const { storage } = this.#life.machine;
     if (storage.tablets.size >= MOST) throw new NotOffered(`more than ${MOST} tablets`);
@@ -135,6 +137,7 @@ export class Agent {
     const tablet = storage.tablets.get(tabletId) ?? new Tablet(identity, storage.diskFor(medium), empty);
     storage.tablets.set(tabletId, tablet);
     this.#life.surroundings.witness.holds(this.#life.machine, tablet);
+    this.#reportVersion += 1;
     return { tablets: [tablet.info()] };
   }
 
