@@ -33,6 +33,15 @@ export const damageMutants: readonly Mutant[] = [
     })),
   },
   {
+    name: 'fresh-clone-marked-bad',
+    clauses: ['R06', 'R10'],
+    expected: ['DU-3'],
+    story:
+      'A tablet report from before the end of a clone lacks the new replica, which is marked bad. This hits one repair in eight.',
+    source: 'https://github.com/apache/doris/pull/38695',
+    rules: withFault({ condemnsClone: (taskId) => taskId % 8 === 0 }),
+  },
+  {
     name: 'loaded-replicas-bad-under-new-leader',
     clauses: ['R06', 'R22'],
     expected: ['DU-3'],

@@ -120,6 +120,18 @@ export const repairMutants: readonly Mutant[] = [
     rules: withFault({ removals: (records) => records, mayRemove: () => true }),
   },
   {
+    name: 'dead-copy-outlives-the-living',
+    clauses: ['R11', 'R12'],
+    expected: ['SC-15'],
+    story:
+      'A complete replica on a dead backend counts as a copy that stays, and the only living one is removed as redundant.',
+    rules: withFault({
+      mayRemove: () => true,
+      redundancyRank: (candidate, reasons) =>
+        candidate.backend?.alive === false ? 100 : referenceRules.redundancyRank(candidate, reasons),
+    }),
+  },
+  {
     name: 'two-redundant-at-once',
     clauses: ['R11'],
     expected: ['SC-16'],

@@ -2,7 +2,7 @@ import { updated } from '../../model/lists.ts';
 import { replicaWith, tabletWith, taskWith } from '../../model/replication/change.ts';
 import { redundantReplicas } from '../../model/replication/choices/redundant.ts';
 import { destinationOf, recordClone } from '../../model/replication/clones/finish.ts';
-import { type Draft, pick, putTablet, tabletAt, takeId } from '../../model/replication/draft.ts';
+import { type Draft, pick, putReplica, putTablet, tabletAt, takeId } from '../../model/replication/draft.ts';
 import { diagnosisOf, homeOf } from '../../model/replication/facts.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import { releaseSlots, takeSlots } from '../../model/replication/slots/slots.ts';
@@ -25,6 +25,7 @@ export const cloneEffects: Effects<Draft> = {
   },
   afterClone(draft, task) {
     if (destinationOf(draft, task)?.faults.reportsLate === true) believeStaleReport(draft, task);
+    if (task.type === 'REPAIR' && task.clone === 'full' && draft.planted.condemnsClone(task.id)) condemn(draft, task);
     if (task.type === 'REPAIR' && draft.planted.trimsAfterClone()) trim(draft, task.ordinal);
   },
   keepsFailedTask(draft, task, reason) {
@@ -53,6 +54,12 @@ function believeStaleReport(draft: Draft, task: Task): void {
   const tablet = tabletAt(draft, task.ordinal);
   if (tablet !== undefined && task.clone === 'full' && draft.planted.staleReportEffect() === 'dropsReplica')
     removeReplica(draft, tablet, task.replicaId);
+}
+
+function condemn(draft: Draft, task: Task): void {
+  const tablet = tabletAt(draft, task.ordinal);
+  const replica = tablet?.replicas.find(({ id }) => id === task.replicaId);
+  if (tablet !== undefined && replica !== undefined) putReplica(draft, tablet, replicaWith(replica, { bad: true }));
 }
 
 /** A late report is taken for that of the next task of its tablet. */

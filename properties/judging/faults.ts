@@ -181,6 +181,12 @@ export function unnoticedCrashes({ before, ledger }: Step): readonly BackendView
   return before.backends.filter(({ name, alive }) => alive && ledger.crashed.has(name));
 }
 
+/** Whether a backend was down or gone all through the step, and the target showed that from its start. Nobody knows that it will be back. */
+export function isKnownToBeDown({ before, ledger }: Step, backendId: string): boolean {
+  const backend = before.backends.find(({ id }) => id === backendId);
+  return backend === undefined || (!backend.alive && ledger.crashed.has(backend.name));
+}
+
 /** Notes that a partition of the table was dropped under a committed load (statements.md#drops-without-force). */
 export function factsOfDrop({ residue }: Ledger, table: string): Facts {
   return residue?.droppedUnderLoad.has(table) ? { droppedUnderLoad: true } : {};

@@ -21,7 +21,7 @@ const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletVie
     before.replicas.every(({ ReplicaId }) => Tablets.has(after, ReplicaId)),
 });
 
-/** Judges that a tablet which had a sound replica still has a complete one (SC-15). */
+/** Judges that a tablet which had a sound replica still has a complete one, and not only on backends that are known to be down (SC-15). */
 export function judgeLastCopy(step: Step, say: Say, before: TabletView, after: TabletView): void {
   const sound = countReadable(step, before);
   if (sound === 0 || mayTakeTheLast(say, step, before, after)) return;
@@ -32,6 +32,18 @@ export function judgeLastCopy(step: Step, say: Say, before: TabletView, after: T
       `${Tablets.describe(after)} had ${sound} complete replicas and has none now`,
       factsOfStaleMark(step, after),
     );
+  else if (hasLostTheLiving(step, before, after))
+    say.violated(
+      'last copy removed',
+      `${Tablets.describe(after)} had ${sound} complete replicas on living backends and has none now; the backends of the others are dead`,
+    );
+}
+
+/** A load that became visible meanwhile may have left the living replicas behind, and then they were rightly removed. */
+function hasLostTheLiving(step: Step, before: TabletView, after: TabletView): boolean {
+  const isDown = ({ BackendId }: ReplicaStatusRow): boolean => Faults.isKnownToBeDown(step, BackendId);
+  if (before.visibleVersion !== after.visibleVersion || !Tablets.completeRows(after).every(isDown)) return false;
+  return Tablets.completeRows(before).some((row) => !isDown(row) && !Tablets.has(after, row.ReplicaId));
 }
 
 /** How many replicas are complete, and on backends that run. */

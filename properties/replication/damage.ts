@@ -196,7 +196,11 @@ function judgeReplicas(step: Step, say: Say, harm: Harm, was?: TabletView, is?: 
   }
 }
 
+/** Whether a replica is newly bad although it was sound before, or has been made or brought up to date since. */
 function hasTurnedBad(was: TabletView, row: ReplicaStatusRow): boolean {
-  const earlier = Tablets.isBad(row) ? Tablets.rowWithId(was, row.ReplicaId) : undefined;
-  return earlier?.Status === 'OK' && Tablets.isComplete(earlier, was.visibleVersion);
+  if (!Tablets.isBad(row)) return false;
+  const earlier = Tablets.rowWithId(was, row.ReplicaId);
+  if (earlier !== undefined && Tablets.isBad(earlier)) return false;
+  if (earlier !== undefined && Tablets.isComplete(earlier, was.visibleVersion)) return earlier.Status === 'OK';
+  return Tablets.isComplete({ ...row, IsBad: 'false' }, was.visibleVersion);
 }

@@ -150,7 +150,7 @@ export const schedulerProperties: readonly Property[] = [
   {
     ...described,
     id: 'SC-15',
-    title: 'the scheduler never removes the last complete replica of a tablet',
+    title: 'the scheduler never removes the last complete replica that a tablet has on a living backend',
     clauses: ['R11', 'R12'],
     witness: dropOrders,
     conclusive: ['last copy dropped'],

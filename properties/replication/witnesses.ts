@@ -126,7 +126,7 @@ function isBadIn(seen: Observation, { tabletId, backendId }: Sighting): boolean 
   return row !== undefined && Tablets.isBad(row);
 }
 
-/** The only copy of the visible version is not dropped while its table stays, unless somebody has called it bad. */
+/** The only copy of the visible version on a living backend is not dropped while its table stays, unless somebody has called it bad. */
 export function dropOrders(): Watcher {
   // A release forces these out without looking for another complete one (scheduler.md#forced-removal).
   const leaving = new Set<string>();
@@ -140,9 +140,8 @@ export function dropOrders(): Watcher {
       const tablet = Cluster.tabletWithId(before, tabletId);
       if (saw !== 'dropped' || tablet === undefined || Cluster.tabletWithId(after, tabletId) === undefined) return;
       say.exercised();
-      const [keeper, ...others] = soFar.keepers(tabletId, tablet.visibleVersion);
       const backend = Cluster.backendName(before, backendId);
-      if (keeper !== backendId || others.length > 0) return;
+      if (!isLastKeeper(step, soFar, tablet, backendId)) return;
       if (Faults.mayBeLost(ledger, tablet, backend)) return void say.skipped?.('the replica may be lost');
       if (soFar.marked.has(tabletId)) return void say.skipped?.('a replica of the tablet was marked by hand');
       if (!profile.keepsLastCopy && leaving.has(pairKey(tabletId, backendId)))
@@ -152,12 +151,25 @@ export function dropOrders(): Watcher {
   });
 }
 
+/** A copy that the catalog had given up before the step may have been one of many then, so any other keeper counts for it. */
+function isLastKeeper(step: Step, soFar: Witnessed, tablet: TabletView, backendId: string): boolean {
+  const { tabletId, visibleVersion } = tablet;
+  const keepers = soFar.keepers(tabletId, visibleVersion);
+  const isNeeded =
+    Tablets.completeRows(tablet).some(({ BackendId }) => BackendId === backendId) &&
+    Cluster.tabletWithId(step.after, tabletId)?.visibleVersion === visibleVersion;
+  return (
+    keepers.includes(backendId) &&
+    keepers.every((id) => id === backendId || (isNeeded && Faults.isKnownToBeDown(step, id)))
+  );
+}
+
 /** A replica that has lost a version is credited with later ones, until a report gives it away (clones.md#lost-versions). */
 function judgeOnlyCopy({ ledger }: Step, say: Say, tablet: TabletView, backend: string): void {
   const ids = Tablets.completeRows(tablet).map(({ ReplicaId }) => ReplicaId);
   if (ids.some((id) => ledger.residue?.lostVersions.get(id) === true))
     return void say.skipped?.('a loss may be unnoticed');
-  const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion}`;
+  const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion} on a living backend`;
   say.violated('last copy dropped', `${backend} was told to drop ${copy}`, Faults.factsOfLoss(ledger, ids));
 }
 

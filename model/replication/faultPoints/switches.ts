@@ -31,6 +31,8 @@ export interface Switches {
   takesRepeatedReport(): boolean;
   /** What a tablet report that was made before a clone or a load does to a replica after it. */
   staleReportEffect(): 'none' | 'dropsReplica' | 'lowersVersion';
+  /** Whether the new replica of this repair is marked bad as soon as it is finished. */
+  condemnsClone(taskId: number): boolean;
   /** Whether destinations are chosen by what the load statistics knew of a backend, rather than by what holds now. */
   trustsStatistics(): boolean;
   /** Whether the repaired replica is still the same replica. */
@@ -95,6 +97,7 @@ export const referenceSwitches: Cited<Switches> = {
   lateReportEffect: cited(['R10', 'R11'], () => 'none'),
   takesRepeatedReport: cited(['R10', 'R11'], () => false),
   staleReportEffect: cited(['R10', 'R11'], () => 'none'),
+  condemnsClone: cited(['R06', 'R10'], () => false),
   trustsStatistics: cited(['R08', 'R25'], () => false),
   keepsReplica: cited(['R07'], () => true),
   copiedLoads: cited(['R10'], (rowset) => rowset.loads),
