@@ -188,7 +188,10 @@ function hasCheckerRound({ command, profile }: Step): boolean {
 }
 
 /** Why a tablet that was healthy before the step may not have been so all through it. */
-const mayHaveAiled = excuses<[Step, TabletView]>({
+const mayHaveAiled = excuses<[Step, TabletView, TaskRow]>({
+  // It has made the task by then, and no view shows that (checker.md#full-queue).
+  'the checker may have waited for room in the queue': (step, _, { Create }) =>
+    step.isReal === true && Limits.mayBeFull(step) && Create !== null && Create <= step.before.nowMs,
   'the tablet has changed meanwhile': ({ after }, { index }) => after.touched.includes(index),
   'the backends have changed meanwhile': ({ before, after }) => before.backends !== after.backends,
   // A lost replica that is filled again where it lies looks as it did before anybody knew.
@@ -202,7 +205,7 @@ const mayHaveAiled = excuses<[Step, TabletView]>({
 function judgeNewRepair(step: Step, say: Say, task: TaskRow): void {
   const tablet = Cluster.tabletWithId(step.before, task.TabletId);
   const wasHealthy = tablet !== undefined && Tablets.isHealthy(tablet, step.before);
-  if (wasHealthy && mayHaveAiled(say, step, tablet)) return;
+  if (wasHealthy && mayHaveAiled(say, step, tablet, task)) return;
   say.exercised();
   if (wasHealthy)
     say.violated(
