@@ -72,6 +72,8 @@ export interface Stepping {
   seeds?(): SeedCorpus;
   /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile. */
   afresh<T>(use: (open: AsyncAdapter['open']) => Promise<T>): Promise<{ result: T; exceptions: readonly string[] }>;
+  /** Lends a process that has the system's own intervals and timeouts, in place of the kit's shorter ones. Absent if it has those already. */
+  withDefaultTimings?(use: (adapter: AsyncAdapter) => Promise<void>): Promise<void>;
 }
 
 /** Whether the new leader of a stepped system starts from an image, and not from its journal: it does in every odd second. */

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { byConventions, profileNameOf, type Replayable } from '../fixtures/documents.ts';
+import { type Measured, measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
@@ -63,14 +64,19 @@ async function expectPermission(target: string, env: Io['env']): Promise<void> {
 }
 
 /** What one replay came to, and where it was asked for, what happened step by step. */
-export type Replayed = ReplayResult & { readonly trace?: string };
+export type Replayed = ReplayResult & Measured & { readonly trace?: string };
 
 /** Replays what a file holds on the target of these options; what the target says is shown without its secrets. */
 export async function replayNamed(
   path: string,
   replayable: Replayable,
   options: TargetOptions &
-    CustomOptions & { readonly profile?: Profile; readonly trace?: true; readonly conventions?: true },
+    CustomOptions & {
+      readonly profile?: Profile;
+      readonly trace?: true;
+      readonly conventions?: true;
+      readonly harm?: boolean;
+    },
   env: Io['env'],
   terminal: Io['stderr'] = process.stderr,
 ): Promise<Replayed> {
@@ -98,13 +104,15 @@ export async function replayNamed(
     evidence = seen;
   };
   try {
+    const judging = { properties: [...properties, ...custom], profile: adapter.inForce ?? profile };
     const { verdict, failures, notes, reason } = await replayAny(
       options.conventions ? byConventions(replayable) : replayable,
       adapter,
-      [...properties, ...custom],
-      adapter.inForce ?? profile,
+      judging.properties,
+      judging.profile,
       options.trace && follow,
     );
+    const measured = options.harm === true ? await measureReplay(replayable, failures, adapter, judging) : {};
     const named = evidence?.form === 'scenario' ? naming(evidence.timeline?.aliases ?? []) : (text: string) => text;
     const shown = (failure: ReplayFailure): ReplayFailure => ({ ...failure, message: named(redact(failure.message)) });
     return {
@@ -112,6 +120,8 @@ export async function replayNamed(
       failures: failures.map(shown),
       ...(notes === undefined ? {} : { notes: notes.map(shown) }),
       ...(reason === undefined ? {} : { reason: named(redact(reason)) }),
+      ...measured,
+      ...(measured.harm && { harm: { ...measured.harm, symptoms: measured.harm.symptoms.map(redact) } }),
       ...(options.trace === undefined ? {} : { trace: redact(traceText(evidence)) }),
     };
   } finally {

@@ -90,7 +90,10 @@ function counterexampleWithout(counterexample: Counterexample, redact: Redact): 
     return { ...counterexample, message, evidence: { form: 'law', calls } };
   }
   const worst = counterexample.worst === undefined ? {} : { worst: witnessWithout(counterexample.worst, redact) };
-  return { ...counterexample, message, evidence: witnessWithout(evidence, redact), ...worst };
+  const harm = counterexample.harm && {
+    harm: { ...counterexample.harm, symptoms: counterexample.harm.symptoms.map(redact) },
+  };
+  return { ...counterexample, message, evidence: witnessWithout(evidence, redact), ...worst, ...harm };
 }
 
 function witnessWithout<Seen extends Witness>(seen: Seen, redact: Redact): Seen {

@@ -4,7 +4,7 @@ import type { Fixture, LawCase } from '../fixtures/documents.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Counterexample } from '../properties/campaign/index.ts';
-import { worstFile } from './findings.ts';
+import { defaultTimingsFile, worstFile } from './findings.ts';
 import { type NamedTarget, targetFile } from './namedTarget.ts';
 import { replayFileOf, slug } from './report.ts';
 import { traceMarkdown } from './story/markdown.ts';
@@ -42,12 +42,18 @@ export function counterexampleFiles(
   named: NamedTarget | undefined,
 ): ReadonlyMap<string, string> {
   const { counterexample } = story;
-  const { evidence, worst } = counterexample;
+  const { evidence, worst, withDefaultTimings } = counterexample;
+  const further = [
+    [worstFile, worst?.scenario],
+    [defaultTimingsFile, withDefaultTimings?.scenario],
+  ] as const;
   const replayed = replayFileOf(counterexample);
   return new Map([
     [replayed, jsonText(caseOf(counterexample, judged))],
     ['trace.md', traceMarkdown(story)],
-    ...(worst === undefined ? [] : [[worstFile, jsonText(fixtureOf(counterexample, worst.scenario, judged))] as const]),
+    ...further.flatMap(([name, scenario]) =>
+      scenario === undefined ? [] : [[name, jsonText(fixtureOf(counterexample, scenario, judged))] as const],
+    ),
     ...(evidence.form === 'law'
       ? []
       : [

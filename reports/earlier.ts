@@ -97,7 +97,7 @@ function filesIn(folder: string): readonly (readonly [name: string, text: string
 function keptName(name: string, files: readonly (readonly [name: string, text: string])[]): string {
   const hash = createHash('sha256');
   // The other files tell the same case, and differ with the reporters.
-  const telling = files.filter(([file]) => /^(fixture|law|worst|target|regression)\./.test(file));
+  const telling = files.filter(([file]) => /^(fixture|law|worst|default-timings|target|regression)\./.test(file));
   for (const part of telling.sort(([left], [right]) => (left < right ? -1 : 1)).flat()) hash.update(part).update('\0');
   return `${name}-${hash.digest('hex').slice(0, 12)}`;
 }

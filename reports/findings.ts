@@ -52,6 +52,9 @@ export interface Findings extends Setting {
 /** The most harmful scenario of a finding, within its folder. */
 export const worstFile = 'worst.json';
 
+/** The scenario that shows a finding with StarRocks' default timings, within its folder. */
+export const defaultTimingsFile = 'default-timings.json';
+
 /** Tells every counterexample of a result, and groups them by cause. */
 export function findingsOf(result: CampaignResult, setting: Setting): Findings {
   const profile = setting.complete ? (setting.inForce ?? profileNamed(result.profile)) : undefined;
@@ -61,11 +64,12 @@ export function findingsOf(result: CampaignResult, setting: Setting): Findings {
     const folder = folders[nth] ?? '';
     const path = join(setting.out, folder, replayFileOf(counterexample));
     const worst = counterexample.worst && join(setting.out, folder, worstFile);
+    const slow = counterexample.withDefaultTimings?.scenario && join(setting.out, folder, defaultTimingsFile);
     return {
       ...storyOf(counterexample, title, profile),
       folder,
       path,
-      commands: commandsFor(path, worst, setting.named, result, counterexample.property),
+      commands: commandsFor({ path, worst, slow }, setting.named, result, counterexample.property),
     };
   });
   return { ...setting, result, stories, causes: causesOf(stories) };
@@ -82,8 +86,11 @@ export function knownCauses({ causes }: Findings): readonly Cause<FiledStory>[] 
 }
 
 function commandsFor(
-  path: string,
-  worst: string | undefined,
+  {
+    path,
+    worst,
+    slow,
+  }: { readonly path: string; readonly worst: string | undefined; readonly slow: string | undefined },
   named: NamedTarget | undefined,
   { profile }: CampaignResult,
   property: string,
@@ -97,6 +104,9 @@ function commandsFor(
   return [
     { purpose, line: replayCommand(path, target) },
     ...(worst === undefined ? [] : [{ purpose: 'See the worst case', line: replayCommand(worst, target) }]),
+    ...(slow === undefined
+      ? []
+      : [{ purpose: "See it with StarRocks' default timings", line: replayCommand(slow, withDefaultTimings(target)) }]),
     {
       purpose: 'Run it on the reference',
       line: `${replayCommand(path, { target: 'memory', profile, customProperties })} --trace`,
@@ -109,4 +119,8 @@ function seeingAgain(named: NamedTarget | undefined, profile: string): [purpose:
   if (named === undefined) return ['See it again, where FILE exports your adapter', { target: 'module:FILE', profile }];
   if (named.isRecorded) return ['See it again, where TARGET is a system for tests', { target: 'TARGET', profile }];
   return [needsPermission(named) ? 'See it again, with --allow-destructive added' : 'See it again', named];
+}
+
+function withDefaultTimings(named: NamedTarget): NamedTarget {
+  return { ...named, target: `${named.target}${named.target.includes('?') ? '&' : '?'}timings=default` };
 }

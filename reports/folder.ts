@@ -16,7 +16,7 @@ export const recordingName = 'recording.jsonl.gz';
 const ownFiles = [
   /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
   /^unconfirmed\/[A-Za-z0-9-]+\.json$/,
-  /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|transcript\.sql|regression\.(test\.ts|txt))$/,
+  /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|default-timings|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|transcript\.sql|regression\.(test\.ts|txt))$/,
 ];
 
 /**

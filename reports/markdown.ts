@@ -7,6 +7,7 @@ import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
 import { situationsMarkdown } from './situations.ts';
 import { type Cause, representativeOf } from './story/causes.ts';
+import { harmNote } from './story/harm.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
 import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
@@ -97,6 +98,11 @@ function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0
       ? []
-      : ['### Probable consequences', others.map((story) => `- ${link(story)}: ${markdown(story.seen)}`).join('\n')]),
+      : [
+          '### Probable consequences',
+          others
+            .map((story) => `- ${link(story)}${harmNote(story.counterexample)}: ${markdown(story.seen)}`)
+            .join('\n'),
+        ]),
   ];
 }

@@ -2,6 +2,7 @@ import type {
   CampaignResult,
   Counterexample,
   JudgedDeviations,
+  LastingHarm,
   PropertyResult,
   SessionAccount,
   SituationResult,
@@ -27,6 +28,10 @@ export interface ReportedCounterexample {
   readonly foundRun: number;
   readonly shrinkExecutions: number;
   readonly repetition?: Counterexample['repetition'];
+  /** What is left of it long after the faults have ended. */
+  readonly harm?: LastingHarm;
+  /** Whether it shows on a frontend with StarRocks' default timings; absent if that was not tried. */
+  readonly showsWithDefaultTimings?: boolean;
   /** The file that replays it, within the report's folder. */
   readonly path: string;
   /** What the system's log had of exceptions when it first showed, a few lines each. */
@@ -172,7 +177,7 @@ function reportedDeviations({ known, notJudged, outdated }: JudgedDeviations): J
 
 function reportedCounterexample(counterexample: Counterexample, folder: string): ReportedCounterexample {
   const { property, clauses, kind, message, evidence, foundCommands, foundRun, shrinkExecutions } = counterexample;
-  const { repetition, basis, exceptions } = counterexample;
+  const { repetition, basis, exceptions, harm, withDefaultTimings } = counterexample;
   return {
     property,
     clauses,
@@ -185,6 +190,10 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     shrinkExecutions,
     ...(repetition === undefined ? {} : { repetition }),
     ...(exceptions === undefined ? {} : { exceptions }),
+    ...(harm === undefined
+      ? {}
+      : { harm: { ...harm, symptoms: harm.symptoms.map((each) => clip(each, MESSAGE_LENGTH)) } }),
+    ...(withDefaultTimings === undefined ? {} : { showsWithDefaultTimings: withDefaultTimings.scenario !== undefined }),
     path: `${folder}/${replayFileOf(counterexample)}`,
     ...(counterexample.tolerated === undefined ? {} : { tolerated: counterexample.tolerated }),
   };

@@ -45,6 +45,7 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
       'properties/soundness.ts',
       'properties/campaign/accusations.ts',
       'properties/campaign/fitted.ts',
+      'properties/campaign/recovery/measure.ts',
       'properties/campaign/steering/coverageFirst.ts',
       'properties/campaign/steering/sample.ts',
       'properties/explore/**',

@@ -79,6 +79,23 @@ export const steppedSharedDataConfiguration: readonly string[] = [
   'catalog_trash_expire_second = 600',
 ];
 
+/** Of the kit's settings, those that make the frontend quicker or slower than StarRocks is by default. */
+const timings: ReadonlySet<string> = new Set([
+  ...['heartbeat_timeout_second', 'heartbeat_retry_times', 'black_host_connect_failures_within_time'],
+  ...['tablet_sched_checker_interval_seconds', 'tablet_sched_repair_delay_factor_second'],
+  ...['tablet_sched_be_down_tolerate_time_s', 'tablet_sched_min_clone_task_timeout_sec'],
+  ...['tablet_sched_max_not_being_scheduled_interval_ms', 'tablet_sched_consecutive_full_clone_delay_sec'],
+  ...['tablet_collect_interval_seconds', 'tablet_stat_update_interval_second'],
+  ...['alter_scheduler_interval_millisecond', 'quorum_publish_wait_time_ms'],
+  ...['lake_autovacuum_grace_period_minutes', 'lake_autovacuum_partition_naptime_seconds'],
+  ...['star_mgr_meta_sync_interval_sec', 'shard_group_clean_threshold_sec', 'catalog_trash_expire_second'],
+]);
+
+/** Lines of the kit without those about timing, so that each release has its own defaults. */
+export function withoutTimings(lines: readonly string[]): readonly string[] {
+  return lines.filter((line) => !timings.has(line.split(' ')[0] ?? ''));
+}
+
 /** On a busy machine a planner that has not run yet exceeds its 3 s. */
 export const PATIENT_PLANNER = 'SET GLOBAL new_planner_optimize_timeout = 60000';
 

@@ -25,6 +25,8 @@ export async function startFrontend(
       'unable',
       'with shared data the kit starts the frontend again and again: name a folder or an image, without debug or keep',
     );
+  if (options.hasDefaultTimings === true && options.clock !== 'virtual')
+    throw new TargetError('unable', "only a frontend on the virtual clock can have StarRocks' default timings");
   const { clock = 'real' } = options;
   const isSteppable = !('url' in from) && (options.hasSharedData !== true || options.store === undefined);
   if (clock === 'virtual' && !isSteppable)

@@ -26,6 +26,8 @@ export interface FrontendOptions extends ConfinementOptions {
    * The default is `real`, where races can show and other clients can connect.
    */
   readonly clock?: 'auto' | 'virtual' | 'real';
+  /** A stepped frontend and its backends keep the intervals and timeouts of StarRocks, in place of the kit's shorter ones. */
+  readonly hasDefaultTimings?: boolean;
   /** A stepped frontend logs all that it does. Otherwise it does so only while a finding is confirmed. */
   readonly isLogged?: boolean;
   /** Lines that are added to its `fe.conf`. */

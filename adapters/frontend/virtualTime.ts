@@ -3,8 +3,10 @@ import {
   sharedDataConfiguration,
   steppedConfiguration,
   steppedSharedDataConfiguration,
+  withoutTimings,
 } from './configuration.ts';
 import { awaitDebugger, keptText } from './debugging.ts';
+import type { Boot } from './keeper/orders.ts';
 import { Keeper } from './keeper.ts';
 import type { Launch } from './launch.ts';
 import {
@@ -28,15 +30,11 @@ export async function onVirtualClock(
   launch: Launch,
   options: FrontendOptions,
 ): Promise<FrontendAdapter> {
-  const { debugPort, profile, release, tell = () => {}, isLogged = false, hasSharedData = false } = options;
-  const added = addedConfiguration(options.configuration ?? [], 'the configuration');
-  const ofMode = hasSharedData
-    ? [...sharedDataConfiguration, ...steppedSharedDataConfiguration, ...storeConfiguration]
-    : [];
-  const boot = {
-    ...bootOf(from, [...steppedConfiguration, ...ofMode, ...added], debugPort !== undefined),
-    hasSharedData,
-  };
+  const { debugPort, profile, release, tell = () => {}, isLogged = false } = options;
+  const boot = steppedBoot(from, options);
+  // Trying other timings would end the process that a user is waiting to look at.
+  const staysAsItIs = options.hasDefaultTimings === true || options.isKept === true || debugPort !== undefined;
+  const defaultBoot = staysAsItIs ? undefined : steppedBoot(from, { ...options, hasDefaultTimings: true });
   const keepers: Keeper[] = [];
   const keeperOf = async (nth: number): Promise<Keeper> => {
     const keeper = await Keeper.start(launch, options.logFolder, nth);
@@ -47,7 +45,16 @@ export async function onVirtualClock(
   options.onProgress?.('starting the frontend');
   try {
     const [target, frontends] = [`frontend:${nameOf(from)}?clock=virtual`, countOf(from, options, 'virtual')];
-    const { adapter, latest } = await startStepped({ target, boot, profile, release, frontends, isLogged, keeperOf });
+    const { adapter, latest } = await startStepped({
+      target,
+      boot,
+      defaultBoot,
+      profile,
+      release,
+      frontends,
+      isLogged,
+      keeperOf,
+    });
     if (debugPort !== undefined) await awaitDebugger(latest().keeper, debugPort, tell);
     const { whyReadBySql } = latest();
     if (whyReadBySql !== undefined)
@@ -68,4 +75,15 @@ export async function onVirtualClock(
     await stop();
     throw error;
   }
+}
+
+function steppedBoot(from: FrontendSource, options: FrontendOptions): Boot {
+  const { debugPort, hasSharedData = false, hasDefaultTimings = false } = options;
+  const ofMode = hasSharedData
+    ? [...sharedDataConfiguration, ...steppedSharedDataConfiguration, ...storeConfiguration]
+    : [];
+  const boot = bootOf(from, [...steppedConfiguration, ...ofMode], debugPort !== undefined);
+  const own = hasDefaultTimings ? withoutTimings(boot.configuration) : boot.configuration;
+  const added = addedConfiguration(options.configuration ?? [], 'the configuration');
+  return { ...boot, configuration: [...own, ...added], hasSharedData, hasDefaultTimings };
 }

@@ -9,6 +9,7 @@ import { remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
 import { type Cause, causeHeading, causeText, representativeOf } from '../../reports/story/causes.ts';
+import { harmNote } from '../../reports/story/harm.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
@@ -184,7 +185,12 @@ function failureText(cause: Cause<FiledStory>, inFull: number, colors: Colors): 
   const head = wrapped(plain(isAlone ? headingOf(cause[0]) : summary, 300), 5);
   const others = cause
     .slice(inFull)
-    .map((story, nth): Labelled => [nth === 0 && inFull > 0 ? 'also' : '', plain(headingOf(story))]);
+    .map(
+      (story, nth): Labelled => [
+        nth === 0 && inFull > 0 ? 'also' : '',
+        plain(headingOf(story) + harmNote(story.counterexample)),
+      ],
+    );
   const line = ([label, text]: Labelled): string => `  ${colors.dim(label.padEnd(9))} ${wrapped(text, 12)}`;
   const told = (inFull === 1 ? [representativeOf(cause)] : cause.slice(0, inFull)).flatMap((story) => [
     ...(isAlone ? [] : [`\n  ${colors.bold(wrapped(plain(headingOf(story))))}`]),

@@ -37,6 +37,19 @@ describe('replay', () => {
     expect(failed.code).toBe(1);
   });
 
+  test('of a failure says what is left of it when the faults have ended, unless told not to', async () => {
+    const replaying = [
+      'replay',
+      'fixtures/corpus/one-succeeds-with-none.json',
+      '--target',
+      'memory:one-succeeds-with-none',
+    ];
+    expect((await tabletproof(replaying)).out).toMatch(
+      /^harm: lost for good: \d+ min after the faults have ended, no replica/m,
+    );
+    expect((await tabletproof([...replaying, '--no-harm'])).out).not.toContain('harm:');
+  });
+
   test('of a missing file is 66, of a broken one 65, and nothing is printed', async () => {
     const broken = join(folder, 'broken.json');
     writeFileSync(broken, '{"profile": "documented-3.4", "suite": "replication", "topology": {}}');

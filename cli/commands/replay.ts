@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
 import type { Profile } from '../../model/profile.ts';
+import { measuredOf } from '../../reports/story/harm.ts';
 import { targetText } from '../../reports/summary.ts';
 import { plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
@@ -18,7 +19,12 @@ import { profileValue } from '../values.ts';
 
 type ReplayOptions = OutputOptions &
   CustomOptions &
-  TargetOptions & { readonly profile?: Profile; readonly trace?: true; readonly conventions?: true };
+  TargetOptions & {
+    readonly profile?: Profile;
+    readonly trace?: true;
+    readonly conventions?: true;
+    readonly harm: boolean;
+  };
 
 interface Input {
   readonly path: string;
@@ -36,7 +42,8 @@ export function defineReplay(command: Command, context: Context): void {
       'the specification to test against; by default the one that each file names',
       profileValue,
     )
-    .option('--trace', 'also show what happened step by step, as in the trace.md of a counterexample');
+    .option('--trace', 'also show what happened step by step, as in the trace.md of a counterexample')
+    .option('--no-harm', "do not continue a failure to measure its harm, nor try it with StarRocks' default timings");
   withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
     async (paths: readonly string[], options: ReplayOptions) =>
       context.exitWith(await replayFiles(paths, options, context)),
@@ -75,7 +82,7 @@ async function replayInputs(
   return results;
 }
 
-/** A table of the files, then traces where they were asked for, and all failures of a file that has several. */
+/** A table of the files, then traces where they were asked for, all failures of a file that has several, and what was measured. */
 function replayText(fixtures: readonly ReplayedFile[]): string {
   const rows = fixtures.map(({ path, verdict, reason, notes }) => [verdict, path, reason ?? notesText(notes)]);
   const table = alignedTable(['verdict', 'file', 'reason'], rows);
@@ -87,11 +94,13 @@ function notesText(notes: ReplayedFile['notes']): string {
   return named === undefined ? '' : `differs from StarRocks: ${named.join(', ')}`;
 }
 
-function detailsOf({ path, failures, trace }: ReplayedFile): readonly string[] {
-  if (trace === undefined && failures.length < 2) return [];
-  const seen = failures.map(({ property, kind, message, index }) => {
+function detailsOf({ path, failures, trace, ...replayed }: ReplayedFile): readonly string[] {
+  const measured = measuredOf(replayed).map(([label, text]) => plain(`${label}: ${text}`, 1_000));
+  const listed = trace === undefined && failures.length < 2 ? [] : failures;
+  if (trace === undefined && listed.length + measured.length === 0) return [];
+  const seen = listed.map(({ property, kind, message, index }) => {
     const place = index < 0 ? '' : ` after command ${index + 1}`;
     return plain(`${property} (${kind})${place}: ${message}`);
   });
-  return [[plain(path), ...(trace === undefined ? [] : [trace]), ...seen].join('\n')];
+  return [[plain(path), ...(trace === undefined ? [] : [trace]), ...seen, ...measured].join('\n')];
 }

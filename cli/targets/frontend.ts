@@ -18,7 +18,7 @@ import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
-const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep', 'release'];
+const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep', 'release', 'timings'];
 const clocks = ['virtual', 'real'] as const;
 
 /** A real StarRocks frontend, whose backends the kit plays. */
@@ -74,6 +74,7 @@ function parametersIn(parameters: URLSearchParams) {
   if (unknown !== undefined) throw unknownName('parameter of the target', unknown, parameterNames);
   const [debug, frontends] = [parameters.get('debug'), parameters.get('frontends')];
   return {
+    ...timingsIn(parameters.get('timings')),
     ...clockIn(parameters.get('clock')),
     ...releaseIn(parameters.get('release')),
     conf: parameters.get('conf'),
@@ -89,6 +90,12 @@ function clockIn(named: string | null): Pick<FrontendOptions, 'clock'> {
   const clock = clocks.find((each) => each === named);
   if (clock === undefined) throw unknownName('clock', named, clocks);
   return { clock };
+}
+
+function timingsIn(named: string | null): Pick<FrontendOptions, 'hasDefaultTimings' | 'clock'> {
+  if (named === null) return {};
+  if (named !== 'default') throw unknownName('value of timings', named, ['default']);
+  return { hasDefaultTimings: true, clock: 'virtual' };
 }
 
 function releaseIn(named: string | null): Pick<FrontendOptions, 'release'> {

@@ -97,12 +97,16 @@ const adaptersUnder = memoized((profile: Profile) =>
 
 function withOtherChoices(evidence: Evidence): readonly Evidence[] {
   if (evidence.form === 'law') return [evidence];
-  const { scenario } = evidence;
+  return withOtherDecisions(evidence.scenario).map((scenario) => ({ ...evidence, scenario }));
+}
+
+/** The scenario, and the same with other free decisions. */
+export function withOtherDecisions(scenario: Scenario): readonly Scenario[] {
   const others = Array.from({ length: OTHER_CHOICES }, (_, way) => {
     const decisions = Array.from({ length: DECISIONS }, (_, nth) => way * (nth + 1));
-    return { ...evidence, scenario: { ...scenario, choices: scenario.commands.map(() => decisions) } };
+    return { ...scenario, choices: scenario.commands.map(() => decisions) };
   });
-  return [evidence, ...others];
+  return [scenario, ...others];
 }
 
 function failsAlike(

@@ -7,6 +7,7 @@ import { type Jobs, jobsOf, judgedOf } from './jobs.ts';
 import { inLanes } from './lanes.ts';
 import { LiveSearch } from './liveScenarios.ts';
 import { tellingAccusations } from './notes.ts';
+import { examineConfirmed } from './recovery/confirmed.ts';
 import { nothingGathered, resultOf } from './result.ts';
 import { repeatDoubts, scenariosEnd, shrinkingEnd, tellProgress, type Underway } from './scenarios.ts';
 import { keep, shrinkFindings } from './shrinkFindings.ts';
@@ -39,6 +40,7 @@ export async function runCampaign(given: CampaignOptions): Promise<CampaignResul
     await followUp(underway, tried);
   } while (search?.isOpen === true && gathered.interrupted === undefined);
   await confirmAfresh(underway);
+  await examineConfirmed(underway);
   return resultOf(options, gathered, search?.account);
 }
 

@@ -40,6 +40,9 @@ export { addShrunk, mergeShards } from './merging.ts';
 export { minimize } from './minimize.ts';
 export { accuses, isNote } from './notes.ts';
 export { type SituationResult, situationsLacking } from './plan/progress.ts';
+export { triedWithDefaultTimings } from './recovery/defaultTimings.ts';
+export { harmRank } from './recovery/findings.ts';
+export { measureHarm } from './recovery/measure.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './result.ts';
 export { walkOptionsOf } from './scenarios.ts';
 export { aLongTime, aWhile } from './scripts/exercises/exercise.ts';
@@ -72,6 +75,7 @@ export type {
   Found,
   Harm,
   Job,
+  LastingHarm,
   Note,
   Pool,
   Progress,
@@ -80,8 +84,10 @@ export type {
   Shard,
   Tally,
   TraceStep,
+  WithDefaultTimings,
   Witness,
 } from './types.ts';
+export { harmLevels } from './types.ts';
 export { unshrunk } from './unshrunk.ts';
 export { isUnfinished } from './verdict.ts';
 export { runJob, wireLawSamples } from './work.ts';

@@ -8,6 +8,7 @@ import { interruption } from './execute.ts';
 import { inLanes } from './lanes.ts';
 import { mayGoOnAfter, minimize, witnessed } from './minimize.ts';
 import { isNote } from './notes.ts';
+import { withHarm } from './recovery/findings.ts';
 import { minimizeIfRepeated } from './repetition.ts';
 import type { Gathered } from './result.ts';
 import { cutAfter } from './shrinker/scenarios.ts';
@@ -19,6 +20,9 @@ import { withWorst } from './worst.ts';
 
 /** Behind a wire an execution costs a thousand times as much as in memory. */
 const wireShrinkExecutions = 250;
+
+/** Of the time that a finding has, this part goes to shrinking, and the rest to measuring its harm. */
+const SHRINKING_SHARE = 0.9;
 
 /** The first failure of each kind is kept, and told at once so that a run that is killed has not lost it. */
 export function keep(options: CampaignOptions, gathered: Gathered, found: Found): void {
@@ -164,11 +168,24 @@ function executionsFor({ adapter, shrinkExecutions }: CampaignOptions, { interru
     : shrinkExecutions;
 }
 
+/** The counterexample of a failure, with its harm. That of a stepped target is measured later, once the finding is confirmed. */
+export async function shrunk(
+  options: CampaignOptions,
+  judged: readonly Property[],
+  gathered: Gathered,
+  found: Found,
+  endMs: EndMs,
+): Promise<Counterexample> {
+  if (options.adapter.stepping !== undefined) return upheld(options, judged, gathered, found, endMs);
+  const counterexample = await upheld(options, judged, gathered, found, fairEnd(endMs, 1 / SHRINKING_SHARE));
+  return gathered.interrupted === undefined && !isOver(endMs) ? withHarm(options, counterexample) : counterexample;
+}
+
 /**
  * The counterexample of a failure. While it is shrunk only the reference is asked, which is quick. If that has led from a true finding
  * to a false alarm, it is shrunk once more, and every sound system is asked.
  */
-export async function shrunk(
+async function upheld(
   options: CampaignOptions,
   judged: readonly Property[],
   gathered: Gathered,

@@ -198,6 +198,10 @@ export interface Counterexample {
   readonly alsoShows?: readonly Finding[];
   /** A scenario with the same failure that does more harm than the shortest. */
   readonly worst?: Witness & { readonly harm: Harm };
+  /** What is left of it long after the faults have ended. Only a target with a virtual clock can be asked. */
+  readonly harm?: LastingHarm;
+  /** Only of a stepped frontend. */
+  readonly withDefaultTimings?: WithDefaultTimings;
   /** Length of the scenario as it was found. */
   readonly foundCommands: number;
   /** In which run, from 1; 0 for a case of an earlier campaign. */
@@ -234,6 +238,29 @@ export interface Harm {
   readonly lostLoads: number;
   /** The longest time for which a table refused loads. */
   readonly outageMs: number;
+}
+
+/** How a cluster can come out of a scenario, the worst first. */
+export const harmLevels = ['lost for good', 'stuck', 'healed'] as const;
+
+/** What is left of a scenario when every fault has ended and the cluster has had time to recover. */
+export interface LastingHarm {
+  /** `lost for good`: acknowledged rows, or objects of the catalog, are nowhere any more. `stuck`: something else is still wrong. */
+  readonly level: (typeof harmLevels)[number];
+  /** How long the kit has waited before it asked. */
+  readonly waitedSeconds: number;
+  /** The first few things that are wrong, losses first. */
+  readonly symptoms: readonly string[];
+  /** Further things are wrong that no system could have avoided in this scenario. */
+  readonly hasUnavoidable?: true;
+}
+
+/** Whether a finding shows with StarRocks' default timings, in place of the kit's shorter ones. */
+export interface WithDefaultTimings {
+  /** With how many lengths of its waits it was tried. */
+  readonly tries: number;
+  /** The one that shows it; absent if none has. */
+  readonly scenario?: Scenario;
 }
 
 /** A failure as a campaign met it. */

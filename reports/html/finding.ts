@@ -2,9 +2,11 @@ import { basisSentence } from '../basis.ts';
 import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
 import type { Citation } from '../story/citations.ts';
 import { type Course, isCompared } from '../story/course.ts';
+import { measuredOf } from '../story/harm.ts';
 import { partingCaveat, partingText } from '../story/parting.ts';
 import type { Topic } from '../story/relevance.ts';
 import { harmText, originText, topicOf } from '../story/story.ts';
+import { capitalized } from '../text.ts';
 import { type Content, folded, html, type Markup, table } from './markup.ts';
 import { picture } from './picture.ts';
 import { questionTables } from './questions.ts';
@@ -24,12 +26,16 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const topic = topicOf(story);
   const isAboutScores = topic.proving.some(([subject]) => subject === 'score');
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${logged(story)}${questionTables(story.questions)}
+    ${measured(story)}${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
     ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}
     ${worstCase(story)}${ids(story)}
     <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)}</p>${commands.map(command)}</div>`;
+}
+
+function measured({ counterexample }: FiledStory): Content {
+  return measuredOf(counterexample).map(([label, text]) => html`<p><b>${capitalized(label)}:</b> ${text}</p>`);
 }
 
 function citation({ clause, promise, heading, url }: Citation): Markup {

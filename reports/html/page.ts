@@ -6,6 +6,7 @@ import { type FiledStory, type Findings, knownCauses, newCauses } from '../findi
 import { sessionLines } from '../session.ts';
 import { situationLines } from '../situations.ts';
 import { type Cause, causeHeading, causeText } from '../story/causes.ts';
+import { harmNote } from '../story/harm.ts';
 import { headingOf } from '../story/markdown.ts';
 import { lengthOf } from '../story/story.ts';
 import { issueLine, scopeLine, verdictLine, warningsOf } from '../summary.ts';
@@ -72,7 +73,7 @@ function heading(cause: Cause, isOpen: boolean): Markup {
 
 function summary(story: FiledStory): Markup {
   const length = lengthOf(story);
-  return html`<summary><b>${headingOf(story)}</b> <span class="soft">${length === 0 ? 'one decision' : counted(length, 'step')}</span></summary>`;
+  return html`<summary><b>${headingOf(story)}</b> <span class="soft">${length === 0 ? 'one decision' : counted(length, 'step')}${harmNote(story.counterexample)}</span></summary>`;
 }
 
 function packed(body: Markup, { folder }: FiledStory): Markup {

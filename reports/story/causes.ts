@@ -1,4 +1,4 @@
-import { type Counterexample, findingKey } from '../../properties/campaign/index.ts';
+import { type Counterexample, findingKey, harmRank } from '../../properties/campaign/index.ts';
 import { counted } from '../text.ts';
 import { differenceText } from './comparison.ts';
 import { firstDifferences, occasionOf } from './parting.ts';
@@ -13,11 +13,13 @@ const SHORT = 20;
 /** A cause is told with no more exceptions than two findings can have. */
 const MOST_EXCEPTIONS = 6;
 
-/** Groups findings by their probable cause. Known deviations come last, and never hide a new finding among them. */
+/** Groups findings by their probable cause, the most harmful first. Known deviations come last, and never hide a new finding among them. */
 export function causesOf<Told extends Story>(stories: readonly Told[]): Cause<Told>[] {
   const sorted = stories.toSorted(byClarity);
   const isKnown = (story: Story): boolean => story.counterexample.tolerated === true;
-  return [...connected(sorted.filter((story) => !isKnown(story))), ...connected(sorted.filter(isKnown))];
+  const rank = (cause: Cause): number => Math.min(...cause.map(({ counterexample }) => harmRank(counterexample)));
+  const fresh = connected(sorted.filter((story) => !isKnown(story))).toSorted((one, other) => rank(one) - rank(other));
+  return [...fresh, ...connected(sorted.filter(isKnown))];
 }
 
 /** The heading of a cause whose clearest finding follows in full, for example `one finding with 7 probable consequences`. */

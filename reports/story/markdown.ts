@@ -2,11 +2,12 @@ import type { Witness } from '../../properties/campaign/index.ts';
 import { basisSentence } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { markdownStyle } from '../style.ts';
-import { codeBlock, counted, markdown, markdownTable } from '../text.ts';
+import { capitalized, codeBlock, counted, markdown, markdownTable } from '../text.ts';
 import { traceBlocks } from '../trace.ts';
 import type { Citation } from './citations.ts';
 import { type Cells, cellsText } from './comparison.ts';
 import { isCompared } from './course.ts';
+import { measuredOf } from './harm.ts';
 import { partingCaveat, partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
 import { sidesOf } from './sides.ts';
@@ -55,9 +56,11 @@ export function storyBlocks(story: Story): string[] {
 }
 
 /** Expected and seen, and what the documentation promises. */
-export function claimBlocks({ expected, seen, citations, counterexample: { basis } }: Story): string[] {
+export function claimBlocks({ expected, seen, citations, counterexample }: Story): string[] {
+  const { basis } = counterexample;
   return [
     markdownTable(['expected', 'seen'], [[markdown(expected), markdown(seen)]]),
+    ...measuredOf(counterexample).map(([label, text]) => `**${capitalized(label)}:** ${markdown(text)}`),
     ...(basis === undefined ? [] : [markdown(basisSentence(basis))]),
     ...citations.map(citationMarkdown),
   ];

@@ -3,6 +3,7 @@ import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
 import { counted, plain, showable } from '../text.ts';
 import { cellsText, differenceText, differs } from './comparison.ts';
+import { measuredOf } from './harm.ts';
 import { naming } from './names.ts';
 import { partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
@@ -24,6 +25,7 @@ export function storyLines(story: Story): Labelled[] {
   const parts: Record<string, readonly string[]> = {
     expected: [story.expected],
     seen: [story.seen],
+    ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],
     docs: [...cited.map(({ clause, promise }) => `${clause}: ${promise}`), ...new Set(cited.map(({ url }) => url))],
     asked: questions.map(({ law, given }) => `${law}: ${cellsText(given)}`),

@@ -98,6 +98,12 @@ test('a leaked slot is one cause, told at the second of the timeout', async () =
   }
 });
 
+test('the cause that does the most harm comes first, however long its scenario is', async () => {
+  const { causes } = told(await planted('lagging-replica-read'), await planted('slot-kept-on-timeout', timeout));
+  const harms = causes.map((cause) => cause.map(({ counterexample }) => counterexample.harm?.level));
+  expect(harms).toEqual([expect.arrayContaining(['stuck']), ['healed']]);
+});
+
 test('two bugs are two causes, and a known finding hides no new one', async () => {
   const slots = await planted('slot-kept-on-timeout', timeout);
   expect(told(slots, await planted('lagging-replica-read')).causes).toHaveLength(2);

@@ -90,10 +90,10 @@ export function lengthOf({ counterexample: { evidence } }: Story): number {
   return evidence.form === 'law' ? 0 : evidence.scenario.commands.length;
 }
 
-/** For example `3 acknowledged loads lost, 40 s without loads`. */
+/** For example `3 acknowledged loads missed by a query, 40 s without loads`. */
 export function harmText({ lostLoads, outageMs }: Harm): string {
   return [
-    ...(lostLoads > 0 ? [`${counted(lostLoads, 'acknowledged load')} lost`] : []),
+    ...(lostLoads > 0 ? [`${counted(lostLoads, 'acknowledged load')} missed by a query`] : []),
     ...(outageMs > 0 ? [`${timeText(outageMs)} without loads`] : []),
   ].join(', ');
 }

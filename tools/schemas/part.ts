@@ -27,7 +27,9 @@ import {
   type Deviations,
   type Found,
   type Harm,
+  harmLevels,
   type KnownDeviation,
+  type LastingHarm,
   type Repetition,
   type Row,
   type Shard,
@@ -35,6 +37,7 @@ import {
   type Tally,
   type Timeline,
   type TraceStep,
+  type WithDefaultTimings,
   type Witness,
 } from '../../properties/campaign/index.ts';
 import { suites } from '../../properties/judging/index.ts';
@@ -80,6 +83,15 @@ const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'toler
   soundSystem: optional(words),
   repetition: optional(repetition),
   unconfirmed: optional(exactly(true)),
+  harm: optional(
+    open<LastingHarm>({
+      level: oneOf(harmLevels),
+      waitedSeconds: natural,
+      symptoms: texts,
+      hasUnavoidable: optional(exactly(true)),
+    }),
+  ),
+  withDefaultTimings: optional(open<WithDefaultTimings>({ tries: natural, scenario: optional(scenario) })),
   alsoShows: optional(listOf(open(finding))),
   worst: optional(both(witness, open<{ harm: Harm }>({ harm }))),
 });

@@ -24,6 +24,7 @@ import type {
   SessionAccount,
   SituationResult,
 } from '../../properties/campaign/index.ts';
+import { harmLevels } from '../../properties/campaign/index.ts';
 import type { Basis } from '../../properties/judging/index.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import { conditions } from './deviations.ts';
@@ -96,6 +97,16 @@ const counterexample = definition<ReportedCounterexample>(
       "What the system's log had of exceptions when it first showed, a few lines each.",
       listOf(message, 100),
     ),
+    harm: optional(
+      'What is left of it long after the faults have ended. Only a target with a virtual clock is asked.',
+      closed({
+        level: oneOf(harmLevels),
+        waitedSeconds: count,
+        symptoms: described('The first few things that are still wrong.', listOf(message, 100)),
+        hasUnavoidable: optional('Further things are wrong that no system could have avoided.', exactly(true)),
+      }),
+    ),
+    showsWithDefaultTimings: optional("Whether it shows on a frontend with StarRocks' default timings.", flag),
     path: described(
       'Where it can be replayed from, within the report.',
       matching('^counterexamples/[A-Za-z0-9._-]+/(fixture|law)\\.json$'),

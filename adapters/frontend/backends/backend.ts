@@ -26,6 +26,12 @@ export const BACKEND_VERSION = 'tabletproof';
 
 const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30 };
 
+interface Process {
+  readonly life: Life;
+  readonly agent: Agent;
+  readonly end: AbortController;
+}
+
 /** The process of a backend: its ports, heartbeats and reports (service/service_be/starrocks_be.cpp). */
 export class Backend implements Machine {
   readonly host: string;
@@ -40,7 +46,7 @@ export class Backend implements Machine {
   readonly ports: Record<Service, number> = { agent: 0, brpc: 0, http: 0, heartbeat: 0 };
   readonly #surroundings: Surroundings;
   readonly #exchanges: ById<Exchange>;
-  #process: { readonly life: Life; readonly agent: Agent; readonly end: AbortController } | undefined;
+  #process: Process | undefined;
   #leader: Messages.Leader | undefined;
   #bootSeconds = 0;
   #starletPort: number | undefined;
@@ -64,14 +70,15 @@ export class Backend implements Machine {
     const end = new AbortController();
     setMaxListeners(0, end.signal);
     const life = this.#lifeUntil(end.signal);
-    const { clock, reportMs } = this.#surroundings;
+    const { clock, reportMs, inventoryMs = reportMs } = this.#surroundings;
     // The frontend knows a restart by this number.
     this.#bootSeconds = Math.max(this.#bootSeconds + 1, Math.floor(clock.now() / 1000));
     const agent = new Agent(life, this.#bootSeconds, (task) =>
       life.call(Messages.finishTask, { backend: this.#identity, ...task }),
     );
     this.#process = { life, agent, end };
-    every(clock, reportMs, end.signal, () => this.report(this.#leader?.pullsTablets !== true));
+    every(clock, inventoryMs, end.signal, () => this.report(this.#leader?.pullsTablets !== true));
+    if (inventoryMs !== reportMs) every(clock, reportMs, end.signal, () => this.#send(({ agent }) => [agent.report()]));
     const servers = this.#servers(life, agent, new Fragments(life, this.#exchanges));
     for (const service of services)
       this.ports[service] = await this.#listen(service, this.ports[service], servers[service], end.signal);
@@ -89,14 +96,20 @@ export class Backend implements Machine {
 
   /** Reports disks and tasks, and the tablets if it is told to, each in a call of its own. A compute node has none (agent/task_worker_pool.cpp). */
   report(withTablets: boolean): void {
+    this.#send(({ life, agent }) => [
+      { disks: new Map(this.storage.diskInfos().map((disk) => [disk.path, disk])) },
+      agent.report(),
+      ...(withTablets ? [this.#tablets(life, agent)] : []),
+    ]);
+  }
+
+  #send(reportsOf: (process: Process) => readonly (Messages.Report | Promise<Messages.Report>)[]): void {
     if (this.#process === undefined || this.#leader === undefined || this.worker !== undefined) return;
-    const { life, agent } = this.#process;
-    const disks = new Map(this.storage.diskInfos().map((disk) => [disk.path, disk]));
+    const { life } = this.#process;
     const send = async (report: Messages.Report | Promise<Messages.Report>) =>
       life.call(Messages.report, { backend: this.#identity, ...(report instanceof Promise ? await report : report) });
     // The next report makes up for one that is lost.
-    for (const report of [{ disks }, agent.report(), ...(withTablets ? [this.#tablets(life, agent)] : [])])
-      send(report).catch(() => undefined);
+    for (const report of reportsOf(this.#process)) send(report).catch(() => undefined);
   }
 
   /** One of its tablets loses its newest version. */

@@ -32,6 +32,8 @@ export interface Surroundings {
   readonly cloneMs: number;
   /** How often a backend reports by itself. */
   readonly reportMs: number;
+  /** How often those reports include disks and tablets; always when absent. */
+  readonly inventoryMs?: number;
   log(line: string): void;
   /** Told of all that the frontend asks of them. */
   onOrder?(order: Order): void;

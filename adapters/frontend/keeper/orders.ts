@@ -18,6 +18,8 @@ export interface Boot {
   readonly hasSharedData?: boolean;
   /** The socket on which the kit waits for the agent, if it is stepped. */
   readonly agentSocket?: string;
+  /** Its backends report as seldom as real ones. */
+  readonly hasDefaultTimings?: boolean;
   /** More options for Java. */
   readonly javaOptions?: readonly string[];
   /** Whether a debugger may attach. */

@@ -44,6 +44,8 @@ export interface SteppingOptions {
   /** As it is named in reports. */
   readonly target: string;
   readonly boot: Boot;
+  /** The same with StarRocks' default timings, where findings are to be tried with those. */
+  readonly defaultBoot?: Boot | undefined;
   readonly profile: Profile | undefined;
   readonly release?: ProfileName | undefined;
   /** How many run at a time, at most. */
@@ -71,6 +73,7 @@ export interface Stepped {
 export async function startStepped({
   target,
   boot,
+  defaultBoot,
   profile,
   release,
   frontends,
@@ -102,6 +105,18 @@ export async function startStepped({
         pool.give(instance);
       }
     },
+    ...(defaultBoot && { withDefaultTimings: (use) => lendWith(defaultBoot, use) }),
+  };
+  const lendWith = async (other: Boot, use: (adapter: AsyncAdapter) => Promise<void>): Promise<void> => {
+    const replaced = await pool.takeAsItIs();
+    replaced.isSpent = true;
+    try {
+      const instance = await Instance.start(replaced.keeper, other, false);
+      const timed = await describe(instance.jvm.wire, profile, release);
+      await use({ ...adapter, ...timed, open: (topology) => instance.open(topology, 'inside'), close: async () => {} });
+    } finally {
+      pool.give(replaced);
+    }
   };
   const open: AsyncAdapter['open'] = async (topology, commands = []) => {
     for (const command of boot.hasSharedData === true ? [] : commands)
@@ -111,10 +126,8 @@ export async function startStepped({
   };
   const abilities = boot.hasSharedData === true ? sharedDataAbilities : { capabilities, refusalOf: steppedRefusalOf };
   const described = await describe(latest.jvm.wire, profile, release);
-  return {
-    adapter: { mode: 'async', target, ...described, ...abilities, stepping, open, law },
-    latest: () => latest,
-  };
+  const adapter = { mode: 'async', target, ...described, ...abilities, stepping, open, law } as const;
+  return { adapter, latest: () => latest };
 }
 
 async function openIn(

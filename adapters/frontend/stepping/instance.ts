@@ -58,6 +58,7 @@ export class Instance {
       readsBySql: reading === 'sql' || this.whyReadBySql !== undefined,
       log: (line: string) => this.#log(line),
       notOffered: keeper.notOffered,
+      hasDefaultTimings: this.#boot.hasDefaultTimings === true,
     };
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     return {

@@ -25,6 +25,8 @@ import { Views } from './views.ts';
 
 /** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
 const pace = { cloneMs: 3_000, reportMs: 10_000 };
+/** A real backend reports its tasks as often, but its disks and tablets once a minute (common/config.h). */
+const realPace = { ...pace, inventoryMs: 60_000 };
 /** A frontend makes load statistics in its first round, which lack the disks, and again when more than 20 s have passed. */
 const SETUP_MS = 22_000;
 /** Within this time a new leader has sent its first heartbeats. */
@@ -40,6 +42,7 @@ export interface Setting {
   readonly log: (line: string) => void;
   /** Counts what they refuse because they do not know it. */
   readonly notOffered: Map<string, number>;
+  readonly hasDefaultTimings?: boolean;
 }
 
 /** How the frontend is observed, and what that has shown first. */
@@ -74,7 +77,8 @@ export class SteppedSession {
     const { clock } = simulation;
     const orders: Order[] = [];
     const listeners = { log: setting.log, onNotOffered, onOrder: (order: Order) => void orders.push(order) };
-    const backends = new Backends({ ...pace, ...listeners, network: simulation.newNetwork(), clock });
+    const timings = setting.hasDefaultTimings === true ? realPace : pace;
+    const backends = new Backends({ ...timings, ...listeners, network: simulation.newNetwork(), clock });
     await simulation.order('reset', START_MS - SETUP_MS);
     const addresses = await Promise.all(topology.backends.map(({ disks }) => started(backends, disks)));
     await mustDo(wire, `ALTER SYSTEM ADD BACKEND "${addresses.join('", "')}"`);
