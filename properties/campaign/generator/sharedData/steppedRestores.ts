@@ -28,6 +28,8 @@ const byName: Restore = { do: 'restore', source: { from: 'snapshot' } };
 const byMeta: Restore = { do: 'restore', source: { from: 'meta', trailingSlashes: 1 } };
 /** From between two jobs to the same place after the next. Some releases count the interval from the end of a job. */
 const oneJob = wait(610);
+/** Each job of 3.4.3 comes a minute later than the one before. From the middle of an interval, seven waits still end between jobs. */
+const midway = wait(300);
 /** Vacuum and the recycle bin get their turn. */
 const losses = [writeTable, writeTable, dropTable, wait(100)];
 
@@ -44,7 +46,7 @@ function snapshotted(random: Random): readonly SharedDataLetter[] {
     just({ do: 'writeTable', table: 't2', load: 'first' }),
     just({ do: 'enableSnapshots', volume: oneOf(random, volumes) }),
     ...[
-      wait(100),
+      midway,
       oneJob,
       just({ do: 'createObject', object: { kind: 'table', name: 't3', database: 'd1' } }),
       writeTable,
