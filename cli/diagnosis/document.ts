@@ -6,6 +6,7 @@ import type { Doubt, Outlook, Problem, Question, Quote, Step } from './problem.t
 import { type Statement, withoutChanges } from './statements.ts';
 import { distinct, sentence } from './words.ts';
 
+/** A row that shows a problem, with the cells that matter. */
 export interface ShownRow {
   readonly line?: number;
   readonly statement?: string;
@@ -14,10 +15,12 @@ export interface ShownRow {
 
 export type ShownQuestion = Readonly<Record<'statement' | 'tells', string>>;
 
+/** Only documents of earlier versions have a `risk`. */
 export type ShownStep = Omit<Step, 'statements'> & { readonly statements?: readonly string[] };
 
 type ShownDoubt = Pick<Doubt, 'text'> & Partial<Pick<ShownProblem, 'question' | 'rows'>>;
 
+/** A problem as `--format json` prints it. */
 export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 'why'>, Pick<Outlook, 'ends'> {
   readonly rows: readonly ShownRow[];
   readonly messages: readonly string[];
@@ -33,6 +36,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
   readonly backends: readonly number[];
 }
 
+/** What `explain --format json` prints (docs/explain.md). */
 export interface ExplanationDocument extends Pick<Explanation, 'verdict' | 'profile' | 'seen' | 'notes'> {
   readonly kind: 'tabletproof-explanation';
   readonly problems: readonly ShownProblem[];

@@ -45,6 +45,7 @@ import { taskProblems } from './problems/tasks.ts';
 import * as ask from './questions.ts';
 import { distinct } from './words.ts';
 
+/** What the answers of a cluster tell about it. */
 export interface Explanation {
   readonly verdict: 'healthy' | 'problem' | 'unknown';
   readonly profile: string;

@@ -5,8 +5,10 @@ import { type Explanation, explain } from './explain.ts';
 import type { Question } from './problem.ts';
 import * as ask from './questions.ts';
 
+/** What a cluster has answered to one statement. */
 export type Reply = Pick<SessionAnswer, 'columns' | 'rows' | 'error'>;
 
+/** A cluster that can be asked. */
 export interface Informant {
   ask(sql: string): Promise<Reply>;
   pause(): Promise<void>;
@@ -31,11 +33,13 @@ const ofTablets: readonly Question[] = [
 ];
 const ofSnapshots = [ask.snapshots, ask.jobs, ask.schedule, ask.clock];
 
+/** What an inquiry has found, and the answers that it rests on. */
 export interface Inquiry {
   readonly explanation: Explanation;
   readonly answers: readonly SessionAnswer[];
 }
 
+/** Explains a cluster: asks for the overviews, and then whatever the explanation would ask of an operator. */
 export async function inquire(informant: Informant, wishes: Pick<Told, 'profile' | 'tabletId'> = {}): Promise<Inquiry> {
   const answers: SessionAnswer[] = [];
   const send = async (sql: string): Promise<void> => {

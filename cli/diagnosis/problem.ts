@@ -50,6 +50,7 @@ export type Cause = (typeof causes)[number];
 export const harms = ['unreadable', 'unrestorable', 'unwritable', 'invisible', 'weakened', 'uneven'] as const;
 export type Harm = (typeof harms)[number];
 
+/** A statement whose answer would tell more. It only reads. */
 export interface Question {
   readonly statement: Reading;
   /** What the answer tells, to follow "It tells". */
@@ -60,6 +61,7 @@ export interface Question {
   readonly isRepeated?: true;
 }
 
+/** What an operator can do. Saved documents may also have those that are no longer advised: fewer replicas, a lower quorum, to drop backends. */
 export const acts = [
   'start backends',
   'cancel decommission',
@@ -75,6 +77,7 @@ export const acts = [
 ] as const;
 export type Act = (typeof acts)[number];
 
+/** One step of a remedy. Its statements are shown and never run. */
 export interface Step {
   readonly act: Act;
   readonly text: string;
@@ -86,12 +89,14 @@ export interface Step {
 /** Steps that end a problem if all of them are taken. */
 export type Remedy = readonly Step[];
 
+/** Whether a problem ends by itself. */
 export interface Outlook {
   readonly ends: 'by itself' | 'not by itself' | 'unknown';
   readonly text: string;
   readonly inMs?: number;
 }
 
+/** A row with the columns that matter. */
 export interface Quote {
   readonly row: Row;
   readonly columns: readonly string[];
@@ -104,6 +109,7 @@ export interface Proviso {
   readonly question: Question;
 }
 
+/** One thing that is wrong, for however many tablets. */
 export interface Problem {
   readonly cause: Cause;
   readonly harm: Harm;
@@ -129,16 +135,19 @@ export interface Problem {
 
 export type Reason = Pick<Problem, 'cause' | 'why' | 'outlook' | 'remedies' | 'provisos' | 'questions'>;
 
+/** Something that may or may not be a problem. */
 export interface Doubt {
   readonly text: string;
   readonly questions: readonly Question[];
   readonly quotes?: readonly Quote[];
 }
 
+/** A doubt that these questions would settle, the most telling first. */
 export function doubt(text: string, ...questions: readonly Question[]): Doubt {
   return { text, questions };
 }
 
+/** What was found about one subject. */
 export type Finding = Problem | Doubt;
 
 export function isProblem(finding: Finding): finding is Problem {
@@ -158,14 +167,17 @@ export function quotesOf(shown: readonly (Row | { readonly row: Row })[], column
   return shown.map((each) => ({ row: 'row' in each ? each.row : each, columns: names }));
 }
 
+/** For a problem whose cause the answers to these questions would tell. */
 export function asking(...questions: readonly Question[]): Pick<Problem, 'cause' | 'outlook' | 'questions'> {
   return { cause: 'undecided', outlook: untold, questions };
 }
 
+/** For a problem that lasts until one of these remedies is taken. */
 export function endedBy(...remedies: readonly Remedy[]): Pick<Problem, 'outlook' | 'remedies'> {
   return { outlook: stuck, remedies };
 }
 
+/** A step without a statement. */
 export function advice(text: string): Step {
   return { act: 'other', text };
 }
@@ -175,6 +187,7 @@ export function provided(text: string, [question]: readonly Question[]): readonl
   return question === undefined ? [] : [{ text, question }];
 }
 
+/** The tablets that these problems speak of. */
 export function tabletsTold(problems: readonly Problem[]): ReadonlySet<number> {
   return new Set(problems.flatMap(({ tablets = [], alike = [] }) => [...tablets, ...alike]));
 }

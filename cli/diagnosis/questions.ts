@@ -56,6 +56,7 @@ export function tasks(list: TaskList): Question {
   return proc(`/cluster_balance/${list}_tablets`, listTells[list]);
 }
 
+/** For those of the lists that were not shown, or not as a whole. */
 export function unseenTasks({ lists }: Evidence, ...wanted: readonly TaskList[]): readonly Question[] {
   return wanted.filter((list) => lists.get(list)?.isComplete !== true).map(tasks);
 }
@@ -147,10 +148,12 @@ export function blocklist(ofComputeNodes: boolean): Question {
   return { statement, tells: 'which nodes this frontend keeps queries from, and who has put them on its list' };
 }
 
+/** For an answer that the text has, but of an earlier moment. */
 export function anew(question: Question): Question {
   return repeated(question, 'if you run it again now');
 }
 
+/** For an answer of which rows or columns may have been left out. */
 export function inFull(question: Question): Question {
   return repeated(
     question,

@@ -8,6 +8,7 @@ import { adviceForDead, objectionIn } from './problems/heartbeats.ts';
 import type { Setting, Statement } from './statements.ts';
 import { backendsText, distinct, ofBackends } from './words.ts';
 
+/** What the model was made to do, as an operator does it to these tablets. */
 export function stepOf(evidence: Evidence, { act, backends, count }: Measure, tablets: readonly SeenTablet[]): Step {
   switch (act) {
     case 'start backends':
@@ -49,6 +50,7 @@ function withState({ catalog }: Evidence, home: Home): Home {
 /** What CANCEL calls the job that puts a table into each state. It is refused for any other job. */
 const jobs = { SCHEMA_CHANGE: 'COLUMN', WAITING_STABLE: 'COLUMN', ROLLUP: 'ROLLUP', OPTIMIZE: 'OPTIMIZE' } as const;
 
+/** For these tables, or for one that the text does not name. */
 export function endingOfChanges(homes: readonly Home[]): Step {
   const tables = homes.length === 0 ? [{}] : homes;
   const statements = tables.flatMap(({ tableState = 'SCHEMA_CHANGE', ...home }: Home) =>

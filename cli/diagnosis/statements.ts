@@ -1,7 +1,9 @@
 /* Every statement that is ever shown. None destroys data, so that no text, however misleading, can make the kit advise one that does. */
 
+/** A statement that only reads. */
 export type Reading = `${'SHOW' | 'ADMIN SHOW' | 'SELECT'} ${string}`;
 
+/** The settings that a remedy may change. */
 export type Setting =
   | `tablet_sched_${'disable_balance' | 'max_balancing_tablets' | 'slot_num_per_path'}`
   | `tablet_sched_balance_load_${'disk_safe' | 'score'}_threshold`
@@ -9,6 +11,7 @@ export type Setting =
   // The frontend itself then checks that the backend has nothing that is needed.
   | 'drop_backend_after_decommission';
 
+/** All that a remedy can be made of. */
 export type Statement =
   | Reading
   | `${'ALTER SYSTEM ADD' | 'CANCEL DECOMMISSION'} BACKEND ${string}`

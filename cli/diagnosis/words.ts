@@ -8,6 +8,7 @@ export function listed(members: readonly (string | number)[]): string {
   return named.length < 2 ? named.join('') : `${named.slice(0, -1).join(', ')} and ${named.at(-1)}`;
 }
 
+/** For example `backend 10011` and `backends 10011 and 10012`. */
 export function backendsText(ids: readonly number[]): string {
   if (ids.length === 0) return 'the backends concerned';
   return `${plural(ids.length, 'backend')} ${listed(ids)}`;
@@ -22,6 +23,7 @@ export function tabletsText(ids: readonly number[]): string {
 const plurals = { is: 'are', has: 'have', was: 'were', needs: 'need', stays: 'stay' };
 type Verb = keyof typeof plurals;
 
+/** The verb that agrees with so many. */
 export function agreeing(count: number, verb: Verb): string {
   return count === 1 ? verb : plurals[verb];
 }
@@ -43,6 +45,7 @@ export function percentText(share: number): string {
   return `${Math.round(share * 100)} %`;
 }
 
+/** With a capital at its start and a full stop at its end. */
 export function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }
@@ -66,6 +69,7 @@ export function ofBackends(ids: readonly number[]): string {
   return ids.length === 0 ? '' : ` of ${backendsText(ids)}`;
 }
 
+/** For example `1 disk is` and `2 disks are`. */
 export function soMany(count: number, noun: string, verb: Verb): string {
   return `${counted(count, noun)} ${agreeing(count, verb)}`;
 }

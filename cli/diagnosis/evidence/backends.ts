@@ -2,6 +2,7 @@ import { mediums } from '../../../model/replication/decisions/clusterLoad.ts';
 import type { Medium } from '../../../model/scenario.ts';
 import { has, lastWith, latestIn, type Row, type Sheet } from './sheets.ts';
 
+/** How full a disk is, or all disks of a backend together. */
 export interface Space {
   readonly totalBytes: number;
   readonly freeBytes: number;
@@ -9,6 +10,7 @@ export interface Space {
   readonly dataBytes: number;
 }
 
+/** A disk, as `SHOW PROC '/backends/<id>'` shows it. */
 export interface SeenDisk extends Space {
   readonly row: Row;
   readonly backendId: number | undefined;
@@ -18,6 +20,7 @@ export interface SeenDisk extends Space {
   readonly replicas: number | undefined;
 }
 
+/** A backend, as `SHOW BACKENDS` shows it. */
 export interface SeenBackend {
   readonly row: Row;
   readonly id: number;
@@ -42,6 +45,7 @@ export function backendsSheet(sheets: readonly Sheet[]): Sheet | undefined {
   return latest('Alive') ?? latest('SystemDecommissioned|UsedPct|MaxDiskUsedPct');
 }
 
+/** The backends in that list, with their disks. */
 export function backendsIn(sheet: Sheet | undefined, disks: readonly SeenDisk[]): readonly SeenBackend[] {
   const rows = sheet?.rows.slice(0, MOST_BACKENDS) ?? [];
   const living = rows.filter((row) => row.flag('Alive') === true);
@@ -73,6 +77,7 @@ function spaceIn(row: Row): Space | undefined {
   return { totalBytes, freeBytes, dataBytes: row.bytes('DataUsedCapacity') ?? totalBytes - freeBytes };
 }
 
+/** The disks of each backend in its latest list. */
 export function disksIn(sheets: readonly Sheet[]): readonly SeenDisk[] {
   const lists = sheets.filter((sheet) => has(sheet, 'RootPath', 'TotalCapacity', 'AvailCapacity'));
   const latest = new Map(lists.map((sheet) => [sheet.path ?? sheet.line, sheet]));
@@ -111,6 +116,7 @@ export function mediumNamed(name: string | undefined): Medium | undefined {
   return mediums.find((medium) => medium === name?.toUpperCase());
 }
 
+/** The rows of the latest list of compute nodes. */
 export function computeNodesIn(sheets: readonly Sheet[]): readonly Row[] {
   return lastWith(sheets, 'ComputeNodeId', 'Alive')?.rows ?? [];
 }

@@ -96,6 +96,7 @@ const catalogue = [
   ],
 ] as const;
 
+/** What an error is about. */
 export type Complaint = (typeof catalogue)[number][0];
 
 export const complaints: readonly Complaint[] = catalogue.map(([complaint]) => complaint);
@@ -103,6 +104,7 @@ export const complaints: readonly Complaint[] = catalogue.map(([complaint]) => c
 const patterns = catalogue.map(([complaint, { source }]) => [complaint, new RegExp(source, 'i')] as const);
 const anyPattern = new RegExp(catalogue.map(([, { source }]) => source).join('|'), 'i');
 
+/** Undefined when the catalogue does not have the error. */
 export function complaintIn(text: string): Complaint | undefined {
   return anyPattern.test(text) ? patterns.find(([, words]) => words.test(text))?.[0] : undefined;
 }

@@ -13,6 +13,7 @@ import { has, latestIn, type Row, rowsWith, type Sheet, sheetsIn } from './sheet
 import { type SeenReplica, type SeenTablet, type Statistic, statisticIn, tabletsIn } from './tablets.ts';
 import { type Scheduler, schedulerIn } from './tasks.ts';
 
+/** What somebody has been told by a cluster. */
 export interface Told {
   readonly answers: readonly SessionAnswer[];
   readonly loose?: readonly LooseLine[];
@@ -112,6 +113,7 @@ function configWith(profile: Profile, settings: ReadonlyMap<string, Row>): Confi
   }, configOf(profile));
 }
 
+/** The value of a setting, as it was shown or by default. */
 export function settingOf(config: Config, name: string): string {
   return configItems.find((item) => item.name === name)?.value(config) ?? '';
 }

@@ -3,6 +3,7 @@ import { grouped } from '../../../model/lists.ts';
 import { parseWriteQuorum, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
 import { type Row, rowsWith, type Sheet, textsIn } from './sheets.ts';
 
+/** Where a tablet or a partition belongs, as far as the text tells. */
 export interface Home {
   readonly database?: string | undefined;
   readonly table?: string | undefined;
@@ -15,6 +16,7 @@ export interface Home {
   readonly tableState?: string | undefined;
 }
 
+/** A row about a table or a partition. */
 export interface Placed {
   readonly row: Row;
   readonly home: Home;
@@ -28,6 +30,7 @@ export interface Unpublished extends Placed {
   readonly isLasting: boolean;
 }
 
+/** What the text tells of tables and partitions. */
 export interface Catalog {
   /** By the ids of tablets. */
   readonly homes: ReadonlyMap<number, Home>;
@@ -67,6 +70,7 @@ export function catalogIn(sheets: readonly Sheet[]): Catalog {
   };
 }
 
+/** Whether nothing speaks against these two being the same place. */
 export function mayBeSame(one: Home, other: Home): boolean {
   const parts = ['database', 'table', 'partition', 'tableId', 'databaseId'] as const;
   return parts.every((part) => one[part] === undefined || other[part] === undefined || one[part] === other[part]);
@@ -78,6 +82,7 @@ const tableNamed = new RegExp(
   'iu',
 );
 
+/** What the statement of an answer says of where its rows belong. */
 export function homeOfSheet({ path, sql = '' }: Sheet): Home {
   if (path !== undefined) return homeOfPath(path);
   const [, database, table, partition] = (tableNamed.exec(sql) ?? []).map((part) => part?.replace(/^`|`$/g, ''));
@@ -96,6 +101,7 @@ function idIn(part: string | undefined): number | undefined {
   return /^\d{1,15}$/.test(part ?? '') ? Number(part) : undefined;
 }
 
+/** The tablet at the end of a path below `/dbs`. */
 export function tabletOfPath(path: string | undefined): number | undefined {
   return path?.startsWith('/dbs/') === true ? idIn(path.split('/')[7]) : undefined;
 }
@@ -150,6 +156,7 @@ export function versionOf({ row }: Placed): number | undefined {
   return row.id('VisibleVersion', 'VISIBLE_VERSION');
 }
 
+/** The table in a statement; undefined when its name is not known. */
 export function tableOf({ database, table }: Home): string | undefined {
   return table === undefined ? undefined : [...(database === undefined ? [] : [database]), table].map(quoted).join('.');
 }

@@ -3,6 +3,7 @@ import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
 import { type Complaint, complaintIn } from './catalogue.ts';
 import { has, momentIn, type Sheet, sheetsIn } from './sheets.ts';
 
+/** An error message of the cluster. */
 export interface Message {
   readonly line: number;
   readonly text: string;
@@ -19,6 +20,7 @@ const namedTablet = /\btablet(?:[_ ]?id)?(?: ?[:=] ?| \[?)(\d{1,15})\b/i;
 /** `backend:version/lastFailed/lastSuccess/minReadable:STATE:BACKEND` (loads.md#planning). */
 const listedReplica = /\b(\d{1,15}):(-?\d{1,15})\/(-?\d{1,15})\/(-?\d{1,15})(?:\/(-?\d{1,15}))?:([A-Z_]+):([A-Z]+)/g;
 
+/** The errors in a session: answers, cells, and other lines such as those of a log or of a driver. */
 export function messagesIn(
   answers: readonly SessionAnswer[],
   sheets: readonly Sheet[],
@@ -97,6 +99,7 @@ const errorMark =
   /(?:error|exception)s?["']? ?[:=([#]|\berror (?:code|\d{4})|\b(?:sqlstate|errno)\b|\b(?:HY000|42000|08S01)\b|^\W*\d{4} - |"level" ?: ?"(?:error|warn)|\bmsg:|\bfail(?:ed)? to\b|错误|异常|失败/i;
 const logMark = /\b(?:WARN|WARNING|ERROR|FATAL|SEVERE)\b|\b[WEF]\d{4,8} \d\d:\d\d|^"?(?:Message|msg)"? ?: ?"(?!OK")/;
 
+/** What a client says of itself. */
 export const chatter =
   /^\W*(?:(?:mysql|mariadb): (?:\[Warning\] Using|Deprecated)|Warning: Using a password|ERROR: *$|No query specified|No connection\. Trying|You can turn off)/i;
 
@@ -148,6 +151,7 @@ function errorsAmong(lines: readonly LooseLine[]): readonly LooseLine[] {
   });
 }
 
+/** Whether a line is an error, even if a statement stands in it. */
 export function isError(line: LooseLine): boolean {
   return isSaid(line) && (errorMark.test(line.text) || complaintIn(line.text) !== undefined);
 }

@@ -4,6 +4,7 @@ import type { Session } from '../../../fixtures/runs/session.ts';
 import type { Told } from './evidence.ts';
 import { isError } from './messages.ts';
 
+/** What a text tells: the answers that were read from it, if there are any, and its other lines. */
 export function toldIn(bytes: Buffer, session: Session | undefined): Told {
   if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
   const texts = textLinesOf(bytes);

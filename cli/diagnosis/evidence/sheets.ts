@@ -84,6 +84,7 @@ export class Row {
   }
 }
 
+/** A time as a view shows it. */
 export function momentIn(cell: string | undefined): number | undefined {
   if (cell === undefined) return undefined;
   // Before 4.0 the table of tasks counts seconds since 1970.
@@ -156,10 +157,12 @@ export function has({ places }: Sheet, ...groups: readonly string[]): boolean {
   return groups.every((group) => namesIn(group).some((name) => places.has(name)));
 }
 
+/** The rows of all answers that have these columns. */
 export function rowsWith(sheets: readonly Sheet[], ...groups: readonly string[]): readonly Row[] {
   return sheets.flatMap((sheet) => (has(sheet, ...groups) ? sheet.rows : []));
 }
 
+/** The latest moment in these columns; undefined when they have none. */
 export function latestIn(rows: readonly Row[], ...names: readonly string[]): number | undefined {
   const latest = rows.reduce(
     (most, row) => Math.max(most, ...names.map((name) => row.moment(name) ?? most)),

@@ -4,6 +4,7 @@ import { IS_OFF, IS_ON } from '../../../model/snapshot/switchRules.ts';
 import type { Evidence } from './evidence.ts';
 import { has, lastWith, latestIn, type Row, rowsWith, type Sheet } from './sheets.ts';
 
+/** What the views of snapshots tell. */
 export interface Snapshots {
   /** The oldest first; undefined when they were not shown. */
   readonly jobs: readonly Row[] | undefined;
@@ -34,6 +35,7 @@ export const ZONES_MS = 20 * 3_600_000;
 
 const ofJobs = 'CREATED_TIME|FINISHED_TIME|ERROR_MESSAGE';
 
+/** Undefined when the text has nothing about snapshots. */
 export function snapshotsIn(evidence: Evidence, answers: readonly SessionAnswer[]): Snapshots | undefined {
   const { sheets, config, settings } = evidence;
   const jobs = rowsOf(sheets, 'cluster_snapshot_jobs', 'SNAPSHOT_NAME|JOB_ID', 'STATE', ofJobs);

@@ -7,6 +7,7 @@ import { has, lastWith, type Row, rowsWith, type Sheet } from './sheets.ts';
 /** What a row tells of the backend of its replica. `unavailable`: it is dead, is leaving or is gone. */
 export type Liveness = 'alive' | 'dead' | 'leaving' | 'dropped' | 'unavailable';
 
+/** A replica, as one of the views of replicas shows it. */
 export interface SeenReplica extends Pick<ReplicaVersions, 'version' | 'lastFailedVersion'> {
   readonly row: Row;
   readonly backendId: number;
@@ -17,6 +18,7 @@ export interface SeenReplica extends Pick<ReplicaVersions, 'version' | 'lastFail
   readonly liveness: Liveness | undefined;
 }
 
+/** A tablet of which replicas were shown. */
 export interface SeenTablet {
   readonly id: number;
   readonly home: Home;
@@ -141,6 +143,7 @@ function livenessIn(row: Row, bad: boolean): Liveness | undefined {
   return bad ? undefined : 'unavailable';
 }
 
+/** What `SHOW PROC '/statistic'` and the paths below it tell. */
 export interface Statistic {
   /** The rows of databases, or that of the sums where it stands alone; empty when it was not shown. */
   readonly rows: readonly Row[];
@@ -152,6 +155,7 @@ export interface Statistic {
   readonly unhealthyIds: ReadonlySet<number>;
 }
 
+/** By the latest answers. */
 export function statisticIn(sheets: readonly Sheet[]): Statistic {
   const sheet = lastWith(sheets, 'UnhealthyTabletNum');
   const shown = sheet?.rows ?? [];

@@ -3,6 +3,7 @@ import type { Profile } from '../../../model/profile.ts';
 import { shownTimeoutMs } from '../../../properties/operations/index.ts';
 import { has, latestIn, type Row, type Sheet } from './sheets.ts';
 
+/** A task of the tablet scheduler, as one of its three lists shows it. */
 export interface SeenTask {
   readonly row: Row;
   readonly tabletId: number;
@@ -21,6 +22,7 @@ export interface SeenTask {
 
 export type TaskList = 'pending' | 'running' | 'history';
 
+/** What the text tells of the scheduler. */
 export interface Scheduler {
   /** By tablet, the oldest first. */
   readonly tasks: ReadonlyMap<number, readonly SeenTask[]>;
@@ -31,6 +33,7 @@ export interface Scheduler {
 const moments = ['Create', 'LstSched', 'LstVisit', 'Finished'];
 const inOrder: readonly TaskList[] = ['history', 'pending', 'running'];
 
+/** @param backends the list of backends, whose heartbeats tell the time. */
 export function schedulerIn(sheets: readonly Sheet[], backends: Sheet | undefined, profile: Profile): Scheduler {
   const lists = new Map(sheets.flatMap((sheet) => listsIn(sheet).map((list) => [list, sheet] as const)));
   const shown = [...new Set(inOrder.flatMap((list) => lists.get(list) ?? []))];
@@ -95,6 +98,7 @@ function taskIn(row: Row, shownMs: number, latestMs: number, profile: Profile): 
   };
 }
 
+/** Whether it waits or runs. */
 export function isOpen({ state }: SeenTask): boolean {
   return listOf(state) !== 'history';
 }

@@ -57,6 +57,7 @@ export function caseReplica(seen: SeenReplica, visibleVersion: number): CaseRepl
   return { backendId, version, lastFailedVersion, state, bad, setBadForce };
 }
 
+/** The case as a state of the model, in which its tablet is the only one. */
 export function stateOf(given: Case, config: Config): State {
   const { replicas, replicationNum, writeQuorum, altering, medium, bytes } = given;
   const committedVersion = committedIn(given);
@@ -104,8 +105,10 @@ export const NOW_MS = 1_200_000_000_000;
 /** Above every id that is read from a text. */
 const FIRST_ID = 2e15;
 
+/** The name of the one table that stands for those of the cluster. */
 export const TABLE = 'test.t1';
 
+/** A tablet that stands for those of the cluster. */
 export interface StandIn extends Pick<Tablet, 'rowBytes' | 'medium'> {
   readonly replicas: readonly KnownReplica[];
 }
@@ -114,6 +117,7 @@ interface StandInPartition extends Pick<Partition, 'replicationNum' | 'visibleVe
   readonly tablets: readonly StandIn[];
 }
 
+/** A state of the model with these backends and partitions, of which the model's decisions can be asked. */
 export function clusterOf(
   config: Config,
   backends: readonly KnownBackend[],
@@ -167,6 +171,7 @@ function copyUpTo(backendId: number, version: number): Copy {
   return { backendId, version, rowsets };
 }
 
+/** What the model needs of a backend. */
 export type BackendState = Pick<SeenBackend, 'id' | 'alive' | 'decommissioned'> & Partial<SeenBackend>;
 
 /**

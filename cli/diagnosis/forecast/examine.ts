@@ -30,6 +30,7 @@ export interface Examined extends Readings {
   readonly harm: Harm;
 }
 
+/** What became of the tablets of which all replicas were shown. */
 export interface Examination {
   readonly unwell: readonly Examined[];
   readonly well: ReadonlySet<number>;
@@ -91,6 +92,7 @@ function keyOf(given: Case, kindOf: (backend: BackendState) => string): string {
   return [backends.length, replicationNum, writeQuorum, altering, medium, bytes, waitingLoads, places].join();
 }
 
+/** What the text leaves open about a tablet. */
 export type Gap = 'backends' | 'replicationNum' | 'writeQuorum' | 'tableState';
 
 /** The cases that the rows of a tablet may stand for. A cause is named only if all of them have it. */

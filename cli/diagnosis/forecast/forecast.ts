@@ -17,6 +17,7 @@ import { type Case, NOW_MS, opened, stateOf, TABLE, VISIBLE } from './cases.ts';
  * thing that an operator could do is tried on it. Those that help are the remedies, and the first of them tells the cause.
  */
 
+/** Something that an operator does, in the commands of the model. */
 export interface Measure {
   readonly act: Act;
   /** What stood in the way, if this helps. */
@@ -26,6 +27,7 @@ export interface Measure {
   readonly commands: readonly Command[];
 }
 
+/** What becomes of a tablet. */
 export interface Forecast {
   readonly cause: Cause;
   readonly harm: Harm;
@@ -42,6 +44,7 @@ export interface Forecast {
   readonly cures: readonly (readonly Measure[])[];
 }
 
+/** What the model makes of a case; undefined when nothing is wrong with it. */
 export function forecastOf(given: Case, config: Config): Forecast | undefined {
   const state = stateOf(given, forForecasts(config));
   if (isWell(state) || isOnlyPublishing(state)) return undefined;

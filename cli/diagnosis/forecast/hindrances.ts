@@ -47,6 +47,7 @@ interface Hindered {
   readonly all: readonly Hindrance[] | undefined;
 }
 
+/** @param getsEven whether the balancer ends the problem in a layout. */
 export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout: Layout) => boolean): Hindered {
   const without = (removed: readonly Hindrance[]): Layout =>
     removed.reduce((changed, { remove }) => remove(changed), layout);
@@ -62,6 +63,7 @@ export function hindrancesIn(layout: Layout, emptiest: number, getsEven: (layout
   return { blocking, all: more === undefined ? undefined : [...sure, ...more] };
 }
 
+/** The settings with which the balancer moves nothing at all. */
 export function switchesIn(layout: Layout): readonly Hindrance[] {
   const { disableBalance, maxBalancingTablets } = layout.config;
   return [...(disableBalance ? [switchedOff] : []), ...(maxBalancingTablets > 0 ? [] : [noMoves(layout.config)])];

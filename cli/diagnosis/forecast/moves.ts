@@ -16,6 +16,7 @@ import {
 } from '../evidence/index.ts';
 import { backendOf, clusterOf, diskOf, opened, type StandIn } from './cases.ts';
 
+/** A disk, or all disks of a backend that have one medium. */
 export interface Store extends Space {
   readonly row: Row;
   readonly backendId: number;
@@ -27,6 +28,7 @@ export interface Store extends Space {
 /** Stands for disks of which nothing was shown. */
 export const emptySpace: Space = { totalBytes: plainDisk.totalBytes, freeBytes: plainDisk.totalBytes, dataBytes: 0 };
 
+/** What the balancer works with. */
 export interface Layout {
   readonly config: Config;
   /** Of the backends that are alive and stay. */
@@ -97,6 +99,7 @@ interface Piece {
   readonly partition: number;
 }
 
+/** Whether the model's balancer picks a move in this layout. */
 export function picksMoves(layout: Layout): boolean {
   const stores = sampleOf(layout.stores);
   const config = { ...layout.config, maxBalancingTablets: Math.min(1, layout.config.maxBalancingTablets) };
@@ -110,6 +113,7 @@ const ROUNDS = 6;
 /** Views round. A difference that lies right at a threshold may lie below it. */
 const ROUNDING = 1.005;
 
+/** The stores when the model's balancer has done what it surely can. */
 export function balanced(layout: Layout): readonly Store[] {
   const stores = sampleOf(layout.stores);
   const { loadScoreThreshold, diskSafeThreshold } = layout.config;

@@ -49,6 +49,7 @@ const byColumn = new Map(
   cells.flatMap(([normal, all]) => all.split(/\s+/).map((name) => [name.toLowerCase(), normal])),
 );
 
+/** Whether this is what the column shows in a cluster that is well. */
 export function isNormal(column: string, cell = ''): boolean {
   return byColumn.get(column.replace(' ', '').toLowerCase())?.test(cell) ?? false;
 }

@@ -87,6 +87,7 @@ const plainStatements = [
   /^SELECT (?:\*|[\w`]+(?: ?, ?[\w`]+)*) FROM \S*(?:cluster_snapshot\w+|partitions_meta)`?(?: ORDER BY \w+(?: \w+SC)?)?$/i,
 ];
 
+/** Whether it shows a view as it is: without a filter, a limit or an expression. */
 export function isPlainStatement(sql: string): boolean {
   return plainStatements.some((plain) => plain.test(sql.replace(/\s+/g, ' ')));
 }

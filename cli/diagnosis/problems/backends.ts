@@ -64,6 +64,7 @@ function shownBy(backends: readonly SeenBackend[]) {
   } as const;
 }
 
+/** What gives tablets with so many replicas enough backends. */
 export function shortageRemedies(evidence: Evidence, wanted: number): readonly Remedy[] {
   const lacking = wanted - hostsLeft(evidence);
   const dead = deadIds(evidence.backends.filter(({ decommissioned }) => !decommissioned));

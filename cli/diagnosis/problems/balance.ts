@@ -43,6 +43,7 @@ const columns =
 const settings = ask.settings('balanc', 'whether balancing is switched on, and where its thresholds lie');
 const rule = 'The balancer moves replicas of healthy tablets from fuller to emptier places of the same medium.';
 
+/** Uneven backends and disks, and why nothing is moved. */
 export function balanceProblems(evidence: Evidence, told: readonly Problem[]): readonly Problem[] {
   // Moves that fail are the reason why it stays uneven.
   if (sharesData(evidence.backends) || told.some(({ harm }) => harm === 'uneven')) return [];

@@ -9,6 +9,7 @@ function groupsIn({ sheets }: Evidence): readonly Row[] {
   return rowsWith(sheets, 'GroupId', 'IsStable');
 }
 
+/** Whether anything shows that the cluster has colocate groups. */
 export function hasColocation(evidence: Evidence): boolean {
   const columns = ['Create Table', 'TabletBalanceStat', 'BalanceType'];
   const isOfGroup = (row: Row) =>
@@ -20,6 +21,7 @@ export function hasColocation(evidence: Evidence): boolean {
   );
 }
 
+/** Whether a backend has a location label. */
 export function hasLabels({ backends }: Evidence): boolean {
   return backends.some(({ row }) => row.text('Location')?.includes(':'));
 }

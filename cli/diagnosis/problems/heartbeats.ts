@@ -31,6 +31,7 @@ const objections: readonly Objection[] = [
   },
 ];
 
+/** By the error of the latest heartbeat; undefined when nothing shows that the backend has answered. */
 export function objectionIn(error = ''): Objection | undefined {
   return objections.find(({ words }) => words.test(error));
 }

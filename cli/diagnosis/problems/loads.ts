@@ -17,6 +17,7 @@ import { tabletRules } from './tabletWords.ts';
 /** Publishing takes moments, or the five seconds that a slow backend is waited for. */
 const SLOW_MS = 60_000;
 
+/** Loads that are committed and not visible, unless a problem with tablets has told why. */
 export function loadFindings(evidence: Evidence, told: readonly Problem[]): readonly Finding[] {
   const explained = told.filter(({ harm }) => harm !== 'weakened' && harm !== 'uneven');
   const homes = distinct(

@@ -3,6 +3,7 @@ import type { Cause, Harm, Question } from '../problem.ts';
 import * as ask from '../questions.ts';
 import { readable, tabletRules, writable } from './tabletWords.ts';
 
+/** What an error says by itself. It has a cause, or else questions. */
 export interface Meaning {
   readonly cause?: Cause;
   readonly harm: Harm;
@@ -29,6 +30,7 @@ function refused(what: string, why: string, advice: string, ...asks: NonNullable
   return { cause: 'statement-refused', harm: 'uneven', what, why, advice, asks };
 }
 
+/** For each kind of error in the catalogue. */
 export const meanings: Readonly<Record<Complaint, Meaning>> = {
   versions: outside(
     'unwritable',

@@ -76,6 +76,7 @@ function isPresent({ statistic, catalog, config }: Evidence, task: SeenTask): bo
   return !isOver && !isWell && task.agoMs <= nextWithinMs;
 }
 
+/** What the message of a task says stands in its way. */
 export function reasonOf(task: SeenTask): ObstacleKind {
   return reasons.find(([, reason]) => says(task, reason))?.[0] ?? (task.message === '' ? 'none' : 'other');
 }

@@ -41,6 +41,7 @@ export function blocklistProblems({ sheets }: Evidence): readonly Problem[] {
 export const REPORTED_MS = 300_000;
 const LATE_MS = 3 * REPORTED_MS;
 
+/** Living backends whose reports do not arrive. */
 export function reportProblems({ backends }: Evidence): readonly Problem[] {
   const silentMs = ({ row }: SeenBackend) => silentMsOf(row, zoneMsOf(row.sheet));
   const silent = backends.filter((backend) => backend.alive && silentMs(backend) > LATE_MS);

@@ -18,6 +18,7 @@ import { type Meaning, meanings } from './meanings.ts';
 import { blocklisted } from './reachability.ts';
 import { hostsLeft } from './tabletWords.ts';
 
+/** One problem for each kind among these errors, by what the latest of them says. */
 export function refusalProblems(evidence: Evidence, messages: readonly Message[]): readonly Problem[] {
   return [...grouped(messages.toReversed(), ({ complaint }) => complaint)].map(([complaint, same]) => {
     const tablets = distinct(same.flatMap(({ tabletId }) => tabletId ?? []));
@@ -31,6 +32,7 @@ export function refusalProblems(evidence: Evidence, messages: readonly Message[]
   });
 }
 
+/** A problem that no row shows. */
 export function problemMeaning({ cause = 'undecided', harm, what, why, advice: text }: Meaning): Problem {
   const isLasting = cause !== 'undecided' && cause !== 'outside-model' && cause !== 'schema-change';
   return { cause, harm, what, why, outlook: isLasting ? stuck : untold, remedies: text ? advised(text) : [] };

@@ -58,6 +58,7 @@ function unlessStopped(evidence: Evidence, seen: Snapshots, failing: Problem): P
   return { ...failing, provisos: provided('jobs still start', seen.hasClock ? [] : [ask.clock]) };
 }
 
+/** Whether a job is still at work. */
 export function isUnfinished(job: Row): boolean {
   return ['INITIALIZING', 'SNAPSHOTING', 'UPLOADING'].includes(job.text('STATE') ?? '');
 }

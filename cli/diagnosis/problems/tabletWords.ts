@@ -6,6 +6,7 @@ import type { Examined } from '../forecast/examine.ts';
 import type { Cause, Harm, Problem } from '../problem.ts';
 import { agreeing, backendsText, backendsThat, distinct, idsOf, tabletsText } from '../words.ts';
 
+/** Tablets with one cause, the worst first. */
 export type Group = readonly [Examined, ...Examined[]];
 
 const harmTexts: Partial<Record<Harm, string>> = {
@@ -70,6 +71,7 @@ export function shortageText(evidence: Evidence, { ids = [], replicas, harm = ''
   return `${tablets} cannot be repaired${harm}: ${flaws === undefined ? '' : `${flaws}; `}only ${left} ${agreeing(hosts, 'is')} left for ${replicas}`;
 }
 
+/** On how many hosts replicas can be put. */
 export function hostsLeft(evidence: Evidence): number {
   return distinct(evidence.backends.filter(stays).map(({ host, id }) => host ?? id)).length;
 }

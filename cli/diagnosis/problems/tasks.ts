@@ -52,6 +52,7 @@ const sayings: Readonly<Record<ObstacleKind, Saying>> = {
   none: underWayProblem,
 };
 
+/** What the tasks tell by themselves, one problem for each kind of obstacle. */
 export function taskProblems(evidence: Evidence, obstacles: readonly Obstacle[]): readonly Problem[] {
   const kinds = grouped(obstacles, ({ kind }) => kind);
   // Tasks that wait behind clones which do not end, or run beside them, have no cause of their own.
