@@ -145,3 +145,18 @@ function promisesSchedulerInterval({ keepsSchedulerInterval, columns }: Profile)
 export function startMs({ isRunning }: { readonly isRunning?: true | undefined }): number {
   return isRunning === true ? 300_000 : 60_000;
 }
+
+/**
+ * Whether a task that is listed for the first time may be older than the step. A checker that waits for room in the queue has made its
+ * task already, by what the tablet was then, and no view shows that (checker.md#full-queue).
+ */
+export function mayHaveHeldBack(step: Step, { Create }: TaskRow): boolean {
+  const { isReal, isRunning, before } = step;
+  if (isReal !== true || Create === null || Create > before.nowMs) return false;
+  return mayBeFull(step) || (isRunning !== true && Create < before.nowMs);
+}
+
+/** How much later than the whole second that a task shows its round may have been. A checker that has waited for room keeps that offset. */
+export function checkerOffsetMs({ isReal, ledger }: Step): number {
+  return isReal === true && configured(ledger, queueLimitNames) !== undefined ? 999 : 0;
+}

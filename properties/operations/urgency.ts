@@ -82,8 +82,9 @@ function judgeHinted(step: Step, say: Say): void {
 
 const isHintInDoubt = excuses<[Step, TabletView, number]>({
   'the hint may have ended': mayHaveEnded,
-  'an earlier round may have dropped the hint': ({ ledger, before, after, profile }, tablet, atMs) =>
-    atMs - before.nowMs > profile.checkerIntervalMs && !ListedHints.has(ledger, after, partitionOf(tablet)),
+  'an earlier round may have dropped the hint': (step, tablet, atMs) =>
+    atMs + Limits.checkerOffsetMs(step) - step.before.nowMs > step.profile.checkerIntervalMs &&
+    !ListedHints.has(step.ledger, step.after, partitionOf(tablet)),
   'the hint may have been dropped during an earlier task': ({ ledger, before, after, profile }, tablet) =>
     profile.hintsEndIdle &&
     (before.scheduled.includes(tablet.tabletId) || Tasks.endedFor(after, tablet.tabletId).length > 0) &&

@@ -15,6 +15,7 @@ import {
   convention,
   excuses,
   Faults,
+  Limits,
   type Property,
   type Say,
   type Step,
@@ -66,7 +67,8 @@ function wasGivenUp({ isReal, isRunning, before, after }: Step, task: TaskRow): 
 }
 
 /** Why the checker may have met another tablet than the look before it. */
-const mayHaveDiffered = excuses<[Step, was: TabletView, is: TabletView]>({
+const mayHaveDiffered = excuses<[Step, was: TabletView, is: TabletView, TaskRow]>({
+  'the checker may have waited for room in the queue': (step, _was, _is, task) => Limits.mayHaveHeldBack(step, task),
   'the tablet has changed meanwhile': (step, was, is) =>
     standing(was) !== standing(is) || !Tasks.endedFor(step.after, is.tabletId).every((task) => wasGivenUp(step, task)),
   'the backends have changed meanwhile': ({ before, after }) => !Cluster.hasSameBackends(before, after),
@@ -84,10 +86,10 @@ function standing({ replicas, replicationNum, visibleVersion }: TabletView): str
 
 function judgeRepair(step: Step, say: Say, task: TaskRow): void {
   const [was, is] = [Cluster.tabletWithId(step.before, task.TabletId), Cluster.tabletWithId(step.after, task.TabletId)];
-  if (was === undefined || is === undefined || mayHaveDiffered(say, step, was, is)) return;
+  if (was === undefined || is === undefined || mayHaveDiffered(say, step, was, is, task)) return;
   // A task for a healthy tablet is the business of CK-3.
   const due = diagnosesOf(step, was).filter(({ status }) => status !== 'HEALTHY');
-  if (due.length === 0) return;
+  if (due.length === 0 || mayHaveChangedItsTablet(say, step, task, due)) return;
   say.exercised();
   const [statuses, priorities] = [due.map(({ status }) => status), due.map(({ priority }) => priority)];
   const sound = was.replicas.filter(({ Status }) => Status === 'OK').length;
@@ -97,6 +99,16 @@ function judgeRepair(step: Step, say: Say, task: TaskRow): void {
   else if (!mayBeReranked(task, due) && !priorities.some((priority) => priority === task.OrigPrio))
     say.violated('wrong priority', `${queued} ${task.OrigPrio} instead of ${eitherOf(priorities)}`);
 }
+
+/** A removal marks its replica and waits, and then finds one too few. 3.4 takes the mark back when it gives up (scheduler.md#waiting-for-loads). */
+const mayHaveChangedItsTablet = excuses<[Step, TaskRow, readonly Diagnosis[]]>({
+  'the task may have been born as a removal': ({ isReal }, { State, OrigPrio, FailedSched }, due) =>
+    isReal === true &&
+    State === 'CANCELLED' &&
+    OrigPrio === 'NORMAL' &&
+    FailedSched > 1 &&
+    due.some(({ status }) => removesReplica(status)),
+});
 
 /** A hint raises a task, and a removal that waits for loads gives way. */
 function mayBeReranked({ OrigPrio }: TaskRow, due: readonly Diagnosis[]): boolean {

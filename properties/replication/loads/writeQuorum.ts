@@ -223,7 +223,9 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
     // What is refused before anything is written names a tablet; what fails while it is written names the backend.
     const isNamed = ({ tabletId, replicas }: TabletView): boolean =>
       message.includes(tabletId) || replicas.some(({ BackendId }) => message.includes(BackendId));
-    if (!loading.before.some(isNamed))
+    // Without any backend a load cannot even be planned, and none of them is more to blame than another.
+    const hasBackend = step.before.backends.some(({ name }) => !step.ledger.crashed.has(name));
+    if (hasBackend && !loading.before.some(isNamed))
       say.violated(
         'tablet not named',
         `the load failed without naming a tablet or a backend: ${message}`,
