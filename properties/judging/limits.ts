@@ -147,13 +147,12 @@ export function startMs({ isRunning }: { readonly isRunning?: true | undefined }
 }
 
 /**
- * Whether a task that is listed for the first time may be older than the step. A checker that waits for room in the queue has made its
- * task already, by what the tablet was then, and no view shows that (checker.md#full-queue).
+ * Whether a new task may come from a round of the checker that began before the step. One that waits for room in the queue goes on with
+ * what it had read of the tablet and its partition, and no view shows that (checker.md#full-queue).
  */
 export function mayHaveHeldBack(step: Step, { Create }: TaskRow): boolean {
   const { isReal, isRunning, before } = step;
-  if (isReal !== true || Create === null || Create > before.nowMs) return false;
-  return mayBeFull(step) || (isRunning !== true && Create < before.nowMs);
+  return isReal === true && (mayBeFull(step) || (isRunning !== true && Create !== null && Create < before.nowMs));
 }
 
 /** How much later than the whole second that a task shows its round may have been. A checker that has waited for room keeps that offset. */

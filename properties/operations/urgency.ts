@@ -106,6 +106,11 @@ const isUnlistedHintInDoubt = excuses<[Step, TabletView, number, TaskRow]>({
     DynmPrio !== 'VERY_HIGH' && !holdsUnseen(step, tablet, atMs),
 });
 
+const mayPrecedeHint = excuses<[Step, TaskRow]>({
+  'the checker may have waited for room in the queue': (step, task) =>
+    task.DynmPrio !== 'VERY_HIGH' && Limits.mayHaveHeldBack(step, task),
+});
+
 /** A removal that has to wait is put off as NORMAL, and stays so if its tablet then needs a repair (scheduler.md#priorities). */
 const mayHaveBeenPutOff = excuses<[Step, TaskRow]>({
   'the task may have been born as a removal': ({ before, after }, { TabletId, DynmPrio, FailedSched }) =>
@@ -141,7 +146,8 @@ function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   const isInDoubt = isUnlisted(step, tablet)
     ? isUnlistedHintInDoubt(say, step, tablet, atMs, task)
     : isHintInDoubt(say, step, tablet, atMs);
-  if (isInDoubt || mayHaveBeenPutOff(say, step, task) || mayHaveBeenMove(say, step, task, tablet)) return;
+  if (isInDoubt || mayPrecedeHint(say, step, task)) return;
+  if (mayHaveBeenPutOff(say, step, task) || mayHaveBeenMove(say, step, task, tablet)) return;
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
     say.violated(

@@ -99,9 +99,10 @@ function isUnnoticed(after: Observation, { tabletId, backend, replicaId }: Loss)
 function tell({ after, ledger }: Step, say: Say, { tabletId, backend, replicaId }: Loss): void {
   say.exercised();
   const name = Cluster.backendName(after, backend);
+  const isMarked = Tablets.rowWithId(Cluster.tabletWithId(after, tabletId), replicaId)?.State === 'DECOMMISSION';
   say.violated(
     'loss never noticed',
     `${ledger.residue?.lostVersions.has(replicaId) ? 'the newest version' : 'the data'} of tablet ${tabletId} on ${name} is gone, but its replica is still shown as OK`,
-    Faults.factsOfLoss(ledger, [replicaId]),
+    { ...Faults.factsOfLoss(ledger, [replicaId]), ...(isMarked && { markedForRemoval: true }) },
   );
 }
