@@ -5,7 +5,7 @@ import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { properties } from '../properties/catalog.ts';
-import { wasFoundInRealTime } from '../reports/counterexample.ts';
+import { needsDefaultTimings, wasFoundInRealTime } from '../reports/counterexample.ts';
 import { PERMISSION_VARIABLE } from '../reports/regression.ts';
 import { naming } from '../reports/story/names.ts';
 import { plainStyle } from '../reports/style.ts';
@@ -94,6 +94,7 @@ export async function replayNamed(
     mustRepeat,
     hasSharedData,
     wasInRealTime,
+    needsDefaultTimings: replayable.form !== 'law' && needsDefaultTimings(replayable.fixture),
     terminal,
   };
   const custom = await loadCustomProperties(options);

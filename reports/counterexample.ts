@@ -44,15 +44,15 @@ export function counterexampleFiles(
   const { counterexample } = story;
   const { evidence, worst, withDefaultTimings } = counterexample;
   const further = [
-    [worstFile, worst?.scenario],
-    [defaultTimingsFile, withDefaultTimings?.scenario],
+    [worstFile, worst?.scenario, judged],
+    [defaultTimingsFile, withDefaultTimings?.scenario, { ...judged, target: `${judged.target}&timings=default` }],
   ] as const;
   const replayed = replayFileOf(counterexample);
   return new Map([
     [replayed, jsonText(caseOf(counterexample, judged))],
     ['trace.md', traceMarkdown(story)],
-    ...further.flatMap(([name, scenario]) =>
-      scenario === undefined ? [] : [[name, jsonText(fixtureOf(counterexample, scenario, judged))] as const],
+    ...further.flatMap(([name, scenario, on]) =>
+      scenario === undefined ? [] : [[name, jsonText(fixtureOf(counterexample, scenario, on))] as const],
     ),
     ...(evidence.form === 'law'
       ? []
@@ -147,4 +147,9 @@ export function wasFoundInRealTime({ story = '', scenario }: Fixture): boolean {
     (scenario.topology.sharedData !== undefined || /, found in run \d+ on frontend:/.test(story)) &&
     !story.includes('clock=virtual')
   );
+}
+
+/** Whether a fixture was found on a frontend with StarRocks' default timings, for which its waits are made. */
+export function needsDefaultTimings({ story = '' }: Fixture): boolean {
+  return /[?&]timings=default\b/.test(story);
 }

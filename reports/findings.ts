@@ -106,7 +106,7 @@ function commandsFor(
     ...(worst === undefined ? [] : [{ purpose: 'See the worst case', line: replayCommand(worst, target) }]),
     ...(slow === undefined
       ? []
-      : [{ purpose: "See it with StarRocks' default timings", line: replayCommand(slow, withDefaultTimings(target)) }]),
+      : [{ purpose: "See it with StarRocks' default timings", line: replayCommand(slow, target) }]),
     {
       purpose: 'Run it on the reference',
       line: `${replayCommand(path, { target: 'memory', profile, customProperties })} --trace`,
@@ -119,8 +119,4 @@ function seeingAgain(named: NamedTarget | undefined, profile: string): [purpose:
   if (named === undefined) return ['See it again, where FILE exports your adapter', { target: 'module:FILE', profile }];
   if (named.isRecorded) return ['See it again, where TARGET is a system for tests', { target: 'TARGET', profile }];
   return [needsPermission(named) ? 'See it again, with --allow-destructive added' : 'See it again', named];
-}
-
-function withDefaultTimings(named: NamedTarget): NamedTarget {
-  return { ...named, target: `${named.target}${named.target.includes('?') ? '&' : '?'}timings=default` };
 }

@@ -38,17 +38,22 @@ function startedSpec(text: string, env: Io['env']): TargetSpec {
   if (place === '') throw new UsageError('frontend: must be followed by a folder, for example frontend:./output/fe');
   const { conf, ...options } = parametersIn(new URLSearchParams(query));
   const source = isImage(place) ? { image: place } : { folder: place };
-  const spec = specOf(`frontend:${text}`, source, ({ hasSharedData, search, mustRepeat, wasInRealTime }) => ({
-    clock: wasInRealTime === true ? 'real' : 'auto',
-    isLogged: search === undefined,
-    ...(search?.jobs === undefined || options.clock === 'real' || (hasSharedData === true && 'store' in storeIn(env))
-      ? {}
-      : { frontends: search.jobs }),
-    ...options,
-    ...(mustRepeat === true ? { clock: 'virtual', frontends: 1 } : {}),
-    ...(hasSharedData === true && mustRepeat !== true && options.clock !== 'virtual' ? storeIn(env) : {}),
-    ...(conf === null ? {} : { configuration: configurationIn(conf) }),
-  }));
+  const spec = specOf(
+    `frontend:${text}`,
+    source,
+    ({ hasSharedData, search, mustRepeat, wasInRealTime, needsDefaultTimings }) => ({
+      clock: wasInRealTime === true ? 'real' : 'auto',
+      ...(needsDefaultTimings === true && options.clock !== 'real' ? timingsIn('default') : {}),
+      isLogged: search === undefined,
+      ...(search?.jobs === undefined || options.clock === 'real' || (hasSharedData === true && 'store' in storeIn(env))
+        ? {}
+        : { frontends: search.jobs }),
+      ...options,
+      ...(mustRepeat === true ? { clock: 'virtual', frontends: 1 } : {}),
+      ...(hasSharedData === true && mustRepeat !== true && options.clock !== 'virtual' ? storeIn(env) : {}),
+      ...(conf === null ? {} : { configuration: configurationIn(conf) }),
+    }),
+  );
   return { ...spec, isRepeatable: options.clock !== 'real' };
 }
 

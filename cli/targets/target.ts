@@ -66,6 +66,8 @@ export interface TargetWishes {
   readonly search?: { readonly jobs?: number | undefined };
   /** What will be replayed was found on a frontend in real time. */
   readonly wasInRealTime?: boolean;
+  /** What is replayed needs StarRocks' default timings. */
+  readonly needsDefaultTimings?: boolean;
   /** Where such a target keeps its logs. */
   readonly logFolder?: string;
   /** Told of every statement that a target behind the MySQL protocol answers; may hold secrets. */

@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { startFrontend } from '../../adapters/frontend/frontend.ts';
+import { readFixture } from '../../fixtures/read.ts';
+import { profiles } from '../../model/profile.ts';
+import { harmLevels, measureHarm } from '../../properties/campaign/index.ts';
+import { needsDefaultTimings } from '../../reports/counterexample.ts';
+
+const folder = process.env.TABLETPROOF_TEST_FRONTEND;
+const documented = profiles['documented-3.4'];
+
+/** The counterexample and the harm in each row of a page. */
+function claimsIn(page: string): readonly (readonly [name: string, harm: string | undefined])[] {
+  const rows = readFileSync(new URL(`../../${page}`, import.meta.url), 'utf8').split('\n');
+  return rows.flatMap((row) => {
+    const name = /^\|.*[/`]([A-Z]+-\d+-[\w-]+)\.json/.exec(row)?.[1];
+    return name === undefined
+      ? []
+      : [[name, harmLevels.find((level) => new RegExp(`\\| \\**${level}`).test(row))] as const];
+  });
+}
+
+const claims = claimsIn('docs/found.md');
+
+test('every bug of the manual has a harm, and the README gives the same', () => {
+  expect(claims.filter(([, harm]) => harm === undefined)).toEqual([]);
+  expect(claimsIn('README.md')).not.toEqual([]);
+  expect(claims).toEqual(expect.arrayContaining([...claimsIn('README.md')]));
+});
+
+describe.skipIf(folder === undefined)('on main of December 2025 in TABLETPROOF_TEST_FRONTEND', () => {
+  const all = claims.map(([name, harm]) => {
+    const fixture = readFixture(fileURLToPath(new URL(`../../examples/found/${name}.json`, import.meta.url)));
+    return { name, harm, scenario: fixture.scenario, hasDefaultTimings: needsDefaultTimings(fixture) };
+  });
+
+  test.for([false, true])(
+    'each bug about replicas has the harm that the manual gives (default timings: %s)',
+    { timeout: 1_200_000 },
+    async (hasDefaultTimings, { skip }) => {
+      const cases = all.filter(
+        (each) => each.hasDefaultTimings === hasDefaultTimings && !each.scenario.topology.sharedData,
+      );
+      const adapter = await startFrontend(folder ?? '', { clock: 'virtual', profile: documented, hasDefaultTimings });
+      try {
+        skip(!adapter.version.includes('de0fe4a'), 'another build may have a fix');
+        for (const { name, harm, scenario } of cases)
+          expect((await measureHarm(adapter, scenario, adapter.inForce ?? documented))?.level, name).toBe(harm);
+      } finally {
+        await adapter.close();
+      }
+    },
+  );
+});
