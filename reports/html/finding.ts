@@ -26,7 +26,7 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const topic = topicOf(story);
   const isAboutScores = topic.proving.some(([subject]) => subject === 'score');
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${measured(story)}${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${logged(story)}${questionTables(story.questions)}
+    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${measured(story)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
     ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}

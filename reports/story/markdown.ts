@@ -60,9 +60,9 @@ export function claimBlocks({ expected, seen, citations, counterexample }: Story
   const { basis } = counterexample;
   return [
     markdownTable(['expected', 'seen'], [[markdown(expected), markdown(seen)]]),
-    ...measuredOf(counterexample).map(([label, text]) => `**${capitalized(label)}:** ${markdown(text)}`),
     ...(basis === undefined ? [] : [markdown(basisSentence(basis))]),
     ...citations.map(citationMarkdown),
+    ...measuredOf(counterexample).map(([label, text]) => `**${capitalized(label)}:** ${markdown(text)}`),
   ];
 }
 
