@@ -1,12 +1,12 @@
 import { execFile } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { type CephStore, cephConfig, cephKeyring } from './cephConfig.ts';
 import { type Daemon, startDaemon, stopDaemons } from './cephDaemons.ts';
+import { reservedPort } from './ports.ts';
 
 /** Options of a cluster. */
 export interface CephOptions {
@@ -71,7 +71,7 @@ export function missingCephTools(): readonly string[] {
 export async function startCeph(options: CephOptions): Promise<RunningCeph> {
   const folder = resolve(options.folder);
   checkStart(folder);
-  const [freeA, freeB] = await freePorts();
+  const [freeA, freeB] = [await reservedPort(), await reservedPort()];
   const [s3Port, monitorPort] = [options.s3Port || freeA, options.monitorPort || freeB];
   const store = options.store ?? 'memstore';
   const clusterId = randomUUID();
@@ -207,23 +207,4 @@ function isExecutable(path: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Two ports that nobody has, held at the same time so that they differ. */
-async function freePorts(): Promise<readonly [number, number]> {
-  const servers = [createServer(), createServer()];
-  const ports = await Promise.all(
-    servers.map(
-      (server) =>
-        new Promise<number>((found, reject) => {
-          server.once('error', reject);
-          server.listen(0, '127.0.0.1', () => {
-            const address = server.address();
-            found(typeof address === 'object' && address !== null ? address.port : 0);
-          });
-        }),
-    ),
-  );
-  await Promise.all(servers.map((server) => new Promise((closed) => server.close(closed))));
-  return [ports[0] ?? 0, ports[1] ?? 0];
 }

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { reservedPort } from '../../adapters/testing/ports.ts';
 import { builtProgram } from '../../cli/testing/builtProgram.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -42,7 +42,7 @@ export async function openSandbox(): Promise<Sandbox> {
   );
   chmodSync(npx, 0o755);
   const ports = new Map<number, number>();
-  for (const port of shownPorts) ports.set(port, await freePort());
+  for (const port of shownPorts) ports.set(port, await reservedPort());
   const servers = new Map<string, ChildProcess>();
   const env = {
     ...process.env,
@@ -109,13 +109,4 @@ function withPorts(text: string, ports: ReadonlyMap<number, number>): string {
 
 function withoutPorts(text: string, ports: ReadonlyMap<number, number>): string {
   return [...ports].reduce((said, [shown, used]) => said.replaceAll(`:${used}`, `:${shown}`), text);
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  if (address === null || typeof address === 'string') throw new Error('no free port');
-  return address.port;
 }

@@ -1,7 +1,7 @@
-import { createServer } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { profiles } from '../../../model/profile.ts';
 import type { RunningServer } from '../../server/serve.ts';
+import { reservedPort } from '../../testing/ports.ts';
 import { type Listening, startServer, useServer } from '../../testing/servers.ts';
 import { withoutWaiting } from '../../testing/skippingClock.ts';
 import { byteProxy, faultyTarget, type Interception, strangeListener, withRows } from '../../testing/targets.ts';
@@ -27,7 +27,7 @@ async function kept(starting: Promise<RunningServer>): Promise<RunningServer> {
 
 describe('connecting', () => {
   test('to nothing', async () => {
-    const port = await freePort();
+    const port = await reservedPort();
     await expect(connectTo({ ...real, port })).rejects.toMatchObject({
       fault: 'unreachable',
       message: `cannot reach 127.0.0.1:${port} (ECONNREFUSED); start the server or correct host and port`,
@@ -329,15 +329,6 @@ async function clusterNames({ port }: Pick<Listening, 'port'>): Promise<unknown[
   const names = await client.column('CALL chaos.clusters()');
   await client.close();
   return names;
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    });
-  });
 }
 
 function escaped(text: string): string {

@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
+import { reservedPort } from '../../../adapters/testing/ports.ts';
 
 /** The program on the PATH that serves the Redis protocol, if there is one. */
 export const redisProgram = ['redis-server', 'valkey-server'].find(
@@ -10,7 +10,7 @@ export const redisProgram = ['redis-server', 'valkey-server'].find(
 
 /** Starts a server on loopback that asks for a password and keeps nothing on disk. */
 export async function startRedis(password: string): Promise<{ url: string; stop(): Promise<unknown> }> {
-  const port = await freePort();
+  const port = await reservedPort();
   const settings = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--requirepass', password];
   const server = spawn(redisProgram ?? 'redis-server', settings, {
     cwd: tmpdir(),
@@ -26,12 +26,4 @@ export async function startRedis(password: string): Promise<{ url: string; stop(
     return ended;
   };
   return { url: `redis://:${password}@127.0.0.1:${port}`, stop };
-}
-
-async function freePort(): Promise<number> {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const address = probe.address();
-  await once(probe.close(), 'close');
-  return typeof address === 'object' && address !== null ? address.port : 0;
 }
