@@ -42,6 +42,31 @@ export type {
 } from './adapters/stdio/wireTypes.ts';
 export type { Config } from './cli/config.ts';
 export { type ReplayOnOptions, replayOn } from './cli/replayOn.ts';
+export {
+  type Acceptance,
+  type Change,
+  type ComparisonOptions,
+  type ComparisonResult,
+  compareBuilds,
+  type RecordedBase,
+  recordBase,
+  type Symptom,
+} from './engine/comparing/index.ts';
+export {
+  type CampaignOptions,
+  type CampaignResult,
+  CommandArbitrary,
+  type Counterexample,
+  type Execution,
+  executeScenario,
+  type Note,
+  type Progress,
+  type PropertyResult,
+  runCampaign,
+  ScenarioArbitrary,
+  type ScenarioOptions,
+  TopologyArbitrary,
+} from './engine/index.ts';
 export { readAcceptedChanges } from './fixtures/comparison/accepted.ts';
 export { type CorpusEntry, corpus } from './fixtures/corpus.ts';
 export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';
@@ -63,33 +88,8 @@ export type {
   SharedDataView,
   SnapshotFolderView,
 } from './model/views/sharedData.ts';
-export {
-  type CampaignOptions,
-  type CampaignResult,
-  CommandArbitrary,
-  type Counterexample,
-  type Execution,
-  executeScenario,
-  type Note,
-  type Progress,
-  type PropertyResult,
-  runCampaign,
-  ScenarioArbitrary,
-  type ScenarioOptions,
-  TopologyArbitrary,
-} from './properties/campaign/index.ts';
 export { properties, propertiesOf, propertiesWithSafety } from './properties/catalog.ts';
 export { type Clause, clauses } from './properties/clauses.ts';
-export {
-  type Acceptance,
-  type Change,
-  type ComparisonOptions,
-  type ComparisonResult,
-  compareBuilds,
-  type RecordedBase,
-  recordBase,
-  type Symptom,
-} from './properties/comparison/index.ts';
 export {
   type Check,
   type CustomProperty,
@@ -99,8 +99,17 @@ export {
   type SnapshotStep,
   tabletsOf,
 } from './properties/custom/index.ts';
-export type { Basis, Level, Property, Say, SharedDataStep, Step, Suite, Verdict } from './properties/judging/index.ts';
-export { suites } from './properties/judging/index.ts';
+export type {
+  Basis,
+  Level,
+  Property,
+  Say,
+  SharedDataStep,
+  Step,
+  Suite,
+  Verdict,
+} from './properties/questions/index.ts';
+export { suites } from './properties/questions/index.ts';
 export { writeComparison } from './reports/comparison/folder.ts';
 export { readRecordedBase, writeRecordedBase } from './reports/comparison/recordedBase.ts';
 export { writeReport } from './reports/folder.ts';

@@ -9,7 +9,9 @@ function source(path: string): string {
   return fileURLToPath(new URL(path, import.meta.url));
 }
 
-const tests = (name: string): string[] => [`{model,properties,adapters,fixtures,reports,cli,bench,tools}/**/${name}`];
+const tests = (name: string): string[] => [
+  `{model,properties,engine,adapters,fixtures,reports,operators,cli,bench,tools}/**/${name}`,
+];
 
 /** A long file that began last would leave the other cores idle until it ends. */
 class LongFirst extends BaseSequencer {

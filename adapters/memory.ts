@@ -4,11 +4,11 @@ import { tabletRuns, tabletRunsBy } from '../model/replication/recall.ts';
 import { type Rules, referenceRules } from '../model/replication/rules.ts';
 import type { State } from '../model/replication/state.ts';
 import type { StepResult } from '../model/replication/step.ts';
+import { type RestoreFileRules, referenceRestoreFileRules } from '../model/restore/file/rules.ts';
 import type { Command, Outcome } from '../model/scenario.ts';
 import { sharedDataRuns, sharedDataRunsBy } from '../model/snapshot/recall.ts';
-import { type RestoreFileRules, referenceRestoreFileRules } from '../model/snapshot/restoreFile/rules.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../model/snapshot/rules.ts';
-import { at } from '../model/vector.ts';
+import { at } from '../model/util/vector.ts';
 import {
   allCapabilities,
   type Capability,

@@ -3,7 +3,7 @@ import { nameOf } from '../model/replication/names.ts';
 import { hintRows, loadRows, replicaStatusRows, slotRows, taskRow } from '../model/replication/show.ts';
 import type { Backend, State, Table, Tablet, Task } from '../model/replication/state.ts';
 import { reportedFreeBytes } from '../model/replication/usage.ts';
-import { at, emptyVector, set, type Vector } from '../model/vector.ts';
+import { at, emptyVector, set, type Vector } from '../model/util/vector.ts';
 import type { TaskRow } from '../model/views/replication.ts';
 import type { BackendView, Observation, TabletView, TableView } from './adapter.ts';
 

@@ -1,5 +1,5 @@
 import { noObjects } from '../model/snapshot/state.ts';
-import { emptyVector } from '../model/vector.ts';
+import { emptyVector } from '../model/util/vector.ts';
 import type { SharedDataView } from '../model/views/sharedData.ts';
 import type { Observation } from './adapter.ts';
 

@@ -1,10 +1,9 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 import { commandKinds } from '../adapters/adapter.ts';
+import type { Random } from '../engine/index.ts';
+import { drawCommand, drawPlan, type Judge, newJudge, settling } from '../engine/index.ts';
 import type { Command, CommandKind } from '../model/scenario.ts';
-import type { Random } from '../properties/campaign/index.ts';
-import { drawCommand, drawPlan, settling } from '../properties/campaign/index.ts';
-import { type Judge, newJudge } from '../properties/judging/index.ts';
 import { type LiveSession, openSession } from './liveSession.ts';
 import type { Done, Limit, Setting, Variant } from './variant.ts';
 

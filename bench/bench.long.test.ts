@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
 import { isWhole } from '../adapters/testing/effort.ts';
 import { profiles } from '../model/profile.ts';
-import { toArray } from '../model/vector.ts';
+import { toArray } from '../model/util/vector.ts';
 import { variantsOf } from './bench.ts';
 import type { BenchDocument } from './document.ts';
 import { largeCluster } from './largeCluster.ts';

@@ -1,5 +1,5 @@
 import { memoryAdapter } from '../adapters/memory.ts';
-import { runCampaign } from '../properties/campaign/index.ts';
+import { runCampaign } from '../engine/index.ts';
 import type { Done, Limit, Setting, Variant } from './variant.ts';
 
 /** The campaign that `certify` runs against the memory target, without laws and without shrinking. */

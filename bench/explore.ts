@@ -1,4 +1,4 @@
-import { type Scope, type SearchResult, scopes, search } from '../properties/explore/index.ts';
+import { type Scope, type SearchResult, scopes, search } from '../engine/exploring/index.ts';
 import { type Measured, measure, median } from './rounds.ts';
 import type { Setting, Variant } from './variant.ts';
 

@@ -1,9 +1,9 @@
 import type { SyncSession } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
+import { createTable } from '../model/commands/script.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import type { Profile } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
-import { createTable } from '../model/script.ts';
 
 /** A session over a cluster with many healthy tablets, few of which a command ever touches. */
 export interface LargeCluster {

@@ -6,7 +6,7 @@ import type { Rules } from '../model/replication/rules.ts';
 import type { State } from '../model/replication/state.ts';
 import { initialState, step } from '../model/replication/step.ts';
 import type { Command, Outcome, Topology } from '../model/scenario.ts';
-import { at } from '../model/vector.ts';
+import { at } from '../model/util/vector.ts';
 
 /** The memory target with its state in the open, so that commands can be drawn from where it is. */
 export interface LiveSession {

@@ -1,8 +1,8 @@
 import type { SyncSession } from '../adapters/adapter.ts';
+import { type Judge, newJudge } from '../engine/index.ts';
+import { load, wait } from '../model/commands/script.ts';
 import type { Profile } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
-import { load, wait } from '../model/script.ts';
-import { type Judge, newJudge } from '../properties/judging/index.ts';
 import {
   coldPartitions,
   coldTable,

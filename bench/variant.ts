@@ -1,8 +1,8 @@
+import { emphases } from '../engine/index.ts';
 import type { Profile } from '../model/profile.ts';
 import { type Rules, referenceRules } from '../model/replication/rules.ts';
-import { emphases } from '../properties/campaign/index.ts';
 import { propertiesOf } from '../properties/catalog.ts';
-import type { Property, Suite } from '../properties/judging/index.ts';
+import type { Property, Suite } from '../properties/questions/index.ts';
 
 /** What every variant judges, so that their speeds can be compared. */
 export interface Setting {

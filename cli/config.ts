@@ -1,6 +1,6 @@
 import type { ProfileName } from '../model/profile.ts';
 import type { CommandKind } from '../model/scenario.ts';
-import type { Suite } from '../properties/judging/index.ts';
+import type { Suite } from '../properties/questions/index.ts';
 import type { ReporterName } from '../reports/reporters.ts';
 
 /** What `tabletproof.config.ts` exports: the options of `certify` of the same names. Paths start at the working directory. */

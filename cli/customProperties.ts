@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Manifest } from '../fixtures/parts/format.ts';
 import { customProperties } from '../properties/custom/index.ts';
-import type { Property } from '../properties/judging/index.ts';
+import type { Property } from '../properties/questions/index.ts';
 import { UsageError } from './errors.ts';
 import { loadModule } from './targets/loadModule.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { exitOf, worstOf } from './exits.ts';
+import { worstOf } from '../properties/questions/index.ts';
+import { exitOf } from './exits.ts';
 
 describe('exit codes', () => {
   test('follow the worst verdict', () => {

@@ -1,5 +1,4 @@
-import type { Verdict } from '../properties/judging/index.ts';
-import { verdicts } from '../properties/judging/index.ts';
+import type { Verdict } from '../properties/questions/index.ts';
 
 /** Exit codes: what a script that calls the command line needs to know. 64 and above are named as in sysexits. */
 export const exits = {
@@ -42,9 +41,4 @@ export function exitOf(verdict: Verdict | 'conforms' | 'violates'): number {
     default:
       return verdict satisfies never;
   }
-}
-
-/** The worst of some verdicts; pass when there are none. */
-export function worstOf(several: readonly Verdict[]): Verdict {
-  return verdicts[Math.max(0, ...several.map((verdict) => verdicts.indexOf(verdict)))] ?? 'pass';
 }

@@ -1,4 +1,4 @@
-import { didYouMean } from '../model/closest.ts';
+import { didYouMean } from '../model/util/closest.ts';
 import { UsageError } from './errors.ts';
 
 /** What lists all names of a kind of which there are too many for a message. */

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
+import { campaignDefaults } from '../engine/index.ts';
 import { type Profile, profileNames } from '../model/profile.ts';
-import { campaignDefaults } from '../properties/campaign/index.ts';
-import type { Suite } from '../properties/judging/index.ts';
-import { suites } from '../properties/judging/index.ts';
+import type { Suite } from '../properties/questions/index.ts';
+import { suites } from '../properties/questions/index.ts';
 import { targetForms } from './targets/registry.ts';
 import {
   commandsValue,

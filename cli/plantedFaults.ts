@@ -1,8 +1,8 @@
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
+import type { MutantReport, Planting } from '../engine/selfCheck/mutation.ts';
 import { shortestInCorpus } from '../fixtures/corpus.ts';
 import { properties } from '../properties/catalog.ts';
-import type { Suite } from '../properties/judging/index.ts';
-import type { MutantReport, Planting } from '../properties/mutation.ts';
+import type { Suite } from '../properties/questions/index.ts';
 import type { Io } from './context.ts';
 import { namedAmong } from './names.ts';
 import type { DrawOptions, ProfileOptions } from './options.ts';

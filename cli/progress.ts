@@ -1,4 +1,4 @@
-import type { Progress } from '../properties/campaign/index.ts';
+import type { Progress } from '../engine/index.ts';
 import { counted, plain } from '../reports/text.ts';
 
 /** A line on a terminal that says how far a long work has come. */

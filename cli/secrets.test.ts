@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CampaignResult } from '../properties/campaign/index.ts';
+import type { CampaignResult } from '../engine/index.ts';
 import { redactor, withoutSecrets } from './secrets.ts';
 
 describe('secrets', () => {

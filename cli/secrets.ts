@@ -1,4 +1,3 @@
-import type { Outcome } from '../model/scenario.ts';
 import type {
   CampaignResult,
   Counterexample,
@@ -8,10 +7,9 @@ import type {
   Timeline,
   TraceStep,
   Witness,
-} from '../properties/campaign/index.ts';
-
-/** Takes secrets out of a text. */
-export type Redact = (text: string) => string;
+} from '../engine/index.ts';
+import type { Outcome } from '../model/scenario.ts';
+import type { Redact } from '../reports/text.ts';
 
 /** The password of a MySQL target that is not in its URL. */
 export const PASSWORD_VARIABLE = 'TABLETPROOF_MYSQL_PASSWORD';

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Profile } from '../model/profile.ts';
 import { inSuites, propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
-import type { Property, Suite } from '../properties/judging/index.ts';
+import type { Property, Suite } from '../properties/questions/index.ts';
 import { selectedAmong, suitesOf } from '../properties/selection.ts';
 import type { Custom } from './customProperties.ts';
 import { UsageError } from './errors.ts';

@@ -1,5 +1,5 @@
 import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.ts';
-import { groupsOf, type SoundnessResult } from '../properties/soundness.ts';
+import { groupsOf, type SoundnessResult } from '../engine/selfCheck/soundness.ts';
 import { plain } from '../reports/text.ts';
 import { type Context, print } from './context.ts';
 import { exits } from './exits.ts';

@@ -1,10 +1,10 @@
 import { commandKinds } from '../adapters/adapter.ts';
-import { denseKinds } from '../model/denseCommands.ts';
+import { denseKinds } from '../model/commands/denseCommands.ts';
 import { laterKinds } from '../model/editions.ts';
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import type { CommandKind } from '../model/scenario.ts';
-import type { Suite } from '../properties/judging/index.ts';
-import { suites } from '../properties/judging/index.ts';
+import type { Suite } from '../properties/questions/index.ts';
+import { suites } from '../properties/questions/index.ts';
 import { UsageError } from './errors.ts';
 import { unknownName } from './names.ts';
 

@@ -1,6 +1,6 @@
-import { choiceTape } from './choiceTape.ts';
 import type { Profile } from './profile.ts';
 import type { Command, Topology } from './scenario.ts';
+import { choiceTape } from './util/choiceTape.ts';
 
 /** One step of a run that was recorded. */
 export interface RecordedStep<Result> {

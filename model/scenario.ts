@@ -2,8 +2,9 @@
  * The words in which a system is driven: topologies, commands and their outcomes. Everything here is plain JSON with
  * symbolic names (`b1`, `t1`, `p1`, `l1`), so that a scenario replays from a file, on any target, without a seed.
  */
+
+import type { Unmodelled } from './commands/unmodelled.ts';
 import type { SharedDataSpec, SnapshotCommand } from './snapshot/commands.ts';
-import type { Unmodelled } from './unmodelled.ts';
 
 export type Medium = 'HDD' | 'SSD';
 

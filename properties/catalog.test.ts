@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest';
 import { type Behaviour, memoryAdapter } from '../adapters/memory.ts';
 import { withFault } from '../adapters/mutants/mutant.ts';
+import { runCampaign } from '../engine/index.ts';
 import { profiles } from '../model/profile.ts';
-import { balancingProperties } from './balancing/index.ts';
-import { runCampaign } from './campaign/index.ts';
 import { properties, propertiesOf, propertiesWithSafety } from './catalog.ts';
-import { type Suite, suites } from './judging/index.ts';
 import { operationsProperties } from './operations/index.ts';
-import { replicationProperties } from './replication/index.ts';
-import { restoreProperties, snapshotProperties } from './snapshots/index.ts';
+import { type Suite, suites } from './questions/index.ts';
+import { balancingProperties, replicationProperties, restoreProperties, snapshotProperties } from './suites.ts';
 
 const bySuite = {
   replication: replicationProperties,

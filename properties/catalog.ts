@@ -1,8 +1,7 @@
-import { balancingProperties } from './balancing/index.ts';
-import { isAboutSharedData, isSafety, type Property, type Suite } from './judging/index.ts';
 import { operationsProperties, type SessionCheck, tabletSessionChecks } from './operations/index.ts';
-import { replicationProperties } from './replication/index.ts';
-import { restoreProperties, snapshotProperties, snapshotSessionChecks } from './snapshots/index.ts';
+import { isAboutSharedData, isSafety, type Property, type Suite } from './questions/index.ts';
+import { snapshotSessionChecks } from './snapshots/sessionChecks.ts';
+import { balancingProperties, replicationProperties, restoreProperties, snapshotProperties } from './suites.ts';
 
 /** Every property of the kit, suite by suite. */
 export const properties: readonly Property[] = [

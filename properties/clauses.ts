@@ -1,5 +1,5 @@
 import type { Edition } from '../model/profile.ts';
-import type { Level } from './judging/index.ts';
+import type { Level } from './questions/index.ts';
 
 /** One thing that the documents promise. */
 export interface Clause {

@@ -14,7 +14,7 @@ function sourcesIn(folder: string): readonly string[] {
 }
 
 test('every interval of the profile that a property reads can be declared', () => {
-  const text = ['judging', 'replication', 'operations', 'balancing', 'snapshots'].flatMap(sourcesIn).join('\n');
+  const text = sourcesIn('.').join('\n');
   const read = Object.keys(profile).filter((key) => key.endsWith('Ms') && text.includes(key));
   const declarable = declarableItems.flatMap(({ number }) => Object.keys(number?.change(profile, 7) ?? {}));
   expect(read).toContain('schedulerIntervalMs');

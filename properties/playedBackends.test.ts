@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
+import { newJudge } from '../engine/index.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
-import { set } from '../model/vector.ts';
+import { set } from '../model/util/vector.ts';
 import { properties } from './catalog.ts';
-import { Cluster, newJudge } from './judging/index.ts';
+import { Cluster } from './questions/index.ts';
 
 const profile = profiles['documented-3.4'];
 

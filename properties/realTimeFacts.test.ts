@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
+import { newJudge } from '../engine/index.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { type Profile, profiles } from '../model/profile.ts';
 import type { Command, Outcome } from '../model/scenario.ts';
 import { properties } from './catalog.ts';
-import { newJudge } from './judging/index.ts';
 
 /** As `--tune` leaves a frontend, whose scenarios last less than a minute. */
 const tuned: Profile = {

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
+import { type Judge, newJudge } from '../engine/index.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
-import { at, set } from '../model/vector.ts';
+import { at, set } from '../model/util/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../model/views/replication.ts';
 import { properties } from './catalog.ts';
-import { Cluster, type Judge, newJudge, Tablets, Tasks } from './judging/index.ts';
+import { Cluster, Tablets, Tasks } from './questions/index.ts';
 
 /** False alarms that a real frontend has raised, each beside the nearest case that must still fail. */
 

@@ -1,10 +1,10 @@
-import { didYouMean } from '../model/closest.ts';
 import { holdsIn } from '../model/editions.ts';
 import type { Profile } from '../model/profile.ts';
+import { didYouMean } from '../model/util/closest.ts';
 import { properties } from './catalog.ts';
 import { clauses } from './clauses.ts';
 import { isCustomId } from './custom/index.ts';
-import type { Property } from './judging/index.ts';
+import type { Property } from './questions/index.ts';
 
 /** Some properties, by their ids and by those of their clauses. Where both are given, each adds to the other. */
 export interface Selection {

@@ -1,5 +1,5 @@
-import type { CampaignResult, Note, PropertyResult } from '../properties/campaign/index.ts';
-import type { Basis } from '../properties/judging/index.ts';
+import type { CampaignResult, Note, PropertyResult } from '../engine/index.ts';
+import type { Basis } from '../properties/questions/index.ts';
 import { counted, plain } from './text.ts';
 
 /** What a demand rests on, in one sentence. */

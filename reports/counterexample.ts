@@ -1,9 +1,9 @@
 import type { LawName } from '../adapters/adapter.ts';
 import { lawNames } from '../adapters/adapter.ts';
+import type { Counterexample } from '../engine/index.ts';
 import type { Fixture, LawCase } from '../fixtures/documents.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { Scenario } from '../model/scenario.ts';
-import type { Counterexample } from '../properties/campaign/index.ts';
 import { defaultTimingsFile, worstFile } from './findings.ts';
 import { type NamedTarget, targetFile } from './namedTarget.ts';
 import { replayFileOf, slug } from './report.ts';

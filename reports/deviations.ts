@@ -1,4 +1,4 @@
-import type { CampaignResult, JudgedDeviation, JudgedDeviations } from '../properties/campaign/index.ts';
+import type { CampaignResult, JudgedDeviation, JudgedDeviations } from '../engine/index.ts';
 import { counted, markdown, markdownTable } from './text.ts';
 
 /** The section of `report.md` about known deviations; nothing when none were given. */

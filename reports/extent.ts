@@ -1,4 +1,4 @@
-import type { CampaignResult } from '../properties/campaign/index.ts';
+import type { CampaignResult } from '../engine/index.ts';
 import { reachedText } from './situations.ts';
 import { counted, plain } from './text.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import type { CampaignResult, Counterexample } from '../engine/index.ts';
 import { type Profile, profileNamed } from '../model/profile.ts';
-import type { CampaignResult, Counterexample } from '../properties/campaign/index.ts';
 import { isCustomId } from '../properties/custom/index.ts';
 import { type NamedTarget, needsPermission, replayCommand } from './namedTarget.ts';
 import type { Session } from './recorded/sessions.ts';

@@ -1,6 +1,6 @@
+import { type CampaignResult, unconfirmedIn } from '../engine/index.ts';
 import { expectReplaceable, type FolderContent, replaceFolder } from '../fixtures/files.ts';
 import { jsonText } from '../fixtures/write.ts';
-import { type CampaignResult, unconfirmedIn } from '../properties/campaign/index.ts';
 import { caseOf, counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { EarlierCase } from '../engine/index.ts';
 import { profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
 import { readReplayable } from '../fixtures/read.ts';
-import type { EarlierCase } from '../properties/campaign/index.ts';
 import { kindFoundOn } from './counterexample.ts';
 import { findingFolders } from './earlier.ts';
 

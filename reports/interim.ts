@@ -1,6 +1,6 @@
-import type { CampaignOptions, CampaignResult, Counterexample, PropertyResult } from '../properties/campaign/index.ts';
-import { listedOf } from '../properties/campaign/index.ts';
-import type { Property } from '../properties/judging/index.ts';
+import type { CampaignOptions, CampaignResult, Counterexample, PropertyResult } from '../engine/index.ts';
+import { listedOf } from '../engine/index.ts';
+import type { Property } from '../properties/questions/index.ts';
 
 /** How far a campaign has come. */
 export interface Standing {

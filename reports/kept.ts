@@ -4,8 +4,8 @@ import { parseJson } from '../adapters/documents/json.ts';
 import { readAs } from '../fixtures/fileForm.ts';
 import { bytesOf } from '../fixtures/input.ts';
 import { checkOutcomesForm } from '../fixtures/schemas.ts';
-import type { Checked } from '../model/flaw.ts';
 import type { Outcome } from '../model/scenario.ts';
+import type { Checked } from '../model/util/flaw.ts';
 import { outcomesFile } from './counterexample.ts';
 import { type NamedTarget, targetFile } from './namedTarget.ts';
 

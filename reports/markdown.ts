@@ -1,4 +1,4 @@
-import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../engine/index.ts';
 import { noteLines, skippedText } from './basis.ts';
 import { deviationsMarkdown } from './deviations.ts';
 import { extentLines, remarkLines } from './extent.ts';

@@ -1,6 +1,6 @@
 import type { Mutant } from '../adapters/mutants/mutant.ts';
+import type { Counterexample } from '../engine/index.ts';
 import type { Fixture, LawCase } from '../fixtures/documents.ts';
-import type { Counterexample } from '../properties/campaign/index.ts';
 import { caseOf, type Judged } from './counterexample.ts';
 
 /**

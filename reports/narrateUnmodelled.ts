@@ -1,4 +1,4 @@
-import type { Unmodelled } from '../model/unmodelled.ts';
+import type { Unmodelled } from '../model/commands/unmodelled.ts';
 
 /** In words, what only comparisons do. */
 export function narrateUnmodelled({ action, table, backend }: Unmodelled): string {

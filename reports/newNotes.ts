@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { parseJson } from '../adapters/documents/json.ts';
+import type { CampaignResult, PropertyResult } from '../engine/index.ts';
 import { DataError, MissingInputError } from '../fixtures/errors.ts';
 import { readAs } from '../fixtures/fileForm.ts';
 import { reportFormOf } from '../fixtures/schemas.ts';
-import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
 import type { Report } from './report.ts';
 
 const checkReport = reportFormOf<Report>();

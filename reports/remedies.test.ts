@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Capability } from '../adapters/adapter.ts';
-import type { CampaignResult, PropertyResult } from '../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../engine/index.ts';
 import { remediesOf } from './remedies.ts';
 
 function lacking(target: string, unable: readonly Capability[], more: Partial<PropertyResult> = {}): CampaignResult {

@@ -1,7 +1,7 @@
 import { type Capability, commandKinds } from '../adapters/adapter.ts';
 import { commandsOf } from '../adapters/starrocks/live/hooks/fault.ts';
 import { hookedFaults } from '../adapters/starrocks/live/hooks/faultHooks.ts';
-import type { CampaignResult } from '../properties/campaign/index.ts';
+import type { CampaignResult } from '../engine/index.ts';
 
 /** What gives a running cluster a capability, besides a program for a fault. */
 const means: Readonly<Partial<Record<Capability, string>>> = {

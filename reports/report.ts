@@ -6,9 +6,9 @@ import type {
   PropertyResult,
   SessionAccount,
   SituationResult,
-} from '../properties/campaign/index.ts';
-import { unconfirmedIn } from '../properties/campaign/index.ts';
-import type { Basis } from '../properties/judging/index.ts';
+} from '../engine/index.ts';
+import { unconfirmedIn } from '../engine/index.ts';
+import type { Basis } from '../properties/questions/index.ts';
 import { clip } from './text.ts';
 
 /** Longest message of a target that is kept, in UTF-16 units. */

@@ -1,4 +1,4 @@
-import type { CampaignResult, LinesWithReason } from '../properties/campaign/index.ts';
+import type { CampaignResult, LinesWithReason } from '../engine/index.ts';
 import { counted } from './text.ts';
 
 /** So many places are named for one reason, unless all are asked for. `report.json` always has all. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SituationResult } from '../properties/campaign/index.ts';
+import type { SituationResult } from '../engine/index.ts';
 import { reachedText, situationLines, situationsMarkdown } from './situations.ts';
 
 const reason = 'the target cannot do stallClones';

@@ -1,4 +1,4 @@
-import type { CampaignResult, SituationResult } from '../properties/campaign/index.ts';
+import type { CampaignResult, SituationResult } from '../engine/index.ts';
 import { counted, markdown, markdownTable } from './text.ts';
 
 /** How many situations of the plan and how many combinations a run has reached; nothing for a target that has neither. */

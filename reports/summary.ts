@@ -1,10 +1,5 @@
-import {
-  type CampaignResult,
-  type PropertyResult,
-  situationsLacking,
-  unconfirmedIn,
-} from '../properties/campaign/index.ts';
-import { verdicts } from '../properties/judging/index.ts';
+import { type CampaignResult, type PropertyResult, situationsLacking, unconfirmedIn } from '../engine/index.ts';
+import { verdicts } from '../properties/questions/index.ts';
 import type { Findings } from './findings.ts';
 import { counted } from './text.ts';
 import { unconfirmedLines } from './unconfirmed.ts';

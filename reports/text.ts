@@ -79,3 +79,6 @@ export function markdownTable(head: readonly string[], rows: readonly (readonly 
 export function capitalized(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }
+
+/** Takes secrets out of a text. */
+export type Redact = (text: string) => string;

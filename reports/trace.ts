@@ -1,6 +1,6 @@
+import type { Counterexample, TraceStep, Witness } from '../engine/index.ts';
 import type { BackendSpec, Topology } from '../model/scenario.ts';
 import type { SharedDataSpec } from '../model/snapshot/commands.ts';
-import type { Counterexample, TraceStep, Witness } from '../properties/campaign/index.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
 import { eventsByStep } from './story/events.ts';

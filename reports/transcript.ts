@@ -1,13 +1,13 @@
 import { bucketKeys } from '../adapters/starrocks/statements/bucketKeys.ts';
 import { type Places, scriptOf } from '../adapters/starrocks/statements/script.ts';
-import { choiceTape } from '../model/choiceTape.ts';
 import { profileNamed } from '../model/profile.ts';
 import { ordinalAt, SCENARIO_DATABASE, tableNamed } from '../model/replication/names.ts';
 import { referenceRules } from '../model/replication/rules.ts';
 import type { Backend, State } from '../model/replication/state.ts';
 import { initialState, step } from '../model/replication/step.ts';
 import type { Command, Scenario, TabletRef, Topology } from '../model/scenario.ts';
-import { at } from '../model/vector.ts';
+import { choiceTape } from '../model/util/choiceTape.ts';
+import { at } from '../model/util/vector.ts';
 import { narrate } from './narrate.ts';
 import { plain } from './text.ts';
 

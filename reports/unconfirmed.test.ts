@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { CampaignResult, Counterexample, PropertyResult } from '../engine/index.ts';
 import { plainCluster } from '../model/plainCluster.ts';
-import type { CampaignResult, Counterexample, PropertyResult } from '../properties/campaign/index.ts';
 import { findingsOf } from './findings.ts';
 import { reportFiles } from './folder.ts';
 import { junitXml } from './formats/junit.ts';

@@ -1,4 +1,4 @@
-import { type CampaignResult, type Counterexample, findingKey, unconfirmedIn } from '../properties/campaign/index.ts';
+import { type CampaignResult, type Counterexample, findingKey, unconfirmedIn } from '../engine/index.ts';
 import { slug } from './report.ts';
 import { counted } from './text.ts';
 

@@ -1,8 +1,8 @@
 /** Prints how `explain` does on drawn states of the reference: `npx tsx tools/explained.ts [SEED] [STATES OF EACH SUBJECT]`. */
 import * as fc from 'fast-check';
-import { distortions, trialOfTexts } from '../cli/diagnosis/testing/distortions.ts';
-import { subjects, tallyOf } from '../cli/diagnosis/testing/subjects.ts';
-import type { Trial } from '../cli/diagnosis/testing/trial.ts';
+import { distortions, trialOfTexts } from '../operators/explain/testing/distortions.ts';
+import { subjects, tallyOf } from '../operators/explain/testing/subjects.ts';
+import type { Trial } from '../operators/explain/testing/trial.ts';
 
 const [seed = 1, numRuns = 100] = process.argv.slice(2).map(Number);
 

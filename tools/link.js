@@ -4,7 +4,7 @@ import { isAbsolute, join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 
 /** The folders in which a campaign spends its time. No file there may ask where it lies (`import.meta`). */
-const linked = ['model', 'properties'];
+const linked = ['model', 'properties', 'engine'];
 
 /**
  * Links each of these folders into one module, `linked.js`, and replaces its compiled files by ones that only export from there.

@@ -1,11 +1,10 @@
 import { startFrontend } from '../adapters/frontend/frontend.ts';
 import { releaseOf } from '../adapters/starrocks/live/profileInForce.ts';
+import { newJudge, runAsync } from '../engine/index.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { createRecordingFile } from '../fixtures/runs/file.ts';
 import { recordedAdapter } from '../fixtures/runs/record.ts';
 import { profiles } from '../model/profile.ts';
-import { runAsync } from '../properties/campaign/index.ts';
-import { newJudge } from '../properties/judging/index.ts';
 import { version } from '../reports/version.ts';
 
 /*

@@ -1,7 +1,7 @@
 import { habits, habitsOf } from '../fixtures/deviations/habits/catalog.ts';
 import type { Habit } from '../fixtures/deviations/habits/habit.ts';
 import { profiles } from '../model/profile.ts';
-import { isRelease } from '../properties/judging/index.ts';
+import { isRelease } from '../properties/questions/index.ts';
 import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { profilesSection } from './renderProfiles.ts';

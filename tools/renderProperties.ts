@@ -1,5 +1,5 @@
 import { properties } from '../properties/catalog.ts';
-import { type Basis, type Property, suites } from '../properties/judging/index.ts';
+import { type Basis, type Property, suites } from '../properties/questions/index.ts';
 import { unchecked } from '../properties/unchecked.ts';
 import { citationsOf } from '../reports/story/citations.ts';
 import { markdown, markdownTable } from '../reports/text.ts';

@@ -1,7 +1,18 @@
 import { existsSync, readdirSync } from 'node:fs';
 
 /** The rooms from the inside out: each imports only what stands before it. */
-const rooms = ['model', 'adapters', 'properties', 'fixtures', 'reports', 'cli', 'bench', 'tools'] as const;
+const rooms = [
+  'model',
+  'adapters',
+  'properties',
+  'engine',
+  'fixtures',
+  'reports',
+  'operators',
+  'cli',
+  'bench',
+  'tools',
+] as const;
 type Room = (typeof rooms)[number];
 
 /** Modules that must not be imported: patterns as in a `.gitignore`, compared with what an import statement says. */
@@ -40,34 +51,17 @@ const rules: readonly (readonly [files: readonly [`${Room}/${string}`, ...string
     ),
   ],
   [
-    [
-      'properties/mutation.ts',
-      'properties/soundness.ts',
-      'properties/campaign/accusations.ts',
-      'properties/campaign/fitted.ts',
-      'properties/campaign/recovery/measure.ts',
-      'properties/campaign/steering/coverageFirst.ts',
-      'properties/campaign/steering/sample.ts',
-      'properties/explore/**',
-      'properties/**/*.test.ts',
-    ],
+    // Tests of properties run them in the engine.
+    ['engine/**', 'properties/**/*.test.ts', 'properties/**/testing/**'],
     ban('mutants are run, and scenarios previewed, in memory.', '**/adapters/starrocks/**', '**/adapters/server/**'),
   ],
   [['fixtures/**']],
   [['reports/**']],
-  [['cli/**', 'index.ts']],
   [
-    ['cli/diagnosis/**'],
-    ban(
-      'the diagnosis gets answers and gives causes: it knows no command, target or terminal.',
-      'commander',
-      '**/commands/**',
-      '**/explaining/**',
-      '**/targets/**',
-      '**/context.ts',
-      '**/terminal.ts',
-    ),
+    ['operators/**'],
+    ban('the tools for operators get answers and give causes: they know no command line.', 'commander'),
   ],
+  [['cli/**', 'index.ts', 'operators/**/*.test.ts']],
   [['bench/**']],
   [['tools/**']],
 ];
@@ -104,7 +98,7 @@ function outer(room: Room): readonly Ban[] {
   return [ban(`${room} must not import what lies further out: ${rooms.join(' <- ')}.`, ...further, ...itself)];
 }
 
-/** Folders of properties/ show what others may use in their index.ts. */
+/** A folder of `properties/` or `engine/` that has an `index.ts` shows there what others may use. */
 function privateParts(room: Room): Ban {
   // Git leaves empty folders behind where files have moved away.
   const properties = new URL('../properties/', import.meta.url);
@@ -112,9 +106,10 @@ function privateParts(room: Room): Ban {
     .filter((name) => existsSync(new URL(`${name}/index.ts`, properties)))
     .sort();
   // Inside of properties/ an import names the other folder alone, and the model has folders of the same names.
-  const group =
+  const ofProperties =
     room === 'properties'
       ? [...folders.flatMap((name) => [`**/${name}/**`, `!**/${name}/index.ts`]), '!**/model/**']
       : ['**/properties/*/**', '!**/properties/*/index.ts'];
-  return ban('this is private: import what the index.ts of its folder in properties/ shows.', ...group);
+  const ofEngine = ['**/engine/**', '!**/engine/index.ts', '!**/engine/*/index.ts', '!**/engine/selfCheck/*'];
+  return ban('this is private: import what the index.ts of its folder shows.', ...ofProperties, ...ofEngine);
 }

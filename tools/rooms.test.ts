@@ -1,26 +1,35 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
-const rooms = ['model', 'adapters', 'properties', 'fixtures', 'reports', 'cli', 'bench', 'tools'].filter((room) =>
-  existsSync(join(root, room)),
-);
+const rooms = [
+  'model',
+  'adapters',
+  'properties',
+  'engine',
+  'fixtures',
+  'reports',
+  'operators',
+  'cli',
+  'bench',
+  'tools',
+];
 
 /** A file and what it imports. */
 type Planted = readonly [file: string, specifier: string];
 
 const forbidden: readonly Planted[] = [
   ['model/a.ts', '../adapters/adapter.ts'],
-  ['model/replication/a.ts', '../../properties/judging/property.ts'],
+  ['model/replication/a.ts', '../../properties/questions/property.ts'],
   ['model/replication/a.test.ts', '../../adapters/memory.ts'],
   ['model/b.ts', 'node:fs'],
   ['model/c.ts', 'fast-check'],
   ['model/c.test.ts', 'node:fs'],
-  ['adapters/a.ts', '../properties/judging/property.ts'],
+  ['adapters/a.ts', '../properties/questions/property.ts'],
   ['adapters/server/sql/a.ts', '../../../fixtures/errors.ts'],
   ['adapters/starrocks/a.ts', '../server/serve.ts'],
   ['adapters/starrocks/b.ts', '../memory.ts'],
@@ -29,20 +38,20 @@ const forbidden: readonly Planted[] = [
   ['properties/a.ts', '../adapters/memory.ts'],
   ['properties/shrinker/a.ts', '../../adapters/starrocks/adapter.ts'],
   ['properties/b.ts', '../fixtures/corpus.ts'],
-  ['properties/mutation.ts', '../adapters/server/serve.ts'],
+  ['engine/selfCheck/mutation.ts', '../../adapters/server/serve.ts'],
   ['properties/c.test.ts', '../reports/report.ts'],
-  ['properties/e.ts', './judging/looks.ts'],
-  ['properties/replication/a.ts', '../judging/looks.ts'],
-  ['properties/replication/b.test.ts', '../judging/sharedData/jobs.ts'],
-  ['properties/snapshots/restore/a.ts', '../../campaign/execute.ts'],
-  ['fixtures/runs/a.ts', '../../properties/campaign/execute.ts'],
-  ['reports/c.test.ts', '../properties/judging/judge.ts'],
-  ['cli/commands/a.ts', '../../properties/snapshots/restore/index.ts'],
+  ['properties/e.ts', './questions/looks.ts'],
+  ['properties/replication/a.ts', '../questions/looks.ts'],
+  ['properties/replication/b.test.ts', '../../engine/running/execute.ts'],
+  ['properties/snapshots/restore/a.ts', '../../engine/index.ts'],
+  ['fixtures/runs/a.ts', '../../engine/running/execute.ts'],
+  ['reports/c.test.ts', '../engine/running/checker/judge.ts'],
+  ['cli/commands/a.ts', '../../properties/restore/content.ts'],
   ['fixtures/a.ts', '../reports/report.ts'],
   ['fixtures/recorded/a.ts', '../../cli/program.ts'],
   ['reports/a.ts', '../cli/exits.ts'],
   ['reports/b.ts', 'tabletproof'],
-  ['cli/diagnosis/a.ts', '../context.ts'],
+  ['operators/explain/a.ts', '../../cli/context.ts'],
   ['cli/a.ts', '../bench/main.ts'],
   ['index.ts', './tools/build.ts'],
 ];
@@ -56,13 +65,13 @@ const allowed: readonly Planted[] = [
   ['adapters/server/sql/c.ts', './index.ts'],
   ['properties/d.ts', '../adapters/adapter.ts'],
   ['properties/d.test.ts', '../adapters/memory.ts'],
-  ['properties/f.ts', './judging/index.ts'],
-  ['properties/replication/c.ts', '../judging/index.ts'],
+  ['properties/f.ts', './questions/index.ts'],
+  ['properties/replication/c.ts', '../questions/index.ts'],
   ['properties/replication/d.ts', '../../model/replication/names.ts'],
-  ['properties/judging/c.ts', './sharedData/story.ts'],
+  ['properties/questions/c.ts', './sharedData/story.ts'],
   ['properties/snapshots/restore/c.ts', '../objects.ts'],
   ['fixtures/c.ts', '../adapters/memory.ts'],
-  ['fixtures/runs/c.ts', '../../properties/campaign/index.ts'],
+  ['fixtures/runs/c.ts', '../../engine/index.ts'],
   ['fixtures/runs/d.ts', '../../properties/catalog.ts'],
   ['reports/c.ts', '../fixtures/files.ts'],
   ['cli/c.ts', '../reports/report.ts'],

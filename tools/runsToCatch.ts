@@ -1,12 +1,12 @@
 import { memoryAdapter } from '../adapters/memory.ts';
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import { median } from '../bench/rounds.ts';
+import { campaignDefaults, newJudge, OPENING_RUNS, runSync } from '../engine/index.ts';
+import { scenariosOnReference } from '../engine/selfCheck/mutation.ts';
 import { type Profile, profileNamed, profiles } from '../model/profile.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { campaignDefaults, OPENING_RUNS, runSync } from '../properties/campaign/index.ts';
 import { properties } from '../properties/catalog.ts';
-import { newJudge, type Property, suites } from '../properties/judging/index.ts';
-import { scenariosOnReference } from '../properties/mutation.ts';
+import { type Property, suites } from '../properties/questions/index.ts';
 
 /**
  * Measures what choosing the opening runs of a campaign is worth: `npx tsx tools/runsToCatch.ts [SEEDS]`. Every planted fault that

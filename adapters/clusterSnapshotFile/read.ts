@@ -1,13 +1,9 @@
-import type { Checked } from '../../model/flaw.ts';
 import type { Profile } from '../../model/profile.ts';
-import { restoreFileWarnings } from '../../model/snapshot/restoreFile/checks.ts';
-import type { RestoreFile, RestoreFileAnswer } from '../../model/snapshot/restoreFile/file.ts';
-import { interpretRestoreFile } from '../../model/snapshot/restoreFile/reading.ts';
-import {
-  type RestoreFileRules,
-  referenceRestoreFileRules,
-  restoreFileForm,
-} from '../../model/snapshot/restoreFile/rules.ts';
+import { restoreFileWarnings } from '../../model/restore/file/checks.ts';
+import type { RestoreFile, RestoreFileAnswer } from '../../model/restore/file/file.ts';
+import { interpretRestoreFile } from '../../model/restore/file/reading.ts';
+import { type RestoreFileRules, referenceRestoreFileRules, restoreFileForm } from '../../model/restore/file/rules.ts';
+import type { Checked } from '../../model/util/flaw.ts';
 import type { PlacedFlaw } from '../documents/document.ts';
 import { parseYaml } from '../documents/yaml.ts';
 

@@ -1,6 +1,6 @@
-import { denseKinds } from '../../model/denseCommands.ts';
+import { denseKinds } from '../../model/commands/denseCommands.ts';
+import { faultsWith, isSwitchKind } from '../../model/commands/faults.ts';
 import { laterKinds } from '../../model/editions.ts';
-import { faultsWith, isSwitchKind } from '../../model/faults.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 
 /**

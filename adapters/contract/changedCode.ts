@@ -1,4 +1,4 @@
-import { grouped } from '../../model/lists.ts';
+import { grouped } from '../../model/util/lists.ts';
 import type { Code, Method, SourceLine } from './coverage.ts';
 
 /** A method that another build lacks, or has with other instructions. */

@@ -1,5 +1,5 @@
 import type { Rules } from '../../model/replication/rules.ts';
-import type { RestoreFileAnswer } from '../../model/snapshot/restoreFile/file.ts';
+import type { RestoreFileAnswer } from '../../model/restore/file/file.ts';
 
 /** What a target's reading of a cluster_snapshot.yaml comes to (Appendix of the snapshot document). */
 export type ReadRestoreFile = (text: string, leaderHost: string | null) => RestoreFileAnswer;

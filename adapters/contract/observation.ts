@@ -1,5 +1,5 @@
 import type { Medium } from '../../model/scenario.ts';
-import type { Vector } from '../../model/vector.ts';
+import type { Vector } from '../../model/util/vector.ts';
 import type { HintRow, LoadRow, ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 

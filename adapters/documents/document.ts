@@ -1,4 +1,4 @@
-import type { Checked, Flaw } from '../../model/flaw.ts';
+import type { Checked, Flaw } from '../../model/util/flaw.ts';
 
 /** A flaw with its place in the text of a file. */
 export interface PlacedFlaw extends Flaw {

@@ -1,5 +1,5 @@
-import { isDenseKind } from '../../model/denseCommands.ts';
-import { faultKinds } from '../../model/faults.ts';
+import { isDenseKind } from '../../model/commands/denseCommands.ts';
+import { faultKinds } from '../../model/commands/faults.ts';
 import { plainDisk } from '../../model/plainCluster.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { UnreliableError } from '../adapter.ts';

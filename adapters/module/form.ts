@@ -1,4 +1,4 @@
-import { didYouMean } from '../../model/closest.ts';
+import { didYouMean } from '../../model/util/closest.ts';
 import { type Adapter, allCapabilities } from '../adapter.ts';
 
 /** What an adapter must have, with the reason why a value is none. */

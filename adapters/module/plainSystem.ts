@@ -1,6 +1,6 @@
-import type { Flaw } from '../../model/flaw.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Topology } from '../../model/scenario.ts';
+import type { Flaw } from '../../model/util/flaw.ts';
 import { type AsyncAdapter, type AsyncSession, type Capability, type LawCall, TargetError } from '../adapter.ts';
 import { capabilitiesOf } from '../stdio/capabilities.ts';
 import { type Checks, createChecks } from '../stdio/checks.ts';

@@ -1,5 +1,5 @@
-import type { VolumeProperty } from '../../model/snapshot/restoreFile/file.ts';
-import { referenceRestoreFileRules as reference, sectionNames } from '../../model/snapshot/restoreFile/rules.ts';
+import type { VolumeProperty } from '../../model/restore/file/file.ts';
+import { referenceRestoreFileRules as reference, sectionNames } from '../../model/restore/file/rules.ts';
 import { restoreNodeMutants } from './clusterSnapshotNodes.ts';
 import { type Mutant, withRestoreFileFault as withFault } from './mutant.ts';
 

@@ -1,4 +1,4 @@
-import { referenceRestoreFileRules as reference } from '../../model/snapshot/restoreFile/rules.ts';
+import { referenceRestoreFileRules as reference } from '../../model/restore/file/rules.ts';
 import { type Mutant, withRestoreFileFault as withFault } from './mutant.ts';
 
 /** Faults in what nodes and ports mean (S14, S15). */

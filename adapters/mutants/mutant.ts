@@ -1,7 +1,7 @@
 import type { ProfileName } from '../../model/profile.ts';
 import type { Rules } from '../../model/replication/rules.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
-import { type RestoreFileRules, referenceRestoreFileRules } from '../../model/snapshot/restoreFile/rules.ts';
+import { type RestoreFileRules, referenceRestoreFileRules } from '../../model/restore/file/rules.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../../model/snapshot/rules.ts';
 import { withEffects } from '../planted/effects.ts';
 import { withSnapshotEffects } from '../planted/snapshots.ts';

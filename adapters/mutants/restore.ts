@@ -1,5 +1,5 @@
+import type { FolderFacts, RestoreStep } from '../../model/restore/rules.ts';
 import { isUnfinished } from '../../model/snapshot/jobRules.ts';
-import type { FolderFacts, RestoreStep } from '../../model/snapshot/restore/rules.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../../model/snapshot/rules.ts';
 import type { Job } from '../../model/snapshot/state.ts';
 import { type Mutant, withSnapshotFault } from './mutant.ts';

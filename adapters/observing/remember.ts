@@ -1,5 +1,5 @@
-import { surplus } from '../../model/lists.ts';
-import { at, set, type Vector } from '../../model/vector.ts';
+import { surplus } from '../../model/util/lists.ts';
+import { at, set, type Vector } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Observation, PartitionView, TabletView, TableView } from '../adapter.ts';
 import { noTablets } from '../withoutTablets.ts';

@@ -1,4 +1,4 @@
-import { sameElements } from '../../model/lists.ts';
+import { sameElements } from '../../model/util/lists.ts';
 
 /** `right`, or `left` when both hold the same. */
 export function unlessSame<T>(left: readonly T[], right: readonly T[]): readonly T[] {

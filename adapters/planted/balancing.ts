@@ -1,10 +1,10 @@
-import { countOf } from '../../model/lists.ts';
-import { queueMoves } from '../../model/replication/balancing/balance.ts';
+import { queueMoves } from '../../model/balancing/balance.ts';
 import { taskWith } from '../../model/replication/change.ts';
 import { backendById, type Draft, tabletAt } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
-import { isFree } from '../../model/replication/slots/slots.ts';
 import { putTask, removeReplica } from '../../model/replication/tasks.ts';
+import { isFree } from '../../model/slots/slots.ts';
+import { countOf } from '../../model/util/lists.ts';
 
 /** A balancer that pauses, that evades busy disks, that picks moves by older statistics, or that removes a replica before its copy is made. */
 export const balancingEffects: Effects<Draft> = {

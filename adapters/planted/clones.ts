@@ -1,14 +1,14 @@
-import { updated } from '../../model/lists.ts';
+import { destinationOf, recordClone } from '../../model/clones/finish.ts';
 import { replicaWith, tabletWith, taskWith } from '../../model/replication/change.ts';
 import { redundantReplicas } from '../../model/replication/choices/redundant.ts';
-import { destinationOf, recordClone } from '../../model/replication/clones/finish.ts';
 import { type Draft, pick, putReplica, putTablet, tabletAt, takeId } from '../../model/replication/draft.ts';
 import { diagnosisOf, homeOf } from '../../model/replication/facts.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
-import { releaseSlots, takeSlots } from '../../model/replication/slots/slots.ts';
 import type { Replica, Tablet, Task } from '../../model/replication/state.ts';
 import { end, removeReplica, removeUnfinishedCopy } from '../../model/replication/tasks.ts';
-import { loadsWritingTo } from '../../model/replication/writeQuorum/loads.ts';
+import { releaseSlots, takeSlots } from '../../model/slots/slots.ts';
+import { updated } from '../../model/util/lists.ts';
+import { loadsWritingTo } from '../../model/writeQuorum/loads.ts';
 
 /** Clones that copy too little, that are heard when they should not be, or that do more than one thing. */
 export const cloneEffects: Effects<Draft> = {

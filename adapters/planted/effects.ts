@@ -1,4 +1,3 @@
-import { memoized } from '../../model/memo.ts';
 import type { Choose, Draft } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import { done, refused } from '../../model/replication/outcomes.ts';
@@ -6,6 +5,7 @@ import { type Rules, referenceRules } from '../../model/replication/rules.ts';
 import type { State } from '../../model/replication/state.ts';
 import { step as modelStep, type StepResult } from '../../model/replication/step.ts';
 import type { Command } from '../../model/scenario.ts';
+import { memoized } from '../../model/util/memo.ts';
 import { balancingEffects } from './balancing.ts';
 import { cloneEffects } from './clones.ts';
 import { loadEffects } from './loads.ts';

@@ -2,9 +2,9 @@ import { partitionWith } from '../../model/replication/change.ts';
 import { type Draft, putPartition, tabletAt } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import type { LoadTransaction, Table, TabletWrite } from '../../model/replication/state.ts';
-import { acknowledgementsOf, targetsOf } from '../../model/replication/writeQuorum/loads.ts';
-import { lostReplicas } from '../../model/replication/writeQuorum/messages.ts';
-import { holdersOf, publishOnBackends, showTablet } from '../../model/replication/writeQuorum/publication.ts';
+import { acknowledgementsOf, targetsOf } from '../../model/writeQuorum/loads.ts';
+import { lostReplicas } from '../../model/writeQuorum/messages.ts';
+import { holdersOf, publishOnBackends, showTablet } from '../../model/writeQuorum/publication.ts';
 
 /** Loads that are refused earlier than the reference refuses them, or that show although they have failed. */
 export const loadEffects: Effects<Draft> = {

@@ -1,10 +1,10 @@
-import { noOrdinals, ordinalsIn } from '../../model/ordinals.ts';
 import { cancelDecommission } from '../../model/replication/backends.ts';
 import { replicaWith, tabletWith } from '../../model/replication/change.ts';
 import { type Draft, putTablet, tabletAt, touchBackend } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import { suspect } from '../../model/replication/shortcuts/suspects.ts';
 import type { Replica, State } from '../../model/replication/state.ts';
+import { noOrdinals, ordinalsIn } from '../../model/util/ordinals.ts';
 
 /** What a cluster forgets or gets wrong when a table is dropped, a backend restarts or reports late, or the leader changes. */
 export const restartEffects: Effects<Draft> = {

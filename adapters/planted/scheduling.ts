@@ -1,10 +1,10 @@
 import type { Draft } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
 import { isOf } from '../../model/replication/hints.ts';
-import { freeAllSlots, takeSlotOf } from '../../model/replication/slots/slots.ts';
 import type { Task } from '../../model/replication/state.ts';
 import { isAvailable } from '../../model/replication/state.ts';
 import { end, PATH_BUSY, putTask, wait } from '../../model/replication/tasks.ts';
+import { freeAllSlots, takeSlotOf } from '../../model/slots/slots.ts';
 
 /** A scheduler that loses slots, stops early, ends tasks that should go on, or goes by old statistics. */
 export const schedulingEffects: Effects<Draft> = {

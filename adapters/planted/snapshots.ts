@@ -1,10 +1,10 @@
-import { memoized } from '../../model/memo.ts';
 import { done, refused } from '../../model/replication/outcomes.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import { addWork, type SharedDataDraft } from '../../model/snapshot/draft.ts';
 import type { SnapshotEffects } from '../../model/snapshot/faultPoints.ts';
 import { failJob, startJob } from '../../model/snapshot/jobs.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../../model/snapshot/rules.ts';
+import { memoized } from '../../model/util/memo.ts';
 
 const effects: SnapshotEffects<SharedDataDraft> = {
   answerInstead(draft, command) {

@@ -1,8 +1,8 @@
 import type { Profile } from '../../model/profile.ts';
 import type { Setting } from '../../model/replication/config.ts';
 import type { Rules } from '../../model/replication/rules.ts';
+import type { RestoreFileRules } from '../../model/restore/file/rules.ts';
 import type { Topology } from '../../model/scenario.ts';
-import type { RestoreFileRules } from '../../model/snapshot/restoreFile/rules.ts';
 import type { SnapshotRules } from '../../model/snapshot/rules.ts';
 import type { ObjectHome } from './bucket/mirror.ts';
 import type { Account } from './protocol/index.ts';

@@ -1,5 +1,5 @@
 import type { Setting } from '../../model/replication/config.ts';
-import { referenceRestoreFileRules } from '../../model/snapshot/restoreFile/rules.ts';
+import { referenceRestoreFileRules } from '../../model/restore/file/rules.ts';
 import { referenceSnapshotRules } from '../../model/snapshot/rules.ts';
 import { createMemoryStore } from '../objects/memoryStore.ts';
 import type { ObjectHome } from './bucket/mirror.ts';

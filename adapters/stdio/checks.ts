@@ -1,6 +1,6 @@
 import type { ValidateFunction } from 'ajv/dist/2020.js';
-import type { Flaw } from '../../model/flaw.ts';
-import { isObject } from '../../model/json.ts';
+import type { Flaw } from '../../model/util/flaw.ts';
+import { isObject } from '../../model/util/json.ts';
 import { schemaCompiler } from '../documents/schemaCompiler.ts';
 import { firstFlaw } from '../documents/schemaErrors.ts';
 import schema from './stdio-answer.schema.json' with { type: 'json' };

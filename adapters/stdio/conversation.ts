@@ -1,5 +1,5 @@
-import type { Flaw } from '../../model/flaw.ts';
-import { isObject } from '../../model/json.ts';
+import type { Flaw } from '../../model/util/flaw.ts';
+import { isObject } from '../../model/util/json.ts';
 import { TargetError } from '../adapter.ts';
 import { parseJson } from '../documents/json.ts';
 import type { Checks } from './checks.ts';

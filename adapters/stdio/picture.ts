@@ -1,4 +1,4 @@
-import { isObject } from '../../model/json.ts';
+import { isObject } from '../../model/util/json.ts';
 import { show } from '../documents/schemaErrors.ts';
 import type { WireChanges, WireShown, WireTask } from './wireTypes.ts';
 

@@ -1,4 +1,4 @@
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TableLook } from '../observing/look.ts';
 import type { Memory } from '../observing/remember.ts';
 

@@ -1,4 +1,4 @@
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { LoadRow, ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import type { Observation, TableView } from '../adapter.ts';
 import type { WireObservation, WireReplica, WireShown, WireTable, WireTask } from './wireTypes.ts';

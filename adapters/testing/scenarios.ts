@@ -1,6 +1,6 @@
 import type { Command, CommandKind, ShowTablets, TabletCommand, TabletRef, Topology } from '../../model/scenario.ts';
 import { isSnapshotCommand } from '../../model/snapshot/commands.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import { commandKinds, type Observation } from '../adapter.ts';
 
 /** A source of whole numbers: one of 0 up to `count` - 1. */

@@ -1,4 +1,4 @@
-import { memoized } from '../../model/memo.ts';
+import { memoized } from '../../model/util/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { BackendView, DiskView, Observation } from '../adapter.ts';
 import type { Showing } from './variant.ts';

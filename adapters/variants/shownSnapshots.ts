@@ -1,4 +1,4 @@
-import { memoized } from '../../model/memo.ts';
+import { memoized } from '../../model/util/memo.ts';
 import type { BucketView, SharedDataView, SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../model/views/snapshot.ts';
 import type { Showing, SoundVariant } from './variant.ts';

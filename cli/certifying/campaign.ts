@@ -1,5 +1,5 @@
-import type { CampaignOptions, CampaignResult, Finding, Progress } from '../../properties/campaign/index.ts';
-import { isUnexcused, runCampaign } from '../../properties/campaign/index.ts';
+import type { CampaignOptions, CampaignResult, Finding, Progress } from '../../engine/index.ts';
+import { isUnexcused, runCampaign } from '../../engine/index.ts';
 import { interimResult, type Standing, withCounterexample } from '../../reports/interim.ts';
 import { type ProgressLine, progressText } from '../progress.ts';
 import type { Sightings } from './sightings.ts';

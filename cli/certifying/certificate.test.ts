@@ -1,7 +1,7 @@
 import colors from 'picocolors';
 import { expect, test } from 'vitest';
-import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
-import { convention } from '../../properties/judging/index.ts';
+import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
+import { convention } from '../../properties/questions/index.ts';
 import { findingsOf } from '../../reports/findings.ts';
 import { certificateText, type Verbosity } from './certificate.ts';
 

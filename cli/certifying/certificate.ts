@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
 import { newNoteLines, noteLines } from '../../reports/basis.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
@@ -14,8 +14,9 @@ import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';
+import { inert, wrapped } from '../../reports/wrapping.ts';
 import { alignedTable, numeric } from '../table.ts';
-import { type Colors, inert, wrapped, wrappedCommand } from '../terminal.ts';
+import { type Colors, wrappedCommand } from '../terminal.ts';
 
 const columns = ['property', 'level', 'verdict', ...numeric('exercised'), 'clauses', 'promise'];
 

@@ -5,8 +5,8 @@ import { parseYaml } from '../../adapters/documents/yaml.ts';
 import { messageOf } from '../../fixtures/errors.ts';
 import { expectValue, readAs } from '../../fixtures/fileForm.ts';
 import { bytesOf } from '../../fixtures/input.ts';
-import { didYouMean } from '../../model/closest.ts';
-import type { Checked, Flaw } from '../../model/flaw.ts';
+import { didYouMean } from '../../model/util/closest.ts';
+import type { Checked, Flaw } from '../../model/util/flaw.ts';
 import { UsageError } from '../errors.ts';
 
 const usualFiles = ['ts', 'mts', 'cts', 'js', 'mjs', 'cjs', 'yaml', 'yml', 'json'].map(

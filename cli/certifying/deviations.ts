@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import type { Capability } from '../../adapters/adapter.ts';
+import type { CampaignResult } from '../../engine/index.ts';
+import { type Deviations, holding, isTolerated, type KnownDeviation, tolerate } from '../../engine/index.ts';
 import { type Drafting, draftDeviations } from '../../fixtures/deviations/draft.ts';
 import { withoutFixed } from '../../fixtures/deviations/fixed.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
@@ -8,17 +10,9 @@ import { readDeviations } from '../../fixtures/deviations/read.ts';
 import { shippedDeviations, shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
-import { didYouMean } from '../../model/closest.ts';
 import { profiles } from '../../model/profile.ts';
-import type { CampaignResult } from '../../properties/campaign/index.ts';
-import {
-  type Deviations,
-  holding,
-  isTolerated,
-  type KnownDeviation,
-  tolerate,
-} from '../../properties/campaign/index.ts';
-import { isRelease } from '../../properties/judging/index.ts';
+import { didYouMean } from '../../model/util/closest.ts';
+import { isRelease } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { type ProfileOptions, withConventions } from '../options.ts';

@@ -1,6 +1,6 @@
+import type { CampaignResult } from '../../engine/index.ts';
 import { DataError } from '../../fixtures/errors.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
-import type { CampaignResult } from '../../properties/campaign/index.ts';
 import type { Io } from '../context.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import type { Recorder } from './recorder.ts';
@@ -14,7 +14,7 @@ export async function evidenceOf(
 ): Promise<Recording | undefined> {
   if (recorder === undefined) return target.recording;
   if (result.counterexamples.length === 0 || target.adapter.capabilities.has('virtualTime')) return undefined;
-  const { readRecording } = await import('../../fixtures/runs/read.ts');
+  const { readRecording } = await import('../../operators/pasted/recording.ts');
   try {
     return readRecording(recorder.path);
   } catch (error) {

@@ -1,5 +1,5 @@
+import type { CampaignOptions, CampaignResult, Finding } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
-import type { CampaignOptions, CampaignResult, Finding } from '../../properties/campaign/index.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { earlierCases } from '../../reports/history.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';

@@ -1,15 +1,15 @@
 import type { Adapter } from '../../adapters/adapter.ts';
+import { drawableSuites } from '../../engine/index.ts';
 import { holdsIn } from '../../model/editions.ts';
-import { drawableSuites } from '../../properties/campaign/index.ts';
 import { canJudgeSessions, properties, propertiesWithSafety } from '../../properties/catalog.ts';
-import { missingFor, type Property, type Suite } from '../../properties/judging/index.ts';
+import { missingFor, type Property, type Suite } from '../../properties/questions/index.ts';
 import { plain } from '../../reports/text.ts';
+import { wrapped } from '../../reports/wrapping.ts';
 import { type Io, print } from '../context.ts';
 import type { Custom } from '../customProperties.ts';
 import type { ProfileOptions } from '../options.ts';
 import type { Only } from '../selecting.ts';
 import type { OpenTarget } from '../targets/target.ts';
-import { wrapped } from '../terminal.ts';
 import type { Format } from '../values.ts';
 import { byReason } from './certificate.ts';
 

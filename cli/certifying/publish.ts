@@ -1,11 +1,11 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import type { CampaignResult } from '../../engine/index.ts';
 import { messageOf, OutputError } from '../../fixtures/errors.ts';
 import type { FolderContent } from '../../fixtures/files.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile } from '../../model/profile.ts';
-import type { CampaignResult } from '../../properties/campaign/index.ts';
 import { countEarlier } from '../../reports/earlier.ts';
 import { type Findings, findingsOf } from '../../reports/findings.ts';
 import { writeFindings } from '../../reports/folder.ts';

@@ -2,16 +2,16 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AsyncAdapter } from '../../adapters/adapter.ts';
 import type { Answer, OnAnswer } from '../../adapters/starrocks/connection/wire.ts';
+import type { Finding } from '../../engine/index.ts';
 import { scratchBeside } from '../../fixtures/files.ts';
 import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/file.ts';
 import type { AnswerLine, HeadLine, RecordingLine } from '../../fixtures/runs/format.ts';
 import { recordedAdapter } from '../../fixtures/runs/record.ts';
-import { sameElements } from '../../model/lists.ts';
 import type { Profile } from '../../model/profile.ts';
-import type { Finding } from '../../properties/campaign/index.ts';
+import { sameElements } from '../../model/util/lists.ts';
 import { recordingName } from '../../reports/folder.ts';
+import type { Redact } from '../../reports/text.ts';
 import { version } from '../../reports/version.ts';
-import type { Redact } from '../secrets.ts';
 
 /** What is judged, and how. */
 export interface JudgedRun extends Pick<HeadLine, 'suites' | 'seed'> {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { sampled } from '../../adapters/testing/effort.ts';
-import type { CampaignResult } from '../../properties/campaign/index.ts';
+import type { CampaignResult } from '../../engine/index.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { planted } from '../../reports/testing/planted.ts';
 import { progressText } from '../progress.ts';

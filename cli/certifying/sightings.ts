@@ -1,7 +1,7 @@
-import { type CampaignResult, type Counterexample, type Finding, findingKey } from '../../properties/campaign/index.ts';
+import { type CampaignResult, type Counterexample, type Finding, findingKey } from '../../engine/index.ts';
 import { plain, showable } from '../../reports/text.ts';
+import { inert } from '../../reports/wrapping.ts';
 import type { OpenTarget } from '../targets/target.ts';
-import { inert } from '../terminal.ts';
 
 /** Exceptions count from so long before a failure, until a little after it: a log may lag. */
 const BEFORE_MS = 20_000;

@@ -1,4 +1,4 @@
-import type { CampaignOptions } from '../../properties/campaign/index.ts';
+import type { CampaignOptions } from '../../engine/index.ts';
 
 /** A part of `--time`, up to a limit. */
 interface Reserve {

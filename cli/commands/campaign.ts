@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
-import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../properties/campaign/index.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type DeviationOptions, givenDeviations, promisedBy } from '../certifying/deviations.ts';

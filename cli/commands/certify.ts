@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
+import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
-import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../properties/campaign/index.ts';
-import type { Suite } from '../../properties/judging/index.ts';
+import type { Suite } from '../../properties/questions/index.ts';
 import { remarkLines } from '../../reports/extent.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';

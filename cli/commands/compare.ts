@@ -1,14 +1,14 @@
 import { type Command, Option } from 'commander';
-import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
-import type { CommandKind } from '../../model/scenario.ts';
-import { isSharedDataSuite } from '../../properties/campaign/index.ts';
 import {
   type ComparisonResult,
   compareBuilds,
   type RecordedBase,
   recordBase,
   type SearchOptions,
-} from '../../properties/comparison/index.ts';
+} from '../../engine/comparing/index.ts';
+import { isSharedDataSuite } from '../../engine/index.ts';
+import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
+import type { CommandKind } from '../../model/scenario.ts';
 import {
   comparisonDocument,
   defaultComparisonFolder,

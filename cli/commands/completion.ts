@@ -1,7 +1,7 @@
 import { Argument, type Command } from 'commander';
 import { shippedDeviations } from '../../fixtures/deviations/shipped.ts';
 import { profileNames } from '../../model/profile.ts';
-import { suites } from '../../properties/judging/index.ts';
+import { suites } from '../../properties/questions/index.ts';
 import { reporterNames } from '../../reports/reporters.ts';
 import { shellWord } from '../../reports/shellWord.ts';
 import type { Context } from '../context.ts';

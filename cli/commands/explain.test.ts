@@ -6,9 +6,9 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { useServer } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
 import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
-import type { ExplanationDocument } from '../diagnosis/document.ts';
-import { MOST_STATEMENTS } from '../diagnosis/inquiry.ts';
-import { wrappings } from '../diagnosis/testing/wrappings.ts';
+import type { ExplanationDocument } from '../../operators/explain/document.ts';
+import { MOST_STATEMENTS } from '../../operators/explain/inquiry.ts';
+import { wrappings } from '../../operators/explain/testing/wrappings.ts';
 import { exits } from '../exits.ts';
 import { certify, tabletproof, unwrapped } from '../testing/judging.ts';
 

@@ -1,17 +1,17 @@
 import type { Command } from 'commander';
 import type { Target } from '../../adapters/starrocks/connection/target.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
+import { documentOf, type ExplanationDocument } from '../../operators/explain/document.ts';
+import { explain } from '../../operators/explain/explain.ts';
+import { informantOn } from '../../operators/explain/informant.ts';
+import { inquire } from '../../operators/explain/inquiry.ts';
+import { explanationText } from '../../operators/explain/text.ts';
 import { type Context, print } from '../context.ts';
-import { documentOf, type ExplanationDocument } from '../diagnosis/document.ts';
-import { explain } from '../diagnosis/explain.ts';
-import { inquire } from '../diagnosis/inquiry.ts';
 import { exits } from '../exits.ts';
-import { informantOn } from '../explaining/informant.ts';
-import { explanationText } from '../explaining/text.ts';
 import { type OutputOptions, withFormat } from '../options.ts';
 import { redactor } from '../secrets.ts';
+import { targetIn } from '../targets/observed.ts';
 import { integerValue, profileValue } from '../values.ts';
-import { targetIn } from '../watching/target.ts';
 
 type ExplainOptions = OutputOptions & { readonly tablet?: number; readonly profile?: Profile };
 
@@ -36,7 +36,7 @@ export function defineExplain(command: Command, context: Context): void {
 }
 
 async function ofText(path: string, { tablet: tabletId, profile }: ExplainOptions): Promise<ExplanationDocument> {
-  const { readTold } = await import('../explaining/told.ts');
+  const { readTold } = await import('../targets/told.ts');
   const told = await readTold(path);
   return documentOf(explain({ ...told, tabletId, profile }), { redact: redactor([]), hasLines: true });
 }

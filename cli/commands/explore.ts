@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
+import type { Scope, SearchResult, Violation } from '../../engine/exploring/index.ts';
+import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../engine/exploring/index.ts';
 import type { Profile } from '../../model/profile.ts';
-import type { Scope, SearchResult, Violation } from '../../properties/explore/index.ts';
-import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../properties/explore/index.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
 import { namedAmong } from '../names.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { mergeShards } from '../../properties/campaign/index.ts';
+import { mergeShards } from '../../engine/index.ts';
 import type { Context } from '../context.ts';
 import { readShards } from '../fleet/shards.ts';
 import { giveVerdict, type VerdictOptions, withVerdict } from '../fleet/verdict.ts';

@@ -9,7 +9,7 @@ import { writeFileAtomically } from '../../fixtures/files.ts';
 import { bytesOf } from '../../fixtures/input.ts';
 import { expectProfile, readReplayable } from '../../fixtures/read.ts';
 import { jsonText } from '../../fixtures/write.ts';
-import { didYouMean } from '../../model/closest.ts';
+import { didYouMean } from '../../model/util/closest.ts';
 import { defaultComparisonFolder } from '../../reports/comparison/folder.ts';
 import { findingFolders } from '../../reports/earlier.ts';
 import { outcomesIn, targetIn } from '../../reports/kept.ts';

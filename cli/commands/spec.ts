@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { type ClauseCoverage, coverage } from '../../fixtures/coverage.ts';
 import { properties } from '../../properties/catalog.ts';
-import type { Property } from '../../properties/judging/index.ts';
+import type { Property } from '../../properties/questions/index.ts';
 import { basisText } from '../../reports/basis.ts';
 import { type Context, print } from '../context.ts';
 import { unknownName } from '../names.ts';

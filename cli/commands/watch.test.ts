@@ -9,10 +9,10 @@ import { effort } from '../../adapters/testing/effort.ts';
 import { openClient, startServer, type TestClient } from '../../adapters/testing/servers.ts';
 import { faultyTarget } from '../../adapters/testing/targets.ts';
 import watchSchema from '../../fixtures/schemas/watch.schema.json' with { type: 'json' };
-import { lookAndJudge } from '../../properties/watching/index.ts';
+import { lookAndJudge } from '../../operators/watch/judging/index.ts';
+import { serveMetrics } from '../../operators/watch/metrics.ts';
 import { exits } from '../exits.ts';
 import { tabletproof } from '../testing/judging.ts';
-import { serveMetrics } from '../watching/metrics.ts';
 
 const isWatchLine = new Ajv2020({ strict: true, discriminator: true }).compile(watchSchema);
 

@@ -1,18 +1,18 @@
 import { type Command, Option } from 'commander';
 import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
+import type { WatchEvent } from '../../operators/watch/events.ts';
+import { createLines } from '../../operators/watch/lines.ts';
+import { watchLoop } from '../../operators/watch/loop.ts';
+import { type Metrics, serveMetrics } from '../../operators/watch/metrics.ts';
 import type { Context } from '../context.ts';
 import { ConfigurationError } from '../errors.ts';
 import { exitOf, exits } from '../exits.ts';
 import { type OutputOptions, withTime } from '../options.ts';
 import { secretsOf, targetBucketOptions } from '../s3Access.ts';
 import { redactor } from '../secrets.ts';
+import { targetIn } from '../targets/observed.ts';
 import { formatValue, integerValue, profileValue, timeValue } from '../values.ts';
-import type { WatchEvent } from '../watching/events.ts';
-import { createLines } from '../watching/lines.ts';
-import { watchLoop } from '../watching/loop.ts';
-import { type Metrics, serveMetrics } from '../watching/metrics.ts';
-import { targetIn } from '../watching/target.ts';
 
 type WatchOptions = OutputOptions & {
   readonly target: string;

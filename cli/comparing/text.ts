@@ -1,10 +1,11 @@
 import { join } from 'node:path';
-import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import type { ComparisonResult } from '../../engine/comparing/index.ts';
 import { entriesOf } from '../../reports/comparison/entries.ts';
 import { entryText } from '../../reports/comparison/plainText.ts';
 import { scopeLines, verdictLine } from '../../reports/comparison/words.ts';
 import { plain, showable } from '../../reports/text.ts';
-import { type Colors, inert, wrapped, wrappedCommand } from '../terminal.ts';
+import { inert, wrapped } from '../../reports/wrapping.ts';
+import { type Colors, wrappedCommand } from '../terminal.ts';
 
 const tones = { unchanged: 'green', changed: 'yellow', violates: 'red', unknown: 'yellow' } as const;
 

@@ -2,7 +2,7 @@ import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
 import { readSeedCorpus } from '../../adapters/frontend/seedCorpus.ts';
 import { sharedDataAbilities } from '../../adapters/frontend/steppedSharedData/abilities.ts';
 import { steppedRefusalOf } from '../../adapters/frontend/stepping/refusals.ts';
-import type { RemoteAdapter } from '../../properties/comparison/index.ts';
+import type { RemoteAdapter } from '../../engine/comparing/index.ts';
 import { UsageError } from '../errors.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import type { BuildOrder, Reply } from '../threads/buildOrders.ts';

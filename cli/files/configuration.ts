@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { textFlaws } from '../../adapters/documents/document.ts';
 import { parseYaml } from '../../adapters/documents/yaml.ts';
 import { messageOf } from '../../fixtures/errors.ts';
-import type { Checked, Flaw } from '../../model/flaw.ts';
+import type { Checked, Flaw } from '../../model/util/flaw.ts';
 import { checkedSettings, exportOf, isScript } from '../certifying/configFile.ts';
 import { defineCertify } from '../commands/certify.ts';
 import type { Context } from '../context.ts';

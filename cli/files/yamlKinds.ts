@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { closest } from '../../model/closest.ts';
+import { closest } from '../../model/util/closest.ts';
 
 /** What stands at the top of each kind of YAML file. */
 const topKeys = {

@@ -1,6 +1,4 @@
 import type { Command } from 'commander';
-import type { Terms } from '../../fixtures/parts/format.ts';
-import { profileNamed } from '../../model/profile.ts';
 import {
   type CampaignOptions,
   type CampaignResult,
@@ -9,7 +7,9 @@ import {
   runCampaign,
   type Shard,
   tallyOf,
-} from '../../properties/campaign/index.ts';
+} from '../../engine/index.ts';
+import type { Terms } from '../../fixtures/parts/format.ts';
+import { profileNamed } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import type { Custom, CustomOptions } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';

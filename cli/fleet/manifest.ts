@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { Adapter } from '../../adapters/adapter.ts';
+import type { Campaign, CampaignOptions } from '../../engine/index.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
-import { isDenseKind } from '../../model/denseCommands.ts';
+import { isDenseKind } from '../../model/commands/denseCommands.ts';
 import { laterKinds } from '../../model/editions.ts';
-import type { Campaign, CampaignOptions } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';
 import { knowledgeOf } from '../certifying/deviations.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { isWhole } from '../../adapters/testing/effort.ts';
-import { sumOf, tallyOf } from '../../properties/campaign/index.ts';
+import { sumOf, tallyOf } from '../../engine/index.ts';
 import { recordedCase } from '../../reports/testing/planted.ts';
 import { tabletproof } from '../testing/judging.ts';
 import { withRedis } from './redis.ts';

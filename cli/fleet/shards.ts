@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseJson } from '../../adapters/documents/json.ts';
+import type { Shard, Tally } from '../../engine/index.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { checkShard } from '../../fixtures/parts/checks.ts';
 import type { Manifest, ShardFile } from '../../fixtures/parts/format.ts';
-import type { Shard, Tally } from '../../properties/campaign/index.ts';
 import { UsageError } from '../errors.ts';
 import { expectedKit, expectSameCampaign } from './manifest.ts';
 

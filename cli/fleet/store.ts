@@ -1,19 +1,11 @@
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { parseJson } from '../../adapters/documents/json.ts';
+import { addShrunk, type Found, findingKey, type Gathered, sumOf, type Tally, tallyOf } from '../../engine/index.ts';
 import { checkAs, expectValue } from '../../fixtures/fileForm.ts';
 import { checkManifest, checkTally } from '../../fixtures/parts/checks.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import type { Check } from '../../fixtures/schemas.ts';
-import {
-  addShrunk,
-  type Found,
-  findingKey,
-  type Gathered,
-  sumOf,
-  type Tally,
-  tallyOf,
-} from '../../properties/campaign/index.ts';
 import { UsageError } from '../errors.ts';
 import { expectSameCampaign, thisKit } from './manifest.ts';
 

@@ -1,10 +1,5 @@
+import { type Counterexample, type Deviations, isShownBy, type KnownDeviation } from '../../engine/index.ts';
 import type { Manifest, Terms } from '../../fixtures/parts/format.ts';
-import {
-  type Counterexample,
-  type Deviations,
-  isShownBy,
-  type KnownDeviation,
-} from '../../properties/campaign/index.ts';
 import type { DeviationOptions } from '../certifying/deviations.ts';
 import { UsageError } from '../errors.ts';
 import type { TargetOptions } from '../targets/wishes.ts';

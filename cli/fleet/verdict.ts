@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
+import { type Gathered, resultOf } from '../../engine/index.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
-import { type Gathered, resultOf } from '../../properties/campaign/index.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import {
   type DeviationOptions,

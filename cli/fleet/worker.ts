@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
+import { type Job, jobsOf, runJob, type Tally } from '../../engine/index.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
-import { type Job, jobsOf, runJob, type Tally } from '../../properties/campaign/index.ts';
-import type { Property } from '../../properties/judging/index.ts';
+import type { Property } from '../../properties/questions/index.ts';
 import { tallyWithoutSecrets } from '../secrets.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { campaignOf, campaignOn } from './manifest.ts';

@@ -1,13 +1,13 @@
 import { basename } from 'node:path';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import type { Mutant } from '../../adapters/mutants/catalog.ts';
+import type { MutantReport } from '../../engine/selfCheck/mutation.ts';
 import { corpus } from '../../fixtures/corpus.ts';
 import { type Fixture, type LawCase, profileNameOf } from '../../fixtures/documents.ts';
 import { replayableIn } from '../../fixtures/read.ts';
 import { replayAny } from '../../fixtures/replay.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
-import type { MutantReport } from '../../properties/mutation.ts';
 import { mutantCase } from '../../reports/mutantCase.ts';
 import type { Io } from '../context.ts';
 import { type PlantOptions, plant, suitesFor } from '../plantedFaults.ts';

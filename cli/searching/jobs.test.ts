@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { SearchResult } from '../../engine/exploring/index.ts';
 import { profiles } from '../../model/profile.ts';
-import type { SearchResult } from '../../properties/explore/index.ts';
 import { searchAll, threadsFor } from './jobs.ts';
 import type { SearchOrder } from './order.ts';
 

@@ -1,6 +1,6 @@
 import { MessageChannel } from 'node:worker_threads';
-import { inLanes } from '../../properties/campaign/index.ts';
-import { pins, type SearchResult } from '../../properties/explore/index.ts';
+import { pins, type SearchResult } from '../../engine/exploring/index.ts';
+import { inLanes } from '../../engine/index.ts';
 import { type Threads, withThreads } from '../threads/threads.ts';
 import { type OnDepth, type SearchOrder, searchAsOrdered } from './order.ts';
 

@@ -1,8 +1,8 @@
 import type { MessagePort } from 'node:worker_threads';
 import { mutants } from '../../adapters/mutants/catalog.ts';
+import { type Scope, type SearchResult, scopes, search, sharedDataScopes } from '../../engine/exploring/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
-import { type Scope, type SearchResult, scopes, search, sharedDataScopes } from '../../properties/explore/index.ts';
 import { namedAmong } from '../names.ts';
 
 /** What to search, in values that can be handed to another thread. */

@@ -3,9 +3,9 @@ import { vouchBy } from '../../adapters/frontend/owner.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import type { Owner } from '../../adapters/starrocks/live/owner.ts';
 import { useServer } from '../../adapters/testing/servers.ts';
+import { executeScenario } from '../../engine/index.ts';
 import { profiles } from '../../model/profile.ts';
-import { executeScenario } from '../../properties/campaign/index.ts';
-import type { Property } from '../../properties/judging/index.ts';
+import type { Property } from '../../properties/questions/index.ts';
 
 const { server } = useServer('starrocks-main', { clock: 'real' });
 const profile = profiles['starrocks-main'];

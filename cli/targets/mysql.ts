@@ -6,9 +6,10 @@ import type { S3Store } from '../../adapters/objects/s3/store.ts';
 import { nameOfTarget, parseTarget } from '../../adapters/starrocks/connection/target.ts';
 import type { LiveOptions } from '../../adapters/starrocks/live/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
+import type { Redact } from '../../reports/text.ts';
 import { UsageError } from '../errors.ts';
 import { secretsOf, targetBucketOptions } from '../s3Access.ts';
-import { PASSWORD_VARIABLE, type Redact, redactor } from '../secrets.ts';
+import { PASSWORD_VARIABLE, redactor } from '../secrets.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
 /** How long any one answer of a target may take, unless its URL says it. */

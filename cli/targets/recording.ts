@@ -15,7 +15,7 @@ export const recordingTargets: TargetKind = {
     return {
       name: text,
       open: async (profile, { isProfileGiven }) => {
-        const { readRecording } = await import('../../fixtures/runs/read.ts');
+        const { readRecording } = await import('../../operators/pasted/recording.ts');
         const { replayingAdapter } = await import('../../fixtures/runs/adapter.ts');
         const { silentAdapter } = await import('../../fixtures/runs/judgeSession.ts');
         const recording = readRecording(path);

@@ -1,5 +1,5 @@
-import { didYouMean } from '../../model/closest.ts';
 import type { Profile } from '../../model/profile.ts';
+import { didYouMean } from '../../model/util/closest.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { containerTargets } from './containers.ts';

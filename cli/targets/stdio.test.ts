@@ -13,7 +13,7 @@ import { sampled } from '../../adapters/testing/effort.ts';
 import { drawCommand, drawTopology, seeded } from '../../adapters/testing/scenarios.ts';
 import { drawSharedDataCommand, drawSharedDataTopology } from '../../adapters/testing/sharedDataScenarios.ts';
 import { profiles } from '../../model/profile.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import { exits } from '../exits.ts';

@@ -1,7 +1,8 @@
 import { type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
+import type { Redact } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
-import { type Redact, redactor } from '../secrets.ts';
+import { redactor } from '../secrets.ts';
 import { integerValue } from '../values.ts';
 import { argvOf } from './commandLine.ts';
 import type { OpenTarget, TargetKind } from './target.ts';

@@ -5,9 +5,9 @@ import type { FaultInjector } from '../../adapters/starrocks/live/faultInjector.
 import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { CommandKind } from '../../model/scenario.ts';
+import type { Redact } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import type { Terminal } from '../progress.ts';
-import type { Redact } from '../secrets.ts';
 
 /** A target that is ready to be judged. */
 export interface OpenTarget {

@@ -3,7 +3,7 @@ import { createBucketReader } from '../../adapters/starrocks/sharedData/bucket.t
 import type { Draw } from '../../adapters/testing/scenarios.ts';
 import type { TestClient } from '../../adapters/testing/servers.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
-import { Folders } from '../../properties/judging/index.ts';
+import { Folders } from '../../properties/questions/index.ts';
 
 const volume = 'builtin_storage_volume';
 

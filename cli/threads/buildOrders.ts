@@ -1,6 +1,6 @@
 import { type AsyncAdapter, type Code, TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import { type Execution, type ExecutionOrder, execute } from '../../engine/comparing/index.ts';
 import type { Profile } from '../../model/profile.ts';
-import { type Execution, type ExecutionOrder, execute } from '../../properties/comparison/index.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';

@@ -1,5 +1,3 @@
-import type { Manifest } from '../../fixtures/parts/format.ts';
-import type { CommandKind } from '../../model/scenario.ts';
 import {
   interruption,
   type Job,
@@ -8,9 +6,11 @@ import {
   runJob,
   type Tally,
   tallyOf,
-} from '../../properties/campaign/index.ts';
+} from '../../engine/index.ts';
+import type { Manifest } from '../../fixtures/parts/format.ts';
+import type { CommandKind } from '../../model/scenario.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
-import type { Property } from '../../properties/judging/index.ts';
+import type { Property } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
 import { type CustomOptions, customPropertiesFor } from '../customProperties.ts';
 import { campaignOn } from '../fleet/manifest.ts';

@@ -1,4 +1,4 @@
-import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../properties/campaign/index.ts';
+import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../engine/index.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
 import { coresForTwo, pinTo } from './affinity.ts';

@@ -1,9 +1,9 @@
 import { mutants } from '../../adapters/mutants/catalog.ts';
 import { soundVariants } from '../../adapters/variants/catalog.ts';
+import { type MutantResult, type Planting, runMutant } from '../../engine/selfCheck/mutation.ts';
+import { judgeGroup, type SoundnessResult, type Varying } from '../../engine/selfCheck/soundness.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
-import type { Suite } from '../../properties/judging/index.ts';
-import { type MutantResult, type Planting, runMutant } from '../../properties/mutation.ts';
-import { judgeGroup, type SoundnessResult, type Varying } from '../../properties/soundness.ts';
+import type { Suite } from '../../properties/questions/index.ts';
 import { namedAmong } from '../names.ts';
 
 /** A fault to plant, in values that can be handed to another thread. */

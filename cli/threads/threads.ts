@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
-import { inLanes } from '../../properties/campaign/index.ts';
+import { inLanes } from '../../engine/index.ts';
 import { integerValue } from '../values.ts';
 import type * as tasks from './tasks.ts';
 

@@ -1,8 +1,8 @@
-import { ordinalsIn } from '../ordinals.ts';
 import { shareOf } from '../replication/decisions/clusterLoad.ts';
 import type { Backend, Disk, State } from '../replication/state.ts';
 import { reportedFreeBytes } from '../replication/usage.ts';
-import { at } from '../vector.ts';
+import { ordinalsIn } from '../util/ordinals.ts';
+import { at } from '../util/vector.ts';
 import { time } from '../views/columns.ts';
 import { listing, type Shown } from './answer.ts';
 import type { ProcNode } from './procNode.ts';

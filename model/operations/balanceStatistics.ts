@@ -1,6 +1,6 @@
-import { sumOf } from '../lists.ts';
 import type { BalanceKind, State, Task } from '../replication/state.ts';
 import type { Medium } from '../scenario.ts';
+import { sumOf } from '../util/lists.ts';
 import type { Shown } from './answer.ts';
 import { unevenBackends, unevenDisks, unevenPartition } from './balanceStates.ts';
 import type { BalanceStatRow } from './views.ts';

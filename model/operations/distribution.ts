@@ -1,5 +1,5 @@
-import { concatMap } from '../lists.ts';
 import type { Tablet } from '../replication/state.ts';
+import { concatMap } from '../util/lists.ts';
 import { type DistributionRow, distributionView } from '../views/catalog.ts';
 import { type Answer, listing, type Shown } from './answer.ts';
 import { adminWords, findTable, type TableClause, tabletsIn } from './lookup.ts';

@@ -1,7 +1,7 @@
-import { concatMap } from '../lists.ts';
 import { tabletsOf } from '../replication/draft.ts';
 import type { Partition, State, Table, Tablet } from '../replication/state.ts';
-import { toArray } from '../vector.ts';
+import { concatMap } from '../util/lists.ts';
+import { toArray } from '../util/vector.ts';
 import { type Refused, refusing, type Shown } from './answer.ts';
 
 /** A table as a statement names it, and the partitions of its clause; undefined without one. */

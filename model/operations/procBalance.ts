@@ -3,7 +3,7 @@ import { mediums } from '../replication/decisions/clusterLoad.ts';
 import { hintRowsOf, loadRows, slotRows, taskRow } from '../replication/show.ts';
 import type { State, Task } from '../replication/state.ts';
 import type { Medium } from '../scenario.ts';
-import { at } from '../vector.ts';
+import { at } from '../util/vector.ts';
 import { balanceView, hintsView, type LoadRow, loadView, slotsView, tasksView } from '../views/replication.ts';
 import { encodeRow } from '../views/view.ts';
 import { type Answer, listing, listingCells, type Shown, titlesOf } from './answer.ts';

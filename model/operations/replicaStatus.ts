@@ -1,7 +1,7 @@
-import { concatMap } from '../lists.ts';
 import { backendById } from '../replication/draft.ts';
 import type { Partition, Replica, State, Tablet } from '../replication/state.ts';
 import type { StatusFilter } from '../scenario.ts';
+import { concatMap } from '../util/lists.ts';
 import { type ReplicaStatusRow, replicaStatusView } from '../views/replication.ts';
 import { encodeRow } from '../views/view.ts';
 import { type Answer, listingCells, refusing, type Shown, titlesOf } from './answer.ts';

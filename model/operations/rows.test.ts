@@ -4,7 +4,7 @@ import { open } from '../replication/draft.ts';
 import { query } from '../replication/queries.ts';
 import { referenceRules } from '../replication/rules.ts';
 import type { Command } from '../scenario.ts';
-import { at, set } from '../vector.ts';
+import { at, set } from '../util/vector.ts';
 import { bytes } from '../views/columns.ts';
 import { rowsOf, stateAfter, table } from './testing/cluster.ts';
 

@@ -1,9 +1,9 @@
 import { type Cited, cited } from '../clauses.ts';
-import { concatMap, sumOf } from '../lists.ts';
 import type { TabletStatus } from '../replication/decisions/health.ts';
 import { replicaStates } from '../replication/decisions/healthFacts.ts';
 import type { Backend, Database, Partition, RepairHint, Replica, Tablet, Task } from '../replication/state.ts';
 import type { StatusFilter } from '../scenario.ts';
+import { concatMap, sumOf } from '../util/lists.ts';
 import type { ReplicaStatusRow, TabletRow } from '../views/replication.ts';
 import { graphLength, percentText } from './distributionText.ts';
 import { compareCells } from './sorting.ts';

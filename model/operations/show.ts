@@ -1,10 +1,10 @@
 import { editionRefusal } from '../editions.ts';
-import { unreachable } from '../exhaustive.ts';
 import { backendNamed } from '../replication/draft.ts';
 import { ordinalAt, SCENARIO_DATABASE, splitName } from '../replication/names.ts';
 import type { State } from '../replication/state.ts';
 import type { Command, OnPartitions, Outcome, ResultSet, ShowTablets } from '../scenario.ts';
-import { at } from '../vector.ts';
+import { unreachable } from '../util/exhaustive.ts';
+import { at } from '../util/vector.ts';
 import type { Answer, Shown, Surroundings } from './answer.ts';
 import { replicaDistribution } from './distribution.ts';
 import type { TableClause } from './lookup.ts';

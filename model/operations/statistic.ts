@@ -1,6 +1,6 @@
-import { concatMap } from '../lists.ts';
 import { diagnosisOf } from '../replication/facts.ts';
 import type { Database, Tablet } from '../replication/state.ts';
+import { concatMap } from '../util/lists.ts';
 import {
   type StatisticDetailRow,
   type StatisticRow,

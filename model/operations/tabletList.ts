@@ -1,4 +1,4 @@
-import { concatMap } from '../lists.ts';
+import { concatMap } from '../util/lists.ts';
 import { type TabletRow, tabletsView } from '../views/replication.ts';
 import { encodeRow } from '../views/view.ts';
 import { type Answer, listingCells, type Refused, refusing, type Shown, titlesOf } from './answer.ts';

@@ -1,9 +1,10 @@
-import { copyWith } from '../copyWith.ts';
-import { type FaultSwitch, faultSwitches } from '../faults.ts';
-import { memoizedLatest } from '../memo.ts';
+import { cancelClonesOf, forgetClones } from '../clones/running.ts';
+import { type FaultSwitch, faultSwitches } from '../commands/faults.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus, SwitchFault } from '../scenario.ts';
+import { addPaths, removePaths } from '../slots/slots.ts';
+import { copyWith } from '../util/copyWith.ts';
+import { memoizedLatest } from '../util/memo.ts';
 import { backendWith, replicaWith } from './change.ts';
-import { cancelClonesOf, forgetClones } from './clones/running.ts';
 import { compacted } from './copies.ts';
 import {
   backendById,
@@ -23,7 +24,6 @@ import { homeOf } from './facts.ts';
 import { giveHints } from './hints.ts';
 import { ordinalAt } from './names.ts';
 import { done, refused } from './outcomes.ts';
-import { addPaths, removePaths } from './slots/slots.ts';
 import {
   type Backend,
   type BackendFaults,

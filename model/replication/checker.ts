@@ -1,5 +1,5 @@
-import { ordinalsIn } from '../ordinals.ts';
-import { set } from '../vector.ts';
+import { ordinalsIn } from '../util/ordinals.ts';
+import { set } from '../util/vector.ts';
 import { tabletWith, taskWith } from './change.ts';
 import { removesReplica } from './decisions/health.ts';
 import type { Diagnosis } from './decisions/healthFacts.ts';

@@ -1,13 +1,13 @@
+import { nextStatisticsMs, refreshStatistics } from '../balancing/balance.ts';
+import { nextReportMs, progressClones } from '../clones/running.ts';
+import { hasOtherSlots, takeOverSlots } from '../slots/slots.ts';
+import { isCommitted } from '../writeQuorum/counting.ts';
+import { publishCommitted } from '../writeQuorum/publication.ts';
 import { canDismiss, dismissEmptied, hasNews, heartbeat } from './backends.ts';
-import { nextStatisticsMs, refreshStatistics } from './balancing/balance.ts';
 import { checkTablets, hasToCheck } from './checker.ts';
-import { nextReportMs, progressClones } from './clones/running.ts';
 import type { Draft } from './draft.ts';
 import { dropOldHints } from './hints.ts';
 import { nextAgingMs, scheduleTasks } from './scheduler.ts';
-import { hasOtherSlots, takeOverSlots } from './slots/slots.ts';
-import { isCommitted } from './writeQuorum/counting.ts';
-import { publishCommitted } from './writeQuorum/publication.ts';
 
 const never = Number.POSITIVE_INFINITY;
 

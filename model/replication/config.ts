@@ -1,11 +1,11 @@
-import { copyWith } from '../copyWith.ts';
-import { memoized } from '../memo.ts';
 import type { Profile } from '../profile.ts';
 import type { Outcome, SetConfig } from '../scenario.ts';
+import { takeOverSlots } from '../slots/slots.ts';
+import { copyWith } from '../util/copyWith.ts';
+import { memoized } from '../util/memo.ts';
 import { configItems, parsed } from './configItems.ts';
 import type { Draft } from './draft.ts';
 import { done, refused } from './outcomes.ts';
-import { takeOverSlots } from './slots/slots.ts';
 import type { Config } from './state.ts';
 
 /** The configuration of a cluster that nobody has changed. */

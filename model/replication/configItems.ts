@@ -1,5 +1,5 @@
-import { copyWith } from '../copyWith.ts';
 import type { Profile } from '../profile.ts';
+import { copyWith } from '../util/copyWith.ts';
 import type { Config } from './state.ts';
 
 /** An item of the FE's configuration (configuration.md). */

@@ -1,5 +1,5 @@
-import { copyWith } from '../copyWith.ts';
-import { keptOf } from '../lists.ts';
+import { copyWith } from '../util/copyWith.ts';
+import { keptOf } from '../util/lists.ts';
 import type { Copy, Rowset } from './state.ts';
 
 /** A copy that holds nothing, not even the version that a partition is created with. */

@@ -1,10 +1,10 @@
-import { ordinalsIn } from '../ordinals.ts';
+import { cancelClonesOn } from '../clones/running.ts';
 import type { FillDisk, OnDisk, Outcome } from '../scenario.ts';
+import { addPaths, removePaths } from '../slots/slots.ts';
+import { ordinalsIn } from '../util/ordinals.ts';
 import { backendWith, diskWith } from './change.ts';
-import { cancelClonesOn } from './clones/running.ts';
 import { backendNamed, copyOn, type Draft, putBackend, putTablet, tabletAt, withoutCopy } from './draft.ts';
 import { done, refused } from './outcomes.ts';
-import { addPaths, removePaths } from './slots/slots.ts';
 import type { Backend, Disk } from './state.ts';
 
 /** Truth: a disk breaks. What it held is lost, its clones end, and it takes nothing any more. */

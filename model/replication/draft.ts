@@ -1,7 +1,7 @@
-import { copyWith } from '../copyWith.ts';
-import { copyOfMap } from '../lists.ts';
-import { addOrdinal, noOrdinals, type OrdinalSet, ordinalsIn, removeOrdinal } from '../ordinals.ts';
-import { at, set } from '../vector.ts';
+import { copyWith } from '../util/copyWith.ts';
+import { copyOfMap } from '../util/lists.ts';
+import { addOrdinal, noOrdinals, type OrdinalSet, ordinalsIn, removeOrdinal } from '../util/ordinals.ts';
+import { at, set } from '../util/vector.ts';
 import { type Mutable, openState, tabletWith } from './change.ts';
 import type { PathKey, Slot } from './decisions/slots.ts';
 import type { Effects } from './faultPoints/effects.ts';

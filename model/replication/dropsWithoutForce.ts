@@ -1,5 +1,6 @@
-import { noOrdinals, ordinalsIn } from '../ordinals.ts';
 import type { Outcome, Recycle } from '../scenario.ts';
+import { noOrdinals, ordinalsIn } from '../util/ordinals.ts';
+import { isCommitted } from '../writeQuorum/counting.ts';
 import { dropBackend } from './backends.ts';
 import { advance } from './clock.ts';
 import { backendNamed, type Draft, tabletAt } from './draft.ts';
@@ -7,7 +8,6 @@ import { homeOf } from './facts.ts';
 import { tableNamed } from './names.ts';
 import { done, refused } from './outcomes.ts';
 import { dropTable } from './tables.ts';
-import { isCommitted } from './writeQuorum/counting.ts';
 
 /** A backend stays while it has a tablet whose replication number is 1 (statements.md#drops-without-force). */
 export function dropBackendWithoutForce(draft: Draft, name: string): Outcome {

@@ -1,10 +1,10 @@
+import { makeStatistics } from '../balancing/statistics.ts';
 import type { Outcome } from '../scenario.ts';
-import { makeStatistics } from './balancing/statistics.ts';
+import { freeAllSlots } from '../slots/slots.ts';
 import { openState } from './change.ts';
 import type { Draft } from './draft.ts';
 import { done } from './outcomes.ts';
 import { withLoadNews } from './shortcuts/loadNews.ts';
-import { freeAllSlots } from './slots/slots.ts';
 import { removeUnfinishedCopy } from './tasks.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { profiles } from '../profile.ts';
 import type { Command, Outcome } from '../scenario.ts';
-import { toArray } from '../vector.ts';
+import { toArray } from '../util/vector.ts';
 import { referenceRules } from './rules.ts';
 import type { State, Tablet } from './state.ts';
 import { initialState, step } from './step.ts';

@@ -1,10 +1,10 @@
+import { isCommitted } from '../writeQuorum/counting.ts';
+import { loadsWritingTo } from '../writeQuorum/loads.ts';
 import { replicaWith } from './change.ts';
 import { redundantReplicas, type Wanted } from './choices/redundant.ts';
 import { type Draft, pick, putReplica, tabletAt } from './draft.ts';
 import type { Replica, Tablet, Task } from './state.ts';
 import { end, forgetMoved, removeReplica, wait } from './tasks.ts';
-import { isCommitted } from './writeQuorum/counting.ts';
-import { loadsWritingTo } from './writeQuorum/loads.ts';
 
 /**
  * Removes one redundant replica (R11), but not while a load that wrote to it is unfinished. One that only takes the place of

@@ -1,9 +1,11 @@
+import { type BalancingRules, referenceBalancingRules } from '../balancing/rules.ts';
 import type { Cited } from '../clauses.ts';
+import { type CloneRules, referenceCloneRules } from '../clones/rules.ts';
 import { type BalanceStateRules, referenceBalanceStateRules } from '../operations/balanceStateRules.ts';
 import { type AnswerFaultPoints, referenceAnswerFaultPoints } from '../operations/faultPoints.ts';
 import { type OperationRules, referenceOperationRules } from '../operations/rules.ts';
-import { type BalancingRules, referenceBalancingRules } from './balancing/rules.ts';
-import { type CloneRules, referenceCloneRules } from './clones/rules.ts';
+import { referenceSlotRules, type SlotRules } from '../slots/rules.ts';
+import { referenceWriteRules, type WriteRules } from '../writeQuorum/rules.ts';
 import { type Filters, referenceFilters } from './faultPoints/filters.ts';
 import { type Guards, referenceGuards } from './faultPoints/guards.ts';
 import { referenceSwitches, type Switches } from './faultPoints/switches.ts';
@@ -11,8 +13,6 @@ import { type HintRules, referenceHintRules } from './rules/hints.ts';
 import { type RemovalRules, referenceRemovalRules } from './rules/removal.ts';
 import { referenceSchedulingRules, type SchedulingRules } from './rules/scheduling.ts';
 import { referenceStatementRules, type StatementRules } from './rules/statements.ts';
-import { referenceSlotRules, type SlotRules } from './slots/rules.ts';
-import { referenceWriteRules, type WriteRules } from './writeQuorum/rules.ts';
 
 /** What the documents decide, one function each. The state machine asks them as `rules.name(...)`. */
 export interface Decisions

@@ -1,7 +1,7 @@
-import { updated } from '../lists.ts';
-import { moveReplica } from './balancing/move.ts';
+import { moveReplica } from '../balancing/move.ts';
+import { repair } from '../clones/repair.ts';
+import { updated } from '../util/lists.ts';
 import { openTask } from './change.ts';
-import { repair } from './clones/repair.ts';
 import { type Draft, tabletAt } from './draft.ts';
 import { diagnosisOf, homeOf } from './facts.ts';
 import { isStuck } from './shortcuts/stuckTasks.ts';

@@ -2,10 +2,10 @@ import { replicaStatusRow } from '../operations/replicaStatus.ts';
 import { referenceOperationRules } from '../operations/rules.ts';
 import type { Profile } from '../profile.ts';
 import type { Medium } from '../scenario.ts';
+import { endOfKey } from '../slots/slots.ts';
 import type { HintRow, LoadRow, ReplicaStatusRow, SlotsRow, TaskRow } from '../views/replication.ts';
 import type { BackendLoad, MediumLoad } from './decisions/clusterLoad.ts';
 import type { SlotPool } from './decisions/slots.ts';
-import { endOfKey } from './slots/slots.ts';
 import type { RepairHint, State, Tablet, Task } from './state.ts';
 
 /** The rows of ADMIN SHOW REPLICA STATUS for one tablet, without those of missing replicas (R17). */

@@ -1,7 +1,7 @@
-import type { OrdinalSet } from '../ordinals.ts';
 import type { Profile } from '../profile.ts';
 import type { Medium } from '../scenario.ts';
-import type { Vector } from '../vector.ts';
+import type { OrdinalSet } from '../util/ordinals.ts';
+import type { Vector } from '../util/vector.ts';
 import type { ClusterLoad } from './decisions/clusterLoad.ts';
 import type { ReplicaState, TabletStatus } from './decisions/healthFacts.ts';
 import type { Labels, RequiredLocation } from './decisions/location.ts';

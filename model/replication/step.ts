@@ -1,11 +1,13 @@
-import { isSwitch } from '../faults.ts';
+import { makeStatistics, noBytes, noStatistics } from '../balancing/statistics.ts';
+import { isSwitch } from '../commands/faults.ts';
 import { type ShowCommand, show } from '../operations/show.ts';
-import { noOrdinals } from '../ordinals.ts';
 import { plainDisk } from '../plainCluster.ts';
 import type { Profile } from '../profile.ts';
 import type { Command, Outcome, Topology } from '../scenario.ts';
 import type { SnapshotCommand } from '../snapshot/commands.ts';
-import { emptyVector } from '../vector.ts';
+import { noOrdinals } from '../util/ordinals.ts';
+import { emptyVector } from '../util/vector.ts';
+import { abortLoad, beginLoad, commitLoad, load } from '../writeQuorum/loads.ts';
 import {
   addBackend,
   cancelDecommission,
@@ -21,7 +23,6 @@ import {
   setReplicaStatus,
   switchFault,
 } from './backends.ts';
-import { makeStatistics, noBytes, noStatistics } from './balancing/statistics.ts';
 import { advance } from './clock.ts';
 import { configOf, setConfig } from './config.ts';
 import { failDisk, fillDisk, replaceDisk } from './disks.ts';
@@ -42,7 +43,6 @@ import {
   dropTable,
   setAltering,
 } from './tables.ts';
-import { abortLoad, beginLoad, commitLoad, load } from './writeQuorum/loads.ts';
 
 /** What a step gives: the state after it, how the command ended, and which tablets a client may see changed. */
 export interface StepResult {

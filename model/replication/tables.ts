@@ -1,5 +1,5 @@
-import { copyWith } from '../copyWith.ts';
 import type { AlterReplicationNum, AlterWriteQuorum, CreateTable, DropTable, Medium, Outcome } from '../scenario.ts';
+import { copyWith } from '../util/copyWith.ts';
 import { newReplica, openState, partitionWith } from './change.ts';
 import { newCopy } from './copies.ts';
 import type { WriteQuorum } from './decisions/quorum.ts';

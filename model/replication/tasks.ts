@@ -1,10 +1,10 @@
+import { releaseSlots } from '../slots/slots.ts';
 import { openTask, tabletWith, taskWith } from './change.ts';
 import type { Diagnosis } from './decisions/healthFacts.ts';
 import { backendById, type Draft, putTablet, tabletAt, takeId, withoutCopy } from './draft.ts';
 import { isHinted } from './facts.ts';
 import { markOfStuck } from './shortcuts/stuckTasks.ts';
 import { suspect } from './shortcuts/suspects.ts';
-import { releaseSlots } from './slots/slots.ts';
 import type { BalanceKind, CloneEnd, Tablet, Task, TaskState } from './state.ts';
 
 /** Why a task waits whose clone finds no free slot. */

@@ -1,6 +1,6 @@
-import { copyOfMap } from '../lists.ts';
-import { pairKey } from '../pairKey.ts';
 import type { Medium } from '../scenario.ts';
+import { copyOfMap } from '../util/lists.ts';
+import { pairKey } from '../util/pairKey.ts';
 import type { Mutable } from './change.ts';
 import type { Decisions } from './rules.ts';
 import type { Disk, Partition, Replica, State, Tablet } from './state.ts';

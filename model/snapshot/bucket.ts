@@ -1,4 +1,4 @@
-import { memoizedLatest } from '../memo.ts';
+import { memoizedLatest } from '../util/memo.ts';
 import type { Bucket, Content, StoredObject } from './state.ts';
 
 /** A bucket without objects. */

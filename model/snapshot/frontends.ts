@@ -1,8 +1,8 @@
 import { done, refused } from '../replication/outcomes.ts';
+import { cleanUpAfterRestart } from '../retention/retention.ts';
 import type { Outcome } from '../scenario.ts';
 import { publishCommitted } from './data.ts';
 import { clockOf, journal, measureOf, putManager, type SharedDataDraft } from './draft.ts';
-import { cleanUpAfterRestart } from './retention/retention.ts';
 import type { Frontend, Job, SnapshotManager } from './state.ts';
 
 /** The leader FE dies; what was only in its memory is gone. */

@@ -1,4 +1,5 @@
-import { memoizedByValue } from '../memo.ts';
+import { cleanUpAfterFailure, planHandOver } from '../retention/retention.ts';
+import { memoizedByValue } from '../util/memo.ts';
 import { hasFolder, stored, withObject } from './bucket.ts';
 import type { SnapshotPart } from './commands.ts';
 import { runLoadJob } from './data.ts';
@@ -17,7 +18,6 @@ import {
 } from './draft.ts';
 import { imageMeta } from './images.ts';
 import { epochMs, isUnfinished } from './jobRules.ts';
-import { cleanUpAfterFailure, planHandOver } from './retention/retention.ts';
 import type { Cut, Job, StoredObject, Task } from './state.ts';
 
 const ATTEMPTS = 10;

@@ -1,6 +1,6 @@
+import { factsOf, journalIdIn } from '../restore/plan.ts';
 import type { BucketView, SnapshotFolderView } from '../views/sharedData.ts';
 import { withoutSlashes } from './jobRules.ts';
-import { factsOf, journalIdIn } from './restore/plan.ts';
 import type { Bucket, SharedDataState, StoredObject, Volume } from './state.ts';
 
 const MARK = '/meta/image/';

@@ -1,9 +1,9 @@
 import type { Profile } from '../profile.ts';
+import { planOff } from '../retention/retention.ts';
 import { EPOCH_MS } from '../views/columns.ts';
 import { hasFolder, stored, withObject } from './bucket.ts';
 import { dirOf, jobOf, measureOf, openSharedData, putJob, putManager, type SharedDataDraft } from './draft.ts';
 import { failJob, startJob } from './jobs.ts';
-import { planOff } from './retention/retention.ts';
 import type { SnapshotRules } from './rules.ts';
 import type { Job, SharedDataState, Task } from './state.ts';
 import { initialSharedDataState } from './step.ts';

@@ -1,10 +1,10 @@
 import type { Cited } from '../clauses.ts';
+import { type RestoreRules, referenceRestoreRules } from '../restore/rules.ts';
+import { type RetentionRules, referenceRetentionRules } from '../retention/rules.ts';
 import { type DataRules, referenceDataRules } from './dataRules.ts';
 import { type EditionRules, referenceEditionRules } from './editionRules.ts';
 import { referenceSnapshotFaultPoints, type SnapshotFaultPoints } from './faultPoints.ts';
 import { type JobRules, referenceJobRules } from './jobRules.ts';
-import { type RestoreRules, referenceRestoreRules } from './restore/rules.ts';
-import { type RetentionRules, referenceRetentionRules } from './retention/rules.ts';
 import { referenceShownRules, type ShownRules } from './shownRules.ts';
 import { referenceSwitchRules, type SwitchRules } from './switchRules.ts';
 

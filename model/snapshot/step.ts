@@ -1,6 +1,7 @@
 import { editionRefusal } from '../editions.ts';
 import type { Profile } from '../profile.ts';
 import { done, refused } from '../replication/outcomes.ts';
+import { restore } from '../restore/restore.ts';
 import type { Command, Outcome, Topology } from '../scenario.ts';
 import { emptyBucket } from './bucket.ts';
 import { advance } from './clock.ts';
@@ -16,7 +17,6 @@ import { eraseRecycleBin, vacuum } from './garbage.ts';
 import { checkpoint } from './images.ts';
 import { neighbourIn } from './neighbour.ts';
 import { createObject, dropObject, recoverTable } from './objects.ts';
-import { restore } from './restore/restore.ts';
 import type { SnapshotRules } from './rules.ts';
 import { type Meta, noObjects, type SharedDataState, type StarMeta } from './state.ts';
 import { disableSnapshots, enableSnapshots } from './switching.ts';

@@ -1,11 +1,11 @@
 import { done, refused } from '../replication/outcomes.ts';
+import { POISON, planOff } from '../retention/retention.ts';
 import type { Outcome } from '../scenario.ts';
 import { measureOf, putManager, type SharedDataDraft, volumeNamed } from './draft.ts';
 import { WRONG_INTERVAL } from './edition.ts';
 import type { SnapshotInterval } from './interval.ts';
 import { isUnfinished } from './jobRules.ts';
 import { failJob, loseVolume, TURNED_OFF } from './jobs.ts';
-import { POISON, planOff } from './retention/retention.ts';
 import { doAtOnce } from './work.ts';
 
 /** ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON (S02, S17, S20). */

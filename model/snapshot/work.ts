@@ -1,6 +1,6 @@
+import { type Done, deleteNext, expire, markDeleted, POISON, planCleanUp } from '../retention/retention.ts';
 import { jobOf, type SharedDataDraft } from './draft.ts';
 import { capture, failJob, finishJob, makeImage, showFinished, TURNED_OFF, upload } from './jobs.ts';
-import { type Done, deleteNext, expire, markDeleted, POISON, planCleanUp } from './retention/retention.ts';
 import type { Task } from './state.ts';
 
 /** A clean-up that throws is tried again this much later; nothing else is done for snapshots meanwhile. */

@@ -1,5 +1,5 @@
-import { memoized } from '../memo.ts';
 import type { Profile } from '../profile.ts';
+import { memoized } from '../util/memo.ts';
 import type { Column, ColumnKind } from './columns.ts';
 
 type Columns = Readonly<Record<string, Column<never>>>;

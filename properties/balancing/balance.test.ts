@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
+import { executeScenario } from '../../engine/index.ts';
 import { type ProfileName, profileNames, profiles } from '../../model/profile.ts';
 import { type Rules, referenceRules } from '../../model/replication/rules.ts';
 import type { Command, DiskSpec, Scenario } from '../../model/scenario.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
-import { executeScenario } from '../campaign/index.ts';
 import { balanceProperties } from './balance.ts';
 
 const terabyte = 1_099_511_627_776;

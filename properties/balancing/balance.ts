@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import { countOf } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
+import { countOf } from '../../model/util/lists.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -12,7 +12,7 @@ import {
   type Say,
   type Step,
   stated,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { gapProperties } from './gaps.ts';
 import { loadLaws } from './loadLaws.ts';
 import type { Ends } from './moves.ts';

@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { excuses, Faults, Loads, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
+import { excuses, Faults, Loads, type Say, type Step, Tasks, type Watcher } from '../questions/index.ts';
 
 /** What became of the placement of tablets in a quiet period. */
 interface Circle {

@@ -1,6 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
   abandonedTablets,
@@ -14,7 +14,7 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { mediums, offers } from './moves.ts';
 
 /** R25: the statistics are renewed every minute, whatever the profile's own interval is. */

@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets, Tasks } from '../questions/index.ts';
 import { describeMove, endsOf, goesToLoss, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 

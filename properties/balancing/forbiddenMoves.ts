@@ -1,5 +1,5 @@
 import type { BackendView, DiskView, TabletView } from '../../adapters/adapter.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -14,7 +14,7 @@ import {
   stated,
   Tablets,
   Tasks,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 

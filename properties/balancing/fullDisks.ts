@@ -11,7 +11,7 @@ import {
   Tasks,
   type Watcher,
   whenBytesAreKnown,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { shareOf } from './moves.ts';
 
 /** Shares of a disk, well beyond the usual thresholds of releases: one above 0.5, and 0.1 between two. */

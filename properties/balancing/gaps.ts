@@ -1,6 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
+import { concatMap } from '../../model/util/lists.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -18,7 +18,7 @@ import {
   Tasks,
   together,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { MINUTE_MS } from './counts.ts';
 import { watchFullDisks } from './fullDisks.ts';
 import {

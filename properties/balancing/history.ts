@@ -12,7 +12,7 @@ import {
   stated,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 

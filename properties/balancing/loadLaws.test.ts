@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { judgeLaw } from '../../engine/index.ts';
 import { type ProfileName, profileNames, profiles } from '../../model/profile.ts';
 import { type Rules, referenceRules } from '../../model/replication/rules.ts';
-import { judgeLaw } from '../campaign/index.ts';
 import { loadLaws } from './loadLaws.ts';
 
 async function broken(fault: Partial<Rules>, name: ProfileName = 'documented-3.4'): Promise<string[]> {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { LawCall } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { LoadAverages, LoadFacts } from '../../model/replication/decisions/loadScore.ts';
-import { type Basis, convention, implied, type Level, type Property, stated } from '../judging/index.ts';
+import { type Basis, convention, implied, type Level, type Property, stated } from '../questions/index.ts';
 
 /** What may be lost when shares and coefficients are computed in another order. */
 const ROUNDING = 1e-9;

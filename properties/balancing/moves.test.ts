@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { profileNamed } from '../../model/profile.ts';
-import { Cluster } from '../judging/index.ts';
+import { Cluster } from '../questions/index.ts';
 import { countedOn } from './moves.ts';
 
 test('a replica that is about to go counts no more where a partition is evened out', () => {

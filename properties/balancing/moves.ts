@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap, grouped } from '../../model/lists.ts';
 import type { Medium } from '../../model/scenario.ts';
+import { concatMap, grouped } from '../../model/util/lists.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -14,7 +14,7 @@ import {
   type Step,
   Tablets,
   Tasks,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /** How properties look at moves between backends (R23, R27; balancing.md#which-moves-are-chosen). */
 

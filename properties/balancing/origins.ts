@@ -1,5 +1,5 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, type Step, Tasks } from '../judging/index.ts';
+import { Cluster, convention, type Step, Tasks } from '../questions/index.ts';
 import { endsOf, isFresh, precedesStatistics } from './moves.ts';
 
 /**

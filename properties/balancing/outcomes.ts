@@ -19,7 +19,7 @@ import {
   TaskMap,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { watchCircles } from './circles.ts';
 import { describeMove, endsOf, isMoved, isShort, movesIn } from './moves.ts';
 import { basisOfSource, lighterOrigins, sourceNotRelieved } from './origins.ts';

@@ -1,6 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
-import { memoizedLatest } from '../../model/memo.ts';
 import type { Medium } from '../../model/scenario.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -15,7 +15,7 @@ import {
   stated,
   Tablets,
   Tasks,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import {
   describeMove,
   goesByScore,

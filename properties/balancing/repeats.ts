@@ -1,5 +1,5 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, implied, type Property, type Say, type Step, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, implied, type Property, type Say, type Step, Tasks, type Watcher } from '../questions/index.ts';
 
 /** That a move takes the replica along, also between two disks of one backend (R23). */
 export const repeatProperties: readonly Property[] = [

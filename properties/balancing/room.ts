@@ -13,7 +13,7 @@ import {
   type Say,
   type Step,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { oldestMs } from './counts.ts';
 import { mediums } from './moves.ts';
 

@@ -1,5 +1,5 @@
 import type { LoadRow } from '../../model/views/replication.ts';
-import { cases, excuses, type Say } from '../judging/index.ts';
+import { cases, excuses, type Say } from '../questions/index.ts';
 import { shareOf } from './moves.ts';
 
 /** How the numbers in the load statistics of one medium follow from each other (R25; balancing.md#load-score). */

@@ -12,7 +12,7 @@ import {
   type Step,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { oldestMs, watchCounts } from './counts.ts';
 import { documentedCoefficient } from './loadLaws.ts';
 import { mediums, shareOf } from './moves.ts';

@@ -1,7 +1,7 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, Limits, type Say, Slots, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, excuses, Faults, Limits, type Say, Slots, type Step, Tablets, Tasks } from '../questions/index.ts';
 import { isHalfEmpty } from './moves.ts';
 
 /** Judges a move that waits through a round while repairs have all their slots at one of its ends (R31). */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { runCampaign } from '../../engine/index.ts';
 import { profiles } from '../../model/profile.ts';
-import { runCampaign } from '../campaign/index.ts';
-import { isConclusive } from '../judging/index.ts';
+import { isConclusive } from '../questions/index.ts';
 import { suitesOf } from '../selection.ts';
 import { type CustomProperty, customProperties, type Report } from './index.ts';
 

@@ -1,6 +1,6 @@
 import type { Capability, Observation, TabletView } from '../../adapters/adapter.ts';
-import { toArray } from '../../model/vector.ts';
-import type { Level, SharedDataStep, Step, Suite } from '../judging/index.ts';
+import { toArray } from '../../model/util/vector.ts';
+import type { Level, SharedDataStep, Step, Suite } from '../questions/index.ts';
 
 /** One command on a cluster with replicas, with what a client saw before and after it. */
 export type ReplicaStep = Pick<Step, 'index' | 'command' | 'outcome' | 'before' | 'after' | 'profile'>;

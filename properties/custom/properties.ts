@@ -1,4 +1,4 @@
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
+import type { Property, Say, Step, Watcher } from '../questions/index.ts';
 import { type Check, type Checking, type CustomProperty, CustomPropertyError, type Report } from './definition.ts';
 import { expectDefinitions, isHeading, MOST_CHARACTERS } from './validation.ts';
 

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { allCapabilities } from '../../adapters/adapter.ts';
-import { didYouMean } from '../../model/closest.ts';
-import { suites } from '../judging/index.ts';
+import { didYouMean } from '../../model/util/closest.ts';
+import { suites } from '../questions/index.ts';
 import { type CustomProperty, CustomPropertyError, isCustomId } from './definition.ts';
 
 /** What is wrong with the value of a field; undefined when nothing is. */

@@ -10,7 +10,7 @@ import {
   type Step,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { mayGiveHint } from './hinted.ts';
 import { earlierRowOf } from './twins.ts';
 

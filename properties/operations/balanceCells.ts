@@ -1,5 +1,5 @@
-import { jsonIn } from '../../model/json.ts';
-import type { Say } from '../judging/index.ts';
+import { jsonIn } from '../../model/util/json.ts';
+import type { Say } from '../questions/index.ts';
 
 /** What a cell such as ClusterDiskBalanceStat claims. */
 export interface BalanceClaim {

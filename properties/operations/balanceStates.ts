@@ -9,7 +9,7 @@ import {
   stated,
   Tablets,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { type BalanceClaim, claimIn, membersIn } from './balanceCells.ts';
 import { isSame, resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 

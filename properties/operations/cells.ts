@@ -1,10 +1,10 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { grouped } from '../../model/lists.ts';
-import { pairKey } from '../../model/pairKey.ts';
-import { at } from '../../model/vector.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { pairKey } from '../../model/util/pairKey.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, convention, excuses, Faults, stated, Tablets, Tasks } from '../judging/index.ts';
+import type { Property, Say, Step, Watcher } from '../questions/index.ts';
+import { Cluster, convention, excuses, Faults, stated, Tablets, Tasks } from '../questions/index.ts';
 import { resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 const described = { level: 'should', suite: 'operations' } as const;

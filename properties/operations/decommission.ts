@@ -1,5 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap } from '../../model/lists.ts';
+import { concatMap } from '../../model/util/lists.ts';
 import {
   abandonedTablets,
   Cluster,
@@ -15,7 +15,7 @@ import {
   Tablets,
   type Watcher,
   whenBytesAreKnown,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 const described = { level: 'must', suite: 'operations' } as const;
 

@@ -1,5 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { convention, implied, type Say, type Step, stated, type TabletProperty, Tablets } from '../judging/index.ts';
+import { convention, implied, type Say, type Step, stated, type TabletProperty, Tablets } from '../questions/index.ts';
 import { answerTo, isSame, resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 const common = {

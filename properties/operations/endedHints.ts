@@ -11,7 +11,7 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { partitionOf } from './hinted.ts';
 import { mayBeUrgentAnyway, newTasks } from './newTasks.ts';
 

@@ -2,13 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
+import { type Judge, newJudge, runSync } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
 import type { Rules } from '../../model/replication/rules.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { runSync } from '../campaign/index.ts';
-import { type Judge, newJudge } from '../judging/index.ts';
 import { operationsProperties } from './index.ts';
 
 const documented = profiles['documented-3.4'];

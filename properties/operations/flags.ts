@@ -10,7 +10,7 @@ import {
   type Step,
   Tablets,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { replicaKey } from './results.ts';
 
 /** ADMIN SET REPLICA STATUS (R17; statements.md#admin-set-replica-status). */

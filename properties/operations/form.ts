@@ -23,7 +23,7 @@ import {
   type Step,
   stated,
   Tasks,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { askedTablets, isSame, resultsOf } from './results.ts';
 import { twinsIn } from './twins.ts';
 import { documentedStatuses } from './unknown.ts';

@@ -1,5 +1,5 @@
 import type { HintRow } from '../../model/views/replication.ts';
-import { excuses, Limits, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { excuses, Limits, type Say, type Step, Tablets, Tasks, type Watcher } from '../questions/index.ts';
 import { isListed, mayGiveHint, namedIn, needsRepair, newHints } from './hinted.ts';
 import { watchLateUrgency } from './newTasks.ts';
 

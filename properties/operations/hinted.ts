@@ -1,6 +1,6 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import type { HintRow } from '../../model/views/replication.ts';
-import { Cluster, ListedHints, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, ListedHints, type Step, Tablets, Tasks } from '../questions/index.ts';
 
 /** What properties ask about repair hints (R21, R22). */
 

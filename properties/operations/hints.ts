@@ -14,7 +14,7 @@ import {
   Tasks,
   type Watcher,
   whileRepairing,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { isListed, newHints, partitionOf } from './hinted.ts';
 import { watchLifetimes } from './hintLifetimes.ts';
 import { earlierRowOf, twinsIn } from './twins.ts';

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
+import { executeScenario } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profileNames, profiles } from '../../model/profile.ts';
 import { type Rules, referenceRules } from '../../model/replication/rules.ts';
 import type { Command, Outcome, ResultSet, Scenario } from '../../model/scenario.ts';
-import { executeScenario } from '../campaign/index.ts';
 import { cellProperties } from './cells.ts';
 import { operationsProperties } from './index.ts';
 

@@ -1,4 +1,4 @@
-import type { Property } from '../judging/index.ts';
+import type { Property } from '../questions/index.ts';
 import { agingProperties } from './aging.ts';
 import { balanceStateProperties } from './balanceStates.ts';
 import { cellProperties } from './cells.ts';
@@ -45,3 +45,4 @@ export const operationsProperties: readonly Property[] = [
   ...taskTimeProperties,
   ...balanceStateProperties,
 ];
+export { overviewJudges } from './overview.ts';

@@ -1,7 +1,7 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import { startsFromImage } from '../../adapters/adapter.ts';
-import { surplus } from '../../model/lists.ts';
-import { at } from '../../model/vector.ts';
+import { surplus } from '../../model/util/lists.ts';
+import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -16,7 +16,7 @@ import {
   type Step,
   Tablets,
   Tasks,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /** What an ordinary restart or another leader leaves as it was (R22). */
 export const leaderProperties: readonly Property[] = [

@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import { surplus } from '../../model/lists.ts';
-import { excuses, type Property, type Say, type Step, stated, Tasks } from '../judging/index.ts';
+import { surplus } from '../../model/util/lists.ts';
+import { excuses, type Property, type Say, type Step, stated, Tasks } from '../questions/index.ts';
 import { isSame, resultsOf, shownRows, some } from './results.ts';
 
 /** A list that is shown holds no more tasks than this (statements.md#lists-of-tasks). */

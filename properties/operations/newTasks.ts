@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { memoizedLatest } from '../../model/memo.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, cases, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../judging/index.ts';
+import { Cluster, cases, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../questions/index.ts';
 import { mayBeUrgentByStatus, partitionOf } from './hinted.ts';
 
 /** Repair tasks that this step has brought, whether they wait still or not. */

@@ -16,7 +16,7 @@ import {
   type Step,
   stated,
   Tablets,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 const described = { suite: 'operations', needs: [], form: 'outcome' } as const;
 

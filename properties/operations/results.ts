@@ -1,8 +1,8 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { memoizedByValue, memoizedLatest } from '../../model/memo.ts';
 import type { Command, OnPartitions, ResultSet } from '../../model/scenario.ts';
+import { memoizedByValue, memoizedLatest } from '../../model/util/memo.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, type Say, type Step } from '../judging/index.ts';
+import { Cluster, excuses, type Say, type Step } from '../questions/index.ts';
 
 /** How properties read what a statement has shown (R15 to R20). What a target shows is not trusted. */
 

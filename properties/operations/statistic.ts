@@ -1,8 +1,8 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { memoizedLatest } from '../../model/memo.ts';
 import { SCENARIO_DATABASE } from '../../model/replication/names.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
 import { statisticView } from '../../model/views/replication.ts';
-import { Cluster, excuses, type Say, type Step, stated, type TabletProperty, Tablets } from '../judging/index.ts';
+import { Cluster, excuses, type Say, type Step, stated, type TabletProperty, Tablets } from '../questions/index.ts';
 import { isSame, resultsOf, type Shown, shownRows, some, wholeNumber } from './results.ts';
 
 const common = {

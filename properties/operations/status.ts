@@ -1,7 +1,7 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap, surplus } from '../../model/lists.ts';
 import type { Command } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
+import { concatMap, surplus } from '../../model/util/lists.ts';
+import { at } from '../../model/util/vector.ts';
 import {
   Cluster,
   convention,
@@ -11,7 +11,7 @@ import {
   stated,
   type TabletProperty,
   Tablets,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { answerTo, replicaKey, type Shown, shownKey, some, wholeNumber } from './results.ts';
 
 const common = { level: 'must', suite: 'operations' } as const;

@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, excuses, type Property, type Say, type Step, Tasks } from '../judging/index.ts';
+import { Cluster, convention, excuses, type Property, type Say, type Step, Tasks } from '../questions/index.ts';
 import { isSame, resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 /** A longer list is cut off, so its length says nothing (statements.md#lists-of-tasks). */

@@ -1,11 +1,20 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { surplus } from '../../model/lists.ts';
 import type { Profile } from '../../model/profile.ts';
 import { replicaStates } from '../../model/replication/decisions/healthFacts.ts';
 import type { ResultSet, ShowTablet, ShowTablets } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
+import { surplus } from '../../model/util/lists.ts';
+import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, convention, excuses, type Property, type Say, type Step, stated, Tablets } from '../judging/index.ts';
+import {
+  Cluster,
+  convention,
+  excuses,
+  type Property,
+  type Say,
+  type Step,
+  stated,
+  Tablets,
+} from '../questions/index.ts';
 import type { Answer, Shown } from './results.ts';
 import { answerTo, isSame, replicaKey, shownKey, shownRows, some, wholeNumber } from './results.ts';
 

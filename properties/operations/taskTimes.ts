@@ -1,7 +1,17 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import type { Property, Say, Step, Watcher } from '../judging/index.ts';
-import { Cluster, declarable, declines, excuses, implied, settleMs, stated, Tablets, Tasks } from '../judging/index.ts';
+import type { Property, Say, Step, Watcher } from '../questions/index.ts';
+import {
+  Cluster,
+  declarable,
+  declines,
+  excuses,
+  implied,
+  settleMs,
+  stated,
+  Tablets,
+  Tasks,
+} from '../questions/index.ts';
 
 const failedAttempt = implied(
   'Check tablet scheduling tasks',

@@ -1,5 +1,5 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Tasks } from '../judging/index.ts';
+import { Tasks } from '../questions/index.ts';
 
 /**
  * A system may give a tablet several tasks in one moment, one for each replica that it lacks. The lists have no id of a task, so

@@ -2,7 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import { replicaStates } from '../../model/replication/decisions/healthFacts.ts';
 import type { Command, OnPartitions } from '../../model/scenario.ts';
 import { tabletsView } from '../../model/views/replication.ts';
-import { Cluster, convention, type Property, type Say, type Step } from '../judging/index.ts';
+import { Cluster, convention, type Property, type Say, type Step } from '../questions/index.ts';
 
 const common = { level: 'must', suite: 'operations' } as const;
 

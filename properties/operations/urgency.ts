@@ -1,5 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -14,7 +14,7 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { holdsUnseen, isUnlisted, mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
 import { birthMs, newTasks, wasBornWithMoves } from './newTasks.ts';
 

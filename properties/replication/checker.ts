@@ -1,8 +1,8 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { countOf } from '../../model/lists.ts';
-import { memoizedLatest } from '../../model/memo.ts';
 import type { Profile } from '../../model/profile.ts';
-import { at } from '../../model/vector.ts';
+import { countOf } from '../../model/util/lists.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
+import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -23,7 +23,7 @@ import {
   TaskMap,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 

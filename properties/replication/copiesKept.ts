@@ -1,7 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { countOf } from '../../model/lists.ts';
+import { countOf } from '../../model/util/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, factsOfStaleMark, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, excuses, Faults, factsOfStaleMark, type Say, type Step, Tablets, Tasks } from '../questions/index.ts';
 
 /** Why the scheduler may have left a tablet without a complete replica although it had sound ones. */
 const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletView]>({

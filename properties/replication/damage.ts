@@ -1,6 +1,6 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { CommandKind } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -17,7 +17,7 @@ import {
   settleBoundMs,
   Tablets,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { recoveries } from './recoveries.ts';
 
 /** What is done to a backend without touching its data. */

@@ -1,5 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -12,7 +12,7 @@ import {
   Tasks,
   type Watcher,
   whenBytesAreKnown,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /**
  * Watches where new replicas are put (SC-11). What a disk holds is only told when load statistics are made, so a backend

@@ -22,7 +22,7 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /** The other statuses rest on what no view shows. */
 const judgedStatuses = ['REPLICA_MISSING', 'VERSION_INCOMPLETE', 'REPLICA_RELOCATING', 'REDUNDANT', 'FORCE_REDUNDANT'];

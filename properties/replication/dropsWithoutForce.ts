@@ -1,5 +1,5 @@
 import type { Recycle } from '../../model/scenario.ts';
-import { type Basis, Cluster, convention, Loads, type Say, type Step, Tablets } from '../judging/index.ts';
+import { type Basis, Cluster, convention, Loads, type Say, type Step, Tablets } from '../questions/index.ts';
 
 /** What a drop without FORCE promises, by the kind of failure (statements.md#drops-without-force). */
 export const basisOfSafeDrops: Readonly<Record<string, Basis>> = {

@@ -1,7 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Command, CreateTable } from '../../model/scenario.ts';
-import { Cluster, implied, type Property, type Say, type Step, stated } from '../judging/index.ts';
 import { basisOfRefusals, judgePermitted } from '../operations/index.ts';
+import { Cluster, implied, type Property, type Say, type Step, stated } from '../questions/index.ts';
 import { basisOfSafeDrops, judgeSafeDrop } from './dropsWithoutForce.ts';
 
 /** Everything else in this suite is judged on tables and backends as they are shown, so these must be as the client asked (R01, R04). */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { newJudge } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
-import { at, set } from '../../model/vector.ts';
+import { at, set } from '../../model/util/vector.ts';
 import { properties } from '../catalog.ts';
-import { newJudge } from '../judging/index.ts';
 
 interface Case {
   readonly profile?: Profile;

@@ -11,7 +11,7 @@ import {
   type Step,
   Tablets,
   Tasks,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /**
  * Removals by force are for tablets that have a replica on every backend (R08). Profiles of releases say that they compare numbers instead

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { LawCall } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { BackendFacts, ReplicaFacts, TabletFacts } from '../../model/replication/decisions/health.ts';
-import { type Basis, convention, implied, type Property, stated } from '../judging/index.ts';
+import { type Basis, convention, implied, type Property, stated } from '../questions/index.ts';
 import { type Loss, lossOf } from './healthTable.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['laws'] } as const;

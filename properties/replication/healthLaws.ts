@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { Profile } from '../../model/profile.ts';
 import type { BackendFacts, ReplicaFacts, TabletFacts } from '../../model/replication/decisions/health.ts';
-import { type Basis, convention, implied, type Level, type Property, Tasks } from '../judging/index.ts';
+import { type Basis, convention, implied, type Level, type Property, Tasks } from '../questions/index.ts';
 import { asked, statusIn, tabletFacts } from './health.ts';
 
 const visibleVersion = 5;

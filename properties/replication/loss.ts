@@ -1,5 +1,5 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { concatMap } from '../../model/lists.ts';
+import { concatMap } from '../../model/util/lists.ts';
 import {
   Cluster,
   Faults,
@@ -11,7 +11,7 @@ import {
   Tablets,
   type Watcher,
   whileRepairing,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /** Properties of data that vanishes without a word (R06, R12, R14). */
 export const lossProperties: readonly Property[] = [

@@ -1,6 +1,6 @@
-import { pairKey } from '../../model/pairKey.ts';
-import { at } from '../../model/vector.ts';
-import { Cluster, Faults, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
+import { pairKey } from '../../model/util/pairKey.ts';
+import { at } from '../../model/util/vector.ts';
+import { Cluster, Faults, type Step, Tablets, type Watcher, witnessing } from '../questions/index.ts';
 
 /** Played backends report every second, and the next report has such a copy dropped. The rest is for a busy machine. */
 const DROPPED_MS = 10_000;

@@ -1,5 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
+import { FEW_VERSIONS } from '../clones/lagging.ts';
 import {
   Cluster,
   declines,
@@ -20,8 +21,7 @@ import {
   together,
   type Watcher,
   whileRepairing,
-} from '../judging/index.ts';
-import { FEW_VERSIONS } from './lagging.ts';
+} from '../questions/index.ts';
 
 /** That repairs do not wait for a backend which may never come back (R07, R08, R14). */
 export const outageProperties: readonly Property[] = [

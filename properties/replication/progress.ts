@@ -14,8 +14,8 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
-import { targetOf } from './loads/loading.ts';
+} from '../questions/index.ts';
+import { targetOf } from '../writeQuorum/loading.ts';
 
 /** So many repairs of one replica for one version are no accident any more. */
 const VAIN_REPAIRS = 5;

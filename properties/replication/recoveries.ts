@@ -1,6 +1,6 @@
 import type { Sighting } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../judging/index.ts';
+import { Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../questions/index.ts';
 
 /** In real time played backends report every second, and the rest is for a busy machine. A stepped leader asks each in turn, after 5 s. */
 const reportedMs = { running: 5_000, stepped: 6_000 };

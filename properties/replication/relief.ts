@@ -1,7 +1,7 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, Limits, Loads, type Say, type Step, Tablets, type Watcher } from '../judging/index.ts';
+import { Cluster, Faults, Limits, Loads, type Say, type Step, Tablets, type Watcher } from '../questions/index.ts';
 
 /** In a longer step a frontend may have made load statistics that no observation shows. */
 const LONGEST_MS = 20_000;

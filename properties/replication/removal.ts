@@ -1,6 +1,6 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
-import { memoizedLatest } from '../../model/memo.ts';
-import { at } from '../../model/vector.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
+import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -18,9 +18,9 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
+import { isPresent, judgeLeaving, leavingBackends } from '../writeQuorum/leaving.ts';
 import { judgeRoom } from './forcedRemoval.ts';
-import { isPresent, judgeLeaving, leavingBackends } from './loads/leaving.ts';
 import { relievedBackends } from './relief.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;

@@ -1,5 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
-import { memoizedLatest } from '../../model/memo.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -22,11 +22,11 @@ import {
   taskMapsByType,
   type Watcher,
   whileRepairing,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
+import { cloneOrders, dropOrders } from '../writeQuorum/witnesses.ts';
 import { judgeLastCopy, judgeNeededCopies, judgeRemovals } from './copiesKept.ts';
 import { fittingDestinations, watchDestinations } from './destinations.ts';
 import { orphans } from './orphans.ts';
-import { cloneOrders, dropOrders } from './witnesses.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 

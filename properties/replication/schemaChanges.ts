@@ -1,5 +1,5 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, type Property, type Say, type Step, Tablets, Tasks } from '../judging/index.ts';
+import { Cluster, convention, type Property, type Say, type Step, Tablets, Tasks } from '../questions/index.ts';
 
 /** What may be repaired while the schema of a table changes (R09; scheduler.md#outdated-tasks). */
 export const schemaChangeProperties: readonly Property[] = [

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
+import { executeScenario } from '../../engine/index.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import { comparePriority } from '../../model/replication/decisions/priority.ts';
 import type { Rules } from '../../model/replication/rules.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
-import { executeScenario } from '../campaign/index.ts';
 import { properties } from '../catalog.ts';
 
 const profile = profiles['documented-3.4'];

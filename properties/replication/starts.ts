@@ -12,7 +12,7 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'] } as const;
 

@@ -1,6 +1,6 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
+import { at } from '../../model/util/vector.ts';
 import {
   Cluster,
   cases,
@@ -16,7 +16,7 @@ import {
   type Step,
   Tablets,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /** Rounds of the checker: two to queue the removal, two for the loads that are open then, two to try again, and two to spare. */
 const ROUNDS = 8;

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { LawCall } from '../../adapters/adapter.ts';
 import { type Priority, priorities } from '../../model/replication/decisions/priority.ts';
-import { convention, implied, type Property, Tasks } from '../judging/index.ts';
+import { convention, implied, type Property, Tasks } from '../questions/index.ts';
 
 /** A task as far as the order of the queue depends on it. */
 interface Queued {

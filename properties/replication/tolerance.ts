@@ -14,7 +14,7 @@ import {
   Tablets,
   Tasks,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 
 /** A backend that is shown alive may have missed all but the last of so many heartbeats. */
 const HEARTBEATS = 4;

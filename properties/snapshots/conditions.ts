@@ -1,6 +1,6 @@
-import { countOf } from '../../model/lists.ts';
+import { countOf } from '../../model/util/lists.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { convention, Folders, hasOneLeader, Jobs, Restores, type SharedDataStep } from '../judging/index.ts';
+import { convention, Folders, hasOneLeader, Jobs, Restores, type SharedDataStep } from '../questions/index.ts';
 
 const SLACK_MS = 5_000;
 

@@ -1,6 +1,6 @@
 import type { RestoredVolume } from '../../model/snapshot/commands.ts';
 import type { CatalogView, SharedTableView, VolumeView } from '../../model/views/sharedData.ts';
-import { Folders, type Moment } from '../judging/index.ts';
+import { Folders, type Moment } from '../questions/index.ts';
 
 /** What a restored cluster holds, compared with what was captured, in words; by what it is about. */
 export interface Difference {

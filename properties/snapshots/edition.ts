@@ -9,7 +9,7 @@ import {
   type SharedDataStep,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { isSeenThroughout, leaderAnswers, staysOn } from './conditions.ts';
 import { faultyStore, isUnsettled } from './excuses.ts';
 import { watchStatus } from './status.ts';

@@ -11,7 +11,7 @@ import {
   Restores,
   type Say,
   type SharedDataStep,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { isStoreSound } from './conditions.ts';
 import { type Comparing, type Difference, differencesOf } from './differences.ts';
 

@@ -1,4 +1,4 @@
-import { Clock, excuses, type SharedDataStep } from '../judging/index.ts';
+import { Clock, excuses, type SharedDataStep } from '../questions/index.ts';
 import { isPoisoned, isStoreSound, isStoreUsable } from './conditions.ts';
 
 // The excuses that several properties have. Each property spreads those that it needs into its own list.

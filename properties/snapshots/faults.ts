@@ -9,7 +9,7 @@ import {
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { isGivenUp, isHeldUp, isStoreSound, leaderAnswers, staysOn } from './conditions.ts';
 import { faultyStore, poisoned, unsettled } from './excuses.ts';
 import { failedUploads, watchLeftovers } from './leftovers.ts';

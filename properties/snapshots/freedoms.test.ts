@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { profiles } from '../../model/profile.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { basisOf } from '../judging/index.ts';
-import { restoreProperties, snapshotProperties } from './index.ts';
+import { basisOf } from '../questions/index.ts';
+import { restoreProperties, snapshotProperties } from '../suites.ts';
 import { catalog, folder, jobRow, look, type Patch, snapshotRow, table } from './testing/looks.ts';
 import { pair, testPairs } from './testing/pairs.ts';
 import { act, captured, judged, type Move, off, on, refuse, restored, wait } from './testing/runs.ts';

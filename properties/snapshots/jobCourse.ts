@@ -11,7 +11,7 @@ import {
   type SharedDataProperty,
   type SharedDataStep,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import {
   firstRoundMs,
   isGivenUp,

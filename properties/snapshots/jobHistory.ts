@@ -7,7 +7,7 @@ import {
   type Say,
   type SharedDataProperty,
   type SharedDataStep,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { isGivenUp, isPoisoned, leaderAnswers, supersedes } from './conditions.ts';
 import { isUnsettled } from './excuses.ts';
 

@@ -13,7 +13,7 @@ import {
   type SharedDataStep,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import {
   followerBoundMs,
   isPoisoned,

@@ -9,7 +9,7 @@ import {
   type SharedDataStep,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { firstRoundMs, followsConfiguration, jobBoundMs, staysOn } from './conditions.ts';
 import { brokenStore, poisoned, unsettled, unsteadyClock } from './excuses.ts';
 

@@ -1,4 +1,4 @@
-import { memoizedLatest } from '../../model/memo.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
@@ -11,7 +11,7 @@ import {
   type Say,
   type SharedDataStep,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { canDelete, canWork, deletionBoundMs, isPoisoned, isSeen, jobBoundMs } from './conditions.ts';
 import { brokenStore, poisoned, unsettled } from './excuses.ts';
 

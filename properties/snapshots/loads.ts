@@ -7,7 +7,7 @@ import {
   type SharedDataProperty,
   type SharedDataStep,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { canPublish, isSeenThroughout } from './conditions.ts';
 import { brokenStore, unsettled } from './excuses.ts';
 

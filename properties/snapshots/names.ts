@@ -13,7 +13,7 @@ import {
   type SharedDataStep,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { leaderAnswers } from './conditions.ts';
 import { knownRestore, restoredWithoutId } from './endedRestore.ts';
 import { isUnsettled, mayLackObjects, unsettled, unsteadyClock } from './excuses.ts';

@@ -1,4 +1,4 @@
-import { excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
+import { excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../questions/index.ts';
 import { isSeen, isSeenThroughout, isStoreUsable, nextSnapshotBoundMs } from './conditions.ts';
 import { poisoned } from './excuses.ts';
 

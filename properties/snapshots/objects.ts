@@ -11,7 +11,7 @@ import {
   type SharedDataStep,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { leaderAnswers } from './conditions.ts';
 import { knownRestore, restoredWithoutId } from './endedRestore.ts';
 import { isUnsettled, mayLackObjects, unsettled } from './excuses.ts';

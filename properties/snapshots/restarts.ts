@@ -1,5 +1,5 @@
 import type { SharedDataView } from '../../model/views/sharedData.ts';
-import { implied, type Say, type SharedDataProperty, type SharedDataStep, type Watcher } from '../judging/index.ts';
+import { implied, type Say, type SharedDataProperty, type SharedDataStep, type Watcher } from '../questions/index.ts';
 import { plainLists, tableNamed } from './differences.ts';
 
 /** What a snapshot is to hold must first outlive an ordinary restart (S10). */

@@ -1,6 +1,5 @@
 import type { Profile } from '../../model/profile.ts';
 import { EPOCH_MS, time } from '../../model/views/columns.ts';
-import type { Say } from '../judging/index.ts';
 import {
   type Answer,
   eachAnswer,
@@ -11,6 +10,7 @@ import {
   type Shown,
   shownRows,
 } from '../operations/index.ts';
+import type { Say } from '../questions/index.ts';
 
 const UNFINISHED = ['INITIALIZING', 'SNAPSHOTING', 'UPLOADING'];
 const HAS_FINISHED = ['FINISHED', 'EXPIRED', 'DELETED'];

@@ -9,7 +9,7 @@ import {
   type SharedDataProperty,
   type SharedDataStep,
   stated,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { followsConfiguration } from './conditions.ts';
 import { tableNamed } from './differences.ts';
 import { faultyStore, hasNoAnswer } from './excuses.ts';

@@ -1,8 +1,8 @@
 import { shownLengthMs } from '../../model/snapshot/interval.ts';
 import { time } from '../../model/views/columns.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
-import { Clock, excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../judging/index.ts';
 import { type Shown, shownRows } from '../operations/index.ts';
+import { Clock, excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../questions/index.ts';
 import { isSeenThroughout, staysOn } from './conditions.ts';
 import { hasNoAnswer, unknownSwitch } from './excuses.ts';
 

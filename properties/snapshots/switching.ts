@@ -12,7 +12,7 @@ import {
   type SharedDataStep,
   stated,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import {
   canDelete,
   canWork,

@@ -1,4 +1,4 @@
-import { memoized } from '../../model/memo.ts';
+import { memoized } from '../../model/util/memo.ts';
 import {
   cases,
   convention,
@@ -13,7 +13,7 @@ import {
   stated,
   together,
   type Watcher,
-} from '../judging/index.ts';
+} from '../questions/index.ts';
 import { followerBoundMs, isSeenThroughout, leaderAnswers, staysOn } from './conditions.ts';
 import { brokenStore, isUnsettled, mayLackObjects, poisoned, unsettled } from './excuses.ts';
 import { failedUploads, watchLeftovers } from './leftovers.ts';

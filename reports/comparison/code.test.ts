@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { AsyncAdapter, Code } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { compareBuilds, recordBase } from '../../engine/comparing/index.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
-import { compareBuilds, recordBase } from '../../properties/comparison/index.ts';
 import { scopeLines, verdictLine } from './words.ts';
 
 const profile = profiles['documented-3.4'];

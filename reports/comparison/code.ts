@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { CodeChange } from '../../properties/comparison/index.ts';
+import type { CodeChange } from '../../engine/comparing/index.ts';
 import { counted, plain } from '../text.ts';
 
 /** So many of each list are named. The file `comparison.json` has all. */

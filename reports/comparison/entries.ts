@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { properties } from '../../properties/catalog.ts';
 import {
   type Both,
   type Broken,
@@ -11,7 +10,8 @@ import {
   type State,
   type Symptom,
   statesOf,
-} from '../../properties/comparison/index.ts';
+} from '../../engine/comparing/index.ts';
+import { properties } from '../../properties/catalog.ts';
 import type { ShellCommand } from '../findings.ts';
 import { namedByAdapter, replayCommand } from '../namedTarget.ts';
 import { narrate } from '../narrate.ts';

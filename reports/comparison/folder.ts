@@ -1,15 +1,10 @@
 import { posix } from 'node:path';
+import { type Acceptance, acceptanceOf, type ComparisonResult, type Example } from '../../engine/comparing/index.ts';
 import { acceptedText } from '../../fixtures/comparison/accepted.ts';
 import type { Fixture } from '../../fixtures/documents.ts';
 import { expectReplaceable, replaceFolder } from '../../fixtures/files.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { properties } from '../../properties/catalog.ts';
-import {
-  type Acceptance,
-  acceptanceOf,
-  type ComparisonResult,
-  type Example,
-} from '../../properties/comparison/index.ts';
 import { caseOf } from '../counterexample.ts';
 import { namedByAdapter, targetFile } from '../namedTarget.ts';
 import { slug } from '../report.ts';

@@ -1,4 +1,4 @@
-import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import type { ComparisonResult } from '../../engine/comparing/index.ts';
 import { forCdata, junitText, newJunit } from '../formats/junit.ts';
 import { plain } from '../text.ts';
 import type { Entry } from './entries.ts';

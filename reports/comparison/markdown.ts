@@ -1,4 +1,4 @@
-import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import type { ComparisonResult } from '../../engine/comparing/index.ts';
 import { codeBlock, counted, markdown, markdownTable } from '../text.ts';
 import { type Entry, OTHERS, otherLines } from './entries.ts';
 import { scopeLines, verdictLine } from './words.ts';

@@ -1,4 +1,4 @@
-import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import type { ComparisonResult } from '../../engine/comparing/index.ts';
 import { command } from '../html/finding.ts';
 import { folded, html, type Markup, table } from '../html/markup.ts';
 import { pageOf } from '../html/page.ts';

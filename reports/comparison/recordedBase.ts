@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { RecordedBase } from '../../engine/comparing/index.ts';
 import { readBaseFile, writeBaseFile } from '../../fixtures/comparison/recordedBase.ts';
-import type { RecordedBase } from '../../properties/comparison/index.ts';
 import { version } from '../version.ts';
 
 /**

@@ -1,11 +1,5 @@
+import { type Both, type CanonicalRow, type Difference, EXISTS, type State } from '../../engine/comparing/index.ts';
 import type { Command } from '../../model/scenario.ts';
-import {
-  type Both,
-  type CanonicalRow,
-  type Difference,
-  EXISTS,
-  type State,
-} from '../../properties/comparison/index.ts';
 import { clip, counted } from '../text.ts';
 
 const LONGEST_VALUE = 100;

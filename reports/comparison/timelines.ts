@@ -1,4 +1,3 @@
-import { type Subject, subjects } from '../../properties/campaign/index.ts';
 import {
   ANSWER,
   type Both,
@@ -8,7 +7,8 @@ import {
   type Example,
   type State,
   statesOf,
-} from '../../properties/comparison/index.ts';
+} from '../../engine/comparing/index.ts';
+import { type Subject, subjects } from '../../engine/index.ts';
 import { type Bar, bar, barOf } from '../html/bars.ts';
 import { type Content, html, type Markup, table } from '../html/markup.ts';
 import { narrate } from '../narrate.ts';

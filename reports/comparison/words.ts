@@ -1,4 +1,4 @@
-import type { ComparisonResult } from '../../properties/comparison/index.ts';
+import type { ComparisonResult } from '../../engine/comparing/index.ts';
 import { counted } from '../text.ts';
 import { codeLines, codeShare } from './code.ts';
 

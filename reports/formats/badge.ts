@@ -1,5 +1,5 @@
 import { makeBadge } from 'badge-maker';
-import type { CampaignResult } from '../../properties/campaign/index.ts';
+import type { CampaignResult } from '../../engine/index.ts';
 import { verdictLine } from '../summary.ts';
 
 const colors = { conforms: 'brightgreen', violates: 'red', unknown: 'yellow' } as const;

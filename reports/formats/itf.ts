@@ -1,5 +1,5 @@
+import type { Witness } from '../../engine/index.ts';
 import { jsonText } from '../../fixtures/write.ts';
-import type { Witness } from '../../properties/campaign/index.ts';
 import { type Still, stillsOf } from '../story/frames.ts';
 import { headingOf } from '../story/markdown.ts';
 import type { Story } from '../story/story.ts';

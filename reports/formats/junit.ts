@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import type { Builder, TestCase } from 'junit-report-builder';
-import type { PropertyResult } from '../../properties/campaign/index.ts';
+import type { PropertyResult } from '../../engine/index.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
 import { storyText } from '../story/plainText.ts';

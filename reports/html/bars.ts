@@ -1,4 +1,4 @@
-import type { Subject } from '../../properties/campaign/index.ts';
+import type { Subject } from '../../engine/index.ts';
 import type { Cells } from '../story/comparison.ts';
 import { counted } from '../text.ts';
 

@@ -1,6 +1,6 @@
-import { isSwitch } from '../../model/faults.ts';
+import type { TraceStep } from '../../engine/index.ts';
+import { isSwitch } from '../../model/commands/faults.ts';
 import type { Command } from '../../model/scenario.ts';
-import type { TraceStep } from '../../properties/campaign/index.ts';
 import { type Bar, bar } from './bars.ts';
 
 /** What a command does to a lane: it shows a bar for one step, or until another command ends it. */

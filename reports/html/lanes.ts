@@ -1,5 +1,5 @@
+import type { Row, Subject } from '../../engine/index.ts';
 import { priorities } from '../../model/replication/decisions/priority.ts';
-import type { Row, Subject } from '../../properties/campaign/index.ts';
 import { differs } from '../story/comparison.ts';
 import type { ComparedFrame, Course } from '../story/course.ts';
 import { bearsOn, relevance, type Topic } from '../story/relevance.ts';

@@ -1,4 +1,4 @@
-import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
 import { clauses } from '../../properties/clauses.ts';
 import { skippedText } from '../basis.ts';
 import { sightOf } from '../deviations.ts';

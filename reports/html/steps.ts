@@ -1,4 +1,4 @@
-import type { TraceStep, Witness } from '../../properties/campaign/index.ts';
+import type { TraceStep, Witness } from '../../engine/index.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { timeText } from '../story/events.ts';

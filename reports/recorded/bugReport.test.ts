@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { judgeRecording } from '../../fixtures/runs/judge.ts';
-import { readRecording } from '../../fixtures/runs/read.ts';
+import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { properties } from '../../properties/catalog.ts';
 import { type Findings, findingsOf } from '../findings.ts';
 import { reportPage } from '../html/page.ts';
@@ -9,7 +9,7 @@ import { bugReports } from './bugReport.ts';
 import { withRecordedEvidence } from './evidence.ts';
 
 async function findingsIn(path: string, id: string): Promise<Findings> {
-  const recording = readRecording(join(import.meta.dirname, path));
+  const recording = readRecordedLines(join(import.meta.dirname, path));
   if (recording.form !== 'campaign') return expect.unreachable();
   const { profile, head } = recording;
   const judged = await judgeRecording(recording, {

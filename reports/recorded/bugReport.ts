@@ -1,6 +1,6 @@
+import type { Subject, Witness } from '../../engine/index.ts';
 import type { AnswerLine } from '../../fixtures/runs/format.ts';
 import type { Command } from '../../model/scenario.ts';
-import type { Subject, Witness } from '../../properties/campaign/index.ts';
 import type { Findings } from '../findings.ts';
 import { listingBlocks, ROWS_TOLD } from '../listing.ts';
 import { narrate } from '../narrate.ts';

@@ -1,20 +1,22 @@
-import { replayingAdapter, scenarioOf } from '../../fixtures/runs/adapter.ts';
-import type { RecordedCampaign } from '../../fixtures/runs/read.ts';
-import type { Profile } from '../../model/profile.ts';
 import {
   type CampaignResult,
   type Counterexample,
   cutAfter,
+  type Failure,
   interruption,
   isTolerated,
   judgeOf,
   type KnownDeviation,
   neededFor,
+  newJudge,
   runAsync,
   witness,
-} from '../../properties/campaign/index.ts';
+} from '../../engine/index.ts';
+import { replayingAdapter, scenarioOf } from '../../fixtures/runs/adapter.ts';
+import type { RecordedCampaign } from '../../fixtures/runs/read.ts';
+import type { Profile } from '../../model/profile.ts';
 import { properties } from '../../properties/catalog.ts';
-import { type Failure, newJudge, type Property } from '../../properties/judging/index.ts';
+import type { Property } from '../../properties/questions/index.ts';
 import { type Session, sessionsIn } from './sessions.ts';
 
 /** A result whose findings are told by the recording. */

@@ -1,4 +1,4 @@
-import { type Counterexample, findingKey, harmRank } from '../../properties/campaign/index.ts';
+import { type Counterexample, findingKey, harmRank } from '../../engine/index.ts';
 import { counted } from '../text.ts';
 import { differenceText } from './comparison.ts';
 import { firstDifferences, occasionOf } from './parting.ts';

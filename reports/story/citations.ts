@@ -1,5 +1,5 @@
 import { clauses } from '../../properties/clauses.ts';
-import type { Basis, Section } from '../../properties/judging/index.ts';
+import type { Basis, Section } from '../../properties/questions/index.ts';
 
 /** A promise of the documentation in our own words, and where it is made. */
 export interface Citation {

@@ -1,4 +1,4 @@
-import type { Row, Subject } from '../../properties/campaign/index.ts';
+import type { Row, Subject } from '../../engine/index.ts';
 
 export type Cells = Row['cells'];
 export type Rows = ReadonlyMap<string, Row>;

@@ -1,5 +1,5 @@
+import type { Witness } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
-import type { Witness } from '../../properties/campaign/index.ts';
 import { type Answer, compareAnswers, compareListings } from './answers.ts';
 import { type Comparison, compareRows, differs, essentials, type Matters } from './comparison.ts';
 import { type Frame, framesOf } from './frames.ts';

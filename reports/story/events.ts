@@ -1,4 +1,4 @@
-import type { Row, Timeline } from '../../properties/campaign/index.ts';
+import type { Row, Timeline } from '../../engine/index.ts';
 import { cellsText } from './comparison.ts';
 import { stillsOf } from './frames.ts';
 import { naming } from './names.ts';

@@ -1,4 +1,4 @@
-import type { Row, Timeline } from '../../properties/campaign/index.ts';
+import type { Row, Timeline } from '../../engine/index.ts';
 import type { Rows } from './comparison.ts';
 
 /** All rows at one moment. */

@@ -1,4 +1,4 @@
-import type { Counterexample, LastingHarm, WithDefaultTimings } from '../../properties/campaign/index.ts';
+import type { Counterexample, LastingHarm, WithDefaultTimings } from '../../engine/index.ts';
 import { counted } from '../text.ts';
 
 /** For example `stuck: 21 min after the faults have ended, a query of t1 fails`. */

@@ -1,4 +1,4 @@
-import type { Witness } from '../../properties/campaign/index.ts';
+import type { Witness } from '../../engine/index.ts';
 import { basisSentence } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { markdownStyle } from '../style.ts';

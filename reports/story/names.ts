@@ -1,4 +1,4 @@
-import type { Alias } from '../../properties/campaign/index.ts';
+import type { Alias } from '../../engine/index.ts';
 
 /** Puts names in the place of a target's ids. */
 export type Naming = (text: string) => string;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
+import { unconfirmedIn } from '../../engine/index.ts';
 import { corpus } from '../../fixtures/corpus.ts';
 import { judgeRecording } from '../../fixtures/runs/judge.ts';
-import { readRecording } from '../../fixtures/runs/read.ts';
-import { unconfirmedIn } from '../../properties/campaign/index.ts';
+import { readRecordedLines } from '../../fixtures/runs/read.ts';
 import { properties } from '../../properties/catalog.ts';
-import { provingRowsOf } from '../../properties/evidence.ts';
 import { reportPage } from '../html/page.ts';
 import { withRecordedEvidence } from '../recorded/evidence.ts';
 import { planted, told } from '../testing/planted.ts';
 import { storyText } from './plainText.ts';
+import { provingRowsOf } from './provingRows.ts';
 
 test('every property of scenarios says which rows prove it', () => {
   expect(
@@ -26,7 +26,9 @@ test('the terminal shows the answer that lacks a load', async () => {
 test('each finding on a real frontend shows its own row, and is compared with no reference', {
   tags: 'long',
 }, async () => {
-  const recording = readRecording(new URL('../../fixtures/frontends/main-episodes.jsonl.gz', import.meta.url).pathname);
+  const recording = readRecordedLines(
+    new URL('../../fixtures/frontends/main-episodes.jsonl.gz', import.meta.url).pathname,
+  );
   if (recording.form !== 'campaign') throw new Error('it holds no scenarios');
   const { profile, head } = recording;
   const judged = properties.filter(({ id }) => ['CK-6', 'SC-8', 'SL-4', 'SQL-1'].includes(id));

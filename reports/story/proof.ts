@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Proving } from '../../properties/evidence.ts';
 import { type Cells, type Comparison, differs } from './comparison.ts';
 import type { ComparedFrame, Course } from './course.ts';
 import { timeText } from './events.ts';
 import { mentions } from './names.ts';
+import type { Proving } from './provingRows.ts';
 import { bearsOn, type Topic, timesNamed } from './relevance.ts';
 
 /** So many rows of the chief kind are shown, and of each other one. */

@@ -1,14 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { firstObservation, nextObservation } from '../../adapters/views.ts';
-import { choiceTape } from '../../model/choiceTape.ts';
+import { newJudge, rowsOf, type Witness, witnessSync } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import type { State } from '../../model/replication/state.ts';
 import { initialState, step } from '../../model/replication/step.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
-import { rowsOf, type Witness, witnessSync } from '../../properties/campaign/index.ts';
-import { newJudge } from '../../properties/judging/index.ts';
+import { choiceTape } from '../../model/util/choiceTape.ts';
 import { compareRows, differs, essentials, type Rows } from './comparison.ts';
 import { stillsOf } from './frames.ts';
 

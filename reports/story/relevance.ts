@@ -1,6 +1,6 @@
-import { type Proving, provingRowsOf } from '../../properties/evidence.ts';
 import { type Comparison, differs } from './comparison.ts';
 import { mentions } from './names.ts';
+import { type Proving, provingRowsOf } from './provingRows.ts';
 
 /** What a finding is about. */
 export interface Topic {

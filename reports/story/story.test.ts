@@ -4,7 +4,7 @@ import { profiles } from '../../model/profile.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
 import { properties } from '../../properties/catalog.ts';
 import { clauses } from '../../properties/clauses.ts';
-import { basisOf } from '../../properties/judging/index.ts';
+import { basisOf } from '../../properties/questions/index.ts';
 import { planted, told } from '../testing/planted.ts';
 import { causesOf, causeText } from './causes.ts';
 import { citationsFor, citationsOf } from './citations.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Counterexample, Harm, Witness } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
-import type { Counterexample, Harm, Witness } from '../../properties/campaign/index.ts';
 import { narrate } from '../narrate.ts';
 import { counted } from '../text.ts';
 import { type Citation, citationsFor } from './citations.ts';

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { type CampaignResult, runCampaign } from '../../engine/index.ts';
 import { readFixture } from '../../fixtures/read.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { type CampaignResult, runCampaign } from '../../properties/campaign/index.ts';
 import { properties } from '../../properties/catalog.ts';
-import { suites } from '../../properties/judging/index.ts';
+import { suites } from '../../properties/questions/index.ts';
 import { type Findings, findingsOf } from '../findings.ts';
 import { namedByAdapter } from '../namedTarget.ts';
 

@@ -1,7 +1,7 @@
 import { beforeAll, describe, test } from 'vitest';
 import type { Adapter } from '../../adapters/adapter.ts';
+import { type ComparisonOptions, type ComparisonResult, compareBuilds } from '../../engine/comparing/index.ts';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
-import { type ComparisonOptions, type ComparisonResult, compareBuilds } from '../../properties/comparison/index.ts';
 import { entriesOf } from '../comparison/entries.ts';
 import { writeComparison } from '../comparison/folder.ts';
 import { entryText } from '../comparison/plainText.ts';

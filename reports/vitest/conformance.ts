@@ -1,8 +1,8 @@
 import { beforeAll, describe, test } from 'vitest';
 import { properties as builtIn, inSuites, propertiesWithSafety } from '../../properties/catalog.ts';
 import { customProperties } from '../../properties/custom/index.ts';
-import type { Property, Suite } from '../../properties/judging/index.ts';
-import { suites as allSuites } from '../../properties/judging/index.ts';
+import type { Property, Suite } from '../../properties/questions/index.ts';
+import { suites as allSuites } from '../../properties/questions/index.ts';
 import { selectedAmong, suitesOf } from '../../properties/selection.ts';
 import type { Findings } from '../findings.ts';
 import { issueLine } from '../summary.ts';

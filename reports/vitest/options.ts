@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import type { Adapter } from '../../adapters/adapter.ts';
-import { didYouMean } from '../../model/closest.ts';
 import type { Profile, ProfileName } from '../../model/profile.ts';
 import type { OwnCommand } from '../../model/scenario.ts';
+import { didYouMean } from '../../model/util/closest.ts';
 import type { CustomProperty } from '../../properties/custom/index.ts';
-import type { Suite } from '../../properties/judging/index.ts';
+import type { Suite } from '../../properties/questions/index.ts';
 
 /** What is judged, by what, and how thoroughly. */
 export interface ConformanceSettings {

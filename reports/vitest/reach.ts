@@ -1,16 +1,16 @@
 import { type Capability, commandKinds, type SyncAdapter, type SyncSession } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import type { Profile } from '../../model/profile.ts';
-import { referenceRules } from '../../model/replication/rules.ts';
-import type { Topology } from '../../model/scenario.ts';
 import {
   type CampaignOptions,
   type CampaignResult,
   campaignDefaults,
+  newJudge,
   runCampaign,
   witness,
-} from '../../properties/campaign/index.ts';
-import { newJudge } from '../../properties/judging/index.ts';
+} from '../../engine/index.ts';
+import type { Profile } from '../../model/profile.ts';
+import { referenceRules } from '../../model/replication/rules.ts';
+import type { Topology } from '../../model/scenario.ts';
 
 /** So many scenarios of full length are tried before a property is taken to be out of reach. */
 const RUNS = 40;

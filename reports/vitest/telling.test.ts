@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CampaignResult, PropertyResult } from '../../properties/campaign/index.ts';
+import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
 import { findingsOf } from '../findings.ts';
 import { shardOf } from './options.ts';
 import { endingOf } from './telling.ts';

@@ -1,4 +1,4 @@
-import { type CampaignResult, isUnfinished, type PropertyResult } from '../../properties/campaign/index.ts';
+import { type CampaignResult, isUnfinished, type PropertyResult } from '../../engine/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';

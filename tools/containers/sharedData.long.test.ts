@@ -9,9 +9,9 @@ import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { createMemoryStore } from '../../adapters/objects/memoryStore.ts';
 import { connect } from '../../adapters/starrocks/adapter.ts';
 import { startServer } from '../../adapters/testing/servers.ts';
+import { executeScenario } from '../../engine/index.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
-import { executeScenario } from '../../properties/campaign/index.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { standInEngine, standInNetwork } from './standIn.ts';
 

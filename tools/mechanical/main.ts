@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import * as fc from 'fast-check';
+import { campaignDefaults } from '../../engine/index.ts';
 import { profileNamed, profileNames, profiles } from '../../model/profile.ts';
-import { campaignDefaults } from '../../properties/campaign/index.ts';
 import { allowedMutants } from './allowed.ts';
 import { instrumentedAt } from './instrument.ts';
 import { failsReplay, finderOf, packIn } from './pack.ts';

@@ -8,9 +8,9 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The files of the five subjects: write quorum, repair, balancing, clone slots, and the retention of snapshots. */
 const subjects = [
-  /^replication\/(writeQuorum|clones|slots|balancing|choices|decisions)\/\w+\.ts$/,
+  /^(writeQuorum|clones|slots|balancing|retention|replication\/(choices|decisions))\/\w+\.ts$/,
   /^replication\/(checker|hints|redundancy|tasks|scheduler|queries|leader|copies)\.ts$/,
-  /^snapshot\/(retention\/\w+|jobs|jobRules)\.ts$/,
+  /^snapshot\/(jobs|jobRules)\.ts$/,
 ];
 
 /** One small change that can be made to the model. */

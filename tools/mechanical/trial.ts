@@ -1,21 +1,19 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Observation, SyncAdapter } from '../../adapters/adapter.ts';
+import { campaignDefaults, type Judge, judgeLaw, newJudge } from '../../engine/index.ts';
+import { scenariosOnReference } from '../../engine/selfCheck/mutation.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
-import { at } from '../../model/vector.ts';
-import { campaignDefaults, judgeLaw } from '../../properties/campaign/index.ts';
+import { at } from '../../model/util/vector.ts';
 import { properties } from '../../properties/catalog.ts';
 import {
   basisOf,
   essenceOf,
   isConventional,
-  type Judge,
   type LawProperty,
-  newJudge,
   type Property,
   suites,
-} from '../../properties/judging/index.ts';
-import { scenariosOnReference } from '../../properties/mutation.ts';
+} from '../../properties/questions/index.ts';
 import type { Instrumented } from './instrument.ts';
 
 /**

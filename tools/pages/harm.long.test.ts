@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { startFrontend } from '../../adapters/frontend/frontend.ts';
+import { harmLevels, measureHarm } from '../../engine/index.ts';
 import { readFixture } from '../../fixtures/read.ts';
 import { profiles } from '../../model/profile.ts';
-import { harmLevels, measureHarm } from '../../properties/campaign/index.ts';
 import { needsDefaultTimings } from '../../reports/counterexample.ts';
 
 const folder = process.env.TABLETPROOF_TEST_FRONTEND;

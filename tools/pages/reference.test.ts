@@ -7,7 +7,7 @@ import { soundVariants } from '../../adapters/variants/catalog.ts';
 import { commands } from '../../cli/commands.ts';
 import { exits } from '../../cli/exits.ts';
 import { profileNamed } from '../../model/profile.ts';
-import { suites, verdicts } from '../../properties/judging/index.ts';
+import { suites, verdicts } from '../../properties/questions/index.ts';
 import { pages, root } from './pages.ts';
 
 function fileText(path: string): string {

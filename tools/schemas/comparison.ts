@@ -15,9 +15,6 @@ import {
   someOf,
   words,
 } from '../../adapters/documents/schema.ts';
-import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
-import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
-import { profileNames } from '../../model/profile.ts';
 import {
   type Acceptance,
   type Broken,
@@ -34,8 +31,11 @@ import {
   type RecordedRun,
   type Symptom,
   severities,
-} from '../../properties/comparison/index.ts';
-import { suites } from '../../properties/judging/index.ts';
+} from '../../engine/comparing/index.ts';
+import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
+import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
+import { profileNames } from '../../model/profile.ts';
+import { suites } from '../../properties/questions/index.ts';
 import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
 import { schemaFile } from './file.ts';
 import { scenario } from './words.ts';

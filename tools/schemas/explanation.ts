@@ -11,15 +11,15 @@ import {
   someOf,
   text,
 } from '../../adapters/documents/schema.ts';
+import { profileNames } from '../../model/profile.ts';
 import type {
   ExplanationDocument,
   ShownProblem,
   ShownQuestion,
   ShownRow,
   ShownStep,
-} from '../../cli/diagnosis/document.ts';
-import { type Act, acts, causes, harms } from '../../cli/diagnosis/problem.ts';
-import { profileNames } from '../../model/profile.ts';
+} from '../../operators/explain/document.ts';
+import { type Act, acts, causes, harms } from '../../operators/explain/problem.ts';
 import { schemaFile } from './file.ts';
 
 const words = text(10_000);

@@ -29,7 +29,7 @@ import { replicaStates, tabletStatuses } from '../../model/replication/decisions
 import type { LoadFacts, LoadScore } from '../../model/replication/decisions/loadScore.ts';
 import { priorities, type QueuedTask } from '../../model/replication/decisions/priority.ts';
 import type { ReplicaVersions } from '../../model/replication/decisions/versions.ts';
-import type * as File from '../../model/snapshot/restoreFile/file.ts';
+import type * as File from '../../model/restore/file/file.ts';
 import { schemaFile } from './file.ts';
 
 const whole = integer();

@@ -20,8 +20,6 @@ import {
   texts,
   words,
 } from '../../adapters/documents/schema.ts';
-import type { CheckpointFile, Manifest, ShardFile, Terms } from '../../fixtures/parts/format.ts';
-import { profileNames } from '../../model/profile.ts';
 import {
   type Counterexample,
   type Deviations,
@@ -39,8 +37,10 @@ import {
   type TraceStep,
   type WithDefaultTimings,
   type Witness,
-} from '../../properties/campaign/index.ts';
-import { suites } from '../../properties/judging/index.ts';
+} from '../../engine/index.ts';
+import type { CheckpointFile, Manifest, ShardFile, Terms } from '../../fixtures/parts/format.ts';
+import { profileNames } from '../../model/profile.ts';
+import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
 import { scenario } from './words.ts';
 

@@ -35,7 +35,7 @@ import type {
 } from '../../model/views/sharedData.ts';
 import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views/snapshot.ts';
 import type { View } from '../../model/views/view.ts';
-import { suites } from '../../properties/judging/index.ts';
+import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
 import { command, medium, topology } from './words.ts';
 

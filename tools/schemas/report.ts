@@ -23,9 +23,9 @@ import type {
   PropertyResult,
   SessionAccount,
   SituationResult,
-} from '../../properties/campaign/index.ts';
-import { harmLevels } from '../../properties/campaign/index.ts';
-import type { Basis } from '../../properties/judging/index.ts';
+} from '../../engine/index.ts';
+import { harmLevels } from '../../engine/index.ts';
+import type { Basis } from '../../properties/questions/index.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import { conditions } from './deviations.ts';
 import { schemaFile } from './file.ts';

@@ -12,9 +12,9 @@ import {
   tagged,
   text,
 } from '../../adapters/documents/schema.ts';
+import { backendActions, clusterActions, tableActions } from '../../model/commands/unmodelled.ts';
 import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
 import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
-import { backendActions, clusterActions, tableActions } from '../../model/unmodelled.ts';
 import { schemaFile } from './file.ts';
 import { snapshotCommands } from './snapshotCommands.ts';
 import { denseCommands, tabletCommands } from './tabletCommands.ts';

@@ -13,7 +13,7 @@ import {
   texts,
   words,
 } from '../../adapters/documents/schema.ts';
-import type { LookEvent, Violation, WatchEvent } from '../../cli/watching/events.ts';
+import type { LookEvent, Violation, WatchEvent } from '../../operators/watch/events.ts';
 import { schemaFile } from './file.ts';
 
 type Health = NonNullable<LookEvent['health']>;

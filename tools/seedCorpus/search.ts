@@ -1,9 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Adapter, carriesOut, type Hits } from '../../adapters/adapter.ts';
-import { readFixture } from '../../fixtures/read.ts';
-import { profiles } from '../../model/profile.ts';
-import type { Scenario } from '../../model/scenario.ts';
+import { execute } from '../../engine/comparing/index.ts';
 import {
   Corpus,
   coverageFirst,
@@ -15,8 +13,10 @@ import {
   topicsOf,
   variation,
   walkOptionsOf,
-} from '../../properties/campaign/index.ts';
-import { execute } from '../../properties/comparison/index.ts';
+} from '../../engine/index.ts';
+import { readFixture } from '../../fixtures/read.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Scenario } from '../../model/scenario.ts';
 
 /** A scenario, and the code that it has run. */
 export interface Sample {

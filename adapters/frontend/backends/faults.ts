@@ -1,7 +1,7 @@
-import { unreachable } from '../../../model/exhaustive.ts';
-import { isFault, isSwitch } from '../../../model/faults.ts';
+import { isFault, isSwitch } from '../../../model/commands/faults.ts';
+import type { BackendAction } from '../../../model/commands/unmodelled.ts';
 import type { Command, FillDisk, OnDisk } from '../../../model/scenario.ts';
-import type { BackendAction } from '../../../model/unmodelled.ts';
+import { unreachable } from '../../../model/util/exhaustive.ts';
 import type { Backend } from './backend.ts';
 import { Refusal } from './refusal.ts';
 import type { Disk, Tablet } from './tablet.ts';

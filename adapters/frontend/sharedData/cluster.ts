@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
+import type { VolumeProperty } from '../../../model/restore/file/file.ts';
 import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
-import type { VolumeProperty } from '../../../model/snapshot/restoreFile/file.ts';
 import { TargetError } from '../../adapter.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import { eventually } from '../../starrocks/live/patience.ts';

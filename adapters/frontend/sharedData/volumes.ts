@@ -1,4 +1,4 @@
-import type { VolumeProperty } from '../../../model/snapshot/restoreFile/file.ts';
+import type { VolumeProperty } from '../../../model/restore/file/file.ts';
 import type { BucketAccess } from '../../objects/signedRequest.ts';
 import { doubleQuoted, quoted, quotedText } from '../../starrocks/statements/quoting.ts';
 

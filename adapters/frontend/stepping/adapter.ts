@@ -1,5 +1,5 @@
-import { denseKinds } from '../../../model/denseCommands.ts';
-import { faultKinds } from '../../../model/faults.ts';
+import { denseKinds } from '../../../model/commands/denseCommands.ts';
+import { faultKinds } from '../../../model/commands/faults.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import {

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { backendActions, clusterActions, tableActions } from '../../../model/commands/unmodelled.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { backendActions, clusterActions, tableActions } from '../../../model/unmodelled.ts';
 import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { Reader } from '../../starrocks/views/reader.ts';
 import { steppedConfiguration } from '../configuration.ts';

@@ -1,8 +1,8 @@
-import { isFault } from '../../../model/faults.ts';
+import { isFault } from '../../../model/commands/faults.ts';
+import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, DiskSpec, Outcome, Recycle, Topology } from '../../../model/scenario.ts';
-import type { Unmodelled } from '../../../model/unmodelled.ts';
 import { type Details, mayStayOpen, type Observation, type Order, startsFromImage } from '../../adapter.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';

@@ -1,6 +1,6 @@
+import { isAmong, type TableAction, tableActions, type Unmodelled } from '../../../model/commands/unmodelled.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Outcome } from '../../../model/scenario.ts';
-import { isAmong, type TableAction, tableActions, type Unmodelled } from '../../../model/unmodelled.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 import type { Names } from '../../starrocks/names.ts';

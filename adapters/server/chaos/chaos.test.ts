@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { profiles } from '../../../model/profile.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
-import { referenceRestoreFileRules } from '../../../model/snapshot/restoreFile/rules.ts';
+import { referenceRestoreFileRules } from '../../../model/restore/file/rules.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import { allCapabilities } from '../../adapter.ts';
 import { createMemoryStore } from '../../objects/memoryStore.ts';

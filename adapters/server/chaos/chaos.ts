@@ -1,4 +1,4 @@
-import { jsonIn } from '../../../model/json.ts';
+import { jsonIn } from '../../../model/util/json.ts';
 import { allCapabilities, lawNames } from '../../adapter.ts';
 import { answer, readerOf } from '../../memory.ts';
 import { nowIn } from '../clusters/cluster.ts';

@@ -1,4 +1,4 @@
-import type { FaultKind, FaultSwitch } from '../../../model/faults.ts';
+import type { FaultKind, FaultSwitch } from '../../../model/commands/faults.ts';
 import { backendOfId, countOf, switchOf, tabletRefOf } from './chaosArguments.ts';
 import { command, type Procedure } from './chaosProcedure.ts';
 import { setRowBytes } from './rowBytes.ts';

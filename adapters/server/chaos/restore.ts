@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
+import { normalisedUri, parseSnapshotPath, type RestoreFile } from '../../../model/restore/file/file.ts';
+import { planRestore, type RestorePlan } from '../../../model/restore/plan.ts';
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import { openSharedData } from '../../../model/snapshot/draft.ts';
-import { planRestore, type RestorePlan } from '../../../model/snapshot/restore/plan.ts';
-import { normalisedUri, parseSnapshotPath, type RestoreFile } from '../../../model/snapshot/restoreFile/file.ts';
 import { readClusterSnapshotFile } from '../../clusterSnapshotFile/read.ts';
 import { lineOf } from '../../documents/document.ts';
 import { runShared, type SharedCluster, sharedIn } from '../clusters/sharedData.ts';

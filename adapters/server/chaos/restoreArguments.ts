@@ -1,5 +1,5 @@
-import { isObject, jsonIn } from '../../../model/json.ts';
 import { type Restore, type RestoredFrontend, restoreFlaws } from '../../../model/snapshot/commands.ts';
+import { isObject, jsonIn } from '../../../model/util/json.ts';
 import { between, listOf, oneOf, open, optional, text } from '../../documents/schema.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';
 import { type Refusal, refusal } from '../replies/index.ts';

@@ -3,8 +3,8 @@ import { type Choose, type Draft, open } from '../../../model/replication/draft.
 import type { Rules } from '../../../model/replication/rules.ts';
 import type { Placement, State, Table, Tablet } from '../../../model/replication/state.ts';
 import { initialState, step } from '../../../model/replication/step.ts';
+import type { RestoreFileRules } from '../../../model/restore/file/rules.ts';
 import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
-import type { RestoreFileRules } from '../../../model/snapshot/restoreFile/rules.ts';
 import { withEffects } from '../../planted/effects.ts';
 import type { TableDefinition } from '../data/definition.ts';
 import type { LoadRows } from '../data/rows.ts';

@@ -13,7 +13,7 @@ import type { Effects } from '../../../model/replication/faultPoints/effects.ts'
 import type { Rules } from '../../../model/replication/rules.ts';
 import type { Backend, Copy, Replica, State, Tablet } from '../../../model/replication/state.ts';
 import { removeReplica } from '../../../model/replication/tasks.ts';
-import { targetsOf } from '../../../model/replication/writeQuorum/loads.ts';
+import { targetsOf } from '../../../model/writeQuorum/loads.ts';
 
 /** What `drop_tablet` has left on a disk. */
 interface Kept {

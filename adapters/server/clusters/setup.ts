@@ -1,5 +1,5 @@
 import type { Rules } from '../../../model/replication/rules.ts';
-import type { RestoreFileRules } from '../../../model/snapshot/restoreFile/rules.ts';
+import type { RestoreFileRules } from '../../../model/restore/file/rules.ts';
 import type { SnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { ObjectHome } from '../bucket/mirror.ts';
 

@@ -1,7 +1,7 @@
-import { isObject, jsonIn } from '../../../model/json.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Topology } from '../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
+import { isObject, jsonIn } from '../../../model/util/json.ts';
 import { lineOf } from '../../documents/document.ts';
 import { count, described, flag, listOf, matching, oneOf, open, optional, record } from '../../documents/schema.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';

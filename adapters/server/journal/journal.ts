@@ -9,7 +9,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { isObject, jsonIn } from '../../../model/json.ts';
+import { isObject, jsonIn } from '../../../model/util/json.ts';
 import {
   between,
   either,

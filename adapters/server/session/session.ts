@@ -1,6 +1,6 @@
-import { choiceTape } from '../../../model/choiceTape.ts';
 import type { Choose, Draft } from '../../../model/replication/draft.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
+import { choiceTape } from '../../../model/util/choiceTape.ts';
 import { byChance } from '../clusters/clock.ts';
 import { type Cluster, change, run } from '../clusters/cluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';

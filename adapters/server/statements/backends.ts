@@ -1,4 +1,3 @@
-import { choiceTape } from '../../../model/choiceTape.ts';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import {
@@ -12,6 +11,7 @@ import { done } from '../../../model/replication/outcomes.ts';
 import type { Backend, State } from '../../../model/replication/state.ts';
 import { earlyAnswer } from '../../../model/replication/step.ts';
 import type { Outcome } from '../../../model/scenario.ts';
+import { choiceTape } from '../../../model/util/choiceTape.ts';
 import { type Cluster, change } from '../clusters/cluster.ts';
 import type { Reply } from '../protocol/index.ts';
 import { accept, analyzing, ok, refusal } from '../replies/index.ts';

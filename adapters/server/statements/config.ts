@@ -1,4 +1,3 @@
-import { choiceTape } from '../../../model/choiceTape.ts';
 import {
   type Setting,
   setConfig as setItem,
@@ -8,6 +7,7 @@ import { type ConfigItem, configItems, kept, parsed } from '../../../model/repli
 import { done, refused } from '../../../model/replication/outcomes.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Outcome } from '../../../model/scenario.ts';
+import { choiceTape } from '../../../model/util/choiceTape.ts';
 import { type ConfigRow, configView } from '../../../model/views/replication.ts';
 import { type Cluster, change, run } from '../clusters/cluster.ts';
 import type { SharedCluster } from '../clusters/sharedData.ts';

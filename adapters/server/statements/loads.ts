@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
-import { beginLoad, commitLoad } from '../../../model/replication/writeQuorum/loads.ts';
 import type { BeginLoad, Outcome } from '../../../model/scenario.ts';
-import { at } from '../../../model/vector.ts';
+import { at } from '../../../model/util/vector.ts';
+import { beginLoad, commitLoad } from '../../../model/writeQuorum/loads.ts';
 import { type Cluster, change, run } from '../clusters/cluster.ts';
 import type { KnownTable } from '../data/definition.ts';
 import { placeRows, rowsOf } from '../data/placement.ts';

@@ -1,9 +1,9 @@
-import { grouped } from '../../../model/lists.ts';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
 import { type Draft, open, tabletsOf } from '../../../model/replication/draft.ts';
 import { query, readReplica } from '../../../model/replication/queries.ts';
 import type { Table } from '../../../model/replication/state.ts';
 import type { OnReplica, Outcome, TabletContent } from '../../../model/scenario.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import { byChance } from '../clusters/clock.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { refusalOfScan } from '../clusters/losses.ts';

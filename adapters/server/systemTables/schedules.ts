@@ -1,6 +1,6 @@
 import { homeOf } from '../../../model/replication/facts.ts';
 import type { State, Task } from '../../../model/replication/state.ts';
-import { at } from '../../../model/vector.ts';
+import { at } from '../../../model/util/vector.ts';
 import { time } from '../../../model/views/columns.ts';
 import type { Row } from '../data/rows.ts';
 import type { Cell } from '../protocol/index.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { profileNamed } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
-import { at } from '../../../model/vector.ts';
+import { at } from '../../../model/util/vector.ts';
 import type { AsyncAdapter, AsyncSession, Observation } from '../../adapter.ts';
 import { type Listening, useTimedServer } from '../../testing/servers.ts';
 import { until } from '../../testing/skippingClock.ts';

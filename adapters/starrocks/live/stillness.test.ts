@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
-import { toArray } from '../../../model/vector.ts';
+import { toArray } from '../../../model/util/vector.ts';
 import { memoryAdapter } from '../../memory.ts';
 import { isAtRest } from './stillness.ts';
 

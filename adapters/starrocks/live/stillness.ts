@@ -1,5 +1,5 @@
-import { sameElements } from '../../../model/lists.ts';
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
+import { sameElements } from '../../../model/util/lists.ts';
 import type { BackendRow, ReplicaStatusRow, TaskRow } from '../../../model/views/replication.ts';
 import type { PartitionLook, TableLook, TabletLook } from '../../observing/look.ts';
 import type { SqlLook } from '../views/look.ts';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { Command, CommandKind, Outcome } from '../../../model/scenario.ts';
-import { at, toArray } from '../../../model/vector.ts';
+import { at, toArray } from '../../../model/util/vector.ts';
 import { bytes } from '../../../model/views/columns.ts';
 import { type AsyncAdapter, type BackendView, commandKinds, type Observation } from '../../adapter.ts';
 import { memoryAdapter } from '../../memory.ts';

@@ -1,4 +1,4 @@
-import { isObject, jsonIn } from '../../../model/json.ts';
+import { isObject, jsonIn } from '../../../model/util/json.ts';
 import type { CatalogView, SharedTableView, VolumeView } from '../../../model/views/sharedData.ts';
 import { askRows } from '../connection/ask.ts';
 import { unreadable } from '../connection/failures.ts';

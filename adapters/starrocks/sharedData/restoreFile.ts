@@ -1,5 +1,5 @@
+import type { VolumeProperty } from '../../../model/restore/file/file.ts';
 import type { Restore, RestoredFrontend, RestoredVolume } from '../../../model/snapshot/commands.ts';
-import type { VolumeProperty } from '../../../model/snapshot/restoreFile/file.ts';
 import { yamlText } from '../../yaml.ts';
 
 /** What a restore is about, with all names as the target has them. */

@@ -1,8 +1,8 @@
+import { isSwitch } from '../../../model/commands/faults.ts';
+import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import type { AnyTabletCommand } from '../../../model/editions.ts';
-import { isSwitch } from '../../../model/faults.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, OnReplica, TabletRef } from '../../../model/scenario.ts';
-import type { Unmodelled } from '../../../model/unmodelled.ts';
 import { TargetError } from '../../adapter.ts';
 import { chaosCall, doubleQuoted, quoted, quotedText, switchText, tableOf, tableText } from './quoting.ts';
 import { type SharedPlaces, sharedDataStatement } from './sharedData.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { at } from '../../../model/vector.ts';
+import { at } from '../../../model/util/vector.ts';
 import type { AsyncAdapter } from '../../adapter.ts';
 import { mutants } from '../../mutants/catalog.ts';
 import type { RunningServer } from '../../server/serve.ts';

@@ -1,4 +1,4 @@
-import { sameElements } from '../../../model/lists.ts';
+import { sameElements } from '../../../model/util/lists.ts';
 import { decodeRow, hasColumnsOf, type RawRow, type RowOf, type View } from '../../../model/views/view.ts';
 import { TargetError } from '../../adapter.ts';
 import { unreadable } from '../connection/failures.ts';

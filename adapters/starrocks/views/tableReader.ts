@@ -1,5 +1,5 @@
-import { sameElements } from '../../../model/lists.ts';
 import type { Medium } from '../../../model/scenario.ts';
+import { sameElements } from '../../../model/util/lists.ts';
 import {
   type PartitionRow,
   partitionsView,

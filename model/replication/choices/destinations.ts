@@ -1,11 +1,11 @@
-import { keptOf } from '../../lists.ts';
-import { memoizedLatest } from '../../memo.ts';
 import type { Medium } from '../../scenario.ts';
+import { isFree } from '../../slots/slots.ts';
+import { keptOf } from '../../util/lists.ts';
+import { memoizedLatest } from '../../util/memo.ts';
 import { mixScore } from '../decisions/clusterLoad.ts';
 import type { TabletStatus } from '../decisions/healthFacts.ts';
 import { asksForLocation, matchingLocation } from '../decisions/location.ts';
 import { backendById, type Draft, tableById } from '../draft.ts';
-import { isFree } from '../slots/slots.ts';
 import { type Backend, type CloneEnd, isAvailable, type Replica, type Tablet } from '../state.ts';
 import { PATH_BUSY } from '../tasks.ts';
 import { roomOf, usedShareOf } from '../usage.ts';

@@ -1,4 +1,4 @@
-import { keptOf } from '../../lists.ts';
+import { keptOf } from '../../util/lists.ts';
 import { isComplete } from '../decisions/versions.ts';
 import { backendById, type Draft } from '../draft.ts';
 import type { Replica, Tablet } from '../state.ts';

@@ -1,4 +1,4 @@
-import { countOf, keptOf } from '../../lists.ts';
+import { countOf, keptOf } from '../../util/lists.ts';
 import { mixScore } from '../decisions/clusterLoad.ts';
 import { asksForLocation, locationsOffered, matchingLocation, type RequiredLocation } from '../decisions/location.ts';
 import type { ComparedReason, RedundancyReason } from '../decisions/redundancyReasons.ts';

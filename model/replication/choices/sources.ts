@@ -1,6 +1,6 @@
-import { keptOf } from '../../lists.ts';
+import { isFree } from '../../slots/slots.ts';
+import { keptOf } from '../../util/lists.ts';
 import { backendById, type Draft } from '../draft.ts';
-import { isFree } from '../slots/slots.ts';
 import type { Replica, Tablet } from '../state.ts';
 import { PATH_BUSY } from '../tasks.ts';
 import { endOf } from './destinations.ts';

@@ -1,5 +1,5 @@
-import { keptOf } from '../../lists.ts';
 import type { Medium } from '../../scenario.ts';
+import { keptOf } from '../../util/lists.ts';
 import type { LoadAverages, LoadClass, LoadFacts, LoadScore } from './loadScore.ts';
 
 /** A storage path as load statistics see it. `totalBytes` is what tablets use and could use, not the size of the disk. */

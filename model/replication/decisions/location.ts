@@ -1,4 +1,4 @@
-import { sumOf } from '../../lists.ts';
+import { sumOf } from '../../util/lists.ts';
 
 /** A backend's labels by key, such as `{ rack: 'r1' }`. */
 export type Labels = Readonly<Record<string, string>>;

@@ -1,8 +1,8 @@
 import { type Cited, cited } from '../../clauses.ts';
 import type { Command } from '../../scenario.ts';
+import type { Acknowledgements } from '../../writeQuorum/rules.ts';
 import type { WriteQuorum } from '../decisions/quorum.ts';
 import type { Backend, CloneKind, Replica, Rowset, State } from '../state.ts';
-import type { Acknowledgements } from '../writeQuorum/rules.ts';
 
 /**
  * Fault points that switch on behaviour which the reference does not have. The model never asks them. The code that does, and

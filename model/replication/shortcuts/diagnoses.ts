@@ -1,4 +1,4 @@
-import { memoizedLatest } from '../../memo.ts';
+import { memoizedLatest } from '../../util/memo.ts';
 import { diagnose } from '../decisions/health.ts';
 import type { BackendFacts, Diagnosis } from '../decisions/healthFacts.ts';
 import { backendById, type Draft } from '../draft.ts';

@@ -1,4 +1,4 @@
-import { copyWith } from '../../copyWith.ts';
+import { copyWith } from '../../util/copyWith.ts';
 import type { Draft } from '../draft.ts';
 import type { BalanceInputs, State, Statistics } from '../state.ts';
 

@@ -1,4 +1,4 @@
-import { copyOfMap } from '../../lists.ts';
+import { copyOfMap } from '../../util/lists.ts';
 import type { PathKey, Slot, SlotPool } from '../decisions/slots.ts';
 import type { Draft } from '../draft.ts';
 

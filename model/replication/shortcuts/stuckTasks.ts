@@ -1,4 +1,4 @@
-import { at } from '../../vector.ts';
+import { at } from '../../util/vector.ts';
 import { type Draft, tableById } from '../draft.ts';
 import type { Replica, State, Surroundings, Task } from '../state.ts';
 

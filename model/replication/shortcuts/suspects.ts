@@ -1,4 +1,4 @@
-import { addOrdinal, removeOrdinal } from '../../ordinals.ts';
+import { addOrdinal, removeOrdinal } from '../../util/ordinals.ts';
 import type { Mutable } from '../change.ts';
 import type { State } from '../state.ts';
 

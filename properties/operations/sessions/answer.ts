@@ -1,6 +1,6 @@
 import type { Profile } from '../../../model/profile.ts';
 import type { ResultSet } from '../../../model/scenario.ts';
-import type { Say } from '../../judging/index.ts';
+import type { Say } from '../../questions/index.ts';
 import { type Shown, shownRows } from '../results.ts';
 
 /** What an answer is about. `computed`: rows that a SELECT has made, or has taken from a table that is no view of the documents. */

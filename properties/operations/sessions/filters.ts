@@ -1,4 +1,4 @@
-import { cases, type Say } from '../../judging/index.ts';
+import { cases, type Say } from '../../questions/index.ts';
 import type { Shown } from '../results.ts';
 import { type Answer, type Condition, eachAnswer, isElided, type SessionCheck } from './answer.ts';
 

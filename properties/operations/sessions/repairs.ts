@@ -1,5 +1,5 @@
 import type { TaskRow } from '../../../model/views/replication.ts';
-import type { Say } from '../../judging/index.ts';
+import type { Say } from '../../questions/index.ts';
 import { type Shown, wholeNumber } from '../results.ts';
 import { eachAnswer, type SessionCheck } from './answer.ts';
 

@@ -1,4 +1,4 @@
-import { cases, type Say } from '../../judging/index.ts';
+import { cases, type Say } from '../../questions/index.ts';
 import { type Shown, shownRows, wholeNumber } from '../results.ts';
 import { type Answer, hasAllRows, type SessionCheck } from './answer.ts';
 

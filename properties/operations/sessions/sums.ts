@@ -1,5 +1,5 @@
-import { sumOf } from '../../../model/lists.ts';
-import { cases, type Say } from '../../judging/index.ts';
+import { sumOf } from '../../../model/util/lists.ts';
+import { cases, type Say } from '../../questions/index.ts';
 import { judgeGraph, judgeShare, PERCENT_ERROR, percentIn } from '../distribution.ts';
 import { type Shown, wholeNumber } from '../results.ts';
 import { judgeTotal } from '../statistic.ts';

@@ -1,6 +1,6 @@
 import type { Profile } from '../../../model/profile.ts';
 import { time } from '../../../model/views/columns.ts';
-import type { Say } from '../../judging/index.ts';
+import type { Say } from '../../questions/index.ts';
 import { type Shown, wholeNumber } from '../results.ts';
 import { eachAnswer, type SessionCheck } from './answer.ts';
 

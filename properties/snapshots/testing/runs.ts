@@ -1,9 +1,10 @@
+import { sharedDataPlan } from '../../../engine/index.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
-import { enterStory, type Facts, newStory, sharedDataPlan } from '../../judging/index.ts';
-import { restoreProperties, snapshotProperties } from '../index.ts';
+import { enterStory, type Facts, newStory } from '../../questions/index.ts';
+import { restoreProperties, snapshotProperties } from '../../suites.ts';
 import { look, type Patch } from './looks.ts';
 
 /** One command of a hand-made run, and what is seen after it. */

@@ -1,4 +1,4 @@
-import { choiceTape } from '../../../../model/choiceTape.ts';
+import { choiceTape } from '../../../../model/util/choiceTape.ts';
 import { runShared, type SharedCluster } from '../../clusters/sharedData.ts';
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
 import { profiles } from '../../../../model/profile.ts';
 import type { Command } from '../../../../model/scenario.ts';
-import { at } from '../../../../model/vector.ts';
+import { at } from '../../../../model/util/vector.ts';
 import type { AsyncAdapter, AsyncSession } from '../../../adapter.ts';
 import { controlPortFaults } from '../../../testing/controlPortFaults.ts';
 import { type Listening, useTimedServer } from '../../../testing/servers.ts';

@@ -1,4 +1,4 @@
-import { isSwitch } from '../../../../model/faults.ts';
+import { isSwitch } from '../../../../model/commands/faults.ts';
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
 import { TargetError } from '../../../adapter.ts';
 import type { FaultyBackend } from '../faultInjector.ts';

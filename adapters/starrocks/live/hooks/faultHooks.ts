@@ -1,4 +1,4 @@
-import { faultsWith } from '../../../../model/faults.ts';
+import { faultsWith } from '../../../../model/commands/faults.ts';
 
 /** The faults that a hook can make; each is a command of scenarios that can be taken back. */
 export const hookedFaults = [...faultsWith('hasHook', true), 'changeLeader'] as const;

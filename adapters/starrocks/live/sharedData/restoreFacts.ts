@@ -1,4 +1,4 @@
-import type { VolumeProperty } from '../../../../model/snapshot/restoreFile/file.ts';
+import type { VolumeProperty } from '../../../../model/restore/file/file.ts';
 import type { SharedDataView, SnapshotFolderView } from '../../../../model/views/sharedData.ts';
 import { TargetError } from '../../../adapter.ts';
 import { mayWrite } from '../../../objects/bucketCheck.ts';

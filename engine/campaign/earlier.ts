@@ -1,0 +1,83 @@
+import * as fc from 'fast-check';
+import { type Adapter, carriesOut, type LawCall } from '../../adapters/adapter.ts';
+import type { Scenario, Topology } from '../../model/scenario.ts';
+import { interruption, runAsync, runSync } from '../running/execute.ts';
+import { judgeLaw } from '../running/laws.ts';
+import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
+import { identityOf } from '../scenarios/edits.ts';
+import { judgeOf } from '../tolerating/knowingJudge.ts';
+import { type Gathered, nothingGathered } from '../verdict/result.ts';
+import { addFound, isNews } from '../verdict/tally.ts';
+import { judgedOf, lawsOf } from './jobs.ts';
+import type { CampaignOptions } from './options.ts';
+import { asDoubted, keep } from './shrinkFindings.ts';
+
+/** Where time passes by itself a scenario takes half a minute. */
+const MOST_IN_REAL_TIME = 10;
+
+/** Tries what earlier runs have found, in at most a third of the time, and tells at once what still fails. Such a failure is of run 0. */
+export async function tryEarlier(options: CampaignOptions, endMs: EndMs, campaign: Gathered): Promise<Gathered> {
+  const again = nothingGathered();
+  const untilMs = fairEnd(endMs, 3);
+  again.interrupted = await interruption(async () => {
+    for (const each of options.earlier ?? [])
+      if ('calls' in each) await askAgain(options, each.property, each.calls, again);
+    for (const scenario of scenariosOf(options))
+      if (!isOver(untilMs) && !campaign.bailed) await runAgain(options, scenario, again, untilMs);
+  });
+  return again;
+}
+
+/** Adds the earlier failures that the campaign has not met by itself. So a run that is repeated writes the same report. */
+export function addEarlier(gathered: Gathered, again: Gathered): void {
+  for (const found of again.found.values()) if (isNews(gathered, found)) addFound(gathered, found);
+  const broken = new Set(gathered.counterexamples.map(({ property }) => property));
+  gathered.counterexamples.push(...again.counterexamples.filter(({ property }) => !broken.has(property)));
+  gathered.interrupted ??= again.interrupted;
+}
+
+async function askAgain(
+  options: CampaignOptions,
+  id: string,
+  calls: readonly LawCall[],
+  { counterexamples }: Gathered,
+): Promise<void> {
+  const law = lawsOf(options).find((each) => each.id === id);
+  if (law === undefined || counterexamples.some(({ property }) => property === id)) return;
+  const asked = judgeLaw({ ...law, questions: () => fc.constant(calls) }, options.adapter, options.profile, 0, 1);
+  // Questions from a file may make no sense any more, which says nothing about the target.
+  const counterexample = (await asked.catch(() => undefined))?.counterexample;
+  if (counterexample === undefined) return;
+  counterexamples.push(counterexample);
+  options.onCounterexample?.(counterexample);
+}
+
+function scenariosOf(options: CampaignOptions): readonly Scenario[] {
+  const { adapter, earlier = [] } = options;
+  const judged = new Set(judgedOf(options).map(({ id }) => id));
+  const scenarios = earlier.flatMap((each) =>
+    'scenario' in each && judged.has(each.property) && fits(each.scenario, adapter) ? [each.scenario] : [],
+  );
+  const distinct = [...new Map(scenarios.map((scenario) => [identityOf(scenario), scenario])).values()];
+  return adapter.capabilities.has('virtualTime') ? distinct : distinct.slice(0, MOST_IN_REAL_TIME);
+}
+
+function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
+  const shape = ({ backends, sharedData }: Topology): string =>
+    JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData]);
+  return (
+    commands.every((command) => carriesOut(adapter, command)) && shape(adapter.topology ?? topology) === shape(topology)
+  );
+}
+
+async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gathered, untilMs: EndMs): Promise<void> {
+  const { adapter } = options;
+  const judge = judgeOf(options, judgedOf(options));
+  if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
+  else await runAsync(adapter, scenario, judge, undefined, untilMs);
+  for (const failure of judge.failures) {
+    const found = { failure, scenario, run: 0 };
+    const hasComeAgain = options.earlier?.some(({ property }) => property === failure.property) === true;
+    keep(options, again, hasComeAgain ? found : asDoubted(options, found));
+  }
+}

@@ -1,0 +1,108 @@
+import type * as fc from 'fast-check';
+import type { Adapter, LawCall, SyncAdapter } from '../../adapters/adapter.ts';
+import type { OwnCommand, Scenario } from '../../model/scenario.ts';
+import type { Counterexample, Finding, Found } from '../running/findings.ts';
+import type { Prefix } from '../scenarios/corpus.ts';
+import type { Campaign } from '../tolerating/terms.ts';
+import type { Tally } from '../verdict/types.ts';
+
+/** What a campaign is told to do. */
+export interface CampaignOptions extends Campaign {
+  readonly adapter: Adapter;
+  /** The most commands that a scenario has. */
+  readonly length: number;
+  /**
+   * So long the campaign may take, shrinking included; undefined: as long as it needs. A command that is under way at the end is
+   * waited for.
+   */
+  readonly timeLimitMs: number | undefined;
+  /** How much of the time limit to leave unused, for a report of so many findings. */
+  readonly reportMs?: (findings: number) => number;
+  /**
+   * Executions that shrinking one counterexample may cost. Behind a wire, where each takes a thousand times as long, the default of
+   * 5,000 stands for 250.
+   */
+  readonly shrinkExecutions: number;
+  /**
+   * The reference, where an execution on the target takes seconds: it knows beforehand what a scenario shows, and a shorter one is
+   * only tried there when it says that the failure could show. When absent, a target without `virtualTime` gets the built-in one.
+   */
+  readonly reference?: SyncAdapter;
+  /** Whether a property is known to fail in this way; what is known is not shrunk. */
+  readonly isKnown?: (property: string, kind: string) => boolean;
+  /** What earlier runs have found; it is tried before anything is drawn. */
+  readonly earlier?: readonly EarlierCase[];
+  /** The first finding that counts against the target ends the search, and is shrunk only briefly. */
+  readonly bail?: boolean | undefined;
+  readonly onProgress?: (progress: Progress) => void;
+  /** Called before each scenario that counts as a run, which those of shrinking do not. */
+  readonly onScenario?: () => void;
+  /** Where time passes by itself: called at the step that shows a failure, before its scenario has ended and it is checked. */
+  readonly onFailure?: (finding: Finding) => void;
+  /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
+  readonly onCounterexample?: (counterexample: Counterexample) => void;
+  /** With false, the first runs are drawn like all others instead of being chosen by what they exercise, which takes seconds. */
+  readonly coverageFirst?: boolean;
+  /** Commands of your own to mix into the scenarios, for a target with a virtual clock. Each comes as the field `own` of a wait. */
+  readonly ownCommands?: fc.Arbitrary<OwnCommand> | undefined;
+  /** Who does the jobs; this thread when absent. The result is the same. */
+  readonly pool?: Pool;
+  /** For a stepped target: does a job of scenarios on a copy in another thread, while this one is busy. The result is the same. */
+  readonly runElsewhere?: Pool['run'];
+  /** On a stepped target, coverage steers only after so many runs; 1,000 when absent. */
+  readonly unsteeredRuns?: number;
+  /** The part of the jobs to do; all of them when absent. */
+  readonly shard?: Shard;
+  /** How far an earlier process has come with the same campaign. */
+  readonly resumed?: Checkpoint;
+  /** Called after each job before shrinking. */
+  readonly onCheckpoint?: (checkpoint: Checkpoint) => void;
+}
+
+/**
+ * A piece of a campaign that any thread or machine can do. What comes of it must depend on nothing but the job and the options of
+ * the campaign. Jobs and tallies, with the failures and counterexamples in them, travel as JSON.
+ */
+export type Job =
+  | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
+  | { readonly do: 'scenarios'; readonly first: number; readonly last: number; readonly prefixes?: readonly Prefix[] }
+  | { readonly do: 'shrink'; readonly found: Found };
+
+/** Threads that do jobs, each on a target of its own. */
+export interface Pool {
+  /** How many jobs it does at a time. */
+  readonly size: number;
+  /** One of its threads asks about all laws and runs no scenario, so the others can begin with those at once. */
+  readonly keepsOneForLaws?: true;
+  /** @param endMs when the job must end, as `performance.now()` counts in the calling thread. */
+  run(job: Job, endMs: number): Promise<Tally>;
+}
+
+/** One of several parts of a campaign; `index` counts from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+/** How far a campaign has come: the tally of all its jobs with numbers below `next`, except those that are `open`. */
+export interface Checkpoint {
+  readonly next: number;
+  readonly open: readonly number[];
+  readonly tally: Tally;
+}
+
+export interface Progress {
+  readonly phase: 'laws' | 'scenarios' | 'shrinking';
+  readonly done: number;
+  readonly of: number;
+  readonly commands: number;
+  readonly failures: number;
+  /** While shrinking: the failure that is tried again from now on; absent when it is known and left as it is. */
+  readonly finding?: Finding;
+}
+
+/** What once broke a property. */
+export type EarlierCase = { readonly property: string } & (
+  | { readonly scenario: Scenario }
+  | { readonly calls: readonly LawCall[] }
+);

@@ -1,0 +1,35 @@
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import { suites } from '../../../properties/questions/index.ts';
+import { seeded } from '../../scenarios/seeded.ts';
+import { drawableSuites } from '../../scenarios/suites.ts';
+import { type WalkOptions, walk } from '../../scenarios/walk.ts';
+import { metBy } from './circumstances.ts';
+import { Steering } from './steering.ts';
+
+/** Twice as many show only one combination in twenty more, and choose no better. */
+const SCENARIOS_OF_A_SUITE = 10;
+
+/**
+ * A steering that has learnt from a fixed sample. Jobs cannot learn from each other, so this tells each of them which
+ * combinations exist and which are rare. It does not depend on the seed, so the shares of two campaigns can be compared.
+ */
+function sampled(options: WalkOptions): Steering {
+  const [reference, random] = [memoryAdapter(options.profile), seeded(0)];
+  const steering = new Steering(reference);
+  const named = suites.filter((suite) => options.suite.split(',').includes(suite));
+  for (const suite of drawableSuites(named, options.capabilities))
+    for (let nth = 0; nth < SCENARIOS_OF_A_SUITE; nth += 1)
+      steering.learn(metBy(reference, walk(options, random, suite)));
+  return steering;
+}
+
+const latest = new WeakMap<object, { readonly key: string; readonly sample: Steering }>();
+
+/** The sample for a target. It takes about a second, so the jobs of one campaign share it. */
+export function sampleFor(target: object, options: WalkOptions): Steering {
+  const key = `${options.profile.name} ${options.suite} ${options.length}`;
+  const known = latest.get(target);
+  const sample = known?.key === key ? known.sample : sampled(options);
+  latest.set(target, { key, sample });
+  return sample;
+}

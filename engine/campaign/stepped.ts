@@ -1,0 +1,120 @@
+import type { AsyncAdapter, Stepping } from '../../adapters/adapter.ts';
+import { interruption } from '../running/execute.ts';
+import type { Counterexample } from '../running/findings.ts';
+import { findingKey } from '../running/findings.ts';
+import { inLanes } from '../running/pacing/lanes.ts';
+import { isOver } from '../running/pacing/timeLimit.ts';
+import { witness } from '../running/witness.ts';
+import { judgeOf } from '../tolerating/knowingJudge.ts';
+import { type Gathered, nothingGathered } from '../verdict/result.ts';
+import { addCoverage, tallyOf } from '../verdict/tally.ts';
+import { isUnexcused } from './bail.ts';
+import { judgedOf, OPENING_RUNS } from './jobs.ts';
+import type { CampaignOptions, Pool } from './options.ts';
+import { Feedback } from './steering/feedback.ts';
+import type { Underway } from './underway.ts';
+import { work } from './work.ts';
+
+/** So many exceptions stay with a finding: the last ones. */
+const MOST_EXCEPTIONS = 3;
+
+/** A job does not learn from so many runs before it. Other processes then have work while one does the long job of the opening runs. */
+const LAG_RUNS = 2 * OPENING_RUNS;
+
+/** More than a gate runs. Any edit changes the coverage, and steering would then lead to old bugs that the edit is not to blame for. */
+const UNSTEERED_RUNS = 1_000;
+
+/** The same campaign, whose jobs run side by side if the target is stepped. */
+export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
+  const size = options.adapter.stepping?.jobs;
+  if (size === undefined || options.pool !== undefined) return options;
+  const { onProgress: _, reportMs: __, ...ofJob } = options;
+  const run: Pool['run'] = async (job, endMs) => {
+    // A finding of any job ends all of them.
+    const gathered = Object.defineProperty(nothingGathered(), 'bailed', { get: () => campaign.bailed });
+    await work({ options: { ...ofJob, timeLimitMs: undefined }, judged: judgedOf(options), gathered, endMs }, job);
+    return tallyOf(gathered);
+  };
+  return { ...options, pool: { size, run: steered(overflowing(run, options.runElsewhere), options, campaign) } };
+}
+
+/** Scenarios go elsewhere while some run here. */
+function overflowing(here: Pool['run'], elsewhere = here): Pool['run'] {
+  let isBusy = false;
+  return (job, endMs) => {
+    if (job.do !== 'scenarios') return here(job, endMs);
+    if (isBusy) return elsewhere(job, endMs);
+    isBusy = true;
+    return here(job, endMs).finally(() => {
+      isBusy = false;
+    });
+  };
+}
+
+/** Gives each job the prefixes by which earlier runs have reached rare branches. A shard knows only its own runs. */
+function steered(
+  run: Pool['run'],
+  { shard, unsteeredRuns = UNSTEERED_RUNS }: CampaignOptions,
+  campaign: Gathered,
+): Pool['run'] {
+  const feedback = new Feedback(LAG_RUNS * (shard?.count ?? 1));
+  return (job, endMs) => {
+    if (job.do !== 'scenarios') return run(job, endMs);
+    return feedback.run(job.first, async (lastRun) => {
+      const corpus = job.first <= unsteeredRuns ? undefined : campaign.coverage?.corpus;
+      const tally = await run({ ...job, prefixes: corpus?.prefixes(lastRun) ?? [] }, endMs);
+      // Jobs that wait for this one go on before the campaign has its tally.
+      addCoverage(campaign, tally);
+      return tally;
+    });
+  };
+}
+
+/**
+ * Runs each finding against a stepped target on a fresh process, so that a faulty reset cannot accuse it. One is confirmed in any case;
+ * the others, for which no time is left, stay unconfirmed.
+ */
+export async function confirmAfresh(underway: Underway): Promise<void> {
+  const { options, gathered, endMs } = underway;
+  const { adapter } = options;
+  const { stepping } = adapter;
+  if (adapter.mode === 'sync' || stepping === undefined) return;
+  const accusing = [...gathered.counterexamples.entries()].filter(([, each]) => isUnexcused(options, each));
+  let isAnyConfirmed = false;
+  await inLanes(stepping.jobs, accusing, async ([nth, counterexample]) => {
+    gathered.counterexamples[nth] = unconfirmed(counterexample, 0);
+    if (isAnyConfirmed && isOver(endMs - stepping.startMs)) return;
+    const interrupted = await interruption(async () => {
+      const tried = await triedAfresh(underway, adapter, stepping, counterexample);
+      gathered.counterexamples[nth] = tried;
+      isAnyConfirmed ||= tried.unconfirmed !== true;
+    });
+    gathered.interrupted ??= interrupted;
+  });
+}
+
+async function triedAfresh(
+  { options, judged, gathered }: Underway,
+  adapter: AsyncAdapter,
+  stepping: Stepping,
+  counterexample: Counterexample,
+): Promise<Counterexample> {
+  const { evidence } = counterexample;
+  if (evidence.form === 'law') return counterexample;
+  const [judge, key] = [judgeOf(options, judged), findingKey(counterexample)];
+  const { result, exceptions } = await stepping.afresh((open) =>
+    witness({ ...adapter, open }, evidence.scenario, judge),
+  );
+  const { interrupted, ...seen } = result;
+  if (interrupted === undefined && judge.failures.some((failure) => findingKey(failure) === key && !failure.isKnown)) {
+    const logged = exceptions.length === 0 ? {} : { exceptions: exceptions.slice(-MOST_EXCEPTIONS) };
+    return { ...counterexample, evidence: { form: 'scenario', ...seen }, ...logged };
+  }
+  const message = `'${key}' does not show on a fresh process, so the reset between scenarios cannot be trusted`;
+  gathered.interrupted ??= interrupted ?? { fault: 'nonsense', message };
+  return unconfirmed(counterexample, 1);
+}
+
+function unconfirmed(counterexample: Counterexample, runs: number): Counterexample {
+  return { ...counterexample, unconfirmed: true, repetition: { runs, failures: 0 } };
+}

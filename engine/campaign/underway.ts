@@ -1,0 +1,269 @@
+import { type Adapter, type Crowd, UnreliableError, UnrestError } from '../../adapters/adapter.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { Property } from '../../properties/questions/index.ts';
+import type { Judge } from '../running/checker/judge.ts';
+import type { Follow } from '../running/execute.ts';
+import { type OnStep, runAsync, runSync } from '../running/execute.ts';
+import type { Found } from '../running/findings.ts';
+import { findingKey, isInDoubt } from '../running/findings.ts';
+import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
+import type { WalkOptions } from '../scenarios/walk.ts';
+import { type Answered, harmOf, notingIn } from '../shrinking/harm.ts';
+import { isSame } from '../shrinking/minimize.ts';
+import { RETRIES, retryWhile } from '../shrinking/repetition.ts';
+import { afterRun } from '../tolerating/doubts.ts';
+import { judgeOf } from '../tolerating/knowingJudge.ts';
+import { isNote } from '../tolerating/notes.ts';
+import type { Gathered } from '../verdict/result.ts';
+import { addExercised, addFound, addSkipped } from '../verdict/tally.ts';
+import type { CampaignOptions } from './options.ts';
+import { asChecked, isNew, isWorthShrinking, keep, type Weigh, weighing } from './shrinkFindings.ts';
+
+/** So much of a limited time is kept for running failures again and shortening them, once there are any; but not hours of a night. */
+const SHARE_FOR_SHRINKING = { virtualTime: 1 / 3, realTime: 1 / 5, stepped: 2 / 3 };
+const MOST_FOR_SHRINKING_MS = { sync: 120_000, async: 1_200_000 };
+
+/** In real time so much is always kept, so that a failure of the last scenario can be tried again. */
+const FOR_LAST_DOUBTS = { share: 1 / 15, mostMs: 120_000 };
+
+/** No repetition of a failure in doubt begins after this share of a limited time. */
+const SHARE_FOR_A_DOUBT = 1 / 6;
+
+/** For confirming findings on a stepped target, the time of so many starts of a process is kept. */
+const STARTS_FOR_CONFIRMING = 2.5;
+
+/** A campaign, or one job of it, while it is under way. */
+export interface Underway {
+  readonly options: CampaignOptions;
+  /** The properties by which scenarios are judged. */
+  readonly judged: readonly Property[];
+  readonly gathered: Gathered;
+  readonly endMs: EndMs;
+  /** The keys of the findings that were run again and shortened already, where the search goes on after that. */
+  readonly tried?: ReadonlySet<string>;
+}
+
+/** What the scenarios of a campaign are drawn from. */
+export function walkOptionsOf({
+  adapter,
+  profile,
+  suites,
+  length,
+}: Pick<CampaignOptions, 'adapter' | 'profile' | 'suites' | 'length'>): WalkOptions {
+  const { capabilities, refusalOf, topology } = adapter;
+  const target = {
+    capabilities,
+    ...(refusalOf && { refusalOf }),
+    ...(topology && { topology }),
+    ...((adapter.stepping || adapter.isDense) && { isDense: true }),
+  };
+  const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
+  return { profile, suite: suites.join(','), length, ...target, ...played };
+}
+
+/** When shrinking must end: the more has failed, the longer the report takes. A stepped target runs only what is new again, on a fresh process. */
+export function shrinkingEnd({ options, gathered, endMs }: Underway): EndMs {
+  const { stepping } = options.adapter;
+  if (stepping === undefined) return endMs - (options.reportMs?.(gathered.found.size) ?? 0);
+  const news = [...gathered.found.values()].filter((found) => isNew(options, found)).length;
+  const confirms = options.pool !== undefined && news > 0;
+  return endMs - (options.reportMs?.(news) ?? 0) - (confirms ? STARTS_FOR_CONFIRMING * stepping.startMs : 0);
+}
+
+/** When scenarios must end; long ago once a finding has ended the search. */
+export function scenariosEnd(underway: Underway): EndMs {
+  return underway.gathered.bailed ? 0 : endByTime(underway);
+}
+
+/** What has failed needs time to be run again and shortened, unless it is known or in doubt. */
+function endByTime(underway: Underway): EndMs {
+  const { options, gathered, tried } = underway;
+  const endMs = shrinkingEnd(underway);
+  const { adapter, reference, timeLimitMs = 0 } = options;
+  const isWaiting = (found: Found): boolean =>
+    isWorthShrinking(options, found) && tried?.has(findingKey(found.failure)) !== true;
+  if ([...gathered.found.values()].some(isWaiting)) {
+    const clock = reference === undefined ? 'virtualTime' : 'realTime';
+    const share = SHARE_FOR_SHRINKING[adapter.stepping ? 'stepped' : clock];
+    return endMs - Math.min(MOST_FOR_SHRINKING_MS[adapter.mode], share * timeLimitMs);
+  }
+  const { share, mostMs } = FOR_LAST_DOUBTS;
+  return adapter.capabilities.has('virtualTime') ? endMs : endMs - Math.min(mostMs, share * timeLimitMs);
+}
+
+/** A scenario, and its number in the campaign. */
+export type Played = Pick<Found, 'scenario' | 'run'>;
+
+/** Where a scenario runs: by itself on the target, unless this says otherwise. */
+interface Place {
+  readonly adapter?: Adapter;
+  readonly crowd?: Crowd;
+}
+
+/**
+ * Runs a scenario on the target and gathers what it shows. If that is a failure which must come again to count, the scenario is played
+ * again at once, in its own place among those that run side by side. Each repetition is a run like any other.
+ *
+ * @param run its number in the campaign.
+ * @param follow told of each step once it is judged.
+ * @param adapter the cluster that it runs on.
+ * @returns the judge, who knows what this run has exercised.
+ * @throws TargetError when the conversation breaks; what was seen until then is gathered, unless it was unreliable.
+ */
+export async function judgeScenario(
+  underway: Underway,
+  scenario: Scenario,
+  run: number,
+  follow?: Follow,
+  adapter = underway.options.adapter,
+): Promise<Judge> {
+  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), neverStopping(follow), { adapter });
+  await repeatWhileInDoubt(underway, { scenario, run }, { adapter });
+  return judge;
+}
+
+/** A follower of steps that lets the run go on. */
+export function neverStopping(follow: Follow | undefined) {
+  return (...step: Parameters<Follow>): undefined => void follow?.(...step);
+}
+
+/** The failures of this scenario that wait for a repetition. */
+export function openDoubts({ gathered }: Underway, scenario: Scenario): readonly Found[] {
+  return [...gathered.found.values()].filter(
+    (found) => found.scenario === scenario && isInDoubt(found) && runsOf(found) < RETRIES,
+  );
+}
+
+/**
+ * Gives the failures in doubt the repetitions that they have not had yet, as far as there is time. Those that had none come first.
+ *
+ * @throws TargetError when the conversation breaks.
+ */
+export async function repeatDoubts(underway: Underway): Promise<void> {
+  const doubts = [...underway.gathered.found.values()].filter(isInDoubt);
+  for (const { scenario, run } of doubts.sort((one, other) => runsOf(one) - runsOf(other)))
+    await repeatWhileInDoubt(underway, { scenario, run });
+}
+
+function runsOf({ repetition }: Found): number {
+  return repetition?.runs ?? 0;
+}
+
+async function repeatWhileInDoubt(underway: Underway, played: Played, place?: Place): Promise<void> {
+  const { options, gathered } = underway;
+  const untilMs = endAfter(options.timeLimitMs && options.timeLimitMs * SHARE_FOR_A_DOUBT);
+  const doubts = () => openDoubts(underway, played.scenario);
+  await retryWhile(
+    () => doubts().length > 0 && !gathered.bailed && !isOver(Math.min(untilMs, shrinkingEnd(underway))),
+    () => repeat(underway, played, doubts(), place),
+  );
+}
+
+/**
+ * Plays a scenario again until these failures have shown, or to its end: what time brings about shows at another step in each run. It
+ * was the chance of a failure if it got as far as the first time, and the property had something to judge. In a crowd the first will do:
+ * what the others did to the cluster cannot be brought back, so waiting for a better chance would never end.
+ */
+export async function repeat(
+  underway: Underway,
+  played: Played,
+  doubts: readonly Found[],
+  place?: Place,
+): Promise<void> {
+  const { judged, gathered } = underway;
+  let steps = 0;
+  const untilShown = ({ failures }: Judge): 'stop' | undefined => {
+    steps += 1;
+    return doubts.every(({ failure }) => failures.some((other) => isSame(other, failure))) ? 'stop' : undefined;
+  };
+  const { exercised } = await play(underway, played, shrinkingEnd(underway), untilShown, place).catch(
+    nothingIfRestless,
+  );
+  for (const { failure } of doubts) {
+    const found = gathered.found.get(findingKey(failure));
+    const wasJudged =
+      place?.crowd !== undefined || (exercised[judged.findIndex(({ id }) => id === failure.property)] ?? 0) > 0;
+    if (found !== undefined && isInDoubt(found) && wasJudged && steps > failure.index)
+      gathered.found.set(findingKey(failure), afterRun(found, false));
+  }
+}
+
+/** Views that never stand still end one scenario only. */
+export function nothingIfRestless(error: unknown): Pick<Judge, 'exercised'> {
+  if (error instanceof UnrestError) return { exercised: new Uint32Array() };
+  throw error;
+}
+
+/** Runs a scenario once, and gathers what it shows. */
+export async function play(
+  underway: Underway,
+  played: Played,
+  endMs: EndMs,
+  follow: (...step: Parameters<Follow>) => 'stop' | undefined,
+  { adapter = underway.options.adapter, crowd }: Place = {},
+): Promise<Judge> {
+  const { scenario } = played;
+  underway.options.onScenario?.();
+  const judge = judgeOf(underway.options, underway.judged);
+  const steps: Answered[] = [];
+  const note = notingIn(steps);
+  const weigh = weighing(underway.options, underway.gathered);
+  const watch = adapter.capabilities.has('virtualTime') ? undefined : watching(underway, judge, played, weigh);
+  const onStep: OnStep = (command, outcome, before, after) => {
+    const wish = follow(judge, before, after, command);
+    note(command, outcome, before, after);
+    return watch?.() ?? wish;
+  };
+  try {
+    if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
+    else await runAsync(adapter, scenario, judge, onStep, endMs, true, crowd);
+  } catch (error) {
+    if (!(error instanceof UnreliableError)) gather(underway, played, judge, steps, weigh);
+    throw error;
+  }
+  gather(underway, played, judge, steps, weigh);
+  return judge;
+}
+
+/** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends at one that counts. */
+function watching({ options, gathered }: Underway, judge: Judge, played: Played, weigh: Weigh) {
+  const told = new Set<string>();
+  const counts = (found: Found): boolean => !isInDoubt(weigh(found)) && isNew(options, asChecked(options, found));
+  return (): 'stop' | undefined => {
+    const fresh = judge.failures
+      .map((failure) => ({ failure, ...played }))
+      .filter((found) => !told.has(findingKey(found.failure)) && isNew(options, found));
+    for (const { failure } of fresh) {
+      told.add(findingKey(failure));
+      options.onFailure?.(failure);
+    }
+    if (options.bail !== true) return undefined;
+    return gathered.bailed || fresh.some(counts) ? 'stop' : undefined;
+  };
+}
+
+function gather(underway: Underway, played: Played, judge: Judge, steps: readonly Answered[], weigh: Weigh): void {
+  const { options, judged, gathered } = underway;
+  const isStill = options.adapter.capabilities.has('virtualTime');
+  gathered.runs += 1;
+  gathered.commands +=
+    isStill && options.adapter.stepping === undefined ? played.scenario.commands.length : steps.length;
+  for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
+  for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
+  const harm = judge.failures.length > 0 && isStill ? harmOf(played.scenario, steps) : undefined;
+  const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { ...played, harm } } : {};
+  for (const failure of judge.failures) {
+    const met = { failure, ...played, ...worst };
+    const found = weigh(isOver(endByTime(underway)) ? met : asChecked(options, met));
+    keep(options, gathered, found);
+    addFound(gathered, found);
+  }
+  tellProgress(underway);
+}
+
+/** Says how many scenarios have been judged. */
+export function tellProgress({ options, gathered: { runs, commands, found } }: Underway): void {
+  const of = Math.max(runs, Math.ceil(options.runs / (options.shard?.count ?? 1)));
+  const failures = [...found.values()].filter(({ failure }) => !isNote(options, failure)).length;
+  options.onProgress?.({ phase: 'scenarios', done: runs, of, commands, failures });
+}

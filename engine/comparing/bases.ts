@@ -1,0 +1,128 @@
+import { type Adapter, carriesOut, TargetError } from '../../adapters/adapter.ts';
+import { profileNamed, profiles } from '../../model/profile.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { propertiesWithSafety } from '../../properties/catalog.ts';
+import { suites as allSuites } from '../../properties/questions/index.ts';
+import { endAfter } from '../running/pacing/timeLimit.ts';
+import { yielding } from '../running/pacing/yielding.ts';
+import { campaignDefaults } from '../scenarios/defaults.ts';
+import { shrinking } from '../shrinking/candidates/shrink.ts';
+import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
+import type { ChangeCoverage } from './changeCoverage.ts';
+import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
+import { type BrokenLaw, brokenLaws } from './laws.ts';
+import { runNumbers, scenariosFor } from './scenarios/draw.ts';
+import { Build } from './traces/build.ts';
+import { expectRepeatable, Pair } from './traces/pair.ts';
+import { recordedTrace, timelineOf } from './traces/trace.ts';
+import type { ComparisonOptions, RecordedBase, RecordedRun, SearchOptions } from './types.ts';
+
+/** How many shorter scenarios are tried for a symptom. */
+const budgets = {
+  stepped: { strategy: shrinkingInSteps, executions: 70 },
+  other: { strategy: shrinking, executions: 250 },
+};
+/** So many runs at the start of a recording are repeated. */
+const REPEATED_RUNS = 3;
+
+/** The two sides of a comparison, whether the base runs or was recorded. */
+export interface Sides {
+  /** Absent if it was recorded. */
+  readonly base?: Build;
+  readonly target: Build;
+  readonly seed: number;
+  /** How many runs there are, unless the options say so. */
+  readonly runs?: number;
+  readonly examiner: Examiner;
+  readonly remarks: readonly string[];
+  lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
+  /** Undefined when there are no more. */
+  run(number: number, coverage?: ChangeCoverage): Promise<Run | undefined>;
+}
+
+/** @param endMs when shrinking must end */
+export function sidesOf(options: ComparisonOptions, endMs: number): Sides {
+  return 'mode' in options.base ? running(options.base, options, endMs) : recorded(options.base, options.target);
+}
+
+function running(adapter: Adapter, options: ComparisonOptions, endMs: number): Sides {
+  const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
+  const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
+  const [pair, scenarioOf] = [new Pair(base, target), scenariosFor(base, options)];
+  const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
+  const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
+  return {
+    ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
+    lawsOfBase: () => brokenLaws(base, seed),
+    run: async (number, coverage) => {
+      const drawn = scenarioOf(number, coverage);
+      const scenario = expectAble(target, drawn.scenario);
+      const judge = (build: Build) =>
+        build.measure(scenario, (hits) => coverage?.add(build === base ? 'base' : 'target', drawn, hits));
+      return { number, scenario, ...(await pair.both(judge)) };
+    },
+  };
+}
+
+function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBase, adapter: Adapter): Sides {
+  const target = buildOf(adapter, { profile: profileNamed(profile), suites });
+  return {
+    ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target) },
+    remarks: ['the base is a recording: steps are not shrunk, and a free choice can pass for a change'],
+    lawsOfBase: async () => laws,
+    run: async (number, coverage) => {
+      const run = runs[number - 1];
+      return (
+        run && {
+          number,
+          scenario: run.scenario,
+          base: recordedTrace(run),
+          target: await target.measure(expectAble(target, run.scenario), (hits) => coverage?.add('target', run, hits)),
+        }
+      );
+    },
+  };
+}
+
+function buildOf(adapter: Adapter, { profile = profiles[adapter.profile], suites = allSuites }: SearchOptions): Build {
+  return new Build(adapter, profile, propertiesWithSafety(suites));
+}
+
+/** To leave out silently what the target has lost would hide that change. */
+function expectAble({ adapter }: Build, scenario: Scenario): Scenario {
+  const lost = scenario.commands.find((command) => !carriesOut(adapter, command));
+  if (lost === undefined) return scenario;
+  throw new TargetError(
+    'unable',
+    `the base carries out ${lost.do}, and the target does not; --without ${lost.do} leaves it out`,
+  );
+}
+
+/**
+ * Runs scenarios on a build, so that later builds can be compared with it.
+ * @throws TargetError when it breaks off, or differs from itself
+ */
+export async function recordBase(adapter: Adapter, options: SearchOptions = {}): Promise<RecordedBase> {
+  const { seed = campaignDefaults.seed, suites = allSuites } = options;
+  const [endMs, build, yieldNowAndThen] = [endAfter(options.timeLimitMs), buildOf(adapter, options), yielding()];
+  const scenarioOf = scenariosFor(build, options);
+  const laws = (await brokenLaws(build, seed))?.map(({ law: _, ...promise }) => promise);
+  const code = await adapter.stepping?.code?.();
+  const runs: RecordedRun[] = [];
+  for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
+    const { scenario } = scenarioOf(number);
+    const trace = await build.judge(scenario);
+    if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
+    runs.push({ scenario, timeline: timelineOf(trace), broken: trace.broken });
+    await yieldNowAndThen();
+  }
+  return {
+    target: adapter.target,
+    profile: build.profile.name,
+    seed,
+    suites,
+    ...(laws && { brokenLaws: laws }),
+    ...(code && { code }),
+    runs,
+  };
+}

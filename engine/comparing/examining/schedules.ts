@@ -1,0 +1,97 @@
+import type { Scenario } from '../../../model/scenario.ts';
+import { aspectOf, cellOf, differencesOf, EXISTS } from '../traces/differences.ts';
+import { type Divergence, statesAt } from '../traces/divergence.ts';
+import type { Schedule } from '../traces/execute.ts';
+import type { Pair } from '../traces/pair.ts';
+import type { Trace } from '../traces/trace.ts';
+import { endingWith, followedBy, lastWait } from '../traces/waits.ts';
+import type { Both, Difference, State } from '../types.ts';
+import type { Side } from './promises.ts';
+
+/**
+ * Other schedules for a choice that shows after the command with this index. Half of them begin there, so that all before stays as it is.
+ * They have the odd numbers, under which a frontend varies the most. The others begin earlier, since a choice can stay unseen for a while, as the order of a queue does.
+ */
+export function schedulesFor(index: number, count: number): Schedule[] {
+  return Array.from({ length: count }, (_, nth) => ({
+    number: nth + 1,
+    from: nth % 2 === 0 ? index : Math.max(0, index - 1 - (Math.floor(nth / 2) % Math.max(1, index))),
+  }));
+}
+
+/** A difference is luck unless the target shows it again under this share of the schedules that begin at its step. */
+const RECURRING_SHARE = 1 / 3;
+
+/** With fewer schedules on both builds, the scenario is not shrunk yet. Shrinking may still take the chance out of it. */
+const ENOUGH_SAMPLES = 8;
+
+/** A cell that differs after so many steps. */
+interface Mark {
+  readonly cell: Difference;
+  readonly at: number;
+}
+
+/**
+ * Whether the base can do what the target did: from the same state, each cell that differs gets the target's value under one of so many
+ * schedules. The same rows are looked at again a little later, or else "never" would pass for "one round later".
+ * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again, or if chance decides
+ * how many rows have each value and the target often has numbers that the base has too.
+ */
+export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
+  if (!pair.base.hasSchedulesFor(found.scenario) || found.step === 0) return false;
+  const scenario = followedBy(withLastSecond(pair, found.scenario), [{ do: 'advance', seconds: pair.settlingSeconds }]);
+  const step = scenario.commands.length - 1;
+  const traces = await pair.both((build) => build.run(scenario));
+  const later = chief(found, statesAt(traces, step + 1)).filter(({ name }) => name === found.differences[0].name);
+  let open = [
+    ...chief(found, found).map((cell) => ({ cell, at: step })),
+    ...later.map((cell) => ({ cell, at: step + 1 })),
+  ];
+  const totals = { base: [totalsOf(found.base, found)], target: [totalsOf(found.target, found)] };
+  const shownBy = (side: Side, other: Trace): Mark[] => {
+    if (differencesOf(statesAt({ base: traces[side], target: other }, step - 1)).length > 0) return [];
+    totals[side].push(totalsOf(other.at(step), found));
+    if (totalsOf(other.at(step), found) !== totalsOf(found.target, found)) return [];
+    return open.filter(({ cell, at }) => cellOf(other.at(at), cell) === cell.target);
+  };
+  const repeats: Mark[][] = [];
+  for (const schedule of schedulesFor(step - 1, count)) {
+    const isOnBoth = pair.isStepped && schedule.number % 2 === 1;
+    const others = isOnBoth ? await pair.both((build) => build.run(scenario, schedule)) : undefined;
+    const shown = shownBy('base', others?.base ?? (await pair.base.run(scenario, schedule)));
+    open = open.filter((mark) => !shown.includes(mark));
+    if (open.length === 0) return true;
+    if (others !== undefined) repeats.push(shownBy('target', others.target));
+  }
+  return (repeats.length >= ENOUGH_SAMPLES && overlap(totals)) || open.every((mark) => isSeldom(mark, repeats));
+}
+
+/** A few in common say nothing: under another order of daemons, neither build has decided yet. */
+function overlap({ base, target }: Both<readonly string[]>): boolean {
+  const common = target.filter((each) => base.includes(each));
+  return new Set(base).size > 1 && common.length >= RECURRING_SHARE * target.length;
+}
+
+function isSeldom(mark: Mark, repeats: readonly (readonly Mark[])[]): boolean {
+  return repeats.filter((marks) => marks.includes(mark)).length < Math.floor(RECURRING_SHARE * (repeats.length + 1));
+}
+
+/** How often each value occurs, in whichever rows. Cell by cell, to move another tablet would pass for moving none. */
+function totalsOf(state: State, { differences: [{ subject, column }] }: Divergence): string {
+  const counted = ['From', 'To', 'Disk'].includes(column) ? EXISTS : column;
+  const rows = [...state.values()].filter((row) => row.subject === subject);
+  return rows
+    .map(({ name }) => cellOf(state, { name, column: counted }))
+    .sort()
+    .join();
+}
+
+/** Other rows follow from those of the kind that differs first. */
+function chief({ differences: [first], ignored }: Divergence, states: Both<State>): Difference[] {
+  return differencesOf(states).filter((each) => each.subject === first.subject && !ignored.includes(aspectOf(each)));
+}
+
+function withLastSecond({ isStepped }: Pair, scenario: Scenario): Scenario {
+  const seconds = lastWait(scenario);
+  return isStepped && seconds > 1 ? endingWith(scenario, [seconds - 1, 1]) : scenario;
+}

@@ -1,0 +1,47 @@
+import type { Scenario } from '../../../model/scenario.ts';
+import { isOver } from '../../running/pacing/timeLimit.ts';
+import { yielding } from '../../running/pacing/yielding.ts';
+import type { shrinking } from '../../shrinking/candidates/shrink.ts';
+
+/** How scenarios are shrunk, and what that may cost. */
+export interface Budget {
+  readonly strategy: typeof shrinking;
+  readonly executions: number;
+  readonly endMs: number;
+}
+
+/** A scenario that is cut where it shows something. */
+interface Showing {
+  readonly scenario: Scenario;
+}
+
+/**
+ * The shortest scenario that still shows the same.
+ * @param show runs a candidate; undefined if it does not show it
+ */
+export async function shrunk<T extends Showing>(
+  start: T,
+  show: (candidate: Scenario) => Promise<T | undefined>,
+  budget: Budget,
+): Promise<T> {
+  const yieldNowAndThen = yielding();
+  let best = start;
+  let candidates = budget.strategy(start.scenario);
+  let next = candidates.next();
+  for (let left = budget.executions; !next.done && left > 0 && !isOver(budget.endMs); left -= 1) {
+    const { length } = next.value.commands;
+    const shown = length > 0 && usesOnly(next.value, start.scenario) ? await show(next.value) : undefined;
+    best = shown ?? best;
+    if (shown !== undefined && shown.scenario.commands.length < length - 1)
+      candidates = budget.strategy(shown.scenario);
+    next = candidates.next(shown !== undefined);
+    await yieldNowAndThen();
+  }
+  return best;
+}
+
+/** Whether a scenario has no kind of command that the other lacks. */
+export function usesOnly({ commands }: Scenario, other: Scenario): boolean {
+  const kinds = new Set(other.commands.map((command) => command.do));
+  return commands.every((command) => kinds.has(command.do));
+}

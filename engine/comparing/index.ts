@@ -1,0 +1,11 @@
+/** What others may use of this folder; the rest is private. */
+export { acceptanceOf } from './acceptances.ts';
+export { recordBase } from './bases.ts';
+export { compareBuilds } from './compare.ts';
+export { isAmong } from './examining/promises.ts';
+export { ANSWER } from './traces/answers.ts';
+export { Build } from './traces/build.ts';
+export { cellOf, comparedSubjects, differencesOf, EXISTS } from './traces/differences.ts';
+export { type Execution, type ExecutionOrder, execute, type RemoteAdapter } from './traces/execute.ts';
+export { statesOf } from './traces/state.ts';
+export * from './types.ts';

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import type { Code } from '../../../adapters/adapter.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { Edits } from './edits.ts';
+
+const scenario = { profile: 'documented-3.4', suite: '', topology: plainCluster(3), commands: [], choices: [] };
+
+/** One method. The probe of a line is its index. */
+function codeOf(...digests: number[]): Code {
+  const lines = digests.map((digest, probe) => ({ number: probe, digest, targets: [], probe, branches: [] }));
+  return { methods: [{ file: 'A.java', name: 'A.run', digest: Number(digests.join('')), lines }], others: {} };
+}
+
+/** The third line has changed, and ten scenarios have reached only the first. */
+function edited(): Edits {
+  const edits = new Edits(codeOf(1, 2, 7), codeOf(1, 2, 3));
+  for (let run = 0; run < 10; run += 1) edits.add({ scenario }, new Map([[0, 1]]));
+  return edits;
+}
+
+const lengthsIn = (edits: Edits): number[] => edits.prefixes().map(({ length }) => length);
+
+test('rare lines of the method lead the way until the changed one has run', () => {
+  const edits = edited();
+  expect(lengthsIn(edits)).toEqual([]);
+  edits.add({ scenario }, new Map([[1, 20]]));
+  expect(lengthsIn(edits)).toEqual([20]);
+  edits.add({ scenario }, new Map([[2, 30]]));
+  expect(lengthsIn(edits)).toEqual([30]);
+});
+
+test('variations leave a line rare, and the shortest of them are varied next', () => {
+  const edits = edited();
+  for (let length = 40; length >= 5; length -= 1) edits.add({ scenario, isVariation: true }, new Map([[2, length]]));
+  expect(lengthsIn(edits)).toEqual([5, 6, 7, 8]);
+  for (let run = 0; run < 20; run += 1) edits.add({ scenario }, new Map([[2, 9]]));
+  expect(lengthsIn(edits)).toEqual([]);
+});

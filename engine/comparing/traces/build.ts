@@ -1,0 +1,51 @@
+import { type Adapter, type Hits, TargetError } from '../../../adapters/adapter.ts';
+import type { Profile } from '../../../model/profile.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import type { Property } from '../../../properties/questions/index.ts';
+import { type ExecutionOrder, execute, type Schedule } from './execute.ts';
+import { type Trace, traceOf } from './trace.ts';
+
+/** One side of a comparison. */
+export class Build {
+  readonly adapter: Adapter;
+  readonly profile: Profile;
+  readonly properties: readonly Property[];
+  readonly #checked: readonly string[];
+
+  /** @throws TargetError if its time passes by itself, so that no two runs are alike */
+  constructor(adapter: Adapter, profile: Profile, properties: readonly Property[]) {
+    if (!adapter.capabilities.has('virtualTime'))
+      throw new TargetError('unable', `${adapter.target} has no virtual clock, so its runs cannot be compared`);
+    this.adapter = adapter;
+    this.profile = adapter.inForce?.name === profile.name ? adapter.inForce : profile;
+    this.properties = properties;
+    this.#checked = properties.map(({ id }) => id);
+  }
+
+  /** Whether it can be made to take its free choices in other ways. A restore boots a JVM, which no schedule reaches. */
+  hasSchedulesFor({ commands }: Scenario): boolean {
+    if (this.adapter.stepping === undefined) return this.adapter.capabilities.has('choices');
+    return commands.every((command) => command.do !== 'restore');
+  }
+
+  /** Runs a scenario without judging it. */
+  run(scenario: Scenario, schedule?: Schedule): Promise<Trace> {
+    return this.#trace({ scenario, checked: [], schedule });
+  }
+
+  /** Runs a scenario, and notes the promises that it breaks. */
+  judge(scenario: Scenario, schedule?: Schedule): Promise<Trace> {
+    return this.#trace({ scenario, checked: this.#checked, schedule });
+  }
+
+  /** The same as `judge`, and tells what has run of its code if it has probes. */
+  measure(scenario: Scenario, onHits: (hits: Hits) => void): Promise<Trace> {
+    return this.#trace({ scenario, checked: this.#checked, isMeasured: true }, onHits);
+  }
+
+  async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
+    const { looks, broken, hits } = await execute(this.adapter, { ...order, profile: this.profile });
+    if (hits !== undefined) onHits?.(hits);
+    return traceOf(looks, broken);
+  }
+}

@@ -1,0 +1,131 @@
+import { type Adapter, type AsyncAdapter, type Details, type Hits, TargetError } from '../../../adapters/adapter.ts';
+import type { Profile } from '../../../model/profile.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { propertiesWithSafety } from '../../../properties/catalog.ts';
+import { type Property, suites } from '../../../properties/questions/index.ts';
+import { judgedOf } from '../../campaign/jobs.ts';
+import { newJudge } from '../../running/checker/judge.ts';
+import { probed } from '../../running/coverage.ts';
+import { type OnStep, runAsync, runSync } from '../../running/execute.ts';
+import { seeded } from '../../scenarios/seeded.ts';
+import { isUnfollowedSetting } from '../../scenarios/swarm/settled.ts';
+import { isNote } from '../../tolerating/notes.ts';
+import type { Broken } from '../types.ts';
+import type { Look } from './trace.ts';
+
+/** Another way to take the free choices, from the command with this index on. */
+export interface Schedule {
+  /** From 1. */
+  readonly number: number;
+  readonly from: number;
+}
+
+/** So many decisions a command gets under another schedule, each below a number that all small counts divide. */
+const decisions = { count: 64, below: 5040 };
+
+/** One run of a scenario, as plain data. */
+export interface ExecutionOrder {
+  readonly scenario: Scenario;
+  readonly profile: Profile;
+  /** The ids of the properties to check. */
+  readonly checked: readonly string[];
+  readonly schedule?: Schedule | undefined;
+  readonly isMeasured?: boolean;
+}
+
+/** What it has shown, as plain data. */
+export interface Execution {
+  readonly looks: readonly Look[];
+  readonly broken: readonly Broken[];
+  /** What has run of the code, if that was asked for and the build has probes. */
+  readonly hits?: Hits | undefined;
+}
+
+/** Stands for an adapter in another thread. */
+export interface RemoteAdapter extends AsyncAdapter {
+  execute(order: ExecutionOrder): Promise<Execution>;
+}
+
+/** Runs a scenario on a build. */
+export async function execute(adapter: Adapter | RemoteAdapter, order: ExecutionOrder): Promise<Execution> {
+  if ('execute' in adapter) return adapter.execute(order);
+  const { profile, schedule } = order;
+  const options = { adapter, profile, properties: propertiesWith(new Set(order.checked)) };
+  const judge = newJudge(judgedOf(options), profile);
+  const looks: Look[] = [];
+  const onStep: OnStep = (command, outcome, before, seen) => {
+    looks.push(...(looks.length === 0 ? [{ seen: before }] : []), { seen, after: { command, outcome } });
+    return undefined;
+  };
+  const measured: Hits[] = [];
+  const details: Details[] = [];
+  const used = order.isMeasured === true ? probed(adapter, (hits) => measured.push(hits)) : adapter;
+  const scenario = schedule === undefined ? order.scenario : withOtherChoices(order.scenario, schedule);
+  if (used.mode === 'sync') runSync(used, scenario, judge, onStep);
+  else {
+    const watched = detailed(rescheduled(used, schedule), (each) => details.push(each));
+    await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
+  }
+  const broken = judge.failures
+    .filter((failure) => !isNote(options, failure) && isUnderProfile(looks.slice(0, failure.index + 1)))
+    .map(({ property, kind, message, index }) => ({ property, kind, message, index }));
+  return { looks: looks.map((look, step) => ({ ...look, details: details[step] })), broken, hits: measured[0] };
+}
+
+function propertiesWith(ids: ReadonlySet<string>): readonly Property[] {
+  return ids.size === 0 ? [] : propertiesWithSafety(suites).filter(({ id }) => ids.has(id));
+}
+
+/** After a setting that properties do not follow, they no longer know what is promised. */
+function isUnderProfile(looks: readonly Look[]): boolean {
+  return !looks.some(({ after }) => after?.outcome.kind === 'done' && isUnfollowedSetting(after.command));
+}
+
+/** A message must say which of the two builds it is about. */
+function blaming({ target }: Adapter): (error: unknown) => never {
+  return (error) => {
+    if (error instanceof TargetError && !error.message.includes(target)) error.message = `${target}: ${error.message}`;
+    throw error;
+  };
+}
+
+function withOtherChoices(scenario: Scenario, { number, from }: Schedule): Scenario {
+  const random = seeded(number);
+  const drawn = () => Array.from({ length: decisions.count }, () => random.below(decisions.below));
+  return {
+    ...scenario,
+    choices: scenario.commands.map((_, nth) => (nth < from ? (scenario.choices[nth] ?? []) : drawn())),
+  };
+}
+
+function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): AsyncAdapter {
+  if (schedule === undefined || adapter.stepping === undefined) return adapter;
+  const open: AsyncAdapter['open'] = async (...given) => {
+    const session = await adapter.open(...given);
+    let applied = 0;
+    return {
+      ...session,
+      apply: async (command, choices) => {
+        if (applied === schedule.from) await session.reschedule?.(schedule.number);
+        applied += 1;
+        return session.apply(command, choices);
+      },
+    };
+  };
+  return { ...adapter, open };
+}
+
+/** Reads the details with each observation, where there are any. */
+function detailed(adapter: AsyncAdapter, onDetails: (details: Details) => void): AsyncAdapter {
+  if (adapter.stepping === undefined) return adapter;
+  const open: AsyncAdapter['open'] = async (...given) => {
+    const session = await adapter.open(...given);
+    const observe = async () => {
+      const seen = await session.observe();
+      if (session.details !== undefined) onDetails(await session.details());
+      return seen;
+    };
+    return { ...session, observe };
+  };
+  return { ...adapter, open };
+}

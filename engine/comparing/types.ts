@@ -1,0 +1,181 @@
+import type { Adapter, Code } from '../../adapters/adapter.ts';
+import type { Profile } from '../../model/profile.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { Suite } from '../../properties/questions/index.ts';
+import type { Failure } from '../running/checker/judge.ts';
+import type { Counterexample } from '../running/findings.ts';
+import type { Row, Subject } from '../running/timeline/types.ts';
+
+/** A row of a timeline, or the answer to a command, without anything that depends on ids. */
+export interface CanonicalRow extends Pick<Row, 'name' | 'owners' | 'cells'> {
+  /** A `copy` is what a simulated backend really holds of a tablet, an `order` what it was told, and a `detail` a whole row of a view. */
+  readonly subject: Subject | 'answer' | 'listing' | 'copy' | 'order' | 'detail';
+}
+
+/** All that a client sees after one step, by the names of the rows. */
+export type State = ReadonlyMap<string, CanonicalRow>;
+
+/** What a step has changed of the state. */
+export interface Delta {
+  readonly changed: readonly CanonicalRow[];
+  readonly gone: readonly string[];
+}
+
+/** One cell in which two builds differ. An empty text stands for a cell that is absent. */
+export interface Difference extends Pick<CanonicalRow, 'subject' | 'name'> {
+  /** `Exists` where only one build has the row. */
+  readonly column: string;
+  readonly base: string;
+  readonly target: string;
+}
+
+/** A promise that a build has broken. */
+export type Broken = Pick<Failure, 'property' | 'kind' | 'message' | 'index'>;
+
+/** One of a kind for each build. */
+export interface Both<T> {
+  readonly base: T;
+  readonly target: T;
+}
+
+/** What one build did in an example. */
+export interface Conduct {
+  /** The start, and then each step. */
+  readonly timeline: readonly Delta[];
+  /** What a client sees in the end, one sentence for each table. */
+  readonly ending: readonly string[];
+  /** Of the state after the last step. */
+  readonly digest: string;
+}
+
+/** A scenario that shows a change. */
+export interface Example extends Both<Conduct> {
+  readonly scenario: Scenario;
+  /** After which command the builds first differ, from 1; 0 before the first. */
+  readonly step: number;
+  /** Those of that step, the most telling first. */
+  readonly differences: readonly Difference[];
+}
+
+/** One way in which a change shows. */
+export interface Symptom {
+  /** What differs first, without names and numbers. */
+  readonly kind: string;
+  /** In which run it was found; 0 for a law. */
+  readonly run: number;
+  /** Promises that only the target breaks. */
+  readonly breaks: readonly Broken[];
+  /** Promises that only the base breaks. */
+  readonly fixes: readonly Broken[];
+  /** What differs in its first moment and before, the most telling first. Symptoms are grouped by these. */
+  readonly aspects: readonly string[];
+  /** Absent for a law. */
+  readonly example?: Example;
+  readonly law?: Counterexample;
+}
+
+/** From the worst to the least. */
+export const severities = ['violation', 'change', 'fix'] as const;
+
+/** Symptoms that probably have one cause, the clearest first. */
+export interface Change {
+  readonly severity: (typeof severities)[number];
+  readonly symptoms: readonly [Symptom, ...Symptom[]];
+}
+
+/** A symptom that a reviewer has accepted. It holds while both builds do in its example what they did then. */
+export interface Acceptance {
+  readonly kind: string;
+  readonly reason?: string;
+  /** With the digests of the two last states. Absent for a law. */
+  readonly example?: Both<string> & { readonly scenario: Scenario };
+}
+
+/** What a build did in one scenario. */
+export interface RecordedRun {
+  readonly scenario: Scenario;
+  readonly timeline: readonly Delta[];
+  readonly broken: readonly Broken[];
+}
+
+/** What a base did, so that it need not run again. */
+export interface RecordedBase {
+  readonly target: string;
+  readonly profile: string;
+  readonly seed: number;
+  readonly suites: readonly Suite[];
+  /** Absent if it answers no laws. */
+  readonly brokenLaws?: readonly Broken[];
+  /** Only of a build that measures its coverage. */
+  readonly code?: Code;
+  readonly runs: readonly RecordedRun[];
+}
+
+/** Where the code of two builds differs, and how much of that the scenarios of the search have run on the target. */
+export interface CodeChange {
+  /** Those that were edited, added or removed, in the classes that have probes. */
+  readonly methods: readonly string[];
+  /** Source files without probes whose classes differ. */
+  readonly otherFiles: readonly string[];
+  /** How many lines of the target have changed. */
+  readonly lines: number;
+  /** Each as `path:number`. */
+  readonly neverRan: readonly string[];
+  /** They ran, but have a branch that was never taken. */
+  readonly partlyRan: readonly string[];
+}
+
+/** Which scenarios are run. A recorded base brings its own profile, suites and scenarios. */
+export interface SearchOptions {
+  /** What both builds promise; that of the base's adapter when absent. */
+  readonly profile?: Profile | undefined;
+  readonly suites?: readonly Suite[] | undefined;
+  readonly seed?: number | undefined;
+  /** How many scenarios. When absent, as many as fit into the time limit, or else 300. */
+  readonly runs?: number | undefined;
+  /** The most commands that a scenario has. */
+  readonly length?: number | undefined;
+  /** A difference that has been met is still checked after this time, though no longer shrunk. */
+  readonly timeLimitMs?: number | undefined;
+  /** Called after each scenario. */
+  readonly onProgress?: (runs: number) => void;
+}
+
+/** What is compared, and how thoroughly. */
+export interface ComparisonOptions extends SearchOptions {
+  readonly base: Adapter | RecordedBase;
+  readonly target: Adapter;
+  readonly accepted?: readonly Acceptance[] | undefined;
+  /** How many shorter scenarios may be tried for each symptom. */
+  readonly shrinkExecutions?: number | undefined;
+  /** The first scenario that shows a change ends the search. */
+  readonly bail?: boolean | undefined;
+}
+
+/** What a comparison can come to. */
+export const comparisonVerdicts = ['unchanged', 'changed', 'violates', 'unknown'] as const;
+
+/** What two builds, which it names, do differently. Plain JSON; its texts are untrusted. */
+export interface ComparisonResult extends Both<string> {
+  readonly verdict: (typeof comparisonVerdicts)[number];
+  /** Why there is no verdict, or why the search ended early. */
+  readonly reason?: string;
+  readonly profile: string;
+  readonly seed: number;
+  readonly runs: number;
+  readonly commands: number;
+  /** Commands up to the point at which the builds parted. The others are only checked for broken promises. */
+  readonly compared: number;
+  /** Scenarios in which the builds differed only in ids, wording, new columns or the order of rows. */
+  readonly cosmetic: number;
+  /** Scenarios in which they parted by a free choice. */
+  readonly freeChoices: number;
+  /** The worst first. */
+  readonly changes: readonly Change[];
+  /** The acceptances that hold. */
+  readonly accepted: readonly Acceptance[];
+  /** Only where both builds tell their code, as frontends do. */
+  readonly code?: CodeChange;
+  /** What else a reader must know, one sentence each. */
+  readonly remarks: readonly string[];
+}

@@ -1,0 +1,47 @@
+import { inspect } from 'node:util';
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../../adapters/testing/effort.ts';
+import { profileNamed } from '../../../../model/profile.ts';
+import { referenceRules } from '../../../../model/replication/rules.ts';
+import { initialState, step } from '../../../../model/replication/step.ts';
+import { enter, newLedger } from '../../../../properties/questions/index.ts';
+import { firstLook, nextLook } from '../looking.ts';
+import { scopes } from '../scopes.ts';
+import { Histories, type History, leavesHistory } from './history.ts';
+
+const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
+
+describe('histories', () => {
+  for (const scope of sampled(scopes, 2)) {
+    it(`tell in '${scope.name}' what a ledger tells, and are never changed`, { tags: 'long' }, () => {
+      const letters = scope.alphabet.flatMap(({ commands }) => commands);
+      const histories = new Histories();
+      const known = new Map<string, History>();
+      fc.assert(
+        fc.property(fc.array(fc.constantFrom(...letters), { minLength: 5, maxLength: 30 }), (commands) => {
+          const ledger = newLedger();
+          let history = histories.first;
+          let state = initialState(profile, scope.topology);
+          let look = firstLook(state);
+          for (const command of commands) {
+            const result = step(referenceRules, state, command, () => 0);
+            const after = nextLook(result.state, state, look, result.touched);
+            const before = structuredClone(history.ledger);
+            const next = leavesHistory(history, command, result.outcome)
+              ? history
+              : histories.next(history, (copy) => enter(copy, command, result.outcome, after, profile));
+            expect(history.ledger).toEqual(before);
+            enter(ledger, command, result.outcome, after, profile);
+            expect(next.ledger).toEqual(ledger);
+            const text = inspect(ledger, { depth: null });
+            expect(next, 'however the ledger came to hold this').toBe(known.get(text) ?? next);
+            known.set(text, next);
+            [history, state, look] = [next, result.state, after];
+          }
+        }),
+        { numRuns: 15 },
+      );
+    });
+  }
+});

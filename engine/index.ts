@@ -1,0 +1,85 @@
+/** What others may use of this folder; the rest is private. */
+
+export { isUnexcused } from './campaign/bail.ts';
+export { jobsOf, judgedOf, lawsOf, OPENING_RUNS } from './campaign/jobs.ts';
+export type { CampaignOptions, Checkpoint, EarlierCase, Job, Pool, Progress, Shard } from './campaign/options.ts';
+export { coverageFirst } from './campaign/steering/coverageFirst.ts';
+export { sampleFor } from './campaign/steering/sample.ts';
+export { walkOptionsOf } from './campaign/underway.ts';
+export { runJob, wireLawSamples } from './campaign/work.ts';
+export { runCampaign } from './runCampaign.ts';
+export { changesBetween } from './running/changes/changes.ts';
+export { type Failure, type Judge, newJudge } from './running/checker/judge.ts';
+export { sharedDataPlan, tabletPlan } from './running/checker/plan.ts';
+export { probed } from './running/coverage.ts';
+export { type Execution, executeScenario, interruption, type OnStep, runAsync, runSync } from './running/execute.ts';
+export type {
+  Counterexample,
+  Finding,
+  Found,
+  Harm,
+  LastingHarm,
+  Repetition,
+  TraceStep,
+  WithDefaultTimings,
+  Witness,
+} from './running/findings.ts';
+export { findingKey, harmLevels, unshrunk } from './running/findings.ts';
+export { judgeLaw } from './running/laws.ts';
+export { inLanes } from './running/pacing/lanes.ts';
+export { endAfter, isOver } from './running/pacing/timeLimit.ts';
+export { yielding } from './running/pacing/yielding.ts';
+export { Aliases } from './running/timeline/aliases.ts';
+export { rowsOf } from './running/timeline/timeline.ts';
+export type { Alias, Row, Subject, Timeline } from './running/timeline/types.ts';
+export { subjects } from './running/timeline/types.ts';
+export { witness, witnessSync } from './running/witness.ts';
+export { Corpus, type Prefix } from './scenarios/corpus.ts';
+export { campaignDefaults } from './scenarios/defaults.ts';
+export { cutAfter } from './scenarios/edits.ts';
+export { emphases } from './scenarios/emphasis.ts';
+export { drawCommand, drawPlan } from './scenarios/plan.ts';
+export { oneByWeight, oneOf, type Random } from './scenarios/random.ts';
+export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';
+export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
+export { drillCount } from './scenarios/scripts/openings/drills.ts';
+export * from './scenarios/scripts/probes.ts';
+export { seeded, seededForRun } from './scenarios/seeded.ts';
+export { settling } from './scenarios/settling.ts';
+export { restoresFirst } from './scenarios/sharedData/steppedRestores.ts';
+export { drawableSuites, isSharedDataSuite } from './scenarios/suites.ts';
+export { combinations } from './scenarios/swarm/combinations.ts';
+export { excerpt, exploringSwarm, variation } from './scenarios/swarm/exploring.ts';
+export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
+export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
+export { type WalkOptions, walk, walkDrill } from './scenarios/walk.ts';
+export { CommandArbitrary, ScenarioArbitrary, type ScenarioOptions, TopologyArbitrary } from './shrinking/arbitrary.ts';
+export { shrinking } from './shrinking/candidates/shrink.ts';
+export { shrinkingInSteps } from './shrinking/candidates/stepped.ts';
+export { minimize } from './shrinking/minimize.ts';
+export { triedWithDefaultTimings } from './shrinking/recovery/defaultTimings.ts';
+export { harmRank, measureHarm } from './shrinking/recovery/measure.ts';
+export { checked, failsOnSoundSystem } from './tolerating/accusations.ts';
+export {
+  type Deviations,
+  holding,
+  isShownBy,
+  isTolerated,
+  type JudgedDeviation,
+  type JudgedDeviations,
+  type KnownDeviation,
+  unexcusedFacts,
+} from './tolerating/deviation.ts';
+export { mustComeAgain, unconfirmedIn } from './tolerating/doubts.ts';
+export { judgeOf, neededFor } from './tolerating/knowingJudge.ts';
+export { accuses, isNote } from './tolerating/notes.ts';
+export { joined } from './tolerating/occurrences.ts';
+export { releaseOf } from './tolerating/release.ts';
+export type { Campaign } from './tolerating/terms.ts';
+export { tolerate } from './verdict/deviations.ts';
+export { addShrunk, mergeShards } from './verdict/merging.ts';
+export { type Gathered, listedOf, nothingGathered, resultOf } from './verdict/result.ts';
+export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';
+export { addSkipped, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
+export type { CampaignResult, Note, PropertyResult, SituationResult, Tally } from './verdict/types.ts';
+export { isUnfinished, situationsLacking } from './verdict/verdict.ts';

@@ -1,0 +1,47 @@
+import { type Adapter, type Capability, ownTableKinds } from '../../../adapters/adapter.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
+import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';
+import type { Steering } from '../../campaign/steering/steering.ts';
+import { oneOf, type Random } from '../../scenarios/random.ts';
+import type { WalkOptions } from '../../scenarios/walk.ts';
+import { drawMember } from './members.ts';
+import { drawWeather, type Hand } from './weather.ts';
+
+/** So many scenarios share a cluster, and so each of its waits. */
+export const CROWD_SIZE = 24;
+
+/** Among so many a weather is chosen, and each member. */
+const candidates = { weathers: 6, members: 3 };
+
+const ssd: DiskSpec = { ...plainDisk, medium: 'SSD' };
+const disksOfBackends: readonly (readonly DiskSpec[])[] = [
+  [plainDisk, plainDisk],
+  [plainDisk, plainDisk, ssd],
+];
+
+/** A cluster for crowds: the target's own, or one with several disks where it takes any. */
+export function drawCluster({ topology, takesAnyTopology }: Adapter, random: Random): Topology | undefined {
+  if (takesAnyTopology !== true) return topology;
+  const disks = oneOf(random, disksOfBackends);
+  return plainCluster(4 + random.below(2), () => disks);
+}
+
+/** Draws scenarios that can run side by side: each has tables and faults of its own, and all have the same weather. */
+export async function drawCrowd(
+  given: WalkOptions & { readonly topology: Topology; readonly hand?: Hand },
+  size: number,
+  steering: Steering,
+  random: Random,
+): Promise<readonly Scenario[]> {
+  const isAllowed = (capability: Capability): boolean =>
+    given.sharesFaults === true || ownTableKinds.some((kind) => kind === capability);
+  const options = { ...given, capabilities: new Set([...given.capabilities].filter(isAllowed)) };
+  const { weather, scenario: first } = await steering.best(candidates.weathers, () => {
+    const drawn = drawWeather(options.topology, options.capabilities, random, given.hand);
+    return { weather: drawn, scenario: drawMember(options, drawn, random) };
+  });
+  const members = [first];
+  const draw = () => ({ scenario: drawMember(options, weather, random) });
+  while (members.length < size) members.push((await steering.best(candidates.members, draw)).scenario);
+  return members;
+}

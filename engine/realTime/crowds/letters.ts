@@ -1,0 +1,124 @@
+import { ownFaultKinds } from '../../../adapters/adapter.ts';
+import { type FaultWith, faultSwitches } from '../../../model/commands/faults.ts';
+import type { Backend, State } from '../../../model/replication/state.ts';
+import type { CommandKind } from '../../../model/scenario.ts';
+import { type Letter, type Weights, weighed } from '../../scenarios/alphabet.ts';
+import { backendLetters } from '../../scenarios/draws/backends.ts';
+import { loadLetters } from '../../scenarios/draws/loads.ts';
+import { drawReplica, hasTable } from '../../scenarios/draws/places.ts';
+import { statementLetters } from '../../scenarios/draws/statements.ts';
+import { createTableLetter, tableLetters } from '../../scenarios/draws/tables.ts';
+import { advanceFor } from '../../scenarios/draws/time.ts';
+import { oneIn, oneOf, type Random } from '../../scenarios/random.ts';
+import type { WalkOptions } from '../../scenarios/walk.ts';
+
+/** What a member of a crowd does on its own. */
+
+const anyTable = createTableLetter({
+  most: 2,
+  partitions: ['p1', 'p2'],
+  buckets: { least: 1, most: 4 },
+  crowdedOneIn: 30,
+  mostReplicas: 4,
+  mediumOneIn: 10,
+  rowBytes: [],
+});
+
+type OwnFault = (typeof ownFaultKinds)[number];
+
+/** A fault of its own hits the tablets that a member has at that moment, so it makes no more meanwhile. */
+export const createTable: Letter = {
+  ...anyTable,
+  draw: (state, random, serial) => {
+    const command = anyTable.draw(state, random, serial);
+    // With one or two replicas each of them is needed, so that a wrong decision has consequences.
+    return command.do === 'createTable' && oneIn(random, 3)
+      ? { ...command, replicationNum: 1 + random.below(2) }
+      : command;
+  },
+  isEnabled: (state) => anyTable.isEnabled(state) && ownFaultKinds.every((kind) => hitBy(kind, state).length === 0),
+};
+
+/** Ends as often as it begins, so that faults come and go instead of piling up. */
+function ownFault(kind: OwnFault): Letter {
+  return {
+    kind,
+    isEnabled: hasTable,
+    draw: (state, random) => {
+      const hit = hitBy(kind, state);
+      const backend = oneOf(random, hit.length > 0 && oneIn(random, 2) ? hit : state.backends);
+      return { do: kind, backend: backend.name, on: !hit.includes(backend) };
+    },
+  };
+}
+
+function hitBy(kind: OwnFault, { backends }: State): readonly Backend[] {
+  return backends.filter(({ faults }) => faults[faultSwitches[kind]]);
+}
+
+const loseReplica: Letter = {
+  kind: 'loseReplica',
+  isEnabled: hasTable,
+  draw: (state, random) => ({ do: 'loseReplica', ...drawReplica(state, random), leavesRuin: oneIn(random, 2) }),
+};
+
+/** A load that cannot be published takes seconds, for which the whole crowd waits at its next fault. One of those is enough. */
+function unlessPublicationHangs(letter: Letter): Letter {
+  if (letter.kind !== 'load' && letter.kind !== 'commitLoad') return letter;
+  const hangs = ({ loads }: State): boolean => loads.some(({ versions }) => versions.length > 0);
+  return { ...letter, isEnabled: (state) => letter.isEnabled(state) && !hangs(state) };
+}
+
+const weights: Weights & Record<FaultWith<{ scope: 'tablets' }>, number> = {
+  failWrites: 6,
+  stallPublish: 3,
+  failClones: 3,
+  repeatReports: 1,
+  advance: 4,
+  load: 14,
+  query: 8,
+  readReplica: 5,
+  beginLoad: 6,
+  commitLoad: 8,
+  abortLoad: 2,
+  createTable: 2,
+  dropTable: 1,
+  alterWriteQuorum: 2,
+  alterReplicationNum: 6,
+  setReplicaStatus: 7,
+  loseReplica: 2,
+  compact: 2,
+  repairTable: 3,
+  cancelRepair: 2,
+  showReplicaStatus: 3,
+  showReplicaDistribution: 2,
+  showTablets: 4,
+  showTablet: 2,
+  showStatistic: 1,
+  showProc: 3,
+};
+
+const ownLetters = weighed(
+  [
+    advanceFor([1]),
+    createTable,
+    loseReplica,
+    ...ownFaultKinds.map(ownFault),
+    ...backendLetters.filter(({ kind }) => kind === 'compact' || kind === 'setReplicaStatus'),
+    ...loadLetters.map(unlessPublicationHangs),
+    ...tableLetters,
+    ...statementLetters,
+  ].map((letter) => [letter.kind, letter] as const),
+  weights,
+);
+
+/** What every member may do. */
+const indispensable: readonly CommandKind[] = ['load', 'createTable', 'advance'];
+
+/** Most members do without half of the kinds of commands or more. Then the others follow each other closely, as deep bugs need it. */
+export function lettersFor({ capabilities }: WalkOptions, random: Random): readonly Letter[] {
+  const able = ownLetters.filter(({ kind }) => capabilities.has(kind));
+  const keptOneIn = oneOf(random, [1, 2, 2, 3]);
+  const kept = new Set([...new Set(able.map(({ kind }) => kind))].filter(() => oneIn(random, keptOneIn)));
+  return able.filter(({ kind }) => indispensable.includes(kind) || kept.has(kind));
+}

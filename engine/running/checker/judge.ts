@@ -1,0 +1,136 @@
+import type { Observation } from '../../../adapters/adapter.ts';
+import { generalized } from '../../../model/commands/denseCommands.ts';
+import type { Profile } from '../../../model/profile.ts';
+import type { Command, Outcome } from '../../../model/scenario.ts';
+import type { Facts, Property, Say, SharedDataStep, Step } from '../../../properties/questions/index.ts';
+import {
+  enter,
+  enterResidue,
+  enterStory,
+  isOverlapped,
+  newLedger,
+  newStory,
+  openIfLost,
+} from '../../../properties/questions/index.ts';
+import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
+
+/** One divergence of one property, where it was first seen in a run. */
+export interface Failure {
+  readonly property: string;
+  readonly kind: string;
+  readonly message: string;
+  /** Index of the command after which it was seen. */
+  readonly index: number;
+  /** The facts of each way in which it has shown; only where a list of known deviations asks for them. */
+  readonly circumstances?: readonly Facts[];
+  /** That list excuses it in all of those ways. */
+  readonly isKnown?: true;
+}
+
+/** Told of every occurrence of a failure, not only of the first of its kind. */
+export type Hear = (failure: Failure, facts: Facts) => void;
+
+/** Judges one run, step by step. */
+export interface Judge {
+  readonly failures: readonly Failure[];
+  /** How often each property had something to say, by its place in the catalogue. */
+  readonly exercised: Uint32Array;
+  /** How often each property declined to judge, by its id and the reason. */
+  readonly skipped: ReadonlyMap<string, ReadonlyMap<string, number>>;
+  feed(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
+  /** The same when something else has happened meanwhile: what is seen is judged, but not as the command's doing. */
+  feedBlurred(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
+  /** Judges what happened by itself after a command, on a target whose time nobody holds. */
+  pass(before: Observation, after: Observation): void;
+}
+
+/** A judge for one run. */
+export function newJudge(properties: readonly Property[], profile: Profile, hear?: Hear): Judge {
+  const ledger = newLedger();
+  const story = newStory();
+  const failures: Failure[] = [];
+  const exercised = new Uint32Array(properties.length);
+  const skipped = new Map<string, Map<string, number>>();
+  let index = -1;
+  let isRunning = false;
+  let isModelled = true;
+  const sayOf = (property: Property, nth: number): Say => ({
+    exercised: () => {
+      exercised[nth] = (exercised[nth] ?? 0) + 1;
+    },
+    skipped: (reason) => {
+      const reasons = skipped.get(property.id) ?? new Map<string, number>();
+      skipped.set(property.id, reasons.set(reason, (reasons.get(reason) ?? 0) + 1));
+    },
+    violated: (kind, message, facts) => {
+      hear?.({ property: property.id, kind, message, index }, facts ?? {});
+      const known = failures.some((failure) => failure.property === property.id && failure.kind === kind);
+      if (!known) failures.push({ property: property.id, kind, message, index });
+    },
+  });
+  // A run is about one kind of cluster, and shrinking makes thousands of short ones.
+  let tablets: Plan<Step> | undefined;
+  let sharedData: Plan<SharedDataStep> | undefined;
+  const take = (
+    how: 'judge' | 'judgeSeen',
+    command: Command,
+    outcome: Outcome,
+    before: Observation,
+    after: Observation,
+  ): void => {
+    isModelled &&= command.do !== 'unmodelled';
+    if (!isModelled) return;
+    if (before.sharedData === undefined || after.sharedData === undefined) {
+      const isReal = isRunning || after.witnessed !== undefined;
+      const known = isReal ? openIfLost(ledger, command, outcome, before) : outcome;
+      const step = {
+        index,
+        command: generalized(command, known),
+        issued: command,
+        outcome: known,
+        before,
+        after,
+        ledger,
+        profile,
+      };
+      tablets ??= tabletPlan(properties, sayOf, profile);
+      const isBlurred = isReal && !isRunning && isOverlapped(step);
+      tablets[isBlurred ? 'judgeSeen' : how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
+      if (isReal) enterResidue({ ...step, isReal });
+      enter(ledger, command, known, after, profile);
+      return;
+    }
+    const step = {
+      index,
+      command,
+      outcome,
+      before: before.sharedData,
+      after: after.sharedData,
+      beforeMs: before.nowMs,
+      afterMs: after.nowMs,
+      story,
+      profile,
+    };
+    sharedData ??= sharedDataPlan(properties, sayOf, profile);
+    sharedData[how](isRunning ? { ...step, isRunning } : step);
+    enterStory(story, step);
+  };
+  return {
+    failures,
+    exercised,
+    skipped,
+    feed: (command, outcome, before, after) => {
+      index += 1;
+      take('judge', command, outcome, before, after);
+    },
+    feedBlurred: (command, outcome, before, after) => {
+      index += 1;
+      take('judgeSeen', command, outcome, before, after);
+    },
+    pass: (before, after) => {
+      isRunning = true;
+      const seconds = (after.nowMs - before.nowMs) / 1000;
+      take('judge', { do: 'advance', seconds }, { kind: 'done' }, before, after);
+    },
+  };
+}

@@ -1,0 +1,91 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import type { AsyncAdapter, Code } from '../../adapters/adapter.ts';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
+import type { CampaignOptions, Checkpoint } from '../campaign/options.ts';
+import { runCampaign } from '../runCampaign.ts';
+import { Corpus } from '../scenarios/corpus.ts';
+import { seeded } from '../scenarios/seeded.ts';
+import { walk, walkOn } from '../scenarios/walk.ts';
+import { mergeShards } from '../verdict/merging.ts';
+
+const profile = profiles['documented-3.4'];
+const reference = memoryAdapter(profile);
+const { capabilities } = reference;
+const drawing = { profile, suite: 'replication', length: 12, capabilities };
+const kinds = [...capabilities];
+const line = { number: 1, digest: 0, targets: [], probe: kinds.length, branches: [...kinds.keys()] };
+const code: Code = { methods: [{ file: 'A.java', name: 'A.a', digest: 0, lines: [line] }], others: {} };
+
+/** A campaign on a target that has a branch for each kind of command. The first scenario is slow, so that others overtake it. */
+async function campaign(jobs: number, more: Partial<CampaignOptions> = {}, hasProbes = true) {
+  const [played, checkpoints]: [(readonly Command[])[], Checkpoint[]] = [[], []];
+  const open: AsyncAdapter['open'] = async (topology, commands = []) => {
+    for (let left = played.push(commands) === 1 ? 200 : 1; left > 0; left -= 1) await turn();
+    const session = reference.open(topology);
+    return {
+      apply: async (command, choices) => session.apply(command, choices),
+      observe: async () => session.observe(),
+      hits: async () => new Map(commands.map((each, nth) => [kinds.indexOf(each.do), nth + 1] as const).reverse()),
+      close: async () => undefined,
+    };
+  };
+  const adapter: AsyncAdapter = {
+    ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities, open },
+    ...{ law: async (call) => reference.law(call), close: async () => undefined },
+    stepping: {
+      ...{ jobs, startMs: 0, repeated: () => 0, afresh: () => expect.unreachable() },
+      ...(hasProbes && { code: async () => code }),
+    },
+  };
+  const result = await runCampaign({
+    ...{ adapter, profile, suites: ['replication'], properties: [], seed: 1, runs: 110, length: 8 },
+    ...{ shrinkExecutions: 0, timeLimitMs: undefined, unsteeredRuns: 60, ...more },
+    onCheckpoint: (checkpoint) => checkpoints.push(JSON.parse(JSON.stringify(checkpoint))),
+  });
+  const reached = new Set(played.flat().map((each) => each.do));
+  return { result, checkpoints, reached, played: played.map((each) => JSON.stringify(each)).sort() };
+}
+
+test('coverage decides scenarios, and they are the same for any jobs and after a checkpoint', {
+  tags: 'long',
+}, async () => {
+  const [alone, together, unsteered] = [await campaign(1), await campaign(3), await campaign(1, {}, false)];
+  expect(alone.result.branches).toEqual({ reached: alone.reached.size, total: kinds.length });
+  expect(unsteered.result.branches).toBeUndefined();
+  expect(unsteered.played).not.toEqual(alone.played);
+  expect((await campaign(1, { unsteeredRuns: 110 })).played).toEqual(unsteered.played);
+  expect([together.result, together.played]).toEqual([alone.result, alone.played]);
+  for (const resumed of together.checkpoints.filter((_, nth) => nth === 4 || nth === 12)) {
+    const rest = await campaign(2, { resumed });
+    expect(resumed.open).not.toEqual([]);
+    expect(rest.result).toEqual(alone.result);
+    expect(alone.played).toEqual(expect.arrayContaining(rest.played));
+  }
+});
+
+test('merged shards have the branches that any of them has reached', async () => {
+  const shards = await Promise.all([1, 2].map((index) => campaign(2, { runs: 35, shard: { index, count: 2 } })));
+  const { coverage } = mergeShards(shards.flatMap(({ checkpoints }) => checkpoints.at(-1)?.tally ?? []));
+  expect(coverage?.corpus.size).toBe(new Set(shards.flatMap(({ reached }) => [...reached])).size);
+});
+
+test('a prefix weighs less with each run that hits its probe, and nothing after eight', () => {
+  const [corpus, scenario] = [new Corpus(), walk(drawing, seeded(1))];
+  for (let run = 100; run > 0; run -= 1)
+    corpus.add(run, scenario, new Map([[run % 10 === 0 ? 1 : 2, run % 10 === 0 ? 5 : 0]]), [1, 2]);
+  expect(corpus.prefixes(19)).toEqual([{ scenario, length: 5, weight: 64 }]);
+  expect(corpus.prefixes(20).map(({ weight }) => weight)).toEqual([16, 16]);
+  expect(corpus.prefixes(80)).toEqual([]);
+});
+
+test('a continuation repeats the prefix with its decisions, and then goes another way', () => {
+  const parent = walk(drawing, seeded(2));
+  const { topology, commands, choices } = walkOn(parent, 6, drawing, seeded(3)) ?? expect.unreachable();
+  expect(choices.slice(0, 6).flat()).not.toEqual([]);
+  expect(choices.slice(0, 6)).toEqual(parent.choices.slice(0, 6));
+  expect([topology, commands.slice(0, 6)]).toEqual([parent.topology, parent.commands.slice(0, 6)]);
+  expect(commands.slice(6, 9)).not.toEqual(parent.commands.slice(6, 9));
+});

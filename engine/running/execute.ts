@@ -1,0 +1,148 @@
+import { type Adapter, type Crowd, type Observation, TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import type { Profile } from '../../model/profile.ts';
+import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
+import type { Property } from '../../properties/questions/index.ts';
+import { changesBetween } from './changes/changes.ts';
+import { type Failure, type Judge, newJudge } from './checker/judge.ts';
+import type { TraceStep } from './findings.ts';
+import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
+import { stepInSimulation, stepInVirtualTime, stepsInRealTime } from './steps.ts';
+import { crashesOn } from './wallClock/crashes.ts';
+import { withTasksInHand } from './wallClock/inHand.ts';
+
+/** What one scenario showed. */
+export interface Execution {
+  readonly failures: readonly Failure[];
+  /** By property id. */
+  readonly exercised: ReadonlyMap<string, number>;
+  /** Commands that were answered. */
+  readonly executed: number;
+  readonly trace: readonly TraceStep[];
+  /** Why the run ended early; what came after could not be judged. */
+  readonly interrupted?: { readonly fault: string; readonly message: string };
+}
+
+/** Told of each step as it is judged; `stop` ends the run. */
+export type OnStep = (
+  command: Command,
+  outcome: Outcome,
+  before: Observation,
+  after: Observation,
+) => 'stop' | undefined;
+
+/** A running cluster takes about so long until it has another leader, and cannot be broken off meanwhile. */
+const ELECTION_MS = 15_000;
+
+const noChoices: readonly number[] = [];
+
+/** Runs a scenario on an adapter that answers at once; the judge keeps what it finds. */
+export function runSync(
+  adapter: Extract<Adapter, { mode: 'sync' }>,
+  scenario: Scenario,
+  judge: Judge,
+  onStep?: OnStep,
+): void {
+  const session = adapter.open(scenario.topology);
+  let before = session.observe();
+  for (let nth = 0; nth < scenario.commands.length; nth += 1) {
+    const command = scenario.commands[nth];
+    if (command === undefined) return;
+    const outcome = session.apply(command, scenario.choices[nth] ?? noChoices);
+    const after = session.observe();
+    judge.feed(command, outcome, before, after);
+    if (onStep?.(command, outcome, before, after) === 'stop') return;
+    before = after;
+  }
+}
+
+/**
+ * Runs a scenario on an adapter behind a wire. Rejects with a TargetError when the conversation breaks.
+ *
+ * @param endMs when the scenario is broken off: the command that is under way then is the last one.
+ * @param isForeseen whether the target may work ahead of the judge. Not where `onStep` stops the run.
+ * @param crowd those with which it shares the cluster.
+ */
+export async function runAsync(
+  adapter: Extract<Adapter, { mode: 'async' }>,
+  scenario: Scenario,
+  judge: Judge,
+  onStep?: OnStep,
+  endMs: EndMs = never,
+  isForeseen = false,
+  crowd?: Crowd,
+): Promise<void> {
+  const opened = await adapter.open(scenario.topology, scenario.commands, crowd);
+  const isStill = adapter.capabilities.has('virtualTime');
+  const session = isStill ? opened : withTasksInHand(opened);
+  const crashes = isStill ? undefined : crashesOn(adapter);
+  const stillStep = adapter.stepping === undefined ? stepInVirtualTime : stepInSimulation;
+  const take = crashes === undefined ? stillStep : stepsInRealTime(crashes);
+  if (isStill && isForeseen) session.foresee?.(scenario);
+  try {
+    let before = await session.observe();
+    for (const [nth, given] of scenario.commands.entries()) {
+      if (isOver(!isStill && given.do === 'changeLeader' ? endMs - ELECTION_MS : endMs)) break;
+      const command = isStill ? given : waitingUntil(endMs, given);
+      const step = await take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
+      if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') break;
+      before = step.after;
+    }
+    // A known deviation accuses nobody, so a running cluster need not vouch for it.
+    const findings = judge.failures.filter(({ isKnown }) => isStill || isKnown !== true);
+    await session.confirm?.(findings.map(({ property, kind }) => `${property} ${kind}`));
+  } finally {
+    await session.close().catch(() => undefined);
+    crashes?.leave();
+  }
+}
+
+/** Nobody waits for what would come after the end. */
+function waitingUntil(endMs: EndMs, command: Command): Command {
+  if (command.do !== 'advance') return command;
+  const leftSeconds = Math.ceil((endMs - performance.now()) / 1000);
+  return leftSeconds < command.seconds ? { ...command, seconds: Math.max(1, leftSeconds) } : command;
+}
+
+/** Runs one scenario on any adapter and tells what it showed, with a trace. */
+export async function executeScenario(
+  adapter: Adapter,
+  scenario: Scenario,
+  properties: readonly Property[],
+  profile: Profile,
+): Promise<Execution> {
+  const judge = newJudge(properties, profile);
+  const trace: TraceStep[] = [];
+  const onStep: OnStep = (command, outcome, before, after) => {
+    trace.push({ command, outcome, nowMs: after.nowMs, changes: changesBetween(before, after) });
+    return undefined;
+  };
+  let isReliable = true;
+  const interrupted = await interruption(async () => {
+    try {
+      if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
+      else await runAsync(adapter, scenario, judge, onStep);
+    } catch (error) {
+      isReliable = !(error instanceof UnreliableError);
+      throw error;
+    }
+  });
+  const exercised = new Map(properties.map((property, nth) => [property.id, judge.exercised[nth] ?? 0]));
+  const execution = { failures: isReliable ? judge.failures : [], exercised, executed: trace.length, trace };
+  return interrupted === undefined ? execution : { ...execution, interrupted };
+}
+
+/** What a broken conversation says of itself; anything else that is thrown is a defect of the kit and goes on. */
+export async function interruption(
+  run: () => Promise<void>,
+): Promise<{ readonly fault: string; readonly message: string } | undefined> {
+  try {
+    await run();
+    return undefined;
+  } catch (error) {
+    if (error instanceof TargetError) return { fault: error.fault, message: error.message };
+    throw error;
+  }
+}
+
+/** Told of each step of a scenario once it is judged. */
+export type Follow = (judge: Judge, before: Observation, after: Observation, command: Command) => void;

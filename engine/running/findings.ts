@@ -1,0 +1,158 @@
+import type { Outcome, Scenario } from '../../model/scenario.ts';
+import type { Basis, Facts, Property } from '../../properties/questions/index.ts';
+import { cutAfter } from '../scenarios/edits.ts';
+import type { Failure } from './checker/judge.ts';
+import type { Timeline } from './timeline/types.ts';
+
+/** A failure as it is told apart from others: its property, and in which way that failed. */
+export interface Finding {
+  readonly property: string;
+  readonly kind: string;
+}
+
+/** A failure as a campaign met it. */
+export interface Found {
+  readonly failure: Failure;
+  readonly scenario: Scenario;
+  readonly run: number;
+  /** Of all runs with this failure, the one that did the most harm; absent while none did any. */
+  readonly worst?: Harmful;
+  /** The sound system that fails alike in this scenario. */
+  readonly soundSystem?: string;
+  /** Only of a failure that must come again to count: the later runs that were its chance, and those that have shown it. */
+  readonly repetition?: Repetition;
+}
+
+/** A run in which clients suffered. */
+export interface Harmful {
+  readonly scenario: Scenario;
+  readonly run: number;
+  readonly harm: Harm;
+}
+
+/** A scenario that was run again to see whether it fails in the same way. */
+export interface Repetition {
+  readonly runs: number;
+  readonly failures: number;
+}
+
+/** What broke, with the shortest scenario that shows it. */
+export interface Counterexample {
+  readonly property: string;
+  readonly clauses: readonly string[];
+  /** The kind of divergence; shrinking never leaves it. */
+  readonly kind: string;
+  readonly message: string;
+  /** What the demand rests on, where its property says so. */
+  readonly basis?: Basis;
+  /** The sound system that fails alike: the kit is at fault, not the target. */
+  readonly soundSystem?: string;
+  /** A law is broken by its questions, everything else by a scenario. */
+  readonly evidence:
+    | { readonly form: 'law'; readonly calls: readonly { law: string; args: readonly unknown[]; answer: unknown }[] }
+    | ({ readonly form: 'scenario' } & Witness);
+  /** The other failures that the same evidence shows. */
+  readonly alsoShows?: readonly Finding[];
+  /** A scenario with the same failure that does more harm than the shortest. */
+  readonly worst?: Witness & { readonly harm: Harm };
+  /** What is left of it long after the faults have ended. Only a target with a virtual clock can be asked. */
+  readonly harm?: LastingHarm;
+  /** Only of a stepped frontend. */
+  readonly withDefaultTimings?: WithDefaultTimings;
+  /** Length of the scenario as it was found. */
+  readonly foundCommands: number;
+  /** In which run, from 1; 0 for a case of an earlier campaign. */
+  readonly foundRun: number;
+  readonly shrinkExecutions: number;
+  /** How often the scenario failed again, on a target whose time passes by itself; absent where every run is the same. */
+  readonly repetition?: Repetition;
+  /** It may be an accident of timing, and has not come again: it is not held against the target. */
+  readonly unconfirmed?: true;
+  /** The facts of each way in which it has shown; only where the campaign was given known deviations. */
+  readonly circumstances?: readonly Facts[];
+  /** What the system's log had of exceptions when it first showed, a few lines each. */
+  readonly exceptions?: readonly string[];
+  /** It is a known deviation of the target. */
+  readonly tolerated?: true;
+}
+
+/** A scenario, and what a client saw of it. */
+export interface Witness {
+  readonly scenario: Scenario;
+  readonly trace: readonly TraceStep[];
+  readonly timeline?: Timeline;
+}
+
+/** One step of the narrated trace. */
+export interface TraceStep {
+  readonly command: Scenario['commands'][number];
+  readonly outcome: Outcome;
+  /** The target's clock after the step, in milliseconds. */
+  readonly nowMs: number;
+  /** What a client saw change, in short lines. */
+  readonly changes: readonly string[];
+}
+
+/** What clients suffer in a scenario, beyond what they would on the reference. */
+export interface Harm {
+  /** Acknowledged loads that a query has missed. */
+  readonly lostLoads: number;
+  /** The longest time for which a table refused loads. */
+  readonly outageMs: number;
+}
+
+/** How a cluster can come out of a scenario, the worst first. */
+export const harmLevels = ['lost for good', 'stuck', 'healed'] as const;
+
+/** What is left of a scenario when every fault has ended and the cluster has had time to recover. */
+export interface LastingHarm {
+  /** `lost for good`: acknowledged rows, or objects of the catalog, are nowhere any more. `stuck`: something else is still wrong. */
+  readonly level: (typeof harmLevels)[number];
+  /** How long the kit has waited before it asked. */
+  readonly waitedSeconds: number;
+  /** The first few things that are wrong, losses first. */
+  readonly symptoms: readonly string[];
+  /** Further things are wrong that no system could have avoided in this scenario. */
+  readonly hasUnavoidable?: true;
+}
+
+/** Whether a finding shows with StarRocks' default timings, in place of the kit's shorter ones. */
+export interface WithDefaultTimings {
+  /** With how many lengths of its waits it was tried. */
+  readonly tries: number;
+  /** The one that shows it; absent if none has. */
+  readonly scenario?: Scenario;
+}
+
+/** What tells a finding from all others. */
+export function findingKey({ property, kind }: Finding): string {
+  return `${property}: ${kind}`;
+}
+
+/** Whether a failure must come again, and has not. */
+export function isInDoubt({ repetition }: Found): boolean {
+  return repetition?.failures === 0;
+}
+
+/** A failure as it was met, before it is shrunk. Its steps end at the violation; one in doubt keeps all, as its repetitions do. */
+export function unshrunk(found: Found, properties: readonly Property[]): Counterexample {
+  const { failure, scenario, run, soundSystem, repetition } = found;
+  return {
+    property: failure.property,
+    clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
+    kind: failure.kind,
+    message: failure.message,
+    evidence: {
+      form: 'scenario',
+      scenario: isInDoubt(found) ? scenario : cutAfter(scenario, failure.index),
+      trace: [],
+    },
+    foundCommands: scenario.commands.length,
+    foundRun: run,
+    shrinkExecutions: 0,
+    ...(soundSystem === undefined ? {} : { soundSystem }),
+    ...(repetition === undefined ? {} : { repetition }),
+    ...(isInDoubt(found) ? { unconfirmed: true } : {}),
+    ...(failure.circumstances === undefined ? {} : { circumstances: failure.circumstances }),
+  };
+}

@@ -1,0 +1,55 @@
+import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { changesBetween } from './changes/changes.ts';
+import type { Judge } from './checker/judge.ts';
+import { type Execution, interruption, type OnStep, runAsync, runSync } from './execute.ts';
+import type { TraceStep, Witness } from './findings.ts';
+import { PROBED_UP_TO, probesBefore } from './timeline/probes.ts';
+import { type Sample, timelineOf } from './timeline/timeline.ts';
+
+/** A timeline covers so many commands at the end of a scenario. */
+const STEPS_KEPT = 300;
+
+/** Runs a scenario and notes all that a client sees; the judge keeps what it finds. A target that breaks off leaves what was seen. */
+export async function witness(
+  adapter: Adapter,
+  scenario: Scenario,
+  judge: Judge,
+): Promise<Required<Witness> & { readonly interrupted?: Execution['interrupted'] }> {
+  if (adapter.mode === 'sync') return witnessSync(adapter, scenario, judge);
+  const { trace, samples, onStep } = notes(scenario);
+  const interrupted = await interruption(() => runAsync(adapter, scenario, judge, onStep));
+  const clock = adapter.capabilities.has('virtualTime') ? {} : ({ isRealTime: true } as const);
+  return { scenario, trace, timeline: { ...timelineOf(samples, false), ...clock }, interrupted };
+}
+
+/**
+ * The same on a target that answers at once.
+ *
+ * @param isFine whether to look into the commands that wait.
+ */
+export function witnessSync(
+  adapter: SyncAdapter,
+  scenario: Scenario,
+  judge: Judge,
+  isFine = scenario.commands.length <= PROBED_UP_TO && adapter.capabilities.has('virtualTime'),
+): Required<Witness> {
+  const { trace, samples, onStep } = notes(scenario);
+  runSync(adapter, scenario, judge, onStep);
+  const all = isFine ? samples.flatMap((end) => [...probesBefore(end, adapter, scenario), end]) : samples;
+  return { scenario, trace, timeline: timelineOf(all, isFine) };
+}
+
+function notes({ commands }: Scenario): { trace: TraceStep[]; samples: Sample[]; onStep: OnStep } {
+  const trace: TraceStep[] = [];
+  const samples: Sample[] = [];
+  const onStep: OnStep = (command, outcome, before, after) => {
+    const step = trace.push({ command, outcome, nowMs: after.nowMs, changes: changesBetween(before, after) });
+    if (step <= commands.length - STEPS_KEPT) return undefined;
+    // Where time passes by itself, the target is looked at once more before each command.
+    if (samples.at(-1)?.seen !== before) samples.push({ step: step - 1, seen: before });
+    samples.push({ step, seen: after });
+    return undefined;
+  };
+  return { trace, samples, onStep };
+}

@@ -1,0 +1,91 @@
+import type { SnapshotInterval } from '../../../model/snapshot/interval.ts';
+import type { SharedDataState } from '../../../model/snapshot/state.ts';
+import type { Emphasis, Start } from '../alphabet.ts';
+import { oneIn, oneOf, type Random } from '../random.ts';
+import { drawVolume, isOff, isOn, isUp, type SharedDataLetter } from './places.ts';
+import { switchLetters } from './switches.ts';
+import { timeLetters } from './time.ts';
+
+/** Mostly short ones, so that many jobs fit into a scenario; the last two must be refused. */
+const intervals: readonly SnapshotInterval[] = [
+  ...[10, 15, 20, 30, 45].map((value) => ({ value, unit: 'SECOND' })),
+  ...[1, 1, 2].map((value) => ({ value, unit: 'MINUTE' })),
+  ...['HOUR', 'DAY', 'WEEK'].map((unit) => ({ value: 2, unit })),
+  { value: 0, unit: 'SECOND' },
+  { value: 1, unit: 'MONTH' },
+];
+
+const turnOnWithInterval: SharedDataLetter = {
+  kind: 'alterSnapshotInterval',
+  isEnabled: isOff,
+  draw: (state, random) => ({
+    do: 'enableSnapshots',
+    interval: oneOf(random, intervals),
+    ...(oneIn(random, 2) ? {} : { volume: drawVolume(state, random) }),
+  }),
+};
+
+const alterInterval: SharedDataLetter = {
+  kind: 'alterSnapshotInterval',
+  isEnabled: isUp,
+  draw: (_state, random) => ({ do: 'alterSnapshotInterval', interval: oneOf(random, intervals) }),
+};
+
+const showStatus: SharedDataLetter = {
+  kind: 'showSnapshotStatus',
+  isEnabled: isUp,
+  draw: () => ({ do: 'showSnapshotStatus' }),
+};
+
+/** Hosts that the cluster has, had before a restore, or never had. */
+const addNode: SharedDataLetter = {
+  kind: 'addNode',
+  isEnabled: ({ isUp: isAnswering, launched }) => isAnswering && launched.length > 0,
+  draw: (_state, random) => {
+    const role = oneOf(random, ['follower', 'observer', 'computeNode'] as const);
+    return { do: 'addNode', role, host: `${role === 'computeNode' ? 'cn' : 'fe'}${2 + random.below(4)}` };
+  },
+};
+
+const otherDefault: SharedDataLetter = {
+  kind: 'setDefaultVolume',
+  isEnabled: isUp,
+  draw: ({ meta }) => ({ do: 'setDefaultVolume', volume: meta.volumes.at(-1)?.name ?? '' }),
+};
+const dropBuiltIn: SharedDataLetter = {
+  kind: 'dropVolume',
+  isEnabled: isUp,
+  draw: ({ builtinVolume }) => ({ do: 'dropVolume', volume: builtinVolume }),
+};
+const turnOnNameless: SharedDataLetter = {
+  kind: 'enableSnapshots',
+  isEnabled: isOff,
+  draw: () => ({ do: 'enableSnapshots' }),
+};
+
+function times(count: number, letter: SharedDataLetter): readonly SharedDataLetter[] {
+  return Array.from({ length: count }, () => letter);
+}
+
+/** The emphasis with the statements of the edition 4.0, and now and then with another default volume than the built-in one. */
+export function withEdition(emphasis: Emphasis<SharedDataState>): Emphasis<SharedDataState> {
+  const more = [
+    ...times(10, turnOnWithInterval),
+    ...times(3, { ...alterInterval, isEnabled: isOn }),
+    alterInterval,
+    ...times(8, showStatus),
+    ...times(emphasis.suite === 'restore' ? 6 : 1, addNode),
+  ];
+  const start = (random: Random): Start<SharedDataState> => {
+    const { topology, opening } = emphasis.start(random);
+    if (emphasis.suite === 'restore' || !oneIn(random, 4)) return { topology, opening };
+    const volumes = [switchLetters.createVolume, otherDefault, ...(oneIn(random, 3) ? [dropBuiltIn] : [])];
+    return { topology, opening: [...volumes, timeLetters.setInterval, turnOnNameless] };
+  };
+  return {
+    ...emphasis,
+    letters: [...emphasis.letters, ...more],
+    calmLetters: [...emphasis.calmLetters, ...more],
+    start,
+  };
+}

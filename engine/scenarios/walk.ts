@@ -1,0 +1,101 @@
+import { tabletRuns } from '../../model/replication/recall.ts';
+import { referenceRules } from '../../model/replication/rules.ts';
+import type { State } from '../../model/replication/state.ts';
+import { initialState, step } from '../../model/replication/step.ts';
+import type { Command, Scenario } from '../../model/scenario.ts';
+import { just } from './alphabet.ts';
+import { type Drawn, follow } from './course.ts';
+import { drawPlan, type Plan, type PlanOptions } from './plan.ts';
+import type { Random } from './random.ts';
+import { drillOf } from './scripts/openings/drills.ts';
+import { settling } from './settling.ts';
+import { walkSharedData } from './sharedData/walk.ts';
+import { drawSuite, isSharedDataSuite } from './suites.ts';
+
+/** What scenarios are drawn from. */
+export interface WalkOptions extends PlanOptions {
+  /** The suites that are judged, with commas between; each scenario is mostly about one of them. */
+  readonly suite: string;
+  /** The kit plays the backends of the target. */
+  readonly sharesFaults?: boolean;
+}
+
+/**
+ * Draws a scenario by walking the model: each command is drawn among those that are enabled in the state that the
+ * earlier ones lead to, and so are the decisions that the specification leaves open.
+ *
+ * @param suite what it is mostly about.
+ * @throws RangeError when a suite is unknown.
+ */
+export function walk(
+  options: WalkOptions,
+  random: Random,
+  suite = drawSuite(options.suite, options.capabilities, random),
+): Scenario {
+  const drawn = isSharedDataSuite(suite)
+    ? walkSharedData(suite, options, random)
+    : walkTablets(drawPlan(suite, options, random), options, random);
+  return { profile: options.profile.name, suite: options.suite, ...drawn };
+}
+
+/**
+ * A scenario that opens with a drill, or undefined when the target cannot play the one whose turn it is.
+ *
+ * @param turn counts the drills of a campaign.
+ */
+export function walkDrill(options: WalkOptions, random: Random, turn: number): Scenario | undefined {
+  const drill = drillOf(options, random, turn);
+  if (drill === undefined) return undefined;
+  const { suite, topology, opening, isAll } = drill;
+  const drawn = drawPlan(suite, options, random);
+  const length = Math.min(options.length, Math.max(opening.length, isAll ? 0 : drawn.length));
+  const plan = { ...drawn, topology, opening, length, settles: drawn.settles && !isAll };
+  return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
+}
+
+/** A scenario that begins with the first `length` steps of another, and goes on by a new plan. There is none for shared data. */
+export function walkOn(parent: Scenario, length: number, options: WalkOptions, random: Random): Scenario | undefined {
+  const { topology, commands, choices } = parent;
+  const suite = drawSuite(options.suite, options.capabilities, random);
+  if (topology.sharedData !== undefined || isSharedDataSuite(suite)) return undefined;
+  const opening = commands.slice(0, length).map(just);
+  const plan = { ...drawPlan(suite, options, random), topology, opening, length: options.length };
+  // The opening draws nothing but the model's decisions, which its later commands rely on.
+  const decided = choices.slice(0, length).flat();
+  const repeating: Random = { below: (count) => (decided.shift() ?? random.below(count)) % count };
+  return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, repeating) };
+}
+
+/**
+ * Follows a plan through the model of replicated tablets.
+ * @param end gives the commands with which it settles
+ */
+export function walkTablets(
+  plan: Plan,
+  options: PlanOptions,
+  random: Random,
+  end = (state: State, _soFar: readonly Command[]): readonly Command[] =>
+    settling(state, plan.suite, options.capabilities),
+): Drawn {
+  const { profile } = options;
+  const machine = {
+    start: initialState(profile, plan.topology),
+    step: step.bind(undefined, referenceRules),
+    runs: tabletRuns,
+  };
+  return follow(
+    plan,
+    options,
+    machine,
+    random,
+    ({ state, commands, take }) => {
+      for (const command of end(state, commands)) take(command);
+    },
+    hasNoBackend,
+  );
+}
+
+/** The last backend may leave by itself once it is emptied; nothing is left to draw commands about. */
+function hasNoBackend({ backends }: State): boolean {
+  return backends.length === 0;
+}

@@ -1,0 +1,123 @@
+import { type Adapter, TargetError } from '../../adapters/adapter.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { Failure } from '../running/checker/judge.ts';
+import { runAsync, runSync } from '../running/execute.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
+import { unshrunk } from '../running/findings.ts';
+import { isOver, never } from '../running/pacing/timeLimit.ts';
+import { yielding } from '../running/pacing/yielding.ts';
+import { witness } from '../running/witness.ts';
+import { cutAfter } from '../scenarios/edits.ts';
+import { judgeOf, neededFor } from '../tolerating/knowingJudge.ts';
+import { ScenarioArbitrary } from './arbitrary.ts';
+import { budgetFor } from './budget.ts';
+import type { MinimizeOptions } from './options.ts';
+
+/** Shrinks what was found and tells it as a counterexample. */
+export async function minimize(found: Found, options: MinimizeOptions): Promise<Counterexample> {
+  const start = cutAfter(found.scenario, found.failure.index);
+  const { scenario, executions } = await shrunk(start, found, narrowed(options, found));
+  return { ...(await witnessed(scenario, found, options)), shrinkExecutions: executions };
+}
+
+/** In memory, judging costs more than running: candidates are judged by the failed property alone, and only the last by all. */
+function narrowed(options: MinimizeOptions, { failure }: Found): MinimizeOptions {
+  if (options.adapter.mode === 'async') return options;
+  const needed = neededFor(failure.property, options.known);
+  return { ...options, properties: options.properties.filter(({ id }) => needed.has(id)) };
+}
+
+/** Runs a failing scenario once more, to tell it step by step; behind a wire only while there is time for it. */
+export async function witnessed(scenario: Scenario, found: Found, options: MinimizeOptions): Promise<Counterexample> {
+  const { adapter, properties, endMs = never } = options;
+  const judge = judgeOf(options, properties);
+  const { interrupted: _, ...seen } =
+    options.isUntold === true || (adapter.mode === 'async' && isOver(endMs))
+      ? { scenario, trace: [], interrupted: undefined }
+      : await witness(adapter, scenario, judge);
+  const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;
+  const others = judge.failures.filter((other) => other !== failure);
+  for (const other of others) options.onOther?.({ failure: other, scenario, run: found.run });
+  return {
+    ...unshrunk({ ...found, failure }, properties),
+    evidence: { form: 'scenario', ...seen },
+    alsoShows: others.map(({ property, kind }) => ({ property, kind })),
+  };
+}
+
+async function shrunk(
+  start: Scenario,
+  found: Found,
+  options: MinimizeOptions,
+): Promise<{ scenario: Scenario; executions: number }> {
+  const { profile, ownCommands, adapter } = options;
+  const drawn = { profile, suite: start.suite, length: start.commands.length, capabilities: adapter.capabilities };
+  const arbitrary = new ScenarioArbitrary({
+    ...drawn,
+    ownCommands,
+    keepsSense: true,
+    isDense: adapter.stepping !== undefined,
+  });
+  let simpler = arbitrary.shrink(start);
+  const yieldNowAndThen = yielding();
+  const { most, isPromising, limitMs } = budgetFor(start, found, options);
+  const endMs = Math.min(options.endMs ?? never, performance.now() + limitMs);
+  let best = start;
+  let executions = 0;
+  while (executions < options.executions && best.commands.length > (options.shortEnough ?? 0) && !isOver(endMs)) {
+    // Several are tried at once, because most do not fail.
+    const values = nextOf(simpler, Math.min(most, options.executions - executions));
+    const candidates = values.map(({ value }) => value);
+    if (candidates.length === 0) break;
+    const tried = candidates.map((candidate) => isPromising(candidate));
+    const failed = await Promise.all(
+      candidates.map((candidate, nth) => tried[nth] === true && failsAgain(candidate, found, options)),
+    );
+    executions += tried.filter(Boolean).length;
+    const better = values[failed.indexOf(true)];
+    if (better !== undefined) {
+      best = better.value;
+      simpler = arbitrary.shrink(best, better.context);
+      options.onBetter?.(best);
+    }
+    await yieldNowAndThen();
+  }
+  return { scenario: best, executions };
+}
+
+function nextOf<T>(values: Iterator<T>, most: number): readonly T[] {
+  const taken: T[] = [];
+  while (taken.length < most) {
+    const next = values.next();
+    if (next.done) break;
+    taken.push(next.value);
+  }
+  return taken;
+}
+
+/** Whether the candidate fails as the original did: the same property in the same way. */
+export async function failsAgain(candidate: Scenario, found: Found, options: MinimizeOptions): Promise<boolean> {
+  const judge = judgeOf(options, options.properties);
+  const isSeen = (): boolean => judge.failures.some((failure) => isSame(failure, found.failure));
+  const untilSeen = (): 'stop' | undefined => (isSeen() ? 'stop' : undefined);
+  try {
+    if (options.adapter.mode === 'sync') runSync(options.adapter, candidate, judge, untilSeen);
+    else await runAsync(options.adapter, candidate, judge, untilSeen, options.endMs);
+  } catch (error) {
+    if (!(error instanceof TargetError && mayGoOnAfter(error.fault, options.adapter))) throw error;
+  }
+  for (const other of judge.failures) {
+    if (!isSame(other, found.failure)) options.onOther?.({ failure: other, scenario: candidate, run: found.run });
+  }
+  return isSeen() && options.isFalseAlarm?.(candidate) !== true;
+}
+
+/** A wrong answer or an exception spoils one scenario only, where each gets a cluster of its own. Other faults mean that the target is gone. */
+export function mayGoOnAfter(fault: string, { capabilities }: Adapter): boolean {
+  return (fault === 'nonsense' || fault === 'unable') && capabilities.has('virtualTime');
+}
+
+/** Whether two failures are of one kind, and both excused or neither. */
+export function isSame(left: Failure, right: Failure): boolean {
+  return left.property === right.property && left.kind === right.kind && left.isKnown === right.isKnown;
+}

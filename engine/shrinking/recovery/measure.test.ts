@@ -1,0 +1,114 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { sampled } from '../../../adapters/testing/effort.ts';
+import { soundVariants, variedAdapter } from '../../../adapters/variants/catalog.ts';
+import { crash, createTable, fault, load, replicaOn, replicate, wait } from '../../../model/commands/script.ts';
+import { plainDisk } from '../../../model/plainCluster.ts';
+import { profiles } from '../../../model/profile.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
+import { measureHarm } from './measure.ts';
+
+const profile = profiles['documented-3.4'];
+
+function on(backends: number, ...commands: readonly Command[]): Scenario {
+  const topology = {
+    backends: Array.from({ length: backends }, (_, nth) => ({ name: `b${nth + 1}`, disks: [plainDisk] })),
+  };
+  return { profile: profile.name, suite: 'replication', topology, commands, choices: [] };
+}
+
+function caseOf(mutant: string): Scenario {
+  return JSON.parse(readFileSync(new URL(`../../../fixtures/corpus/${mutant}.json`, import.meta.url), 'utf8')).scenario;
+}
+
+function harmOf(mutant: string, scenario = caseOf(mutant)) {
+  return measureHarm(memoryAdapter(profile, mutantNamed(mutant), mutant), scenario, profile);
+}
+
+const lastLivingCopy = [
+  createTable({ replicationNum: 2 }),
+  load('l1'),
+  crash('b1'),
+  wait(30_000),
+  replicate('t1', 1),
+  wait(120_000),
+];
+
+test('rows that come back with a crashed backend are not lost, and are when that backend is dropped', async () => {
+  const mutant = 'dead-copy-outlives-the-living';
+  expect(await harmOf(mutant, on(2, ...lastLivingCopy))).toMatchObject({ level: 'healed', symptoms: [] });
+  expect(await harmOf(mutant, on(2, ...lastLivingCopy, { do: 'dropBackend', backend: 'b1' }))).toMatchObject({
+    level: 'lost for good',
+    symptoms: expect.arrayContaining(['no replica of t1.p1[0] can give the rows of l1']),
+  });
+});
+
+test.each([
+  ['lagging-replica-read', 'healed', undefined],
+  ['slot-kept-on-timeout', 'stuck', /a clone slot of b\d is not free/],
+  ['ended-task-keeps-its-tablet', 'stuck', /is not healthy/],
+  ['committed-load-lost-with-leader', 'stuck', /does not show the committed rows/],
+  ['last-load-lost-with-leader', 'stuck', /does not show the committed rows/],
+  ['one-succeeds-with-none', 'lost for good', /can give the rows/],
+  ['snapshots-protect-nothing', 'healed', undefined],
+  ['one-job-and-no-more', 'stuck', /no new snapshot/],
+  ['old-snapshots-never-removed', 'stuck', /old snapshot stays/],
+  ['jars-needed-to-start', 'stuck', /does not start/],
+  ['rows-lost-with-restart', 'lost for good', /lacks the rows/],
+  ['image-without-users', 'lost for good', /user \w+ is gone/],
+])('the case of %s is %s', async (mutant, level, symptom) => {
+  const harm = await harmOf(mutant);
+  expect(harm?.level).toBe(level);
+  expect(harm?.symptoms.join()).toMatch(symptom ?? /^$/);
+});
+
+test('rows are not called lost merely because no query is answered', async () => {
+  expect((await harmOf('query-asks-for-next-version'))?.level).toBe('stuck');
+});
+
+test.each<[string, Scenario]>([
+  [
+    'destroys the only copy',
+    on(1, createTable({ replicationNum: 1 }), load('l1'), { do: 'loseReplica', ...replicaOn('b1') }),
+  ],
+  ['leaves too few backends', on(3, createTable(), load('l1'), { do: 'dropBackend', backend: 'b1' })],
+])('a scenario that %s is not blamed on the target', async (_, scenario) => {
+  expect(await harmOf('lagging-replica-read', scenario)).toMatchObject({ level: 'healed', hasUnavoidable: true });
+});
+
+const underFaults = on(
+  4,
+  ...[
+    createTable({ buckets: 2 }),
+    load('l1'),
+    fault('failWrites', 'b1'),
+    load('l2'),
+    fault('stallClones', 'b4'),
+    crash('b2'),
+  ],
+  ...[fault('stallPublish', 'b3'), load('l3'), wait(60_000)],
+  { do: 'beginLoad', load: 'l4', table: 't1', partitions: ['p1'] },
+  { do: 'fillDisk', backend: 'b4', disk: 0, usedBytes: plainDisk.totalBytes },
+);
+
+test.each(
+  sampled(
+    soundVariants.map(({ name }) => name),
+    6,
+  ),
+)('every fault is ended, so that %s heals', async (name) => {
+  const adapter = variedAdapter(
+    profile,
+    soundVariants.filter((variant) => variant.name === name),
+  );
+  const harm = await measureHarm(adapter, underFaults, adapter.inForce ?? profile);
+  expect(harm).toEqual({ level: 'healed', waitedSeconds: expect.any(Number), symptoms: [] });
+});
+
+test('nothing is claimed of a target whose time passes by itself', async () => {
+  const reference = memoryAdapter(profile);
+  const capabilities = new Set([...reference.capabilities].filter((each) => each !== 'virtualTime'));
+  expect(await measureHarm({ ...reference, capabilities }, underFaults, profile)).toBeUndefined();
+});

@@ -1,0 +1,43 @@
+import {
+  type Basis,
+  basisOf,
+  conventionsBind,
+  isConventional,
+  type Level,
+  type Property,
+} from '../../properties/questions/index.ts';
+import type { Counterexample, Finding } from '../running/findings.ts';
+import { names } from './deviation.ts';
+import type { Campaign } from './terms.ts';
+
+type Weighing = Pick<Campaign, 'adapter' | 'profile' | 'properties' | 'conventions' | 'known'>;
+
+/** What a finding rests on; undefined for a property that does not say. */
+export function basisOfFinding(
+  { properties }: Pick<Campaign, 'properties'>,
+  { property, kind }: Finding,
+): Basis | undefined {
+  return basisOf(properties.find(({ id }) => id === property) ?? {}, kind);
+}
+
+/** The list of a release is a way to judge StarRocks itself. */
+function bind(campaign: Weighing): boolean {
+  return conventionsBind(campaign) || campaign.known?.some(({ habit }) => habit !== undefined) === true;
+}
+
+/** Whether a failure only shows that the target differs from StarRocks. What a list names is judged as the list says. */
+export function isNote(campaign: Weighing, finding: Finding): boolean {
+  if (basisOfFinding(campaign, finding)?.is !== 'convention' || bind(campaign)) return false;
+  return !campaign.known?.some((known) => known.property === finding.property && names(known, finding.kind));
+}
+
+/** Whether a counterexample is held against the target: it is no note, no false alarm, and not unconfirmed. */
+export function accuses(campaign: Weighing, counterexample: Counterexample): boolean {
+  const { soundSystem, unconfirmed } = counterexample;
+  return soundSystem === undefined && unconfirmed !== true && !isNote(campaign, counterexample);
+}
+
+/** A certificate by the documentation does not wait for a convention to be judged. */
+export function levelIn(campaign: Weighing, property: Property): Level {
+  return isConventional(property) && !bind(campaign) ? 'should' : property.level;
+}

@@ -1,0 +1,136 @@
+import type { Capability } from '../../adapters/adapter.ts';
+import type { Counterexample } from '../running/findings.ts';
+import { campaignDefaults } from '../scenarios/defaults.ts';
+import { reasonOf } from '../shrinking/repetition.ts';
+import type {
+  Deviations,
+  Inability,
+  JudgedDeviation,
+  JudgedDeviations,
+  KnownDeviation,
+} from '../tolerating/deviation.ts';
+import { holding, isExpired, isShownBy, isTolerated } from '../tolerating/deviation.ts';
+import { unconfirmedIn } from '../tolerating/doubts.ts';
+import type { CampaignResult, PropertyResult } from './types.ts';
+import { overallVerdict } from './verdict.ts';
+
+/** On what day, and whether the campaign has ended. */
+export interface Circumstances {
+  /** As `YYYY-MM-DD`. */
+  readonly today: string;
+  /** What the target can do. */
+  readonly capabilities: ReadonlySet<Capability>;
+  /** Before the end nothing can be called outdated. */
+  readonly complete: boolean;
+}
+
+/**
+ * Judges a campaign again in the light of what is known of the target. A failure is tolerated if each of its occurrences is
+ * listed and the date is not over; so is an unknown verdict for which nothing but listed inabilities are to blame. A list
+ * that no longer describes the target forbids the certificate, but proves no violation: the verdict is unknown then. An
+ * inability that the target does not have is no mistake: it excuses nothing. Nor is a deviation that cannot show on such a target.
+ * So one list serves a release wherever it runs.
+ *
+ * @param result what the campaign gave.
+ * @param deviations what is known.
+ */
+export function tolerate(result: CampaignResult, deviations: Deviations, circumstances: Circumstances): CampaignResult {
+  const { today, capabilities } = circumstances;
+  const known = holding(deviations, capabilities, today);
+  const counterexamples = result.counterexamples.map((each) => markedIfKnown(each, known));
+  const properties = result.properties.map((each) => tolerated(each, counterexamples, deviations.unable));
+  const judged = judgedDeviations({ ...result, properties }, deviations, circumstances);
+  return {
+    ...result,
+    verdict: overallVerdict({ ...result, properties, deviations: judged }),
+    properties,
+    counterexamples,
+    deviations: judged,
+  };
+}
+
+function markedIfKnown(counterexample: Counterexample, known: readonly KnownDeviation[]): Counterexample {
+  return isTolerated(known, counterexample) ? { ...counterexample, tolerated: true } : counterexample;
+}
+
+function tolerated(
+  property: PropertyResult,
+  counterexamples: readonly Counterexample[],
+  unable: readonly Inability[],
+): PropertyResult {
+  const broken = counterexamples.filter((each) => each.property === property.id);
+  if (broken.length === 0)
+    return inabilityOf(property, unable) === undefined ? property : { ...property, tolerated: true };
+  const others = broken.filter((each) => each.tolerated !== true);
+  const [first] = others;
+  if (first === undefined) return { ...property, verdict: 'fail', tolerated: true };
+  return { ...property, reason: reasonOf(first) };
+}
+
+/** Why the target cannot do what a property needs; undefined when not all of it is listed. */
+function inabilityOf({ unable }: PropertyResult, listed: readonly Inability[]): string | undefined {
+  if (unable === undefined) return undefined;
+  const reasons = unable.map((need) => listed.find(({ capabilities }) => capabilities.includes(need))?.reason);
+  return reasons.includes(undefined) ? undefined : [...new Set(reasons)].join('; ');
+}
+
+function judgedDeviations(
+  result: CampaignResult,
+  { deviations, unable }: Deviations,
+  { today, complete, capabilities }: Circumstances,
+): JudgedDeviations {
+  const judged = result.properties.filter((property) => inabilityOf(property, unable) === undefined);
+  const known = deviations
+    .filter(({ property }) => judged.some(({ id }) => id === property))
+    .map((each) => {
+      const lacking = (each.needs ?? []).filter((need) => !capabilities.has(need));
+      return { ...each, seen: isSeen(each, result), ...(lacking.length === 0 ? {} : { lacking }) };
+    });
+  const notJudged = result.properties.flatMap((property) => {
+    const reason = inabilityOf(property, unable);
+    return reason === undefined ? [] : [{ property: property.id, unable: property.unable ?? [], reason }];
+  });
+  const counted = (each: KnownDeviation): CampaignResult => ({ ...result, runs: fullRuns(each, result, capabilities) });
+  const outdated = complete ? known.flatMap((each) => whyOutdated(each, counted(each), today) ?? []) : [];
+  return { known, notJudged, outdated };
+}
+
+/**
+ * Scenarios in real time are many and short, so they count toward `withinRuns` by their commands. Whether they meet a habit of a release
+ * depends on the cluster and its faults, so none is expected there, nor of a stepped frontend, whose intervals are shortened.
+ * A search that was cut short refutes nothing.
+ */
+function fullRuns(
+  { habit }: KnownDeviation,
+  { runs, commands, bailed, target }: CampaignResult,
+  capabilities: ReadonlySet<Capability>,
+): number {
+  if (bailed || (habit !== undefined && target.startsWith('frontend:'))) return 0;
+  if (capabilities.has('virtualTime')) return runs;
+  return habit === undefined ? Math.min(runs, Math.ceil(commands / campaignDefaults.length)) : 0;
+}
+
+function isSeen(known: KnownDeviation, result: CampaignResult): boolean {
+  return [...result.counterexamples, ...unconfirmedIn(result)].some((each) => isShownBy(known, each));
+}
+
+function whyOutdated(known: JudgedDeviation, result: CampaignResult, today: string): string | undefined {
+  const named = `${known.property} (${known.kinds.join(', ')})${known.habit === undefined ? '' : ` of the known deviation ${known.habit}`}`;
+  if (isExpired(known, today)) {
+    const still = known.seen ? 'it still fails; repair it, or give it a new date' : 'it was not seen; remove it';
+    return `${named} was tolerated until ${known.until}: ${still}`;
+  }
+  const { withinRuns = known.habit === undefined ? 1 : Number.POSITIVE_INFINITY } = known;
+  if (known.seen || known.lacking !== undefined || result.runs < withinRuns) return undefined;
+  const { verdict, reason } = result.properties.find(({ id }) => id === known.property) ?? {};
+  if (verdict === 'unknown' || verdict === 'vacuous') {
+    return `${named} is listed, but was not exercised: the property is ${verdict}, ${reason ?? 'without a reason'}`;
+  }
+  return verdict === 'fail'
+    ? `${named} is listed, but fails differently: ${kindsOf(known.property, result).join(', ')}`
+    : `${named} is listed, but passes: remove it if it is repaired, or say with withinRuns how seldom it shows`;
+}
+
+function kindsOf(property: string, { counterexamples }: CampaignResult): readonly string[] {
+  return counterexamples.filter((each) => each.property === property).map(({ kind }) => kind);
+}

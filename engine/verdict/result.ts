@@ -1,0 +1,167 @@
+import type { Capability } from '../../adapters/adapter.ts';
+import { holdsIn } from '../../model/editions.ts';
+import { isSafety, missingFor, type Property, type Verdict } from '../../properties/questions/index.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
+import type { Corpus } from '../scenarios/corpus.ts';
+import { reasonOf } from '../shrinking/repetition.ts';
+import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
+import { accuses, basisOfFinding, isNote, levelIn } from '../tolerating/notes.ts';
+import { joined } from '../tolerating/occurrences.ts';
+import type { Campaign } from '../tolerating/terms.ts';
+import type { CampaignResult, PropertyResult, Reach } from './types.ts';
+import { overallVerdict } from './verdict.ts';
+
+/** Why a conversation with a target ended early. */
+export interface Interruption {
+  readonly fault: string;
+  readonly message: string;
+}
+
+/** What a campaign has gathered so far. */
+export interface Gathered {
+  readonly exercised: Map<string, number>;
+  /** How often each property declined to judge, by the reason. */
+  readonly skipped: Map<string, Map<string, number>>;
+  /** The first failure of each property and kind. */
+  readonly found: Map<string, Found>;
+  readonly counterexamples: Counterexample[];
+  /** Why laws could not be judged, by their properties. */
+  readonly unanswered: Map<string, string>;
+  runs: number;
+  commands: number;
+  interrupted: Interruption | undefined;
+  /** A finding has ended the search. */
+  bailed?: true;
+  /** Only of a target that is steered job by job. */
+  reach?: Reach;
+  /** Only of a target that measures it. */
+  coverage?: { readonly branches: number; readonly corpus: Corpus };
+}
+
+/** Nothing gathered yet. */
+export function nothingGathered(): Gathered {
+  const found = { exercised: new Map(), found: new Map(), counterexamples: [], unanswered: new Map() };
+  return { ...found, skipped: new Map(), runs: 0, commands: 0, interrupted: undefined };
+}
+
+/** What the campaign says of the target. */
+export function resultOf(
+  options: Campaign,
+  gathered: Gathered,
+  account: Pick<CampaignResult, 'situations' | 'reach'> = {},
+): CampaignResult {
+  const all = gathered.counterexamples.map((each) => withBasis(options, withAllOccurrences(each, gathered)));
+  const counterexamples = all.filter((each) => accuses(options, each));
+  const setAside = all.filter((each) => !counterexamples.includes(each));
+  const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
+    propertyResult(options, { ...gathered, counterexamples }, setAside, each),
+  );
+  const { coverage } = gathered;
+  const result: Omit<CampaignResult, 'verdict'> = {
+    target: options.adapter.target,
+    profile: options.profile.name,
+    seed: options.seed,
+    runs: gathered.runs,
+    commands: gathered.commands,
+    properties,
+    counterexamples,
+    ...(setAside.length === 0 ? {} : { setAside }),
+    ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
+    ...(gathered.bailed ? { bailed: true } : {}),
+    ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
+    ...(coverage === undefined ? {} : { branches: { reached: coverage.corpus.size, total: coverage.branches } }),
+    ...account,
+  };
+  return { verdict: overallVerdict(result), ...result };
+}
+
+function withBasis(options: Campaign, counterexample: Counterexample): Counterexample {
+  const basis = basisOfFinding(options, counterexample);
+  return basis === undefined ? counterexample : { ...counterexample, basis };
+}
+
+/** A counterexample is one occurrence of its failure, and answers for all. */
+function withAllOccurrences(counterexample: Counterexample, { found }: Gathered): Counterexample {
+  const { property, kind } = counterexample;
+  const first = [...found.values()].find(({ failure }) => failure.property === property && failure.kind === kind);
+  return joined(counterexample, first?.failure);
+}
+
+/** The properties that a result lists. Safety beyond the chosen suites is only watched: it is not certified, and told of when it fails. */
+export function listedOf(
+  { properties, suites, profile }: Pick<Campaign, 'properties' | 'suites' | 'profile'>,
+  counterexamples: readonly Counterexample[],
+): readonly Property[] {
+  return properties
+    .filter((each) => holdsIn(profile, each))
+    .filter(
+      (each) =>
+        suites.includes(each.suite) || !isSafety(each) || counterexamples.some(({ property }) => property === each.id),
+    );
+}
+
+function propertyResult(
+  options: Campaign,
+  gathered: Gathered,
+  setAside: readonly Counterexample[],
+  property: Property,
+): PropertyResult {
+  const { id, title, clauses, suite } = property;
+  const exercised = gathered.exercised.get(id) ?? 0;
+  const own = setAside.filter((each) => each.property === id);
+  const notes = own
+    .filter((each) => isNote(options, each))
+    .flatMap(({ kind, message, basis }) => (basis === undefined ? [] : [{ kind, message, basis }]));
+  const open = own.find((each) => isUntried(each) || (each.soundSystem !== undefined && !isNote(options, each)));
+  const [unconfirmed] = unconfirmedIn({ setAside: own });
+  const skipped = mostFrequentFirst(gathered, id);
+  const judged = verdictOf(options.adapter, gathered, property, exercised + notes.length);
+  return {
+    ...{ id, title, clauses, level: levelIn(options, property), suite, exercised },
+    ...(unconfirmed === undefined
+      ? {}
+      : { unconfirmed: true, reason: `a failure did not come again: ${unconfirmed.message}` }),
+    ...(open === undefined || judged.verdict === 'fail'
+      ? judged
+      : { verdict: 'unknown', reason: isUntried(open) ? reasonOf(open) : apologyFor(open) }),
+    ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
+    ...(notes.length === 0 ? {} : { notes }),
+  };
+}
+
+function mostFrequentFirst({ skipped }: Gathered, id: string): readonly (readonly [reason: string, times: number])[] {
+  return [...(skipped.get(id) ?? [])].sort(
+    ([one, often], [other, times]) => times - often || one.localeCompare(other, 'en'),
+  );
+}
+
+function apologyFor({ soundSystem, kind, message, foundRun }: Counterexample): string {
+  return `the kit is at fault, not the target: the conforming implementation ${soundSystem} fails alike (run ${foundRun}, ${kind}: ${message})`;
+}
+
+function verdictOf(
+  adapter: Campaign['adapter'],
+  gathered: Gathered,
+  property: Property,
+  exercised: number,
+): { verdict: Verdict; reason?: string; unable?: readonly Capability[] } {
+  const broken = gathered.counterexamples.filter((counterexample) => counterexample.property === property.id);
+  const clearest = broken.find((counterexample) => reasonOf(counterexample) === counterexample.message) ?? broken[0];
+  if (clearest !== undefined) return { verdict: 'fail', reason: reasonOf(clearest) };
+  const unable = missingFor(property, adapter);
+  if (unable.length > 0) return { verdict: 'unknown', reason: `the target cannot do: ${unable.join(', ')}`, unable };
+  const unanswered = gathered.unanswered.get(property.id) ?? gathered.interrupted?.message;
+  if (unanswered !== undefined) return { verdict: 'unknown', reason: unanswered };
+  const { occasions } = property;
+  if (exercised === 0 && occasions !== undefined && !occasions.some((each) => adapter.capabilities.has(each))) {
+    return { verdict: 'unknown', reason: `the target can do none of: ${occasions.join(', ')}`, unable: occasions };
+  }
+  if (exercised > 0) return { verdict: 'pass' };
+  if (gathered.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
+  const [usual] = mostFrequentFirst(gathered, property.id);
+  const reason =
+    usual === undefined
+      ? 'no scenario exercised it; give it more --runs or --time'
+      : `its preconditions never held; the most frequent reason: ${usual[0]}`;
+  return { verdict: 'vacuous', reason };
+}

@@ -1,0 +1,128 @@
+import type { Failure } from '../running/checker/judge.ts';
+import type { Finding, Found } from '../running/findings.ts';
+import { findingKey, isInDoubt } from '../running/findings.ts';
+import { Corpus } from '../scenarios/corpus.ts';
+import { worseOf } from '../shrinking/harm.ts';
+import { joined } from '../tolerating/occurrences.ts';
+import { type Gathered, nothingGathered } from './result.ts';
+import type { Reach, Tally } from './types.ts';
+
+/** What was gathered, as plain data for another thread, a file or a queue. */
+export function tallyOf(gathered: Gathered): Tally {
+  const { runs, commands, interrupted, reach, coverage } = gathered;
+  const skipped = [...gathered.skipped].map(([id, reasons]) => [id, Object.fromEntries(reasons)] as const);
+  return {
+    runs,
+    commands,
+    exercised: Object.fromEntries(gathered.exercised),
+    ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
+    unanswered: Object.fromEntries(gathered.unanswered),
+    found: [...gathered.found.values()],
+    counterexamples: [...gathered.counterexamples],
+    ...(interrupted === undefined ? {} : { interrupted }),
+    ...(reach === undefined ? {} : { reach }),
+    ...(coverage === undefined ? {} : { coverage: { ...coverage, corpus: coverage.corpus.entries() } }),
+  };
+}
+
+/** Adds a tally. The order in which tallies arrive does not matter. */
+export function addTally(gathered: Gathered, tally: Tally): void {
+  gathered.runs += tally.runs;
+  gathered.commands += tally.commands;
+  gathered.interrupted ??= tally.interrupted;
+  gathered.counterexamples.push(...tally.counterexamples);
+  for (const [id, times] of Object.entries(tally.exercised)) addExercised(gathered, id, times);
+  for (const [id, reasons] of Object.entries(tally.skipped ?? {})) addSkipped(gathered, id, Object.entries(reasons));
+  for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
+  for (const found of tally.found) addFound(gathered, found);
+  addReach(gathered, tally.reach);
+  addCoverage(gathered, tally);
+}
+
+/** Adds the coverage of a tally. Adding it twice does no harm. */
+export function addCoverage(gathered: Gathered, { coverage }: Tally): void {
+  if (coverage !== undefined) corpusOf(gathered, coverage.branches).merge(coverage.corpus);
+}
+
+/** The corpus that is gathered on a target with so many branches. */
+export function corpusOf(gathered: Gathered, branches: number): Corpus {
+  gathered.coverage ??= { branches, corpus: new Corpus() };
+  return gathered.coverage.corpus;
+}
+
+/** What other scenarios have met is missed no longer. */
+export function addReach(gathered: Gathered, reach: Reach | undefined): void {
+  if (reach === undefined) return;
+  const missed = new Set(reach.missed);
+  gathered.reach = { ...reach, missed: (gathered.reach ?? reach).missed.filter((name) => missed.has(name)) };
+}
+
+/** How little a failure tells. In this order: it counts against the target, is in doubt, is a false alarm, is a known deviation. */
+function rankOf(found: Found): number {
+  if (found.failure.isKnown === true) return 3;
+  if (found.soundSystem !== undefined) return 2;
+  return isInDoubt(found) ? 1 : 0;
+}
+
+/** Of two failures of one kind the one stays that tells more, or else that of the earlier run, whichever is added first. It gets the worse harm. */
+export function addFound(gathered: Gathered, found: Found): void {
+  const key = findingKey(found.failure);
+  const known = gathered.found.get(key) ?? found;
+  const isBetter = (rankOf(found) - rankOf(known) || found.run - known.run) < 0;
+  const [kept, other] = isBetter ? [found, known] : [known, found];
+  const { scenario, run, soundSystem, repetition } = kept;
+  const worst = found.failure.isKnown === known.failure.isKnown ? worseOf(known.worst, found.worst) : kept.worst;
+  gathered.found.set(key, {
+    ...{ failure: joined(kept.failure, other.failure), scenario, run },
+    ...(worst === undefined ? {} : { worst }),
+    ...(soundSystem === undefined ? {} : { soundSystem }),
+    ...(repetition === undefined ? {} : { repetition }),
+  });
+}
+
+/** Whether a failure tells more than what is kept of its kind. */
+export function isNews(gathered: Gathered, found: Found): boolean {
+  const kept = gathered.found.get(findingKey(found.failure));
+  return kept === undefined || rankOf(found) < rankOf(kept);
+}
+
+/** Notes that a property had something to judge so many more times. */
+export function addExercised({ exercised }: Gathered, id: string, times: number): void {
+  exercised.set(id, (exercised.get(id) ?? 0) + times);
+}
+
+/** Notes that a property has declined to judge for these reasons, each so many more times. */
+export function addSkipped({ skipped }: Gathered, id: string, reasons: Iterable<readonly [string, number]>): void {
+  const counts = skipped.get(id) ?? new Map<string, number>();
+  for (const [reason, times] of reasons) counts.set(reason, (counts.get(reason) ?? 0) + times);
+  skipped.set(id, counts);
+}
+
+/** The sum of some tallies, in order. */
+export function sumOf(tallies: readonly Tally[]): Gathered {
+  const gathered = nothingGathered();
+  for (const tally of tallies) addTally(gathered, tally);
+  putInOrder(gathered);
+  return gathered;
+}
+
+/** Sorts broken laws by id, and failures by where they happened, whichever job ended first. */
+export function putInOrder({ found, counterexamples }: Gathered): void {
+  counterexamples.sort(byKey);
+  const sorted = [...found.values()].sort(byPlace);
+  found.clear();
+  for (const each of sorted) found.set(findingKey(each.failure), each);
+}
+
+function byPlace(one: Found, other: Found): number {
+  return one.run - other.run || byStep(one.failure, other.failure);
+}
+
+/** The order in which the failures of one run are reported. */
+export function byStep(one: Failure, other: Failure): number {
+  return one.index - other.index || byKey(one, other);
+}
+
+function byKey(one: Finding, other: Finding): number {
+  return findingKey(one).localeCompare(findingKey(other), 'en', { numeric: true });
+}

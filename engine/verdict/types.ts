@@ -1,0 +1,110 @@
+import type { Capability } from '../../adapters/adapter.ts';
+import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
+import type { CorpusEntry } from '../scenarios/corpus.ts';
+import type { Subject } from '../scenarios/scripts/goals/situation.ts';
+import type { JudgedDeviations } from '../tolerating/deviation.ts';
+import type { SessionAccount } from './sessionAccount.ts';
+
+export interface CampaignResult {
+  readonly verdict: 'conforms' | 'violates' | 'unknown';
+  readonly target: string;
+  readonly profile: string;
+  readonly seed: number;
+  readonly runs: number;
+  readonly commands: number;
+  readonly properties: readonly PropertyResult[];
+  readonly counterexamples: readonly Counterexample[];
+  /** Failures that are not held against the target: notes, unconfirmed ones, and false alarms of the kit. */
+  readonly setAside?: readonly Counterexample[];
+  /** Why the campaign ended before its time, when the target broke the conversation. */
+  readonly interrupted?: { readonly fault: string; readonly message: string };
+  /** What became of the plan of core promises; only a running cluster has one. */
+  readonly situations?: readonly SituationResult[];
+  /** Absent unless the target is steered by it: a program, or the crowds of a running cluster. */
+  readonly reach?: Reach;
+  /** Of the branches in the code that the kit is about; only where the target measures its coverage. */
+  readonly branches?: { readonly reached: number; readonly total: number };
+  /** What became of the known deviations; absent when none were given. */
+  readonly deviations?: JudgedDeviations;
+  /** How much of a recorded session was read and judged; absent for other targets. */
+  readonly session?: SessionAccount;
+  /** A finding has ended the search, as `bail` asks. Such a run never conforms. */
+  readonly bailed?: true;
+  /** The suites that nobody has asked for by name and the target cannot have. */
+  readonly leftOut?: { readonly suites: readonly Suite[]; readonly reason: string };
+  /** What the kit's own side of the target could not do; never a finding. */
+  readonly remarks?: readonly string[];
+  /** The file beside the report that has the log of the system. */
+  readonly log?: string;
+}
+
+export interface PropertyResult {
+  readonly id: string;
+  readonly title: string;
+  readonly clauses: readonly string[];
+  readonly level: Level;
+  readonly suite: Suite;
+  readonly verdict: Verdict;
+  /** How often it had something to judge. */
+  readonly exercised: number;
+  /** How often it declined to judge, by the reason, the most frequent first; absent when it never did. */
+  readonly skipped?: Readonly<Record<string, number>>;
+  /** Where the target departs from conventions that do not bind it. The verdict does not depend on them. */
+  readonly notes?: readonly Note[];
+  /** It has shown a failure that may be an accident of timing, and did not come again. A pass is told as `unconfirmed` then. */
+  readonly unconfirmed?: true;
+  /** Why the verdict is not pass, or what is unconfirmed; absent otherwise. */
+  readonly reason?: string;
+  /** What it needs and the target cannot do, where nothing else keeps it from being judged. */
+  readonly unable?: readonly Capability[];
+  /** The verdict is none that forbids a certificate: a known deviation, or something that the target cannot do by its nature. */
+  readonly tolerated?: true;
+}
+
+/** One way in which a target differs from StarRocks, as it was first seen. */
+export interface Note {
+  readonly kind: string;
+  readonly message: string;
+  readonly basis: Basis;
+  /** The run before did not have it. */
+  readonly isNew?: true;
+}
+
+/** How much a run has met of the combinations of commands, conditions and faults that the reference has shown to exist. */
+export interface Reach {
+  readonly known: number;
+  readonly missed: readonly string[];
+}
+
+/** What some jobs have shown. */
+export interface Tally {
+  readonly runs: number;
+  readonly commands: number;
+  /** How often each property had something to judge. */
+  readonly exercised: Readonly<Record<string, number>>;
+  /** How often each property declined to judge, by the reason. */
+  readonly skipped?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** Why laws could not be judged, by their properties. */
+  readonly unanswered: Readonly<Record<string, string>>;
+  /** The first failure of each property and kind, not shrunk yet. */
+  readonly found: readonly Found[];
+  readonly counterexamples: readonly Counterexample[];
+  readonly interrupted?: { readonly fault: string; readonly message: string };
+  /** Only of a target that is steered. */
+  readonly reach?: Reach;
+  /** Only of a target that measures it: how many branches it has, and the runs that were first to reach them. */
+  readonly coverage?: { readonly branches: number; readonly corpus: readonly CorpusEntry[] };
+}
+
+/** What became of one situation of the plan. */
+export interface SituationResult {
+  readonly subject: Subject;
+  readonly situation: string;
+  /** The properties that judge it. */
+  readonly properties: readonly string[];
+  /** Why it was not put to the test; absent when it was. */
+  readonly reason?: string;
+  /** The target could have been brought into it, and was not. */
+  readonly missed?: true;
+}

@@ -1,0 +1,33 @@
+import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
+import type { CampaignResult, SituationResult } from './types.ts';
+
+type Grounds = Pick<CampaignResult, 'properties' | 'bailed' | 'setAside' | 'situations' | 'deviations'>;
+
+/**
+ * The verdict of a campaign, with or without known deviations. A certificate needs every MUST that is not tolerated to pass, and a list
+ * that excuses everything is none: one MUST has to pass, or one SHOULD where only those were chosen.
+ */
+export function overallVerdict(result: Grounds): CampaignResult['verdict'] {
+  const { properties, deviations } = result;
+  if (properties.some(({ verdict, tolerated }) => verdict === 'fail' && tolerated !== true)) return 'violates';
+  const musts = properties.filter(({ level }) => level === 'must');
+  const isOpen = musts.some(({ verdict, tolerated }) => verdict !== 'pass' && tolerated !== true);
+  const hasPassed = (musts.length > 0 ? musts : properties).some(({ verdict }) => verdict === 'pass');
+  const isOutdated = deviations !== undefined && deviations.outdated.length > 0;
+  return isOpen || !hasPassed || isOutdated || isUnfinished(result) ? 'unknown' : 'conforms';
+}
+
+/** Whether a campaign has left work undone that a certificate needs, whatever its properties say. */
+export function isUnfinished(result: Grounds): boolean {
+  return result.bailed === true || unconfirmedIn(result).some(isUntried) || situationsLacking(result.situations) > 0;
+}
+
+/** A certificate needs this share of the situations that the target can be brought into. */
+const LEAST_SHARE = 3 / 4;
+
+/** How many more situations a run would have had to reach for a certificate. */
+export function situationsLacking(situations: readonly SituationResult[] = []): number {
+  const reached = situations.filter(({ reason }) => reason === undefined).length;
+  const missed = situations.filter((each) => each.missed).length;
+  return Math.max(0, Math.ceil(LEAST_SHARE * (reached + missed)) - reached);
+}

@@ -1,0 +1,137 @@
+import { describe, expect, test } from 'vitest';
+import { printed } from '../pasted/testing/printing.ts';
+import { documentOf } from './document.ts';
+import { type Complaint, complaintIn, complaints } from './evidence/catalogue.ts';
+import type { Explanation } from './explain.ts';
+import * as ask from './questions.ts';
+import { explainedText } from './testing/reference.ts';
+import { wrappings } from './testing/wrappings.ts';
+
+const [BACKENDS, TABLET] = ['SHOW BACKENDS', 'SHOW TABLET 50'];
+
+/** An error of each kind, with its cause or else its first question. */
+const samples: Readonly<Record<Complaint, readonly [error: string, answer: string]>> = {
+  versions: ['Failed to load data into tablet 50, because of too many versions', 'outside-model'],
+  memory: ['Memory of process exceed limit. Used: 9', 'outside-model'],
+  damage: ['Bad page: checksum mismatch', 'outside-model'],
+  full: ['disk 77 on backend 2 exceed limit usage', 'disk-full'],
+  'no space': ['Cluster has no available capacity', BACKENDS],
+  unreadable: ['no queryable replica found in tablet: 50', BACKENDS],
+  invisible: ['publish on tablet 50 failed. succeed replica num 1 less than quorum 2', TABLET],
+  unwritable: ['Tablet lost replicas. Check if any backend is down or not. tablet_id: 50', BACKENDS],
+  'missed versions': ['version is invalid. tablet:50 < partitionVisible:60', TABLET],
+  medium: [
+    `Failed to find enough hosts with storage medium SSD, ignored by 'ADMIN SET FRONTEND CONFIG ("a" = "b");'`,
+    BACKENDS,
+  ],
+  placement: ['Failed to find enough host in all backends. need: 3, Current alive backend is [1]', 'too-few-backends'],
+  'too few stay': ['It will cause insufficient BE number if these BEs are decommissioned', 'too-few-backends'],
+  'too little room stays': ['It will cause insufficient disk space if these BEs are decommissioned', 'no-room'],
+  'only replica': ['Tables such as [d.t] on the backend[be1:9050] have only one replica', 'statement-refused'],
+  location: ['Cannot find any backend with location: rack:r9', 'location-labels'],
+  colocation: ['Colocate tables must have same replication num: 3', 'outside-model'],
+  heartbeat: ['FE saved address not match backend address', 'heartbeat-refused'],
+  'node not found': ['Backend node not found. backend: [be1 alive: false inBlacklist: true]', 'backend-dead'],
+  'no compute node': ['No alive compute node', 'SHOW COMPUTE NODES'],
+  'no backend': ['No backend alive', BACKENDS],
+  'node lost': ['Query cancelled by crash of backends', BACKENDS],
+  unstable: ['table is unstable, unhealthy (or doing balance) tablet id: 50', BACKENDS],
+  altering: ["table's state is not NORMAL", 'schema-change'],
+  creation: ['fail to create tablet: timed out', BACKENDS],
+  publication: ['Fail to publish version for tablets [50]', 'outside-model'],
+  discarded: ['Task t@1 rejected from agent-task-pool p@2', ask.versions.statement],
+  'no destination': ['unable to find dest path for new replica', BACKENDS],
+  'no source': ['unable to find source replica', BACKENDS],
+  task: ['path busy, wait for next round', BACKENDS],
+  leaving: ['backend 3 lefts 8 replicas to decommission', BACKENDS],
+  'no tablet': ["Tablet 50 doesn't exist in partition 8", TABLET],
+  address: ['backend does not exists[be1:9060]', 'statement-refused'],
+  'disk state': ['Disk /a is in DISABLED state, can not decommission', 'statement-refused'],
+  quota: ['Database[d] replica number exceeds quota[9]', 'statement-refused'],
+  value: ['unknown write quorum: TWO', 'statement-refused'],
+  'snapshot mode': ['Automated snapshot only support share data mode', 'statement-refused'],
+  volume: ['Unknown storage volume: v9', 'statement-refused'],
+  'snapshot job': ['upload image failed, err msg: 403', 'SELECT * FROM information_schema.cluster_snapshot_jobs'],
+  report: ['Fail to report disk state to fe1:9020', BACKENDS],
+  connection: ['TTransportException: Socket is closed by peer', BACKENDS],
+  restore: ['No cluster snapshot found in path s3://b/a', 'statement-refused'],
+};
+
+function answerOf({ problems }: Explanation): string {
+  return problems.map(({ cause, questions }) => (cause === 'undecided' ? questions?.[0]?.statement : cause)).join();
+}
+
+test.each(complaints)('an error of the kind "%s" has the same answer in every wrapping', (complaint) => {
+  const [error, answer] = samples[complaint];
+  expect(complaintIn(error)).toBe(complaint);
+  for (const [client, wrap] of Object.entries(wrappings))
+    expect(answerOf(explainedText(wrap(error))), client).toBe(answer);
+});
+
+const tooFew = 'Table replication num should be less than or equal to the number of available backends.';
+
+test.each([
+  [
+    `${tooFew} Current available backends: [1,2], table=t, replication_num=3, default_replication_num=1`,
+    'too-few-backends',
+  ],
+  [`${tooFew} Current available backends: [1,2,3], table=t, replication_num=3`, BACKENDS],
+  [`${tooFew} Current available backends: [], backends without enough disk space: [1], replication_num=1`, 'no-room'],
+  [
+    'Backend not found. Check if any backend is down or not. backend: [be1 alive: false inBlacklist: false]',
+    'backend-dead',
+  ],
+  [
+    `${tooFew.replace('than or', 'than of')} Current alive backend is [1]. , table=t, default_replication_num=3`,
+    BACKENDS,
+  ],
+  ['Backend node\nnot found. backend: [be1 alive: true inBlacklist: true]', 'backend-blocklisted'],
+  ['no queryable replica found in tablet=50 replica=1:7/9/7/0:NORMAL:ALIVE,2:9/-1/...', TABLET],
+  ['Tablet lost replicas. tablet_id: 50, replicas: 1:3/-1/3/0:NORMAL:DEAD,2:2/-1/2/0:NORMAL:ALIVE,.', TABLET],
+])('%j tells no more than it says', (error, answer) => {
+  expect(answerOf(explainedText(error))).toBe(answer);
+});
+
+const well = [
+  { sql: BACKENDS, columns: ['BackendId', 'IP', 'Alive', 'TabletNum'], rows: [['1', 'be1', 'true', '9']] },
+  {
+    sql: "SHOW PROC '/statistic'",
+    columns: ['DbId', 'TabletNum', 'ReplicaNum', 'UnhealthyTabletNum'],
+    rows: [['Total', '9', '9', '0']],
+  },
+];
+
+describe.each(['table', 'vertical', 'batch', 'CSV', 'Markdown'] as const)(
+  'sound views as %s, without counts,',
+  (layout) => {
+    const views = `${well.flatMap((each) => printed(each, 'mysql', layout).slice(0, -2)).join('\n')}\n`;
+
+    test('are healthy beside a greeting and the chatter of the client', () => {
+      expect(explainedText(`Hello all,\nmysql: [Warning] Using a password is insecure.\n${views}`).verdict).toBe(
+        'healthy',
+      );
+    });
+
+    test('are not healthy beside any error, line of a log or complaint', () => {
+      const lines = [
+        ...Object.values(wrappings).map((wrap) => wrap('the brpc stub went astray')),
+        'I0304 11:30:37.903112 1401 daemon.cpp:16] the stub went astray',
+        'Our loads time out since Monday.',
+      ];
+      for (const line of lines)
+        for (const text of [`${line}\n${views}`, `${views}${line}\n`])
+          expect(explainedText(text).verdict, text).toBe('unknown');
+    });
+  },
+);
+
+test.each([
+  "SQLException: in CREATE USER u IDENTIFIED BY 'a hush'",
+  'Error: curl -u root:hush -T rows.csv',
+  'ERROR job: {\\"password\\":\\"hush\\"} Authorization: Basic hush',
+  '$ mysql -uroot -phush --error=1',
+])('the secret in %j is not repeated', (line) => {
+  expect(JSON.stringify(documentOf(explainedText(line), { redact: (text) => text, hasLines: true }))).not.toContain(
+    'hush',
+  );
+});

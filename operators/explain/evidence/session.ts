@@ -1,0 +1,19 @@
+import type { Session } from '../../../fixtures/runs/session.ts';
+import { textLinesOf } from '../../pasted/decode.ts';
+import { respelled } from '../../pasted/lines.ts';
+import type { Told } from './evidence.ts';
+import { isError } from './messages.ts';
+
+/** What a text tells: the answers that were read from it, if there are any, and its other lines. */
+export function toldIn(bytes: Buffer, session: Session | undefined): Told {
+  if (session !== undefined && session.isCopied !== true) return { answers: session.answers };
+  const texts = textLinesOf(bytes);
+  const lineAt = (line: number) => ({ line, text: respelled(texts[line - 1] ?? '') });
+  if (session === undefined)
+    return { answers: [], texts, isCopied: true, loose: texts.map((_, nth) => lineAt(nth + 1)) };
+  // An error that quotes a statement is read as one.
+  const quoting = session.typedLines?.filter((line) => isError(lineAt(line))) ?? [];
+  const lines = [...new Set([...session.remarks.map(({ line }) => line), ...quoting])];
+  const loose = lines.sort((one, other) => one - other).map(lineAt);
+  return { answers: session.answers, texts, isCopied: true, loose };
+}

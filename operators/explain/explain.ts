@@ -1,0 +1,243 @@
+import { grouped } from '../../model/util/lists.ts';
+import { counted } from '../../reports/text.ts';
+import {
+  type Evidence,
+  evidenceOf,
+  isBefore4,
+  type Snapshots,
+  says,
+  snapshotsIn,
+  type Told,
+  tooOld,
+} from './evidence/index.ts';
+import { type Examination, type Examined, examine } from './forecast/examine.ts';
+import { grounded } from './guards/grounds.ts';
+import { unjudgedBeside, unjudgedIn, unseenIn } from './guards/health.ts';
+import {
+  advised,
+  type Cause,
+  type Doubt,
+  type Finding,
+  harms,
+  isDoubt,
+  isProblem,
+  type Problem,
+  type Question,
+  tabletsTold,
+} from './problem.ts';
+import { backendProblems } from './problems/backends.ts';
+import { balanceProblems } from './problems/balance.ts';
+import { colocatedIn, hasColocation, hasLabels, ofColocation } from './problems/beyond.ts';
+import { diskProblems } from './problems/disks.ts';
+import {
+  compactedProblems,
+  errorFindings,
+  unexplainedTablets,
+  withMessages,
+  writeProblems,
+} from './problems/errors.ts';
+import { loadFindings } from './problems/loads.ts';
+import { type Obstacle, obstacleOf, ofClones } from './problems/obstacles.ts';
+import { blocklistProblems, reportProblems } from './problems/reachability.ts';
+import { snapshotProblems } from './problems/snapshots.ts';
+import { sortedOut, tabletProblems } from './problems/tablets.ts';
+import { taskProblems } from './problems/tasks.ts';
+import * as ask from './questions.ts';
+import { distinct } from './words.ts';
+
+/** What the answers of a cluster tell about it. */
+export interface Explanation {
+  readonly verdict: 'healthy' | 'problem' | 'unknown';
+  readonly profile: string;
+  readonly problems: readonly Problem[];
+  readonly doubts: readonly Doubt[];
+  readonly seen: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** Says what is wrong with a cluster, why, and what would end it. Questions that the answers hold already are left out. */
+export function explain(told: Told): Explanation {
+  const { tabletId } = told;
+  const evidence = narrowed(evidenceOf(told), tabletId);
+  const snapshots = tabletId === undefined ? snapshotsIn(evidence, told.answers) : undefined;
+  const examination = examine(evidence);
+  const found = findingsIn(evidence, examination, snapshots, tabletId);
+  const open = openIn(told, evidence);
+  const ofViews = withMessages(evidence, found.filter(isProblem));
+  const ofErrors = errorFindings(evidence, examination.well, ofViews);
+  const all = [...ofViews.map((problem) => grounded(evidence, snapshots, problem)), ...ofErrors.filter(isProblem)];
+  const problems = all.sort(worstFirst).map((problem) => withWayOn(evidence, problem, open));
+  const [own, known] = [[...found, ...ofErrors].filter(isDoubt), { ...evidence, well: examination.well }];
+  const doubts = [
+    ...(problems.length + own.length === 0 ? unseenIn(evidence, snapshots, told) : own),
+    ...(problems.length === 0 ? unjudgedIn(known, told) : tabletId === undefined ? unjudgedBeside(known) : []),
+  ].map((doubt) => ({ ...doubt, questions: open(doubt.questions) }));
+  const verdict = problems.length > 0 ? 'problem' : doubts.length > 0 ? 'unknown' : 'healthy';
+  return {
+    verdict,
+    profile: evidence.config.name,
+    problems,
+    doubts,
+    seen: seenIn(evidence, snapshots),
+    notes: notesOn(evidence, told, verdict === 'healthy'),
+  };
+}
+
+/** A problem without a cause is no dead end. It asks for what the rules leave out, and at last points to the log. */
+function withWayOn(evidence: Evidence, problem: Problem, open: Open): Problem {
+  const { cause, questions: own = [], provisos = [], remedies = [], tablets = [] } = problem;
+  const questions = open([...own, ...provisos.map(({ question }) => question)]);
+  if (cause !== 'undecided' || questions.length + remedies.length > 0) return { ...problem, questions };
+  const text =
+    'if a statement has failed, try it on the leader FE, because a follower may lag; fe.log of the leader has more than the views';
+  const mayBeColocated = tablets.length > 0 && !hasColocation(evidence);
+  const last = open([...(mayBeColocated ? [ask.colocation] : []), ask.frontends]);
+  return { ...problem, questions: last, remedies: last[0] === ask.colocation ? [] : advised(text) };
+}
+
+/** Where these are told, tablets that are only counted may well have the same cause. */
+const ofManyTablets: readonly Cause[] = ['too-few-backends', 'backend-dead', 'heartbeat-refused', 'undecided'];
+
+function findingsIn(
+  evidence: Evidence,
+  examination: Examination,
+  snapshots: Snapshots | undefined,
+  tabletId: number | undefined,
+): readonly Finding[] {
+  const ofTablets = problemsOfTablets(evidence, examination);
+  const told = [...ofTablets, ...writeProblems(evidence, ofTablets), ...compactedProblems(evidence)];
+  if (tabletId !== undefined) return [...told, ...unexplainedTablets(evidence, examination.well, told)];
+  const ofLoads = loadFindings(evidence, ofTablets);
+  const ofBackends = backendProblems(evidence, ofTablets);
+  const ofReach = [...reportProblems(evidence), ...blocklistProblems(evidence)];
+  const ofDisks = diskProblems(evidence, [...ofTablets, ...ofReach]);
+  const ofMany = ofBackends.filter(({ cause }) => ofManyTablets.includes(cause));
+  const causes = [...told, ...ofLoads.filter(isProblem), ...ofMany];
+  return [
+    ...told,
+    ...ofLoads,
+    ...ofBackends,
+    ...ofReach,
+    ...ofDisks,
+    ...unexplainedTablets(evidence, examination.well, causes),
+    ...balanceProblems(evidence, [...ofTablets, ...ofDisks]),
+    ...(snapshots === undefined ? [] : snapshotProblems(evidence, snapshots)),
+  ];
+}
+
+function problemsOfTablets(evidence: Evidence, { unwell, well }: Examination): readonly Problem[] {
+  const isColocated = colocatedIn(evidence);
+  const obstacles = [...evidence.tasks.values()]
+    .flatMap((tasks) => obstacleOf(evidence, tasks) ?? [])
+    .map((each) =>
+      each.kind === 'destination' && isColocated(each.task.tabletId) ? { ...each, kind: 'other' as const } : each,
+    );
+  const byTablet = new Map(obstacles.map((obstacle) => [obstacle.task.tabletId, obstacle]));
+  // What the model would repair, and the cluster does not, has a cause that only the tasks show.
+  const decided = unwell.filter(
+    (each) => each.cause !== 'repair-under-way' || foresees(each, byTablet.get(each.tablet.id)),
+  );
+  const repairs = obstacles.filter(({ kind, task }) => !task.isMove || ofClones.includes(kind));
+  const unseen = repairs.flatMap(({ task, failed }) =>
+    evidence.tablets.get(task.tabletId)?.isWhole || failed.length > 0 || task.state === 'RUNNING' ? [] : task,
+  );
+  const { usual, problems: exceptions } = sortedOut(evidence, decided, isColocated);
+  const ofReplicas = [...tabletProblems(evidence, usual, unseen), ...exceptions];
+  const done = tabletsTold(ofReplicas);
+  const isOver = (id: number) => well.has(id) && !evidence.statistic.unhealthyIds.has(id);
+  const isOpen = ({ kind, task: { tabletId, isMove, state } }: Obstacle) =>
+    kind === 'overdue' || !(done.has(tabletId) || (isOver(tabletId) && !isMove && state !== 'PENDING'));
+  const ofTasks = taskProblems(evidence, repairs.filter(isOpen));
+  return merged([...ofReplicas, ...ofTasks]);
+}
+
+/** Whether the model's task would say what the cluster's does, or has to wait for a load anyway. */
+function foresees({ forecasts }: Examined, obstacle: Obstacle | undefined): boolean {
+  if (obstacle === undefined || obstacle.kind === 'none') return true;
+  const { kind, task } = obstacle;
+  return forecasts.every(
+    ({ waitsWith, needsLoad }) =>
+      (needsLoad === true && kind === 'other') || (waitsWith !== undefined && says(task, waitsWith)),
+  );
+}
+
+/** Replicas and tasks may each show a part of one problem. */
+function merged(problems: readonly Problem[]): readonly Problem[] {
+  const groups = grouped(problems, (problem) => (problem.cause === 'undecided' ? problem : problem.cause));
+  return [...groups.values()].map(([first, ...others]) => {
+    const more = others.flatMap(({ tablets = [] }) => tablets);
+    const why = `${first.why} The tasks of ${counted(more.length, 'more tablet')} show the same.`;
+    const checks = [first, ...others].flatMap((each) => each.checks ?? []);
+    return more.length === 0 ? first : { ...first, why, tablets: [...(first.tablets ?? []), ...more], checks };
+  });
+}
+
+function narrowed(evidence: Evidence, id: number | undefined): Evidence {
+  if (id === undefined) return evidence;
+  const only = <T>(all: ReadonlyMap<number, T>) => new Map([...all].filter(([key]) => key === id));
+  const unhealthyIds = new Set(evidence.statistic.unhealthyIds.has(id) ? [id] : []);
+  const statistic = { rows: [], tablets: undefined, replicas: 0, unhealthy: unhealthyIds.size, unhealthyIds };
+  const messages = evidence.messages.filter(({ tabletId = id }) => tabletId === id);
+  return { ...evidence, tablets: only(evidence.tablets), tasks: only(evidence.tasks), statistic, messages };
+}
+
+function worstFirst(one: Problem, other: Problem): number {
+  const rank = ({ harm, outlook }: Problem) => 2 * harms.indexOf(harm) + Number(outlook.ends === 'by itself');
+  return rank(one) - rank(other);
+}
+
+type Open = (questions: readonly Question[]) => readonly Question[];
+
+/** Keeps the questions that have no answer yet, not even a refusal. A list of backends that may be cut is asked for again. */
+function openIn({ answers, isCopied }: Told, evidence: Evidence): Open {
+  const plain = (sql: string) => sql.replace(/[\s;`'"]|\\g/gi, '').toLowerCase();
+  const statements = distinct(answers.map(({ sql, gap }) => (gap === undefined ? (sql ?? '') : '')));
+  const asked = new Set(statements.map(plain));
+  const refused = new Set(answers.flatMap(({ sql = '', error }) => (error === undefined ? [] : [plain(sql)])));
+  const mayBeCut =
+    isCopied === true && !evidence.hasAllBackends && !evidence.hasNoBackend && !refused.has('showbackends');
+  return (questions) =>
+    questions.flatMap((question) => {
+      if (question === ask.schedule && isBefore4(evidence)) return [];
+      if (!(question.isRepeated === true ? refused : asked).has(plain(question.statement))) return [question];
+      return question === ask.backends && mayBeCut ? [ask.inFull(question)] : [];
+    });
+}
+
+function seenIn(
+  { backends, disks, tablets, tasks, statistic }: Evidence,
+  snapshots: Snapshots | undefined,
+): readonly string[] {
+  const some = (count: number, noun: string, before = ''): readonly string[] =>
+    count === 0 ? [] : [`${before}${counted(count, noun)}`];
+  return [
+    ...some(backends.length, 'backend'),
+    ...some(disks.length, 'disk'),
+    ...(statistic.tablets === undefined ? [] : [`the statistic of ${counted(statistic.tablets, 'tablet')}`]),
+    ...some(tablets.size, 'tablet', 'the replicas of '),
+    ...some(tasks.size, 'tablet', 'the tasks of '),
+    ...some(snapshots?.jobs?.length ?? 0, 'snapshot job'),
+    ...some(snapshots?.listed?.length ?? 0, 'snapshot'),
+  ];
+}
+
+function notesOn(evidence: Evidence, told: Told, isHealthy: boolean): readonly string[] {
+  const { statistic, backends, catalog, version } = evidence;
+  const notes = [
+    hasColocation(evidence) && `The cluster has colocate groups. ${ofColocation}`,
+    told.profile === undefined &&
+      tooOld.test(version) &&
+      `The kit does not know release ${version}, and has used the rules of 3.4.`,
+    !isHealthy &&
+      hasLabels(evidence) &&
+      'Backends have location labels, for which the kit has no rules. They can make a tablet with intact replicas unhealthy, and keep replicas from a backend.',
+    isHealthy &&
+      statistic.tablets !== undefined &&
+      catalog.unpublished === undefined &&
+      'Nothing was shown about loads.',
+    isHealthy &&
+      backends[0]?.row.sheet.isComplete === false &&
+      'The list of backends has no count of its rows. It accounts for all replicas, but an empty backend may be missing.',
+  ];
+  return notes.filter((note) => note !== false);
+}

@@ -1,0 +1,163 @@
+import type { SessionAnswer } from '../../../fixtures/runs/session.ts';
+import { counted } from '../../../reports/text.ts';
+import { linesIn } from '../../pasted/lines.ts';
+import {
+  chatter,
+  computeNodesIn,
+  type Evidence,
+  has,
+  intervalName,
+  isIdleError,
+  lastWith,
+  type Snapshots,
+  sharesData,
+  type Told,
+} from '../evidence/index.ts';
+import { type Doubt, doubt, type Quote } from '../problem.ts';
+import * as ask from '../questions.ts';
+import { distinct, durationText, listed, plural } from '../words.ts';
+import { isPlainStatement, type Known, unvouchedIn } from './normalRows.ts';
+
+/* The one place that decides on "healthy". That nothing wrong was found is not enough. */
+
+/** What the text would have to show too: the nodes and all tablets or the snapshots, as they are now. */
+export function unseenIn(evidence: Evidence, snapshots: Snapshots | undefined, told: Told): readonly Doubt[] {
+  const unseen =
+    told.tabletId === undefined ? unseenCluster(evidence, snapshots, told) : unseenTablet(evidence, told.tabletId);
+  return [unseen ?? unseenNodes(evidence, snapshots) ?? outdatedAnswer(evidence, told) ?? []].flat();
+}
+
+/** Every row and line that was not both understood and found normal. Lines are not repeated, because they may hold a password. */
+export function unjudgedIn(known: Known, told: Told): readonly Doubt[] {
+  const { tabletId } = told;
+  const isOfOthers = ({ row }: Quote) =>
+    tabletId !== undefined &&
+    (has(row.sheet, 'UnhealthyTabletNum|UnhealthyTablets') || (row.id('TabletId') ?? tabletId) !== tabletId);
+  // Errors are told elsewhere, with the replicas that they list.
+  const errors = new Set(known.messages.map(({ line }) => line));
+  const sheets = known.sheets.filter((sheet) => !has(sheet, 'MinReadableVersion') || !errors.has(sheet.line));
+  const quotes = sheets.flatMap((sheet) => unvouchedIn(sheet, known)).filter((quote) => !isOfOthers(quote));
+  const lines = unvouchedLines(told).filter((line) => !errors.has(line));
+  const text = `The kit did not judge the text at ${plural(lines.length, 'line')} ${listed(lines)}. If it does not matter, take it out.`;
+  return [...aboutRows(known, quotes), ...(lines.length === 0 ? [] : [doubt(text)])];
+}
+
+/** The rows about frontends, compute nodes, colocate groups and consistency that are not normal. No problem tells of these. */
+export function unjudgedBeside(known: Known): readonly Doubt[] {
+  const latest = ['Role', 'ComputeNodeId', 'IsStable', 'InconsistentTabletNum'].flatMap(
+    (name) => lastWith(known.sheets, name) ?? [],
+  );
+  const isOwn = ({ row, columns }: Quote) =>
+    !has(row.sheet, 'DbId') || columns.some((name) => /^(?:Inconsistent|ErrorState)/i.test(name));
+  return aboutRows(known, latest.flatMap((sheet) => unvouchedIn(sheet, known)).filter(isOwn));
+}
+
+function aboutRows(known: Known, quotes: readonly Quote[]): readonly Doubt[] {
+  const sheets = distinct(quotes.map(({ row }) => row.sheet));
+  const text = `The kit cannot call ${counted(quotes.length, 'row')} normal: a value is unusual or does not fit the other rows, or the view is unknown or filtered.`;
+  const questions = sheets.slice(0, 20).flatMap((sheet) => ask.behind(known, sheet));
+  return quotes.length === 0 ? [] : [{ text, quotes, questions }];
+}
+
+function unseenTablet(evidence: Evidence, id: number): Doubt | undefined {
+  if (evidence.tablets.get(id)?.isWhole === true) return undefined;
+  if (evidence.catalog.gone.has(id)) return doubt(`The cluster has no tablet ${id}.`);
+  return doubt(`The replicas of tablet ${id} were not shown.`, ...ask.replicas(evidence, [id]));
+}
+
+function unseenCluster(evidence: Evidence, snapshots: Snapshots | undefined, { loose = [] }: Told): Doubt | undefined {
+  if (snapshots !== undefined) return unseenSnapshots(evidence, snapshots);
+  if (evidence.statistic.tablets !== undefined) return undefined;
+  const headless = loose.some(({ text }) => /\|.*\|/.test(text))
+    ? ' Rows can be read only below the names of their columns.'
+    : '';
+  return doubt(
+    `The text does not show whether all tablets are healthy.${headless}`,
+    ...ask.unseenBackends(evidence),
+    ask.statistic,
+  );
+}
+
+function unseenSnapshots({ config }: Evidence, seen: Snapshots): Doubt | undefined {
+  if (seen.jobs?.[0]?.sheet.isComplete !== true)
+    return doubt('The text does not show all snapshot jobs, so later ones may have failed.', ask.inFull(ask.jobs));
+  if (!seen.hasClock) return doubt('The text does not tell how old the newest snapshot is.', ask.anew(ask.clock));
+  // Between two jobs there may have been a long outage, and not an interval.
+  const intervalMs = seen.isIntervalShown ? seen.intervalMs : config.snapshotIntervalMs;
+  const ageMs = seen.nowMs - (seen.newest?.moment('CREATED_TIME') ?? -Infinity);
+  const text = `The text shows no snapshot of the last two intervals of ${durationText(intervalMs)}.`;
+  const questions = seen.isIntervalShown ? [] : [ask.settings(intervalName, 'the interval')];
+  return ageMs < 2 * intervalMs ? undefined : doubt(text, ...questions, ask.snapshots);
+}
+
+/** Compute nodes stand in for backends only with shared data. */
+function unseenNodes(evidence: Evidence, snapshots: Snapshots | undefined): Doubt | undefined {
+  const { sheets, backends, hasAllBackends } = evidence;
+  const nodes = computeNodesIn(sheets);
+  const isShared = snapshots !== undefined || sharesData(nodes.map((row) => ({ row })));
+  if (hasAllBackends || (isShared && backends.length === 0 && nodes[0]?.sheet.isWhole === true)) return undefined;
+  const lists = [ask.backends, ask.computeNodes];
+  return doubt('The text does not show that all nodes are alive.', ...(isShared ? lists.reverse() : lists));
+}
+
+function outdatedAnswer(evidence: Evidence, { tabletId = -1 }: Told): Doubt | undefined {
+  const { backends, statistic, tablets, outdated } = evidence;
+  const sheets = [backends[0]?.row, statistic.rows[0], tablets.get(tabletId)].flatMap((each) => each?.sheet ?? []);
+  const old = sheets.find((sheet) => outdated.has(sheet));
+  const text = `The text shows that the cluster has changed since the answer at line ${old?.line}.`;
+  return old && doubt(text, ...ask.behind(evidence, old, [tabletId]).map(ask.anew));
+}
+
+/** The prompt of a shell with the call of a client, or the prompt of a client. */
+const prompt =
+  /^(?:(?:\S+(?: \S+\])? ?)?[$#%] *)?(?:\w+ exec (?:\S+ ){1,8})?(?:mysql|mariadb)(?: +-\S+(?: +[^-\s"']\S*)?)+|^\S+@\S+(?: \S+\])? ?[$#%] *$|^[\w()@:.-]+(?: ?\[[\w()]*\])?(?: [\d:]+)? ?>/;
+
+/** Lines that say nothing of a cluster: those of a client about itself, and courtesies. */
+const idle = [
+  chatter,
+  /^(?:Welcome to the M|Your M\w+ connection|Copyright \(c\)|Oracle is a reg|affiliates\. Other|Type 'help;'|Reading table)/,
+  /^(?:Server version|Connection id|Current database): +(?:[\w.-]+(?: (?:StarRocks version )?[\w.-]+)?|\*+ NONE \*+)$|^[-=_*#>\s]*$/,
+  /^(?:Enter password|ERROR|owners|exit|quit|bye|(?:hello|hi)(?: all)?|thanks|result|output)[,.:;!]?$/i,
+];
+
+/** What clients print around the cells of an answer, in text and in JSON. */
+const framing = 'g row rows in set sec empty null n query ok affected database changed meta data name type columns';
+
+/** Words, and the arrows with which people point at a cell. */
+function wordsIn(text: string): readonly string[] {
+  return text.toLowerCase().match(/(?<![\p{L}\p{N}_])\p{L}[\p{L}\p{N}_]*|<[-=]|←/gu) ?? [];
+}
+
+/**
+ * The numbers of the lines that nothing vouches for. The reader of pastes passes over remarks behind a row, a count or a statement. So a
+ * line that it has read counts only if each of its words has arrived in an answer.
+ */
+function unvouchedLines({ answers, loose = [], texts = [], isCopied = false }: Told): readonly number[] {
+  const parts = (texts.length === 0 ? [] : answers).flatMap(({ sql, columns = [], rows = [], error }) => [
+    sql,
+    ...columns,
+    error && `error hy000 ${error.message}`,
+    rows.join(' '),
+  ]);
+  const read = new Set(wordsIn([framing, ...parts].join(' ')));
+  const unread = new Set(loose.map(({ line }) => line));
+  const ofText = linesIn(texts).flatMap(({ number, text: whole }) => {
+    const text = whole.replace(prompt, '').trim();
+    return idle.some((each) => each.test(text)) ||
+      (!unread.has(number) && wordsIn(text).every((word) => read.has(word)))
+      ? []
+      : number;
+  });
+  const ofAnswers = answers.filter((each) => !each.rows?.length && !isHarmless(each, isCopied)).map(({ line }) => line);
+  return [...new Set([...ofText, ...ofAnswers])].sort((one, other) => one - other);
+}
+
+const mayBeEmpty =
+  /(?:BACKENDS|NODES|BLACKLIST|partitions_meta|(?:_tablets|_group|\/running|\/[HS][DS]D|\/dbs\/\w+)['"])$/i;
+
+function isHarmless(answer: SessionAnswer, isCopied: boolean): boolean {
+  const { sql = '', ok, error, gap } = answer;
+  if (error !== undefined) return isIdleError(answer, isCopied);
+  if (ok === true) return /^(?:USE \S+$|ADMIN SET AUTOMATED CLUSTER SNAPSHOT ON\b)/i.test(sql);
+  return gap === undefined && isPlainStatement(sql) && mayBeEmpty.test(sql);
+}

@@ -1,0 +1,274 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readPasted } from '../pasted/read.ts';
+import { type Exchange, type layouts, printed, transports, type typings } from '../pasted/testing/printing.ts';
+import { documentOf } from './document.ts';
+import { explainedText, pasteOf } from './testing/reference.ts';
+
+/* Pastes of clusters that are well, and model-written changes after which nobody may call them healthy. */
+
+const read = (name: string): string =>
+  readFileSync(join(import.meta.dirname, `../../fixtures/operators/misleading/${name}.txt`), 'utf8');
+const from = (text: string, start: string): string => text.slice(text.indexOf(start));
+
+const tablets = from(read('healthy-beside-committed-routine-load-task'), 'mysql> SHOW BACKENDS');
+const snapshots = from(read('second-on-refused-unmentioned'), 'mysql> SELECT *');
+
+function answer(sql: string, head: string, ...rows: readonly string[]): string {
+  return pasteOf([{ sql, columns: head.split(','), rows: rows.map((row) => row.split(',')) }]).toString();
+}
+
+const frontends = (...rows: readonly string[]): string =>
+  answer(
+    'SHOW FRONTENDS',
+    'IP,Role,ClusterId,Join,Alive,ReplayedJournalId,ErrMsg',
+    'fe1,LEADER,7,true,true,90000,',
+    ...rows,
+  );
+const replicas = (...rows: readonly string[]): string =>
+  answer(
+    'SHOW TABLET FROM shop.orders',
+    'TabletId,BackendId,Version,LstFailedVersion,State,VersionCount',
+    ...['50,10011,9,-1,NORMAL,3', '50,10012,9,-1,NORMAL,3', ...rows],
+  );
+const sized = (last: string): string =>
+  answer(
+    'SHOW TABLET FROM shop.orders',
+    'TabletId,BackendId,Version,LstFailedVersion,LstSuccessVersion,DataSize,RowCount,Checksum',
+    ...['50,10011,9,-1,9,2MB,700,5', '50,10012,9,-1,9,3MB,700,5', `50,10013,9,-1,${last}`],
+  );
+const alike = sized('9,2MB,700,5');
+const partition = (version: number): string =>
+  answer(
+    'SHOW PARTITIONS FROM shop.orders',
+    'PartitionName,State,ReplicationNum,VisibleVersion',
+    `p,NORMAL,3,${version}`,
+  );
+const tasks = (row: string): string =>
+  answer("SHOW PROC '/cluster_balance/history_tablets'", 'TabletId,Type,State,Finished,ErrMsg', row);
+const setting = (row: string): string => answer("ADMIN SHOW FRONTEND CONFIG LIKE '%a%'", 'Key,Value', row);
+const verdictOf = (text: string) => explainedText(text).verdict;
+
+describe('a cluster is healthy', () => {
+  test.each([
+    ['by its tablets', tablets],
+    ['by its snapshots', snapshots],
+    ['with a failed job before the newest one', snapshots.replace('DELETED', 'ERROR')],
+    ['with its frontends', tablets + frontends('fe2,FOLLOWER,7,true,true,89998,')],
+    ['with sound replicas', tablets + replicas('50,10013,9,-1,NORMAL,3')],
+    ['with replicas that fit each other and their partition', tablets + alike + partition(9)],
+    ['with a report of two minutes ago', tablets.replace('10:00:00"}', '09:58:00"}')],
+    ['without any data yet', tablets.replaceAll('100.000 GB', '0.000 B   ')],
+    ['with its release', tablets + answer('SELECT current_version()', 'current_version()', '3.5.2-aaaaaaa')],
+    [
+      'between prompts of a shell',
+      `[ops@jump ~]$ mysql -h fe1 -P9030\nServer version: 8.0.33 3.5.2-a\n${tablets}[ops@jump ~]$ \n`,
+    ],
+    ['in a pod', `$ kubectl exec -it fe-0 -- mysql -P9030\nServer version: 5.1.0 StarRocks version 3.5.2\n${tablets}`],
+    ['with a finished repair', tablets + tasks('50,REPAIR,FINISHED,2026-03-04 09:59:00,')],
+    ['with a task that went wrong days ago', tablets + tasks('50,REPAIR,UNEXPECTED,2026-03-01 09:59:00,odd')],
+    ['with a usual setting', tablets + setting('tablet_sched_disable_balance,false')],
+    ['with no task', tablets + answer("SHOW PROC '/cluster_balance/pending_tablets'", '')],
+    [
+      'between the words of the client',
+      `Welcome to the MySQL monitor.\nmysql> use shop;\nDatabase changed\n${tablets}mysql> exit\nBye\n`,
+    ],
+  ])('%s', (_name, text) => {
+    expect(explainedText(text)).toMatchObject({ verdict: 'healthy', doubts: [] });
+  });
+
+  const exchanges = readPasted('paste', Buffer.from(tablets)).answers.map(
+    ({ sql = '', columns = [], rows = [] }): Exchange => ({ sql, columns: columns.map(String), rows }),
+  );
+  const linesAs = (typing: keyof typeof typings, layout: keyof typeof layouts) =>
+    exchanges.flatMap((each) => printed(each, typing, layout));
+
+  test.each([
+    'table with box drawing',
+    'table in one line',
+    'vertical',
+    'vertical of mycli',
+    'Markdown',
+    'batch',
+  ] as const)('as %s', (layout) => {
+    expect(verdictOf(linesAs('mysql', layout).join('\n'))).toBe('healthy');
+  });
+
+  test.each([
+    'MariaDB',
+    'StarRocks',
+    'with user and time',
+    'over several lines',
+    'without a prompt',
+    'echoed',
+    'in the shell',
+    'after a lost connection',
+  ] as const)('with statements typed as: %s', (typing) => {
+    expect(verdictOf(linesAs(typing, 'table').join('\n'))).toBe('healthy');
+  });
+
+  test.each([
+    'quoted twice',
+    'commented out',
+    'in a log',
+    'fenced',
+    'with odd spaces',
+    'from a web page',
+    'coloured',
+  ] as const)('in a text that is %s', (transport) => {
+    expect(verdictOf(transports[transport](linesAs('mysql', 'table')).join('\n'))).toBe('healthy');
+  });
+});
+
+describe('a cluster is not called healthy', () => {
+  test.each([
+    ['a view without a rule', answer('SHOW ROUTINE LOAD', 'Id,Name,State', '1,feed,PAUSED')],
+    ['a backup', answer('SHOW BACKUP', 'JobId,SnapshotName,State', '1,s,UPLOADING')],
+    ['a change of a table', answer('SHOW ALTER TABLE COLUMN', 'JobId,TableName,State,Progress', '1,t,WAITING_TXN,0')],
+    [
+      'a materialized view',
+      answer('SELECT * FROM information_schema.materialized_views', 'TABLE_NAME,IS_ACTIVE', 'v,false'),
+    ],
+    ['a count', answer('SELECT count(*) FROM shop.orders', 'count(*)', '0')],
+    ['an empty table', answer('SELECT * FROM shop.orders', '')],
+    ['an empty filtered list', answer("ADMIN SHOW REPLICA STATUS FROM t WHERE STATUS = 'OK'", '')],
+    ['a backend without disks', answer("SHOW PROC '/backends/10011'", '')],
+    ['a committed load without a time', answer('SHOW TRANSACTION', 'TransactionId,TransactionStatus', '5,COMMITTED')],
+    ['a follower that lags', frontends('fe2,FOLLOWER,7,true,true,120,')],
+    ['a follower that has not joined', frontends('fe2,FOLLOWER,7,false,true,90000,')],
+    ['a frontend of another cluster', frontends('fe2,FOLLOWER,8,true,true,90000,')],
+    ['two leaders', frontends('fe2,LEADER,7,true,true,90000,')],
+    ['no leader', frontends().replace('LEADER', 'FOLLOWER')],
+    ['a replica in an unknown state', replicas('50,10013,9,-1,RECOVER,3')],
+    ['a replica with many versions', replicas('50,10013,9,-1,NORMAL,990')],
+    ['replicas behind a partition that is shown later', alike + partition(12)],
+    [
+      'replicas behind the versions of partitions',
+      alike +
+        answer(
+          'SELECT * FROM information_schema.partitions_meta',
+          'TABLE_NAME,VISIBLE_VERSION,NEXT_VERSION',
+          'orders,12,13',
+        ),
+    ],
+    ['a replica with other rows', sized('9,2MB,12,5')],
+    ['a replica with another checksum', sized('9,2MB,700,6')],
+    ['a replica with rows and no size', sized('9,0B,700,5')],
+    ['a replica with a gap in its versions', sized('12,2MB,700,5')],
+    ['a list in which a disk was larger', tablets.replace('500.000 GB', '900.000 GB')],
+    [
+      'a table that asks for more hosts',
+      answer('SHOW CREATE TABLE t', 'Table,Create Table', 't,"replication_num" = "5"'),
+    ],
+    ['a task in an unknown state', tasks('50,REPAIR,PARKED,2026-03-01 09:59:00,')],
+    ['a task that has just been given up', tasks('50,REPAIR,CANCELLED,2026-03-04 09:59:00,odd')],
+    [
+      'a move that has waited for days',
+      answer(
+        "SHOW PROC '/cluster_balance/pending_tablets'",
+        'TabletId,Type,State,Create',
+        '5,BALANCE,PENDING,2026-03-01 10:00:00',
+      ),
+    ],
+    [
+      'more replicas wanted than there are hosts',
+      answer('SHOW PARTITIONS FROM t', 'PartitionName,State,ReplicationNum', 'p,NORMAL,5'),
+    ],
+    [
+      'replicas on a backend that is not listed',
+      answer('ADMIN SHOW REPLICA DISTRIBUTION FROM t', 'BackendId,ReplicaNum,Graph', '9,4,>'),
+    ],
+    ['a column that is there twice', answer('SHOW COMPUTE NODES', 'ComputeNodeId,Alive,Alive', '1,false,true')],
+    ['a table in a restore', answer("SHOW PROC '/dbs/1'", 'TableId,TableName,State', '8,orders,RESTORE')],
+    ['a tablet that is not in step', answer('SHOW TABLET 50', 'DbName,IsSync,DetailCmd', 'shop,false,x')],
+    ['waiting tasks', answer("SHOW PROC '/cluster_balance'", 'Item,Number', 'pending_tablets,2000')],
+    [
+      'slots that are taken',
+      answer("SHOW PROC '/cluster_balance/working_slots'", 'BeId,AvailSlots,TotalSlots', '1,0,8'),
+    ],
+    ['a setting without a rule', setting('disable_tablet_scheduler,true')],
+    ['an unusual setting', setting('tablet_sched_slot_num_per_path,0')],
+    ['a much later clock', answer('SELECT NOW()', 'now()', '2026-04-04 10:00:00')],
+    ['a table that is gone', "mysql> SELECT 1 FROM orders;\nERROR 5502 (42602): Unknown table 'shop.orders'\n"],
+    ['a view that was forbidden', 'mysql> SHOW FRONTENDS;\nERROR 5203 (42000): Access denied; you need OPERATE\n'],
+    ['a statement that hangs', 'mysql> INSERT INTO orders VALUES (1);\n^C\n'],
+    ['a statement without an answer', 'mysql> SHOW FRONTENDS;\n'],
+    ['a change', 'mysql> ALTER SYSTEM ADD FOLLOWER "fe4:9010";\nQuery OK, 0 rows affected\n'],
+    ['a calm sentence', 'Yesterday half of the orders vanished.\n'],
+    ['another language', 'Die Abfragen liefern seit gestern weniger Zeilen\n'],
+    ['a line of a shell', 'starrocks-be-2 0/1 Pending 14 3d\n'],
+    ['a metric', 'starrocks_fe_max_tablet_compaction_score 4800\n'],
+    ['a sign that something was left out', 'mysql>\n...\n'],
+  ])('beside %s', (_name, more) => {
+    expect([verdictOf(`${more}\n${tablets}`), verdictOf(`${tablets}\n${more}`)]).not.toContain('healthy');
+  });
+
+  test.each<readonly [string, string, string | RegExp, string]>([
+    ['an unknown column', tablets, 'BrpcPort', 'Restarts'],
+    ['a column that is empty', tablets, '| false ', '|       '],
+    ['a count that is masked', tablets, /\| 0 +\| 0 +\| 0 +\| 0 +\|/, '| 0 | x | 0 | 0 |'],
+    ['a calm message of a heartbeat', tablets, /% +\| +\|/, '% | shutting soon |'],
+    ['more in the status', tablets, '00"}', '00","isQueryDisabled":true}'],
+    ['an old heartbeat', tablets, '2026-03-04 10:00:00', '2026-03-04 07:00:00'],
+    ['a backend that has only just started', tablets, '2026-03-01 08:00:00', '2026-03-04 09:59:50'],
+    ['a report of 14 minutes ago', tablets, '10:00:00"}', '09:46:00"}'],
+    ['no report for 12 minutes', tablets, /10:00:00"\}/g, '09:48:00"}'],
+    ['reports of an hour ago, or of another time zone', tablets, /10:00:00"\}/g, '09:00:00"}'],
+    ['no report to this leader', tablets, '2026-03-04 10:00:00"}', 'N/A"}                '],
+    ['no data on one backend', tablets, '100.000 GB', '0.000 B   '],
+    ['no data on any backend, and replicas with rows', tablets + alike, /100\.000 GB/g, '0.000 B   '],
+    ['no time of the heartbeats', tablets, /2026-03-04 10:00:00 \|/g, 'NULL                |'],
+    ['no port', tablets, '9060', '-1  '],
+    ['fewer replicas than tablets', tablets, /120 /g, '30  '],
+    ['more replicas than the backends hold', tablets, /120 /g, '150 '],
+    ['all backends on one host', tablets, /be1[23]/g, 'be11'],
+    ['clones without their tasks', tablets, /\| 0 +\| 0 +\|$/gm, '| 35 | 0 |'],
+    ['two snapshots that are missing', snapshots, '| 2026-03-04 10:00:00 |\n', '| 2026-03-04 10:20:00 |\n'],
+    [
+      'an old snapshot and a job that runs',
+      snapshots.replace('FINISHED |', 'UPLOADING |'),
+      /AUTOMATED +\| 2026-03/g,
+      'AUTOMATED | 2026-02',
+    ],
+    ['two releases', tablets, '3.5.2', '3.4.5'],
+    ['a remark in a cell', tablets, 'be12.example.com', 'be12 (flaps)'],
+    ['a remark behind a row', tablets, /20\.41 % +\|/, '20.41 % | flaps'],
+    ['an arrow behind a row', tablets, /20\.41 % +\|/, '20.41 % | <--'],
+    ['a remark behind a count', tablets, 'sec)', 'sec) but we have four'],
+    ['a remark behind a statement', tablets, 'BACKENDS;', 'BACKENDS; -- from last week'],
+    ['a remark before a statement', tablets, 'mysql> SHOW B', 'Before the outage: SHOW B'],
+    ['a remark before a prompt', tablets, 'mysql> SHOW B', 'before the outage mysql> SHOW B'],
+    ['a filter of the backends', tablets, 'BACKENDS;', "BACKENDS LIKE 'be1%';"],
+    ['jobs in an unknown state', snapshots, 'DELETED', 'PAUSED '],
+    ['a job with a complaint', snapshots, /FINISHED +\| +\|/, 'FINISHED | partial |'],
+    ['jobs with a limit', snapshots, '_jobs;', '_jobs LIMIT 2;'],
+    ['jobs with HAVING', snapshots, '_jobs;', "_jobs HAVING error_message = '';"],
+    ['jobs out of a join', snapshots, '_jobs;', '_jobs JOIN kept USING (job_id);'],
+    ['jobs out of an expression', snapshots, 'SELECT *', "SELECT job_id, 'FINISHED' AS state"],
+    ['jobs without their statement', snapshots, /^.*\n/, ''],
+    ['jobs without their count', snapshots, /2 rows in set.*/, ''],
+    ['jobs days apart', snapshots, /2026-03-04 09:45|2026-03-04 09:55/g, '2026-03-03 09:45'],
+    ['a compute node out of memory', snapshots, '2.10 %', '99.1 %'],
+  ])('with %s', (_name, text, usual, odd) => {
+    expect(verdictOf(text.replace(usual, odd))).not.toBe('healthy');
+  });
+});
+
+test('what was not judged is named, without what may be secret', () => {
+  const text = `hush\n${tablets}${answer('SHOW USERS', 'User,Password,State', 'bob,hush,LOCKED')}${setting('ldap_pwd,hush')}`;
+  const { doubts } = documentOf(explainedText(text), { redact: (each) => each, hasLines: true });
+  expect(doubts).toMatchObject([
+    { rows: [{ statement: 'SHOW USERS', cells: { User: 'bob', State: 'LOCKED' } }, { cells: { Key: 'ldap_pwd' } }] },
+    { text: expect.stringContaining('line 1.') },
+  ]);
+  expect(JSON.stringify(doubts)).not.toContain('hush');
+});
+
+test('a row that does not fit the others is shown with the cells that tell why', () => {
+  const { doubts } = documentOf(explainedText(tablets + sized('9,2MB,12,5')), {
+    redact: (each) => each,
+    hasLines: true,
+  });
+  expect(doubts).toMatchObject([{ rows: [{ cells: { TabletId: '50', BackendId: '10013', RowCount: '12' } }] }]);
+});

@@ -1,0 +1,160 @@
+import { grouped } from '../../../model/util/lists.ts';
+import { counted } from '../../../reports/text.ts';
+import {
+  type Complaint,
+  computeNodesIn,
+  deadIds,
+  type Evidence,
+  isBefore4,
+  isDiskless,
+  type Message,
+} from '../evidence/index.ts';
+import { advised, type Problem, type Question, type Remedy, stuck, untold } from '../problem.ts';
+import * as ask from '../questions.ts';
+import { addition, revival, roomOn } from '../remedies.ts';
+import { agreeing, backendsThat, distinct, idsOf, listed } from '../words.ts';
+import { objectionIn } from './heartbeats.ts';
+import { type Meaning, meanings } from './meanings.ts';
+import { blocklisted } from './reachability.ts';
+import { hostsLeft } from './tabletWords.ts';
+
+/** One problem for each kind among these errors, by what the latest of them says. */
+export function refusalProblems(evidence: Evidence, messages: readonly Message[]): readonly Problem[] {
+  return [...grouped(messages.toReversed(), ({ complaint }) => complaint)].map(([complaint, same]) => {
+    const tablets = distinct(same.flatMap(({ tabletId }) => tabletId ?? []));
+    const problem = {
+      ...problemMeaning(meanings[complaint]),
+      messages: distinct(same.map(({ text }) => text)),
+      questions: questionsOf(evidence, meanings[complaint], tablets),
+      tablets,
+    };
+    return { ...problem, ...details[complaint]?.(evidence, same[0], problem) };
+  });
+}
+
+/** A problem that no row shows. */
+export function problemMeaning({ cause = 'undecided', harm, what, why, advice: text }: Meaning): Problem {
+  const isLasting = cause !== 'undecided' && cause !== 'outside-model' && cause !== 'schema-change';
+  return { cause, harm, what, why, outlook: isLasting ? stuck : untold, remedies: text ? advised(text) : [] };
+}
+
+function questionsOf(evidence: Evidence, { asks = [] }: Meaning, tablets: readonly number[]): readonly Question[] {
+  const { backends, sheets } = evidence;
+  const living = idsOf(backends.filter(({ alive }) => alive));
+  return asks.flatMap((each) => {
+    if (each === 'replicas') return ask.replicas(evidence, tablets.slice(0, 1));
+    if (each === 'disks') return living.slice(0, 3).map(ask.disks);
+    if (each === ask.backends) return ask.unseenBackends(evidence);
+    return each === ask.computeNodes && computeNodesIn(sheets).length > 0 ? [] : [each];
+  });
+}
+
+type Detail = (evidence: Evidence, message: Message, problem: Problem) => Partial<Problem>;
+
+const details: Partial<Record<Complaint, Detail>> = {
+  placement: placementDetail,
+  'node not found': nodeDetail,
+  'no backend': withoutBackends,
+  'no space': withoutBackends,
+  'too few stay': (_evidence, { text }) => {
+    const [, table, wanted] = /the table (\S{1,200}) requires (\d{1,4})/.exec(text) ?? [];
+    const what = `a decommission was refused: the table ${table} needs ${wanted} replicas, and fewer backends would stay`;
+    return table === undefined ? {} : { what };
+  },
+  heartbeat: (_evidence, { text }) => {
+    const objection = objectionIn(text);
+    return objection ? { what: `a backend runs, but ${objection.what}`, remedies: advised(objection.advice) } : {};
+  },
+};
+
+function withoutBackends(evidence: Evidence): Partial<Problem> {
+  if (!evidence.hasNoBackend) return {};
+  if (computeNodesIn(evidence.sheets).length > 0)
+    return {
+      why: 'The cluster has compute nodes and no backend. Compute nodes hold no replicas, and some releases and clients look for backends only, as a restore from a backup does. The kit has no rules for compute nodes.',
+      remedies: advised('use a cluster that has backends for this, or a release that does it with compute nodes'),
+    };
+  return {
+    what: 'the cluster has no backend. Unless it has shared data and compute nodes, it can store nothing',
+    remedies: [[addition()]],
+    questions: [ask.computeNodes],
+  };
+}
+
+function idsAfter(words: RegExp, text: string): readonly number[] | undefined {
+  const [, ids] = new RegExp(`${words.source}:? \\[([\\d, ]*)\\]`, 'i').exec(text) ?? [];
+  return ids === undefined ? undefined : (ids.match(/\d+/g) ?? []).map(Number);
+}
+
+function placementDetail(evidence: Evidence, { text }: Message, problem: Problem): Partial<Problem> {
+  if (evidence.hasNoBackend && computeNodesIn(evidence.sheets).length > 0)
+    return { cause: 'too-few-backends', outlook: stuck, ...withoutBackends(evidence) };
+  const usable = idsAfter(/(?:alive backend is|available backends)/, text);
+  const full = idsAfter(/without enough disk space/, text) ?? [];
+  const questions = ask.unseenBackends(evidence);
+  if (full.length > 0) {
+    const what = `a table or partition was refused: no disk that ${backendsThat(full, 'has')} reported has room`;
+    const remedies = [[roomOn(full)]];
+    return { cause: 'no-room', what, outlook: stuck, remedies, backends: full, questions };
+  }
+  const [, told] = /(?:need: |to find |\breplication[_ ]num(?:=| is |: ))(\d{1,4})/.exec(text) ?? [];
+  const [, counting] = /available backend num is (\d{1,4})/.exec(text) ?? [];
+  const alive = usable?.length ?? Number(counting ?? Infinity);
+  const hosts = Math.min(alive, hasRoomEverywhere(evidence) ? hostsLeft(evidence) : alive);
+  // Some releases give the default in place of the number that was asked for, and list backends whose disks are full.
+  const isCounted = hosts === 0 || (hasRoomEverywhere(evidence) && hosts < evidence.config.defaultReplicationNum);
+  if (told === undefined ? !isCounted || !Number.isFinite(hosts) : Number(told) <= hosts)
+    return Number.isFinite(alive)
+      ? { why: `${problem.why} The message counts ${counted(alive, 'living backend')}.` }
+      : {};
+  const wanted = Number(told ?? Math.max(hosts + 1, evidence.config.defaultReplicationNum));
+  const left = counted(hosts, hosts < alive ? 'host' : 'backend');
+  const what = `a table or partition was refused: it asks for ${told ? counted(wanted, 'replica') : 'more replicas'}, and ${left} could take one`;
+  const remedies = placementRemedies(evidence, hosts, wanted);
+  return { cause: 'too-few-backends', what, clauses: ['R01'], outlook: stuck, remedies, questions };
+}
+
+/** All backends were shown, and nothing but their number can keep a replica from them. */
+function hasRoomEverywhere({ backends, hasAllBackends, config }: Evidence): boolean {
+  const isOpen = (backend: Evidence['backends'][number]) =>
+    backend.row.sheet.isComplete &&
+    !isDiskless(backend) &&
+    backend.row.text('Location') === undefined &&
+    (backend.row.share('MaxDiskUsedPct') ?? 1) < config.diskLimit.share;
+  return hasAllBackends && backends.every(isOpen);
+}
+
+function placementRemedies(evidence: Evidence, hosts: number, wanted: number): readonly Remedy[] {
+  const dead = deadIds(evidence.backends);
+  const small = `if the table is new and the cluster is meant to be this small, create it with "replication_num" = "${hosts}"`;
+  return [
+    ...(evidence.hasAllBackends || evidence.hasNoBackend
+      ? []
+      : advised('if the cluster has backends that are not alive, bring them back')),
+    ...(dead.length >= wanted - hosts ? [[revival(evidence, dead)]] : []),
+    [addition(wanted - hosts)],
+    ...(hosts === 0 ? [] : advised(small)),
+  ];
+}
+
+/** The message lists each node with what the frontend thought of it. */
+function nodeDetail(evidence: Evidence, { text }: Message, { what, questions = [] }: Problem): Partial<Problem> {
+  const nodes = [...text.matchAll(/\[(\S{1,253}) alive: (true|false)[^[\]]{0,40}?inBlacklist: (true|false)/g)];
+  const hostsWhere = (nth: number, value: string) =>
+    distinct(nodes.flatMap((node) => (node[nth] === value ? (node[1] ?? []) : [])));
+  const [dead, blocked] = [hostsWhere(2, 'false'), hostsWhere(3, 'true')];
+  const were = (hosts: readonly string[]) => `${what}: ${listed(hosts)} ${agreeing(hosts.length, 'was')}`;
+  const isCompute = /compute node not found/i.test(text);
+  const lists = questions.filter(
+    (question) => question === (isCompute || evidence.hasNoBackend ? ask.computeNodes : ask.backends),
+  );
+  if (dead.length > 0) {
+    const text =
+      'start the node if it is still down; be.out or cn.out and the log of the kernel tell why it has stopped';
+    return { cause: 'backend-dead', what: `${were(dead)} not alive`, remedies: advised(text), questions: lists };
+  }
+  const asked = { questions: [...lists, ask.blocklist(isCompute && !isBefore4(evidence))] };
+  return blocked.length === 0
+    ? { ...asked, ...withoutBackends(evidence) }
+    : { ...blocklisted, ...asked, what: `${were(blocked)} alive, but on the blocklist` };
+}

@@ -1,0 +1,294 @@
+import { grouped } from '../../../model/util/lists.ts';
+import { counted } from '../../../reports/text.ts';
+import { allTasks, type Evidence, heardAtMs, isOpen, latestIn, type SeenTask, stays } from '../evidence/index.ts';
+import { VISIBLE } from '../forecast/cases.ts';
+import type { Examined, Gap } from '../forecast/examine.ts';
+import type { Measure } from '../forecast/forecast.ts';
+import {
+  asking,
+  harms,
+  type Outlook,
+  type Problem,
+  type Proviso,
+  provided,
+  type Question,
+  type Quote,
+  quotesOf,
+  type Remedy,
+  type Step,
+  stuck,
+  untold,
+} from '../problem.ts';
+import * as ask from '../questions.ts';
+import { stepOf } from '../remedies.ts';
+import { backendsText, distinct, durationText, idsOf } from '../words.ts';
+import { ofColocation } from './beyond.ts';
+import { aboutLost, salvage } from './lostData.ts';
+import { ifLoadsEnd } from './obstacles.ts';
+import { causedBy, type Group, whatOf } from './tabletWords.ts';
+
+export const replicaColumns = 'TabletId|BackendId|Version|LastFailedVersion|LstFailedVersion|IsBad|Status';
+export const backendColumns = 'BackendId|Alive|SystemDecommissioned|TabletNum|LastHeartbeat';
+export const taskColumns = 'TabletId|Status|State|FailedSched';
+
+/**
+ * One problem for each cause that the model has found.
+ *
+ * @param unseen the latest tasks of tablets whose replicas were not shown. Those that say the same as the task of an examined one go with it.
+ */
+export function tabletProblems(
+  evidence: Evidence,
+  unwell: readonly Examined[],
+  unseen: readonly SeenTask[],
+): readonly Problem[] {
+  const worstFirst = unwell.toSorted((one, other) => harms.indexOf(one.harm) - harms.indexOf(other.harm));
+  const groups = [...grouped(worstFirst, ({ cause }) => cause).values()];
+  const alike = grouped(unseen, wordsOf);
+  const said = groups.map((group) => distinct(tasksOf(evidence, group).flatMap((task) => wordsOf(task) ?? [])));
+  return groups.map((group, nth) => {
+    const own = said[nth]?.filter((words) => said.every((others, at) => at === nth || !others.includes(words))) ?? [];
+    const more = own.flatMap((words) => alike.get(words) ?? []);
+    return problemOf(evidence, group, more);
+  });
+}
+
+/** Releases add the replicas of the tablet to some messages. A task that has not been tried says nothing yet. */
+function wordsOf({ status, message }: SeenTask): string | undefined {
+  return message === '' ? undefined : `${status} ${message.replace(/\d.*/s, '')}`;
+}
+
+function tasksOf({ tasks }: Evidence, group: Group): readonly SeenTask[] {
+  return group.flatMap(({ tablet }) => tasks.get(tablet.id)?.at(-1) ?? []).filter(({ state }) => state !== 'FINISHED');
+}
+
+function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[]): Problem {
+  const [{ cause, harm }] = group;
+  const examined = group.map(({ tablet }) => tablet);
+  const [tablets, more] = [idsOf(examined), alike.map(({ tabletId }) => tabletId)];
+  const cures = curesOf(group);
+  const backends = distinct([...cures.flat().flatMap((measure) => measure.backends), ...failingHolders(group)]);
+  const remedies = cures.map((cure) => [
+    ...cure.map((measure) => stepOf(evidence, measure, examined)),
+    ...forLaterLoads(group),
+  ]);
+  const [tasks, rule] = [tasksOf(evidence, group), causedBy(cause)];
+  const others = more.length === 0 ? '' : ` The tasks of ${counted(more.length, 'more tablet')} say the same.`;
+  return {
+    harm,
+    what: whatOf(evidence, group, cures.flat().find(({ act }) => act === 'free disks')?.backends ?? []),
+    quotes: quotesFor(evidence, group, backends, tasks),
+    messages: [
+      ...tasks.map(({ message }) => message),
+      ...evidence.backends.flatMap(({ id, row }) => (backends.includes(id) ? (row.text('ErrMsg') ?? []) : [])),
+    ],
+    ...rule,
+    why: `${rule.why}${others}`,
+    outlook: outlookOf(evidence, group),
+    remedies:
+      cause === 'source-on-dead-backend'
+        ? [...remedies, salvage(evidence, examined, 'if that fails, ')]
+        : withLeader(evidence, group, remedies),
+    provisos: cause === 'undecided' ? [] : provisosOf(evidence, group),
+    questions: cause === 'undecided' ? questionsOf(evidence, group) : [],
+    checks: [...about(evidence, group, 'tableState', ask.tableState), ...ask.replicas(evidence, more)],
+    tablets,
+    alike: more,
+    backends,
+    ...(cause === 'no-complete-replica' ? aboutLost(evidence, examined) : {}),
+  };
+}
+
+/** Where no replica at all has published, the backends may never have been told to. */
+function withLeader({ messages }: Evidence, group: Group, remedies: readonly Remedy[]): readonly Remedy[] {
+  const isUntold = ({ cause, cases: [{ replicas }] }: Examined) =>
+    cause === 'load-not-published' && replicas.every(({ version }) => version <= VISIBLE);
+  if (!group.some(isUntold)) return remedies;
+  const text =
+    'no replica at all has published, so look in fe.log whether the leader FE has discarded the task, and if so restart it, which sends the task anew';
+  const place = messages.some(({ complaint }) => complaint === 'discarded') ? 0 : remedies.length;
+  return remedies.toSpliced(place, 0, [{ act: 'restart leader', text }]);
+}
+
+/** A load is published only after the one before it. So nothing shows whether those who have published the first still do. */
+function forLaterLoads(group: Group): readonly Step[] {
+  const holders = group.flatMap(({ cause, cases: [{ replicas, waitingLoads }] }) =>
+    cause === 'load-not-published' && waitingLoads > 1 ? replicas.filter(({ version }) => version > VISIBLE) : [],
+  );
+  const backends = distinct(holders.map(({ backendId }) => backendId));
+  const text = `if a later load then waits, look for the error in be.WARNING of ${backendsText(backends)}, which had no chance to publish it yet`;
+  return backends.length === 0 ? [] : [{ act: 'mend backends', backends, text }];
+}
+
+function failingHolders(group: Group): readonly number[] {
+  return group.flatMap(({ cases: [{ backends, replicas }] }) => {
+    const holders = backends.filter(({ id }) => replicas.some(({ backendId }) => backendId === id));
+    return idsOf(holders.filter((each) => !stays(each)));
+  });
+}
+
+function quotesFor(
+  { backends }: Evidence,
+  [{ tablet, cause }]: Group,
+  ids: readonly number[],
+  tasks: readonly SeenTask[],
+): readonly Quote[] {
+  const columns = cause === 'no-room' ? 'BackendId|Alive|AvailCapacity|MaxDiskUsedPct' : backendColumns;
+  return [
+    ...quotesOf(backends.filter(({ id }) => ids.includes(id)).slice(0, 3), columns),
+    ...quotesOf(tablet.rows, replicaColumns),
+    ...quotesOf(tasks.slice(0, 2), taskColumns),
+  ];
+}
+
+/** The cures that help every one of the tablets, in every reading. If there is none, all that each needs, together. */
+function curesOf(group: Group): readonly (readonly Measure[])[] {
+  const needy = distinct(group.flatMap(({ forecasts }) => forecasts)).filter(({ inMs }) => inMs === undefined);
+  const byActs = grouped(
+    needy.flatMap(({ cures }) => cures),
+    (cure) => cure.map(({ act }) => act).join(),
+  );
+  const common = [...byActs.values()].filter((cures) => cures.length === needy.length);
+  if (common.length > 0) return common.map((cures) => merged(cures.flat()));
+  const isCurable = needy.length > 0 && needy.every(({ cures }) => cures.length > 0) && group[0].cause !== 'undecided';
+  return isCurable ? [merged(needy.flatMap(({ cures }) => cures[0] ?? []))] : [];
+}
+
+function merged(measures: readonly Measure[]): readonly Measure[] {
+  return [...grouped(measures, ({ act }) => act).values()].map((same) => ({
+    ...same[0],
+    backends: distinct(same.flatMap(({ backends }) => backends)),
+    count: Math.max(...distinct(same.map(({ count = 1 }) => count))),
+  }));
+}
+
+function outlookOf({ config }: Evidence, group: Group): Outlook {
+  const times = distinct(group.flatMap(({ forecasts }) => forecasts.map(({ inMs }) => inMs)));
+  if (group.some(({ forecasts }) => forecasts.some(({ losesSource }) => losesSource))) {
+    const text = `${stuck.text} Do not wait: once a backend has been silent for ${durationText(config.backendDownToleranceMs)}, the rules may remove its replica to make room, even the only complete one.`;
+    return { ...stuck, text };
+  }
+  if (times.every((ms) => ms === undefined)) return stuck;
+  if (times.includes(undefined)) return untold;
+  const inMs = Math.max(...times.map((ms = 0) => ms));
+  const copying = `Copying adds to that: each disk takes ${config.slotsPerPath} clones at a time.`;
+  return { ends: 'by itself', inMs, text: `It ends by itself, in about ${durationText(inMs)}. ${copying}` };
+}
+
+function questionsOf(evidence: Evidence, [{ tablet, gaps }]: Group): readonly Question[] {
+  return [
+    ...(gaps.includes('backends') ? [ask.backends] : []),
+    ...(gaps.includes('replicationNum') ? ask.partition(evidence, tablet.id) : []),
+    ...ask.unseenTasks(evidence, 'pending', 'history'),
+  ];
+}
+
+type Asking = (evidence: Evidence, id: number) => readonly Question[];
+
+function about(evidence: Evidence, group: Group, gap: Gap, questionsFor: Asking): readonly Question[] {
+  const lacking = group.find(({ gaps }) => gaps.includes(gap));
+  return lacking === undefined ? [] : questionsFor(evidence, lacking.tablet.id);
+}
+
+/** What could be otherwise without the text showing it, and would change the outcome. */
+function provisosOf(evidence: Evidence, group: Group): readonly Proviso[] {
+  const [{ cause, harm, cases }] = group;
+  if (harm === 'unreadable') return [];
+  const heals = cause === 'repair-under-way';
+  const makesReplica =
+    heals && group.some(({ forecasts }) => forecasts.some(({ status }) => status !== 'VERSION_INCOMPLETE'));
+  const unless = (gap: Gap, questionsFor: Asking) => about(evidence, group, gap, questionsFor);
+  const replicas = counted(cases[0].replicationNum, 'replica');
+  return [
+    ...provided('the backends are alive', ask.unseenBackends(evidence)),
+    ...provided('the clones succeed', heals ? cloneQuestions(evidence) : []),
+    ...provided(`the partition asks for ${replicas}`, unless('replicationNum', ask.partition)),
+    ...provided('the write quorum is MAJORITY', harm === 'weakened' ? [] : unless('writeQuorum', ask.quorum)),
+    ...provided('the table is not being altered', makesReplica ? unless('tableState', ask.tableState) : []),
+    ...(makesReplica ? ifLoadsEnd(evidence) : []),
+    ...provided('the backends have a disk with room', makesReplica ? unseenDisks(evidence) : []),
+  ];
+}
+
+/** A backend that has failed at the clone of one tablet may fail at that of the next. */
+function cloneQuestions(evidence: Evidence): readonly Question[] {
+  const hasFailed = allTasks(evidence).some(
+    ({ row, state }) => state === 'TIMEOUT' || (row.id('FailedRunning') ?? 0) > 0,
+  );
+  return [...ask.unseenTasks(evidence, 'history', 'pending', 'running'), ...(hasFailed ? [ask.tasks('history')] : [])];
+}
+
+/** The sums of a backend do not tell whether one of its disks has room, once the fullest one is at the limit. */
+function unseenDisks({ backends, config }: Evidence): readonly Question[] {
+  const filling = backends.filter(
+    ({ row, disks }) => disks.length === 0 && (row.share('MaxDiskUsedPct') ?? 0) >= config.diskLimit.share,
+  );
+  return filling.map(({ id }) => ask.disks(id));
+}
+
+/** Longer than any delay before a repair. */
+const LONG_MS = 3_600_000;
+
+const waitsForLoad = {
+  cause: 'waits-for-loads',
+  why: 'A clone copies only what is visible. These replicas have missed a load that is committed and not visible yet.',
+  outlook: { ends: 'unknown', text: 'It ends by itself once that load has become visible.' },
+} as const;
+
+/** The tablets for which the forecast of the model holds, and the problems of those for which the text speaks against it. */
+export function sortedOut(evidence: Evidence, unwell: readonly Examined[], isColocated: (id: number) => boolean) {
+  // What cannot be read cannot be repaired by any checker.
+  const colocated = unwell.filter(({ tablet, harm }) => harm !== 'unreadable' && isColocated(tablet.id));
+  const waitedMs = createWaits(evidence);
+  const overdue = unwell.filter((each) => waitedMs(each) > LONG_MS && !isColocated(each.tablet.id));
+  const elsewhere = new Set([...colocated, ...overdue]);
+  const heldUp = unwell.filter((each) => !elsewhere.has(each) && each.forecasts.every(({ needsLoad }) => needsLoad));
+  const apart = new Set([...elsewhere, ...heldUp]);
+  const [first] = overdue;
+  return {
+    usual: unwell.filter((each) => !apart.has(each)),
+    problems: [
+      ...undecided(evidence, colocated, `The table belongs to one of the colocate groups. ${ofColocation}`),
+      ...(first === undefined ? [] : overdueProblems(evidence, overdue, first.tablet.id, waitedMs(first))),
+      ...undecided(evidence, heldUp, waitsForLoad.why).map((problem) => ({ ...problem, ...waitsForLoad })),
+    ],
+  };
+}
+
+/** For how long a repair that the model would make has been due. It is 0 while the scheduler is at work, and since a backend has started. */
+function createWaits(evidence: Evidence): (examined: Examined) => number {
+  const { backends, config } = evidence;
+  const nowMs = heardAtMs(backends);
+  if (nowMs === undefined || allTasks(evidence).some((task) => isOpen(task) || task.agoMs < LONG_MS)) return () => 0;
+  const rows = backends.map(({ row }) => row);
+  const steadyMs = nowMs - (latestIn(rows, 'LastStartTime') ?? -Infinity);
+  const downMs = new Map(backends.map(({ id, alive, downMs = 0 }) => [id, alive ? 0 : downMs]));
+  return ({ cause, tablet }) => {
+    if (cause !== 'repair-under-way') return 0;
+    const waits = tablet.replicas.flatMap(({ row, backendId, lastFailedVersion }) => [
+      (downMs.get(backendId) ?? 0) - config.backendDownToleranceMs,
+      lastFailedVersion > 0 ? nowMs - (row.moment('LstFailedTime') ?? nowMs) : 0,
+    ]);
+    return Math.min(steadyMs, Math.max(0, ...waits));
+  };
+}
+
+function overdueProblems(evidence: Evidence, overdue: readonly Examined[], id: number, ms: number): readonly Problem[] {
+  const why = `By the rules the repair has been due for ${durationText(ms)}, and nothing that the text shows stands in its way. So something else does.`;
+  const questions = [
+    ...ask.unseenTasks(evidence, 'history', 'pending', 'running'),
+    ...ask.partition(evidence, id),
+    ...ask.tableState(evidence, id),
+    ask.colocation,
+  ];
+  return undecided(evidence, overdue, why, ...questions);
+}
+
+function undecided(evidence: Evidence, examined: readonly Examined[], why: string, ...questions: readonly Question[]) {
+  const withoutCause = examined.map((each): Examined => ({ ...each, cause: 'undecided' }));
+  return tabletProblems(evidence, withoutCause, []).map((each) => ({
+    ...each,
+    why,
+    remedies: [],
+    ...asking(...questions),
+  }));
+}

@@ -1,0 +1,84 @@
+/** What others may use of this folder; the rest is private. */
+
+export { adoptedReplicas, mayHaveAdopted } from './adopted.ts';
+export {
+  type Based,
+  type Basis,
+  basisOf,
+  convention,
+  declarable,
+  everySecond,
+  implied,
+  isConventional,
+  type Section,
+  stated,
+  whileRepairing,
+} from './basis.ts';
+export { enter } from './bookkeeping.ts';
+export { CaseCounter, cases, together } from './cases.ts';
+export * as Cluster from './cluster.ts';
+export { conventionsBind } from './conventions.ts';
+export { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
+export { declines, type Excuses, excuses } from './excuses.ts';
+export * as Faults from './faults.ts';
+export { openIfLost } from './faults.ts';
+export { leastBytesOf, whenBytesAreKnown } from './knownBytes.ts';
+export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
+export * as Limits from './limits.ts';
+export * as ListedHints from './listedHints.ts';
+export * as Loads from './loads.ts';
+export { isOverlapped } from './loads.ts';
+export { missingFor } from './needs.ts';
+export { isRelease } from './profiles.ts';
+export {
+  essenceOf,
+  type Facts,
+  isAboutSharedData,
+  isConclusive,
+  type LawProperty,
+  type Level,
+  type Property,
+  type Say,
+  type SharedDataProperty,
+  type SharedDataStep,
+  type Step,
+  type Suite,
+  suites,
+  type TabletProperty,
+  type Verdict,
+  verdicts,
+  type Watcher,
+  worstOf,
+} from './property.ts';
+export { abandonedTablets, enterResidue, mayFailToCreate } from './residue.ts';
+export { isSafety } from './safety.ts';
+export {
+  canBeWhole,
+  hindersRepairs,
+  isHeldBack,
+  isPublished,
+  overtimeMs,
+  repairWatcher,
+  roomsIn,
+  settleBoundMs,
+  settleMs,
+} from './settling.ts';
+export { enterStory } from './sharedData/bookkeeping.ts';
+export * as Clock from './sharedData/clock.ts';
+export * as Folders from './sharedData/folders.ts';
+export * as Jobs from './sharedData/jobs.ts';
+export * as Restores from './sharedData/restores.ts';
+export { areNamesShared } from './sharedData/sharedNames.ts';
+export { type Capture, type Moment, newStory, type Restoration, type Story } from './sharedData/story.ts';
+export { hasOneLeader } from './sharedData/storyFaults.ts';
+export { mayTakeNeededData } from './sharedData/storyRestore.ts';
+export { holdsData } from './sharedData/volumeData.ts';
+export * as Slots from './slots.ts';
+export { factsOfStaleMark } from './staleMarks.ts';
+export * as Tablets from './tablets.ts';
+export { TaskMap, taskMapsByType } from './taskMap.ts';
+export * as Tasks from './tasks.ts';
+export { mayHaveSuccessor, Twins } from './twins.ts';
+export { isUndisturbedLoad, LONGEST_MOMENT_MS } from './undisturbed.ts';
+export { factsOfUnrepaired } from './unrepaired.ts';
+export { type Witnessed, witnessing } from './witnessed.ts';

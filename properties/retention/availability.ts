@@ -1,0 +1,195 @@
+import {
+  convention,
+  declarable,
+  excuses,
+  Folders,
+  implied,
+  Jobs,
+  type Say,
+  type SharedDataProperty,
+  type SharedDataStep,
+  stated,
+  type Watcher,
+} from '../questions/index.ts';
+import {
+  isDeletionOverdue,
+  isGivenUp,
+  isStillThere,
+  jobBoundMs,
+  jobsAreMarked,
+  leaderAnswers,
+  staysOn,
+} from '../snapshots/conditions.ts';
+import { isUnsettled, unknownSwitch, unsettled } from '../snapshots/excuses.ts';
+import { failedUploads, watchLeftovers } from '../snapshots/leftovers.ts';
+import { watchNextSnapshot } from '../snapshots/nextSnapshot.ts';
+
+const described = { of: 'sharedData', level: 'must', suite: 'snapshot', needs: [] } as const;
+
+/** Which snapshots there are, in the view and in the bucket (S03, S06, S08). */
+export const availabilityProperties: readonly SharedDataProperty[] = [
+  {
+    ...described,
+    id: 'SN-1',
+    title: 'while ON a snapshot is finished in every interval',
+    clauses: ['S02', 'S03'],
+    basis: declarable(
+      stated(
+        'Automated cluster snapshot',
+        'automated_cluster_snapshot_interval_seconds gives the cycle of snapshots',
+        'S03',
+      ),
+      'automated_cluster_snapshot_interval_seconds',
+      'snapshot_step_ms',
+    ),
+    needs: ['advance'],
+    form: 'eventually',
+    start: () =>
+      watchNextSnapshot({
+        kind: 'no snapshot in time',
+        message: 'automated snapshots are ON and the store works',
+        concerns: ({ story }, reason) =>
+          (reason === 'on' || reason === 'finished' || reason === 'other') && story.droppedVolumes.size === 0,
+      }),
+  },
+  {
+    ...described,
+    id: 'SN-2',
+    title: 'once a snapshot was finished while ON, one that can be restored is always in the bucket',
+    clauses: ['S06'],
+    basis: stated('Cluster Snapshot', 'there is never a moment without a snapshot to restore from', 'S06'),
+    form: 'always',
+    judge: judgeRestorable,
+  },
+  {
+    ...described,
+    id: 'SN-3',
+    title: 'once a snapshot was finished while ON, one is always listed',
+    clauses: ['S06', 'S08'],
+    basis: implied(
+      'View cluster snapshot',
+      'there is never a moment without a snapshot to restore from, and the view shows the latest',
+    ),
+    level: 'should',
+    form: 'always',
+    judge: (step, say) => {
+      if (!mustHaveSnapshot(step) || !leaderAnswers(step) || mayListNone(say, step)) return;
+      say.exercised();
+      if (step.after.snapshots.length === 0)
+        say.violated('nothing listed', 'a snapshot was finished since ON, but cluster_snapshots is empty');
+    },
+  },
+  {
+    ...described,
+    id: 'SN-4',
+    title: 'once a newer snapshot is finished the older one does not stay so',
+    clauses: ['S06', 'S08'],
+    basis: stated('Cluster Snapshot', 'a new snapshot replaces the older ones at once', 'S06'),
+    basisOfKinds: { 'superseded job not marked': jobsAreMarked },
+    needs: ['advance'],
+    form: 'eventually',
+    start: watchSuperseded,
+  },
+  {
+    ...described,
+    id: 'SN-5',
+    conclusive: true,
+    title: 'folders of superseded and of failed jobs go while ON',
+    clauses: ['S06'],
+    basis: implied('Cluster Snapshot', 'only one snapshot is kept, so no older one stays in its place'),
+    basisOfKinds: failedUploads,
+    needs: ['advance'],
+    form: 'eventually',
+    start: () =>
+      watchLeftovers({
+        kind: 'folder left behind',
+        message: 'nobody needs this folder, and the store has always worked',
+        concerns: ({ story }, { hadTrouble }) => story.automation.state === 'on' && !hadTrouble,
+      }),
+  },
+  {
+    ...described,
+    id: 'SN-6',
+    title: 'the view lists the newest finished snapshot while ON, and none that is deleted, failed or unfinished',
+    clauses: ['S06', 'S08'],
+    basis: stated('View cluster snapshot', 'the view lists every snapshot that has not been removed', 'S08'),
+    basisOfKinds: {
+      'listed without a job': convention('ClusterSnapshotMgr', 'the row of a job stays as long as its snapshot does'),
+    },
+    form: 'always',
+    judge: judgeListing,
+  },
+];
+
+function mustHaveSnapshot(step: SharedDataStep): boolean {
+  return step.story.hasLive && staysOn(step);
+}
+
+const mayListNone = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'this release ends the old snapshot before it records the new one': ({ profile }) =>
+    profile.handOver !== 'recordFirst',
+});
+
+const mayHaveNone = excuses<[SharedDataStep]>({
+  ...unsettled,
+  'the kit damages a snapshot': ({ command }) => command.do === 'damageSnapshot',
+});
+
+function judgeRestorable(step: SharedDataStep, say: Say): void {
+  const { story, after } = step;
+  if (!mustHaveSnapshot(step) || mayHaveNone(say, step)) return;
+  say.exercised();
+  // A release writes a snapshot into the folder of an older one with the same name.
+  const shared = after.bucket.folders.filter(
+    ({ name }) => Jobs.isNameRepeated(story, name) && Jobs.named(after, name) !== undefined,
+  );
+  const own = [...Folders.ownIn(step), ...shared];
+  if (own.some(Folders.isRestorable)) return;
+  const found = own.length === 0 ? 'none is there at all' : `${own.length} are there, and none is complete`;
+  say.violated('no restorable snapshot', `a snapshot was finished since ON, but of folders in the bucket ${found}`);
+}
+
+const mayKeepTwo = excuses<[SharedDataStep]>({ ...unsettled, ...unknownSwitch });
+
+/** Two may be finished during the hand-over, but not for longer than that takes. */
+function watchSuperseded(): Watcher<SharedDataStep> {
+  const since = new Map<string, number>();
+  return (step, say) => {
+    if (!step.before.isUp || !leaderAnswers(step) || mayKeepTwo(say, step)) {
+      since.clear();
+      return;
+    }
+    const finished = Jobs.inOrder(step, step.after.jobs).filter((row) => row.STATE === 'FINISHED');
+    const superseded = finished.slice(0, -1);
+    for (const id of since.keys()) if (!superseded.some((row) => row.JOB_ID === id)) since.delete(id);
+    if (finished.length === 1 && staysOn(step)) say.exercised();
+    for (const row of superseded) {
+      const sinceMs = since.get(row.JOB_ID) ?? step.afterMs;
+      since.set(row.JOB_ID, sinceMs);
+      if (step.afterMs - sinceMs <= jobBoundMs(step)) continue;
+      say.exercised();
+      const told = `${Jobs.describe(row)} is still FINISHED, though a newer one is`;
+      if (isStillThere(step, row) && isDeletionOverdue(step, sinceMs))
+        say.violated('superseded stays finished', `${told}, and its snapshot is not deleted`);
+      else say.violated('superseded job not marked', told);
+    }
+  };
+}
+
+function judgeListing(step: SharedDataStep, say: Say): void {
+  const { after } = step;
+  if (!leaderAnswers(step) || isUnsettled(say, step)) return;
+  for (const { SNAPSHOT_NAME: name } of after.snapshots) {
+    say.exercised();
+    const row = Jobs.named(after, name);
+    if (row === undefined) say.violated('listed without a job', `${name} is listed, but has no job`);
+    else if (row.STATE !== 'FINISHED' && row.STATE !== 'EXPIRED')
+      say.violated('listed though not there', `${name} is listed, but ${Jobs.describe(row)} is ${row.STATE}`);
+  }
+  const newest = Jobs.newestFinished(step, after);
+  if (newest === undefined || isGivenUp(step, newest)) return;
+  say.exercised();
+  if (Jobs.listed(after, newest.SNAPSHOT_NAME) === undefined)
+    say.violated('newest not listed', `${Jobs.describe(newest)} is FINISHED, but not in cluster_snapshots`);
+}

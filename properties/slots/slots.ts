@@ -1,0 +1,130 @@
+import type { SlotsRow } from '../../model/views/replication.ts';
+import {
+  cases,
+  excuses,
+  implied,
+  Limits,
+  type Property,
+  type Say,
+  Slots,
+  type Step,
+  stated,
+} from '../questions/index.ts';
+
+const described = { level: 'must', suite: 'replication', needs: ['advance'], form: 'always', of: 'tasks' } as const;
+
+/** Properties of clone slots (R29, as far as repair needs them; clones.md#slots). */
+export const slotProperties: readonly Property[] = [
+  {
+    ...described,
+    id: 'SL-1',
+    title: 'no path runs more clones than it has slots',
+    clauses: ['R10', 'R29'],
+    basis: stated('Resource control', 'a clone waits until there is a free slot', 'R29'),
+    judge: onEachPath(judgeLimit),
+  },
+  {
+    ...described,
+    id: 'SL-2',
+    title: 'the free slots of a path are its slots less the clones that use it',
+    clauses: ['R10', 'R29'],
+    basis: implied('Resource control', 'each clone takes one slot at each end, and nothing else takes any'),
+    judge: onEachPath(judgeBooks),
+  },
+  {
+    ...described,
+    id: 'SL-3',
+    title: 'a clone occupies a slot at its source and one at its destination',
+    clauses: ['R10', 'R29'],
+    basis: stated('Resource control', 'a clone takes one slot at its source and one at its destination', 'R29'),
+    judge: judgeEnds,
+  },
+  {
+    ...described,
+    id: 'SL-4',
+    title: 'when no clone runs every slot is free',
+    clauses: ['R11', 'R29'],
+    basis: implied('Resource control', 'only clones take slots'),
+    // A running target's look shows it only when it has lasted. And it could not come again: later scenarios leave that path out.
+    conclusive: ['slot not released'],
+    judge: judgeIdle,
+  },
+];
+
+/** Judges each path that clones use, with the number of those that take its listed slots. */
+function onEachPath(judge: (step: Step, say: Say, path: SlotsRow, used: number) => void) {
+  return (step: Step, say: Say): void => {
+    const { running, slots } = step.after;
+    for (const path of cases(say, running.length === 0 ? [] : slots)) {
+      const used = Slots.takersOf(path, running, step).length;
+      if (used === 0) continue;
+      say.exercised();
+      judge(step, say, path, used);
+    }
+  };
+}
+
+/** Lowering the number of slots ends nothing that runs, so more may run for a while. */
+function areLowered({ ledger, command }: Step): boolean {
+  return ledger.slotsLowered || Limits.slotsSetBy(command) !== undefined;
+}
+
+const mayRunMore = excuses<[Step]>({ 'the number of slots was just lowered': areLowered });
+
+function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
+  if (used > path.TotalSlots && !mayRunMore(say, step))
+    say.violated(
+      Slots.kindOn(step, path, 'too many clones'),
+      `${used} clones use ${Slots.pathName(path)}, which has ${path.TotalSlots} slots`,
+    );
+}
+
+function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
+  const free = path.TotalSlots - used;
+  // Where more clones run than a lowered number allows, the free slots may be shown as none.
+  const addsUp = path.AvailSlots === free || (path.AvailSlots === 0 && free < 0 && areLowered(step));
+  if (addsUp) return;
+  say.violated(
+    Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),
+    `${Slots.pathName(path)}: ${path.TotalSlots} slots, ${used} clones, but ${path.AvailSlots} free`,
+    Slots.factsOf(step, path),
+  );
+}
+
+const ends = [
+  { end: 'source', isEnd: Slots.isSource },
+  { end: 'destination', isEnd: Slots.isDestination },
+];
+
+function judgeEnds(step: Step, say: Say): void {
+  for (const task of step.after.running.filter((each) => Slots.areListedFor(step.profile, each))) {
+    for (const { end, isEnd } of ends) {
+      const path = step.after.slots.find((candidate) => isEnd(task, candidate));
+      if (path === undefined) {
+        say.skipped?.('the slots of the path are not shown');
+        continue;
+      }
+      say.exercised();
+      if (path.AvailSlots >= path.TotalSlots)
+        say.violated(
+          Slots.kindOn(step, path, `no slot at the ${end}`),
+          `the clone of tablet ${task.TabletId} occupies no slot at its ${end}, backend ${path.BeId}`,
+        );
+    }
+  }
+}
+
+function judgeIdle(step: Step, say: Say): void {
+  const hadTasks = step.before.running.length + step.after.ended.length > 0;
+  const hasBecomeIdle = hadTasks && !step.after.running.some((task) => Slots.areListedFor(step.profile, task));
+  if (!hasBecomeIdle) return;
+  say.exercised();
+  for (const held of step.after.slots) {
+    if (held.AvailSlots === held.TotalSlots) continue;
+    say.violated(
+      Slots.areTakenByMoves(step, held, 0) ? Slots.takenByMoves : 'slot not released',
+      `no repair runs, but ${Slots.pathName(held)} has ${held.AvailSlots} of ${held.TotalSlots} slots free`,
+      Slots.factsOf(step, held),
+    );
+  }
+}

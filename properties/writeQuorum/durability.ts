@@ -1,0 +1,103 @@
+import type { TabletView } from '../../adapters/adapter.ts';
+import type { ReplicaStatusRow } from '../../model/views/replication.ts';
+import {
+  Cluster,
+  convention,
+  excuses,
+  Faults,
+  implied,
+  type Say,
+  type Step,
+  type TabletProperty,
+  Tablets,
+} from '../questions/index.ts';
+import { type Contents, lostFrom } from './loading.ts';
+import { readOrders } from './witnesses.ts';
+
+/** What holds beyond single mechanisms: acknowledged data stays readable (R02, R12). */
+export const durabilityProperties: readonly TabletProperty[] = [
+  {
+    id: 'DU-1',
+    title: 'what was acknowledged can be read as long as one backend that holds it lives',
+    clauses: ['R02', 'R05', 'R12'],
+    witness: readOrders,
+    basis: implied(
+      'Automatic replica repair',
+      'a load that succeeded is stored and visible, and queries run during a repair',
+    ),
+    basisOfKinds: { 'bad replica read': convention('LocalTablet', 'a replica that is marked bad serves no query') },
+    level: 'must',
+    suite: 'replication',
+    needs: ['query'],
+    conclusive: ['acknowledged load is gone', 'read where the version never was', 'bad replica read'],
+    form: 'outcome',
+    on: ['query'],
+    allowsForTime: true,
+    judge: (step, say) => {
+      if (step.outcome.kind === 'answered') judgeAnswer(step, say, step.outcome.contents);
+      else if (step.outcome.kind === 'refused') judgeRefusal(step, say, step.outcome.message);
+    },
+  },
+];
+
+function judgeAnswer(step: Step, say: Say, contents: Contents): void {
+  say.exercised();
+  for (const content of [...contents, ...leftOutOf(step, contents)]) {
+    const lost = lostFrom(step, content.table, content.partition, content.loads);
+    if (lost !== undefined) {
+      say.violated(
+        'acknowledged load is gone',
+        `bucket ${content.bucket} of ${content.table}.${content.partition} answers without the rows of ${lost}`,
+      );
+    }
+  }
+}
+
+/** A tablet that the answer does not name has given no rows. */
+function leftOutOf(step: Step, contents: Contents): Contents {
+  const named = new Set(contents.map(Cluster.placeOf));
+  return queriedIn(step)
+    .filter((tablet) => !named.has(Cluster.placeOf(tablet)))
+    .map(({ table, partition, bucket }) => ({ table, partition, bucket, loads: [] }));
+}
+
+/** A release makes two attempts at a query (`max_query_retry_time`). */
+const mayRunOutOfAttempts = excuses<[Step]>({
+  'each attempt may have gone to another backend that has just crashed': (step) =>
+    step.isReal === true && Faults.unnoticedCrashes(step).length > 1,
+});
+
+/** A table may be unreadable only while some tablet has no replica that is complete, alive and intact. */
+function judgeRefusal(step: Step, say: Say, message: string): void {
+  const tablets = queriedIn(step);
+  const [first] = tablets;
+  if (first === undefined || mayRunOutOfAttempts(say, step)) return;
+  if (!tablets.every((tablet) => isReadable(step, tablet)))
+    return void say.skipped?.('a tablet may have no readable replica');
+  say.exercised();
+  say.violated('readable table refused', `every tablet of ${first.table} has an intact replica, but: ${message}`);
+}
+
+/** The tablets of the table that is queried; none when it is not there. */
+function queriedIn({ command, before }: Step): readonly TabletView[] {
+  const table = command.do === 'query' ? Cluster.table(before, command.table) : undefined;
+  const partitions = table?.partitions.map(({ name }) => name) ?? [];
+  return Cluster.tabletsIn(before, table?.name ?? '', partitions) ?? [];
+}
+
+/** By one and the same replica before and after the query, so that it does not matter what has happened to the others meanwhile. */
+function isReadable(step: Step, tablet: TabletView): boolean {
+  const later = servingIn(Cluster.tabletWithId(step.after, tablet.tabletId));
+  const serving = servingIn(tablet).filter((row) => !Faults.mayBeMergedAhead(step, tablet, row));
+  return serving.some(({ ReplicaId, BackendId }) => {
+    const name = Cluster.backendName(step.before, BackendId);
+    const isIntact = !step.ledger.crashed.has(name) && !Faults.mayBeLost(step.ledger, tablet, name);
+    return isIntact && later.some((row) => row.ReplicaId === ReplicaId);
+  });
+}
+
+/** Queries may already avoid a replica that is about to go. */
+function servingIn(tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
+  const complete = tablet === undefined ? [] : Tablets.completeRows(tablet);
+  return complete.filter(({ Status, State }) => Status === 'OK' && State !== 'DECOMMISSION');
+}
