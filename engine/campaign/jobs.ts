@@ -1,6 +1,6 @@
 import { holdsIn } from '../../model/editions.ts';
 import { type LawProperty, missingFor, type Property } from '../../properties/questions/index.ts';
-import { drawableSuites } from '../scenarios/suites.ts';
+import { drawableSuites } from '../scenarios/walking/suites.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import type { Job } from './options.ts';
 

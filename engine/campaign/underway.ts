@@ -7,7 +7,7 @@ import { type OnStep, runAsync, runSync } from '../running/execute.ts';
 import type { Found } from '../running/findings.ts';
 import { findingKey, isInDoubt } from '../running/findings.ts';
 import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
-import type { WalkOptions } from '../scenarios/walk.ts';
+import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { type Answered, harmOf, notingIn } from '../shrinking/harm.ts';
 import { isSame } from '../shrinking/minimize.ts';
 import { RETRIES, retryWhile } from '../shrinking/repetition.ts';

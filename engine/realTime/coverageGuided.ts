@@ -6,7 +6,8 @@ import { COMMAND_SECONDS, type Preview, previewOf } from '../campaign/steering/p
 import type { Random } from '../scenarios/random.ts';
 import { offDuringJob } from '../scenarios/sharedData/episodes.ts';
 import { walkEpisode } from '../scenarios/sharedData/walk.ts';
-import { type WalkOptions, walk } from '../scenarios/walk.ts';
+import { walk } from '../scenarios/walk.ts';
+import type { WalkOptions } from '../scenarios/walking/plan.ts';
 
 /**
  * Of so many drawn scenarios one is run. Drawing them takes seconds: so many of them are new each time, and the first one is chosen of

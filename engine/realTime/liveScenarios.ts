@@ -10,7 +10,7 @@ import { isOver } from '../running/pacing/timeLimit.ts';
 import type { Random } from '../scenarios/random.ts';
 import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals/episodes.ts';
 import { seeded, seededForRun } from '../scenarios/seeded.ts';
-import type { WalkOptions } from '../scenarios/walk.ts';
+import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { tallyOf } from '../verdict/tally.ts';
 import type { CampaignResult } from '../verdict/types.ts';
 import { coverageGuided, type Seek } from './coverageGuided.ts';

@@ -10,8 +10,8 @@ import type { Command, CommandKind, Scenario } from '../../model/scenario.ts';
 import { choiceTape } from '../../model/util/choiceTape.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
-import { emphases } from './emphasis.ts';
 import { sharedDataEmphases } from './sharedData/emphasis.ts';
+import { emphases } from './tablets/emphasis.ts';
 
 const profile = profiles['documented-3.4'];
 const adapter = memoryAdapter(profile);

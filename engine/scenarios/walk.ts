@@ -1,24 +1,12 @@
-import { tabletRuns } from '../../model/replication/recall.ts';
-import { referenceRules } from '../../model/replication/rules.ts';
-import type { State } from '../../model/replication/state.ts';
-import { initialState, step } from '../../model/replication/step.ts';
-import type { Command, Scenario } from '../../model/scenario.ts';
-import { just } from './alphabet.ts';
-import { type Drawn, follow } from './course.ts';
-import { drawPlan, type Plan, type PlanOptions } from './plan.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import type { Random } from './random.ts';
-import { drillOf } from './scripts/openings/drills.ts';
-import { settling } from './settling.ts';
+import { drillOf } from './scripts/drills.ts';
 import { walkSharedData } from './sharedData/walk.ts';
-import { drawSuite, isSharedDataSuite } from './suites.ts';
-
-/** What scenarios are drawn from. */
-export interface WalkOptions extends PlanOptions {
-  /** The suites that are judged, with commas between; each scenario is mostly about one of them. */
-  readonly suite: string;
-  /** The kit plays the backends of the target. */
-  readonly sharesFaults?: boolean;
-}
+import { drawPlan } from './tablets/plan.ts';
+import { walkTablets } from './tablets/walk.ts';
+import { just } from './walking/alphabet.ts';
+import type { WalkOptions } from './walking/plan.ts';
+import { drawSuite, isSharedDataSuite } from './walking/suites.ts';
 
 /**
  * Draws a scenario by walking the model: each command is drawn among those that are enabled in the state that the
@@ -64,38 +52,4 @@ export function walkOn(parent: Scenario, length: number, options: WalkOptions, r
   const decided = choices.slice(0, length).flat();
   const repeating: Random = { below: (count) => (decided.shift() ?? random.below(count)) % count };
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, repeating) };
-}
-
-/**
- * Follows a plan through the model of replicated tablets.
- * @param end gives the commands with which it settles
- */
-export function walkTablets(
-  plan: Plan,
-  options: PlanOptions,
-  random: Random,
-  end = (state: State, _soFar: readonly Command[]): readonly Command[] =>
-    settling(state, plan.suite, options.capabilities),
-): Drawn {
-  const { profile } = options;
-  const machine = {
-    start: initialState(profile, plan.topology),
-    step: step.bind(undefined, referenceRules),
-    runs: tabletRuns,
-  };
-  return follow(
-    plan,
-    options,
-    machine,
-    random,
-    ({ state, commands, take }) => {
-      for (const command of end(state, commands)) take(command);
-    },
-    hasNoBackend,
-  );
-}
-
-/** The last backend may leave by itself once it is emptied; nothing is left to draw commands about. */
-function hasNoBackend({ backends }: State): boolean {
-  return backends.length === 0;
 }

@@ -3,7 +3,8 @@ import type { Command, OwnCommand, Scenario, Topology } from '../../model/scenar
 import { replaced, without } from '../scenarios/edits.ts';
 import { oneIn, oneOf, type Random } from '../scenarios/random.ts';
 import { sourceOf } from '../scenarios/seeded.ts';
-import { type WalkOptions, walk } from '../scenarios/walk.ts';
+import { walk } from '../scenarios/walk.ts';
+import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { shrinking } from './candidates/shrink.ts';
 import { simplerCommands } from './candidates/simpler/simplerCommands.ts';
 import { simplerTopologies } from './candidates/simpler/simplerTopologies.ts';

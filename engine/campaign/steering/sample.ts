@@ -1,8 +1,9 @@
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { suites } from '../../../properties/questions/index.ts';
 import { seeded } from '../../scenarios/seeded.ts';
-import { drawableSuites } from '../../scenarios/suites.ts';
-import { type WalkOptions, walk } from '../../scenarios/walk.ts';
+import { walk } from '../../scenarios/walk.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
+import { drawableSuites } from '../../scenarios/walking/suites.ts';
 import { metBy } from './circumstances.ts';
 import { Steering } from './steering.ts';
 

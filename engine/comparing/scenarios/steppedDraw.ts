@@ -6,7 +6,7 @@ import { seededForRun } from '../../scenarios/seeded.ts';
 import { combinations } from '../../scenarios/swarm/combinations.ts';
 import { excerpt, exploringSwarm, variation } from '../../scenarios/swarm/exploring.ts';
 import { type Topic, topicsOf } from '../../scenarios/swarm/topics.ts';
-import type { WalkOptions } from '../../scenarios/walk.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { seedsToward } from './seeds.ts';
 
 /** What is known of the code in which two builds differ. */

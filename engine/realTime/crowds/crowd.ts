@@ -3,7 +3,7 @@ import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';
 import type { Steering } from '../../campaign/steering/steering.ts';
 import { oneOf, type Random } from '../../scenarios/random.ts';
-import type { WalkOptions } from '../../scenarios/walk.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { drawMember } from './members.ts';
 import { drawWeather, type Hand } from './weather.ts';
 

@@ -2,15 +2,15 @@ import { ownFaultKinds } from '../../../adapters/adapter.ts';
 import { type FaultWith, faultSwitches } from '../../../model/commands/faults.ts';
 import type { Backend, State } from '../../../model/replication/state.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
-import { type Letter, type Weights, weighed } from '../../scenarios/alphabet.ts';
-import { backendLetters } from '../../scenarios/draws/backends.ts';
-import { loadLetters } from '../../scenarios/draws/loads.ts';
-import { drawReplica, hasTable } from '../../scenarios/draws/places.ts';
-import { statementLetters } from '../../scenarios/draws/statements.ts';
-import { createTableLetter, tableLetters } from '../../scenarios/draws/tables.ts';
-import { advanceFor } from '../../scenarios/draws/time.ts';
 import { oneIn, oneOf, type Random } from '../../scenarios/random.ts';
-import type { WalkOptions } from '../../scenarios/walk.ts';
+import { backendLetters } from '../../scenarios/tablets/draws/backends.ts';
+import { loadLetters } from '../../scenarios/tablets/draws/loads.ts';
+import { drawReplica, hasTable } from '../../scenarios/tablets/draws/places.ts';
+import { statementLetters } from '../../scenarios/tablets/draws/statements.ts';
+import { createTableLetter, tableLetters } from '../../scenarios/tablets/draws/tables.ts';
+import { advanceFor } from '../../scenarios/tablets/draws/time.ts';
+import { type Letter, type Weights, weighed } from '../../scenarios/walking/alphabet.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 
 /** What a member of a crowd does on its own. */
 

@@ -2,11 +2,12 @@ import { nameOf } from '../../../model/replication/names.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { settleMs } from '../../../properties/questions/index.ts';
-import type { Letter } from '../../scenarios/alphabet.ts';
-import { just } from '../../scenarios/alphabet.ts';
-import { advanceFor } from '../../scenarios/draws/time.ts';
 import type { Random } from '../../scenarios/random.ts';
-import { type WalkOptions, walkTablets } from '../../scenarios/walk.ts';
+import { advanceFor } from '../../scenarios/tablets/draws/time.ts';
+import { walkTablets } from '../../scenarios/tablets/walk.ts';
+import type { Letter } from '../../scenarios/walking/alphabet.ts';
+import { just } from '../../scenarios/walking/alphabet.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { createTable, lettersFor } from './letters.ts';
 import type { Weather } from './weather.ts';
 

@@ -1,7 +1,7 @@
 import type { Capability } from '../../../adapters/adapter.ts';
 import type { BackendSpec, Command, FillDisk, Topology } from '../../../model/scenario.ts';
-import { freeName } from '../../scenarios/freeName.ts';
 import { oneIn, oneOf, type Random } from '../../scenarios/random.ts';
+import { freeName } from '../../scenarios/walking/freeName.ts';
 
 /** What befalls a cluster: the commands at the start of each phase. The last phase ends every fault. */
 export type Weather = readonly (readonly Command[])[];

@@ -10,7 +10,7 @@ import { missingFor } from '../../../properties/questions/index.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { backlogsFor, episodeOf, planFor } from '../../scenarios/scripts/goals/episodes.ts';
-import { hangingClones } from '../../scenarios/scripts/goals/timeouts.ts';
+import { hangingClones } from '../../scenarios/scripts/goals/tablets/timeouts.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
 import { Plan } from './plan.ts';

@@ -3,7 +3,7 @@ import type { Property } from '../../../properties/questions/index.ts';
 import type { Follow } from '../../running/execute.ts';
 import type { Random } from '../../scenarios/random.ts';
 import { type Author, type Episode, episodeOf, type Groups, planFor } from '../../scenarios/scripts/goals/episodes.ts';
-import type { WalkOptions } from '../../scenarios/walk.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import type { SituationResult } from '../../verdict/types.ts';
 import { PlanProgress } from './progress.ts';
 

@@ -1,10 +1,10 @@
 import type { SnapshotInterval } from '../../../model/snapshot/interval.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import type { Emphasis, Start } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { drawVolume, isOff, isOn, isUp, type SharedDataLetter } from './places.ts';
-import { switchLetters } from './switches.ts';
-import { timeLetters } from './time.ts';
+import type { Emphasis, Start } from '../walking/alphabet.ts';
+import { drawVolume, isOff, isOn, isUp, type SharedDataLetter } from './draws/places.ts';
+import { switchLetters } from './draws/switches.ts';
+import { timeLetters } from './draws/time.ts';
 
 /** Mostly short ones, so that many jobs fit into a scenario; the last two must be refused. */
 const intervals: readonly SnapshotInterval[] = [

@@ -1,6 +1,10 @@
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import { type Emphasis, type Start, type Weights, weighed } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
+import { type Emphasis, type Start, type Weights, weighed } from '../walking/alphabet.ts';
+import type { SharedDataSuite } from '../walking/suites.ts';
+import { objectLetters, openingObjects } from './draws/objects.ts';
+import { switchLetters } from './draws/switches.ts';
+import { timeLetters } from './draws/time.ts';
 import {
   brokenStore,
   type Episode,
@@ -12,15 +16,9 @@ import {
   restartDuringPurge,
   restartWithObjects,
 } from './episodes.ts';
-import { objectLetters, openingObjects } from './objects.ts';
-import { switchLetters } from './switches.ts';
-import { timeLetters } from './time.ts';
 import { sharedDataTopology } from './topologies.ts';
 import type { LetterName } from './weights.ts';
 import { disturbingLetters, restoreWeights, sharedDataLetters, snapshotWeights } from './weights.ts';
-
-/** Suites whose scenarios happen on a shared-data cluster. */
-export type SharedDataSuite = 'snapshot' | 'restore';
 
 /** One in so many walks begins with an episode. */
 const EPISODE_ONE_IN = 3;

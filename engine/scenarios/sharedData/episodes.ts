@@ -1,15 +1,15 @@
 import { setting } from '../../../model/commands/script.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import { just } from '../alphabet.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { copyOf } from './copies.ts';
-import { faultLetters } from './faults.ts';
-import { objectLetters, openingObjects } from './objects.ts';
-import { isUp, NO_TABLE, NO_VOLUME, type SharedDataLetter } from './places.ts';
-import { restoreLetters } from './restores.ts';
-import { switchLetters } from './switches.ts';
-import { INTERVAL, secondsUntilJob, timeLetters } from './time.ts';
+import { just } from '../walking/alphabet.ts';
+import { copyOf } from './draws/copies.ts';
+import { faultLetters } from './draws/faults.ts';
+import { objectLetters, openingObjects } from './draws/objects.ts';
+import { isUp, NO_TABLE, NO_VOLUME, type SharedDataLetter } from './draws/places.ts';
+import { restoreLetters } from './draws/restores.ts';
+import { switchLetters } from './draws/switches.ts';
+import { INTERVAL, secondsUntilJob, timeLetters } from './draws/time.ts';
 
 /** A beginning that leads to a state which drawing command by command hardly ever meets. */
 export type Episode = (random: Random) => readonly SharedDataLetter[];

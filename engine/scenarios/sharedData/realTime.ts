@@ -1,13 +1,13 @@
 import type { Command } from '../../../model/scenario.ts';
 import type { Restore } from '../../../model/snapshot/commands.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import type { Emphasis } from '../alphabet.ts';
 import { oneIn } from '../random.ts';
+import type { Emphasis } from '../walking/alphabet.ts';
+import { objectLetters } from './draws/objects.ts';
+import type { SharedDataLetter } from './draws/places.ts';
+import { restoreLetters } from './draws/restores.ts';
+import { INTERVAL } from './draws/time.ts';
 import { pause, restoredTwice } from './episodes.ts';
-import { objectLetters } from './objects.ts';
-import type { SharedDataLetter } from './places.ts';
-import { restoreLetters } from './restores.ts';
-import { INTERVAL } from './time.ts';
 
 /** Nobody waits longer for one command. */
 const LONGEST_SECONDS = 20;

@@ -1,6 +1,6 @@
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
-import { namesOf, type SharedDataLetter } from './places.ts';
-import { awaitedIntervalMs } from './time.ts';
+import { namesOf, type SharedDataLetter } from './draws/places.ts';
+import { awaitedIntervalMs } from './draws/time.ts';
 
 /** So many seconds pass, each time, while a cluster comes to rest. */
 const restSeconds: readonly number[] = [60, 61, 120, 120];

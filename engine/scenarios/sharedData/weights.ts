@@ -1,10 +1,10 @@
-import type { Weights } from '../alphabet.ts';
-import { copyVolume } from './copies.ts';
-import { faultLetters } from './faults.ts';
-import { objectLetters } from './objects.ts';
-import { restoreLetters } from './restores.ts';
-import { switchLetters } from './switches.ts';
-import { timeLetters } from './time.ts';
+import type { Weights } from '../walking/alphabet.ts';
+import { copyVolume } from './draws/copies.ts';
+import { faultLetters } from './draws/faults.ts';
+import { objectLetters } from './draws/objects.ts';
+import { restoreLetters } from './draws/restores.ts';
+import { switchLetters } from './draws/switches.ts';
+import { timeLetters } from './draws/time.ts';
 
 /** All letters by name: several of them may draw commands of one kind, for states in which it means something else. */
 export const sharedDataLetters = {

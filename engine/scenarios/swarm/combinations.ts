@@ -1,7 +1,7 @@
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import type { Random } from '../random.ts';
-import type { WalkOptions } from '../walk.ts';
+import type { WalkOptions } from '../walking/plan.ts';
 import { disturbances, settings, switched } from './disturbances.ts';
 import { Stage } from './stage.ts';
 import { scenarioOn } from './swarm.ts';

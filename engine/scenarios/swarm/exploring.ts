@@ -1,6 +1,6 @@
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import type { WalkOptions } from '../walk.ts';
+import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';
 import { Stage } from './stage.ts';
 import { disturbed, openingOn, scenarioOn } from './swarm.ts';

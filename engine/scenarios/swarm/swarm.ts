@@ -1,8 +1,9 @@
 import { carriesOut } from '../../../adapters/adapter.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { balancedTopology, smallTopology } from '../topologies.ts';
-import { type WalkOptions, walk } from '../walk.ts';
+import { balancedTopology, smallTopology } from '../tablets/topologies.ts';
+import { walk } from '../walk.ts';
+import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, disturbances } from './disturbances.ts';
 import { Stage } from './stage.ts';
 

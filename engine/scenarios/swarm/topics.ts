@@ -1,7 +1,7 @@
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
-import { balancedTopology } from '../topologies.ts';
+import { balancedTopology } from '../tablets/topologies.ts';
 import { disturbances, settings } from './disturbances.ts';
 import { rareDisturbances } from './rareDisturbances.ts';
 

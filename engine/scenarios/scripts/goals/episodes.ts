@@ -3,24 +3,30 @@ import { plainCluster } from '../../../../model/plainCluster.ts';
 import type { Command, Scenario, Topology } from '../../../../model/scenario.ts';
 import type { Suite } from '../../../../properties/questions/index.ts';
 import type { Random } from '../../random.ts';
-import type { WalkOptions } from '../../walk.ts';
-import { fitted } from '../fitting.ts';
-import * as Backlogs from './backlogs.ts';
-import { compactedVersions, laggingReplicas, loadDuringClone, missingReplicas, twoFullClones } from './clones.ts';
-import { brokenDisk, decommissions, leavingBackend, lostData, newLeader, passingFault } from './members.ts';
-import { unevenTable } from './moves.ts';
-import { openLoads } from './openLoads.ts';
-import { latePublication, stalledPublication, twoLaggingReplicas } from './publication.ts';
-import { busyDestination, busySources, earlyHints, onlySource, withdrawnHints } from './queue.ts';
-import { everyReplica, failingWrites, majority, oneReplica } from './quorum.ts';
-import { badReplicas, laggingSurplus, surplusReplicas } from './removal.ts';
-import { disaster, protectedData } from './restores.ts';
-import { failingStore, killedFrontend, switchingOff } from './retention.ts';
+import { fitted } from '../../tablets/fitting.ts';
+import type { WalkOptions } from '../../walking/plan.ts';
 import type { Cast } from './script.ts';
 import { type Script, type Stage, stagesOf } from './situation.ts';
-import { successiveSnapshots } from './snapshots.ts';
-import { statements } from './statements.ts';
-import { deadBackend, deadDestination, hangingClones } from './timeouts.ts';
+import { disaster, protectedData } from './snapshots/restores.ts';
+import { failingStore, killedFrontend, switchingOff } from './snapshots/retention.ts';
+import { successiveSnapshots } from './snapshots/snapshots.ts';
+import * as Backlogs from './tablets/backlogs.ts';
+import {
+  compactedVersions,
+  laggingReplicas,
+  loadDuringClone,
+  missingReplicas,
+  twoFullClones,
+} from './tablets/clones.ts';
+import { brokenDisk, decommissions, leavingBackend, lostData, newLeader, passingFault } from './tablets/members.ts';
+import { unevenTable } from './tablets/moves.ts';
+import { openLoads } from './tablets/openLoads.ts';
+import { latePublication, stalledPublication, twoLaggingReplicas } from './tablets/publication.ts';
+import { busyDestination, busySources, earlyHints, onlySource, withdrawnHints } from './tablets/queue.ts';
+import { everyReplica, failingWrites, majority, oneReplica } from './tablets/quorum.ts';
+import { badReplicas, laggingSurplus, surplusReplicas } from './tablets/removal.ts';
+import { statements } from './tablets/statements.ts';
+import { deadBackend, deadDestination, hangingClones } from './tablets/timeouts.ts';
 
 /** Writes an episode for the cluster that is there. */
 export type Author = (cast: Cast, topology: Topology) => Script;

@@ -1,0 +1,86 @@
+import type { DenseKind } from '../../../model/commands/denseCommands.ts';
+import { referenceRules } from '../../../model/replication/rules.ts';
+import type { State } from '../../../model/replication/state.ts';
+import { step } from '../../../model/replication/step.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { oneIn, oneOf, type Random } from '../random.ts';
+import type { Emphasis, Letter } from '../walking/alphabet.ts';
+import { faultSwitch, onBackend } from './draws/backends.ts';
+import { always, drawTablet, hasTable, stoppedReplicas } from './draws/places.ts';
+
+/** In seconds. The longest outlasts the timeout of a clone, and the time between two load statistics. */
+const waits = [1, 1, 1, 2, 2, 3, 3, 5, 8, 12, 22];
+/** So long a wait may last that ends when a clone begins. */
+const HORIZON_SECONDS = 22;
+
+const advance: Letter = {
+  kind: 'advance',
+  isEnabled: always,
+  draw: (state, random) => ({ do: 'advance', seconds: drawSeconds(state, random) }),
+};
+
+const loseVersion: Letter = {
+  kind: 'loseVersion',
+  isEnabled: (state) => stoppedReplicas(state).length > 0,
+  draw: (state, random) => ({ do: 'loseVersion', ...oneOf(random, stoppedReplicas(state)) }),
+};
+
+const recycle: Letter = {
+  kind: 'recycle',
+  isEnabled: hasTable,
+  draw: (state, random) => {
+    const { table, partition } = drawTablet(state, random).ref;
+    // Some releases repair no partition in the recycle bin, and no document says that they must.
+    return {
+      do: 'recycle',
+      table,
+      ...(oneIn(random, 3) ? { partition, seconds: 0 } : { seconds: oneOf(random, waits) }),
+    };
+  },
+};
+
+/** How the commands of dense scenarios are drawn, with weights on the scale of `weights.ts`. */
+const draws: Readonly<Record<DenseKind, readonly [letter: Letter, weight: number]>> = {
+  delayReports: [faultSwitch('delayReports'), 3],
+  loseAnswers: [faultSwitch('loseAnswers'), 3],
+  loseVersion: [loseVersion, 4],
+  dropBackendWithoutForce: [onBackend('dropBackendWithoutForce', (_, { backends }) => backends.length > 2), 1],
+  recycle: [recycle, 2],
+};
+const denseLetters = Object.values(draws).flatMap(([letter, weight]) => Array.from({ length: weight }, () => letter));
+
+/**
+ * The emphasis for a stepped system, which has work to do in every second. Waits are short, and many end where the model has just begun a
+ * clone, so that the next commands meet it.
+ */
+export function dense(emphasis: Emphasis): Emphasis {
+  const adapted = (letter: Letter): Letter =>
+    letter.kind === 'advance'
+      ? advance
+      : { ...letter, draw: (state, random, serial) => varied(letter.draw(state, random, serial), random) };
+  return {
+    ...emphasis,
+    letters: [...emphasis.letters.map(adapted), ...denseLetters],
+    calmLetters: emphasis.calmLetters.map(adapted),
+  };
+}
+
+/** Simulated backends know more forms of these faults than the model does. */
+function varied(command: Command, random: Random): Command {
+  if (command.do === 'loseReplica' && oneIn(random, 3)) return { ...command, leavesRuin: true };
+  return command;
+}
+
+function drawSeconds(state: State, random: Random): number {
+  if (oneIn(random, 2)) return oneOf(random, waits);
+  return state.running.length > 0 ? 1 : (secondsUntilClone(state) ?? 1);
+}
+
+function secondsUntilClone(start: State): number | undefined {
+  let state = start;
+  for (let seconds = 1; seconds <= HORIZON_SECONDS; seconds += 1) {
+    state = step(referenceRules, state, { do: 'advance', seconds: 1 }, () => 0).state;
+    if (state.running.length > 0) return seconds;
+  }
+  return undefined;
+}

@@ -1,0 +1,60 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, posix, sep } from 'node:path';
+import { expect, test } from 'vitest';
+
+const engine = join(import.meta.dirname, '..', 'engine');
+
+/** The core in the order in which data flows, and what drives it. */
+const core = ['scenarios', 'running', 'tolerating', 'shrinking', 'verdict', 'campaign'];
+const beside = ['realTime', 'comparing', 'exploring'];
+const order = [...core, ...beside, 'runCampaign.ts', 'selfCheck', 'index.ts'];
+
+const MOST_ROOMS = 12;
+
+const sources = readdirSync(engine, { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll(sep, '/'))
+  .filter((path) => /(?<!\.test)\.ts$/.test(path) && !path.includes('testing/'));
+
+/** The files of the engine that a file imports. */
+function importsOf(file: string): readonly string[] {
+  const specifiers = readFileSync(join(engine, file), 'utf8').match(/(?<=(?:from |import\()')\.[^']+/g) ?? [];
+  return specifiers.map((each) => posix.join(posix.dirname(file), each)).filter((each) => sources.includes(each));
+}
+
+/** The rooms of a folder, which are its files and folders, each with the other ones that it imports. */
+function roomsOf(folder: string): ReadonlyMap<string, ReadonlySet<string>> {
+  const roomOf = (file: string): string => file.slice(folder.length).replace(/\/.*/, '');
+  const rooms = new Map<string, Set<string>>();
+  for (const file of sources.filter((each) => each.startsWith(folder))) {
+    const used = rooms.get(roomOf(file)) ?? new Set();
+    for (const other of importsOf(file)) if (other.startsWith(folder)) used.add(roomOf(other));
+    used.delete(roomOf(file));
+    rooms.set(roomOf(file), used);
+  }
+  return rooms;
+}
+
+/** The rooms that no order can place behind all that they import. */
+function unplaced(rooms: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
+  const waiting = [...rooms].filter(([, used]) => [...used].some((each) => rooms.has(each)));
+  return waiting.length === rooms.size ? [...rooms.keys()] : unplaced(new Map(waiting));
+}
+
+const folders = new Set(
+  sources.flatMap((file) => [...file.matchAll(/^|(?<=\/)/g)].map(({ index }) => file.slice(0, index))),
+);
+
+test.each([...folders])('engine/%s has at most a dozen rooms, and they have an order', (folder) => {
+  const rooms = roomsOf(folder);
+  expect(rooms.size).toBeLessThanOrEqual(MOST_ROOMS);
+  expect(unplaced(rooms)).toEqual([]);
+});
+
+test('no room of the engine imports a later one, so the core imports nothing that stands beside it', () => {
+  const rooms = roomsOf('');
+  expect([...rooms.keys()].sort()).toEqual(order.toSorted());
+  const later = [...rooms].flatMap(([room, used]) =>
+    [...used].filter((other) => order.indexOf(other) > order.indexOf(room)).map((other) => `${room} -> ${other}`),
+  );
+  expect(later).toEqual([]);
+});
