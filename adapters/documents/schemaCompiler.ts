@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type { Ajv2020, Options, ValidateFunction } from 'ajv/dist/2020.js';
 import type { Flaw } from '../../model/util/flaw.ts';
-import type { SchemaOf } from './schema.ts';
+import type { SchemaOf } from '../../model/util/schema.ts';
 import { firstFlaw } from './schemaErrors.ts';
 
 /**

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { type Ledger, newLedger } from '../../model/history/ledger.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { enter } from './bookkeeping.ts';
 import * as Faults from './faults.ts';
-import { type Ledger, newLedger } from './ledger.ts';
 import * as Limits from './limits.ts';
 
 const profile = profiles['documented-3.4'];

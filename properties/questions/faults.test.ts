@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { newLedger } from '../../model/history/ledger.ts';
 import { areNone, inForce } from './faults.ts';
-import { newLedger } from './ledger.ts';
 
 // `areNone` spells the faults out for speed, so it must be held to the list.
 test.each([...inForce(newLedger()).keys()])('lasting fault %i counts as a fault', (nth) => {

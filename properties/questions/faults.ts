@@ -1,11 +1,11 @@
 import type { BackendView, DiskView, Observation, Sighting, TabletView } from '../../adapters/adapter.ts';
 import type { FaultSwitch } from '../../model/commands/faults.ts';
+import type { Ledger } from '../../model/history/ledger.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import { pairKey } from '../../model/util/pairKey.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { allTablets, backendName, placeOf, tabletWithId } from './cluster.ts';
-import type { Ledger } from './ledger.ts';
 import type { Facts, Step } from './property.ts';
 import { has, isBad } from './tablets.ts';
 

@@ -1,5 +1,7 @@
 /** What others may use of this folder; the rest is private. */
 
+export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from '../../model/history/ledger.ts';
+export { type Capture, type Moment, newStory, type Restoration, type Story } from '../../model/history/story.ts';
 export { adoptedReplicas, mayHaveAdopted } from './adopted.ts';
 export {
   type Based,
@@ -23,7 +25,6 @@ export { declines, type Excuses, excuses } from './excuses.ts';
 export * as Faults from './faults.ts';
 export { openIfLost } from './faults.ts';
 export { leastBytesOf, whenBytesAreKnown } from './knownBytes.ts';
-export { type HintGiven, type Ledger, type LoadInFlight, newLedger } from './ledger.ts';
 export * as Limits from './limits.ts';
 export * as ListedHints from './listedHints.ts';
 export * as Loads from './loads.ts';
@@ -69,7 +70,6 @@ export * as Folders from './sharedData/folders.ts';
 export * as Jobs from './sharedData/jobs.ts';
 export * as Restores from './sharedData/restores.ts';
 export { areNamesShared } from './sharedData/sharedNames.ts';
-export { type Capture, type Moment, newStory, type Restoration, type Story } from './sharedData/story.ts';
 export { hasOneLeader } from './sharedData/storyFaults.ts';
 export { mayTakeNeededData } from './sharedData/storyRestore.ts';
 export { holdsData } from './sharedData/volumeData.ts';

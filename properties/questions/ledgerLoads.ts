@@ -1,7 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import type { Ledger, LoadInFlight } from '../../model/history/ledger.ts';
 import type { Outcome, TabletRef } from '../../model/scenario.ts';
 import * as Cluster from './cluster.ts';
-import type { Ledger, LoadInFlight } from './ledger.ts';
 import { shownVersion, waitingIn } from './loads.ts';
 import { rowsOf } from './tablets.ts';
 import { isFinishedClone } from './tasks.ts';

@@ -1,9 +1,9 @@
 import type { Observation, TableView } from '../../adapters/adapter.ts';
+import type { Ledger } from '../../model/history/ledger.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import { mostTablets } from './cluster.ts';
-import type { Ledger } from './ledger.ts';
 import type { Step } from './property.ts';
 
 const queueLimitNames = ['tablet_sched_max_scheduling_tablets', 'max_scheduling_tablets'];

@@ -1,8 +1,8 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import type { Ledger } from '../../model/history/ledger.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import type { HintRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
-import type { Ledger } from './ledger.ts';
 import { hintedPartition } from './tasks.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Observation, TableView } from '../../adapters/adapter.ts';
+import type { Ledger } from '../../model/history/ledger.ts';
 import * as Cluster from './cluster.ts';
-import type { Ledger } from './ledger.ts';
 import type { Step } from './property.ts';
 
 /** Which loads were unfinished when a step began. A committed one is so until its versions are shown, whether or not anybody reads it. */

@@ -1,11 +1,11 @@
 import type * as fc from 'fast-check';
 import type { Capability, LawCall, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { Ledger } from '../../model/history/ledger.ts';
+import type { Story } from '../../model/history/story.ts';
 import type { Edition, Profile } from '../../model/profile.ts';
 import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import type { Based } from './basis.ts';
-import type { Ledger } from './ledger.ts';
-import type { Story } from './sharedData/story.ts';
 
 /** Whether a certificate needs the property to have been judged: a MUST with nothing to judge forbids one, a SHOULD does not. */
 export type Level = 'must' | 'should';

@@ -1,10 +1,10 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import type { Residue } from '../../model/history/ledger.ts';
 import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import * as Cluster from './cluster.ts';
 import { hasRoomOnEveryDisk } from './diskRoom.ts';
 import { areReportsLate, versionLostIn } from './faults.ts';
-import type { Residue } from './ledger.ts';
 import * as Limits from './limits.ts';
 import * as Loads from './loads.ts';
 import type { Step } from './property.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { newLedger } from '../../model/history/ledger.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
-import { newLedger } from './ledger.ts';
 import { overtimeMs } from './settling.ts';
 
 const profile = profiles['documented-3.4'];

@@ -1,4 +1,5 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { Ledger } from '../../model/history/ledger.ts';
 import type { Profile } from '../../model/profile.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import { at } from '../../model/util/vector.ts';
@@ -8,7 +9,6 @@ import * as Cluster from './cluster.ts';
 import { hasRoomOnSomeDisk } from './diskRoom.ts';
 import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
-import type { Ledger } from './ledger.ts';
 import * as Limits from './limits.ts';
 import type { Say, Step, Watcher } from './property.ts';
 import * as Tablets from './tablets.ts';

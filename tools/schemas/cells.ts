@@ -1,5 +1,5 @@
 /** The values and limits that several parts of a program's answer have. */
-import { between, count, matching, named, orNull, text } from '../../adapters/documents/schema.ts';
+import { between, count, matching, named, orNull, text } from '../../model/util/schema.ts';
 
 /** The longest list of backends, tables and the like. */
 export const SOME = 4_096;

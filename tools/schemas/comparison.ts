@@ -1,21 +1,5 @@
 import type { Code, Method, SourceLine } from '../../adapters/adapter.ts';
 import {
-  anything,
-  closed,
-  count,
-  described,
-  exactly,
-  integer,
-  listOf,
-  mapOf,
-  matching,
-  named,
-  oneOf,
-  optional,
-  someOf,
-  words,
-} from '../../adapters/documents/schema.ts';
-import {
   type Acceptance,
   type Broken,
   type CanonicalRow,
@@ -35,6 +19,22 @@ import {
 import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
 import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
 import { profileNames } from '../../model/profile.ts';
+import {
+  anything,
+  closed,
+  count,
+  described,
+  exactly,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  oneOf,
+  optional,
+  someOf,
+  words,
+} from '../../model/util/schema.ts';
 import { suites } from '../../properties/questions/index.ts';
 import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
 import { schemaFile } from './file.ts';

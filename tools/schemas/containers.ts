@@ -12,7 +12,7 @@ import {
   optional,
   refined,
   text,
-} from '../../adapters/documents/schema.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 import { schemaLink } from './words.ts';
 

@@ -1,3 +1,4 @@
+import type { DeviationsDocument, ListedDeviation } from '../../fixtures/deviations/document.ts';
 import {
   between,
   closed,
@@ -12,8 +13,7 @@ import {
   optional,
   refined,
   text,
-} from '../../adapters/documents/schema.ts';
-import type { DeviationsDocument, ListedDeviation } from '../../fixtures/deviations/document.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 import { schemaLink } from './words.ts';
 

@@ -1,3 +1,4 @@
+import { profileNames } from '../../model/profile.ts';
 import {
   closed,
   count,
@@ -10,8 +11,7 @@ import {
   optional,
   someOf,
   text,
-} from '../../adapters/documents/schema.ts';
-import { profileNames } from '../../model/profile.ts';
+} from '../../model/util/schema.ts';
 import type {
   ExplanationDocument,
   ShownProblem,

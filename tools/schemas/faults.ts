@@ -1,3 +1,4 @@
+import type { FaultHook, FaultHooks, RestoreHook } from '../../adapters/starrocks/live/hooks/faultHooks.ts';
 import {
   between,
   closed,
@@ -9,8 +10,7 @@ import {
   optional,
   refined,
   text,
-} from '../../adapters/documents/schema.ts';
-import type { FaultHook, FaultHooks, RestoreHook } from '../../adapters/starrocks/live/hooks/faultHooks.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 
 const timeoutSeconds = named(

@@ -10,7 +10,7 @@ import {
   optional,
   tagged,
   text,
-} from '../../adapters/documents/schema.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 
 interface Disk {

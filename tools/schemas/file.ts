@@ -1,5 +1,5 @@
-import { type Described, described } from '../../adapters/documents/schema.ts';
 import { jsonText } from '../../fixtures/write.ts';
+import { type Described, described } from '../../model/util/schema.ts';
 
 /** The file of a schema, as `npm run docs` writes it. */
 export function schemaFile(name: string, title: string, ...schema: Described<never>) {

@@ -1,4 +1,8 @@
 import { lawNames } from '../../adapters/adapter.ts';
+import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
+import type { QuestionCase, ScenarioCase } from '../../fixtures/expected/cases.ts';
+import type { Bounds, Expectation, Match } from '../../fixtures/expected/expectation.ts';
+import type { Invariant } from '../../fixtures/expected/invariants.ts';
 import {
   anything,
   closed,
@@ -20,11 +24,7 @@ import {
   text,
   texts,
   words,
-} from '../../adapters/documents/schema.ts';
-import type { AnsweredCall, Compared, Fixture, LawCase } from '../../fixtures/documents.ts';
-import type { QuestionCase, ScenarioCase } from '../../fixtures/expected/cases.ts';
-import type { Bounds, Expectation, Match } from '../../fixtures/expected/expectation.ts';
-import type { Invariant } from '../../fixtures/expected/invariants.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 import { clause, property, scenario, schemaLink } from './words.ts';
 

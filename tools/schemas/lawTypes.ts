@@ -1,4 +1,16 @@
 import type { LawArguments, LawName } from '../../adapters/adapter.ts';
+import type {
+  BackendFacts,
+  Diagnosis,
+  HealthRules,
+  ReplicaFacts,
+  TabletFacts,
+} from '../../model/replication/decisions/health.ts';
+import { replicaStates, tabletStatuses } from '../../model/replication/decisions/healthFacts.ts';
+import type { LoadFacts, LoadScore } from '../../model/replication/decisions/loadScore.ts';
+import { priorities, type QueuedTask } from '../../model/replication/decisions/priority.ts';
+import type { ReplicaVersions } from '../../model/replication/decisions/versions.ts';
+import type * as File from '../../model/restore/file/file.ts';
 import {
   type AnyMembers,
   described,
@@ -17,19 +29,7 @@ import {
   refined,
   type SchemaOf,
   words,
-} from '../../adapters/documents/schema.ts';
-import type {
-  BackendFacts,
-  Diagnosis,
-  HealthRules,
-  ReplicaFacts,
-  TabletFacts,
-} from '../../model/replication/decisions/health.ts';
-import { replicaStates, tabletStatuses } from '../../model/replication/decisions/healthFacts.ts';
-import type { LoadFacts, LoadScore } from '../../model/replication/decisions/loadScore.ts';
-import { priorities, type QueuedTask } from '../../model/replication/decisions/priority.ts';
-import type { ReplicaVersions } from '../../model/replication/decisions/versions.ts';
-import type * as File from '../../model/restore/file/file.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 
 const whole = integer();

@@ -1,26 +1,5 @@
 import { storedCapabilities } from '../../adapters/adapter.ts';
 import {
-  between,
-  both,
-  either,
-  exactly,
-  flag,
-  integer,
-  listOf,
-  mapOf,
-  matching,
-  named,
-  natural,
-  number,
-  oneOf,
-  open,
-  optional,
-  ref,
-  someOf,
-  texts,
-  words,
-} from '../../adapters/documents/schema.ts';
-import {
   type Counterexample,
   type Deviations,
   type Found,
@@ -40,6 +19,27 @@ import {
 } from '../../engine/index.ts';
 import type { CheckpointFile, Manifest, ShardFile, Terms } from '../../fixtures/parts/format.ts';
 import { profileNames } from '../../model/profile.ts';
+import {
+  between,
+  both,
+  either,
+  exactly,
+  flag,
+  integer,
+  listOf,
+  mapOf,
+  matching,
+  named,
+  natural,
+  number,
+  oneOf,
+  open,
+  optional,
+  ref,
+  someOf,
+  texts,
+  words,
+} from '../../model/util/schema.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
 import { scenario } from './words.ts';

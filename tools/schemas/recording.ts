@@ -1,5 +1,7 @@
 import type { BackendView, DiskView, PartitionView, Sighting, TabletView, TableView } from '../../adapters/adapter.ts';
 import { lawNames, storedCapabilities } from '../../adapters/adapter.ts';
+import type * as Format from '../../fixtures/runs/format.ts';
+import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
 import {
   anything,
   between,
@@ -22,9 +24,7 @@ import {
   text,
   texts,
   words,
-} from '../../adapters/documents/schema.ts';
-import type * as Format from '../../fixtures/runs/format.ts';
-import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+} from '../../model/util/schema.ts';
 import type { JsonType } from '../../model/views/columns.ts';
 import { hintsView, loadView, replicaStatusView, slotsView, tasksView } from '../../model/views/replication.ts';
 import type {

@@ -1,3 +1,12 @@
+import type {
+  JudgedDeviation,
+  JudgedDeviations,
+  Note,
+  PropertyResult,
+  SessionAccount,
+  SituationResult,
+} from '../../engine/index.ts';
+import { harmLevels } from '../../engine/index.ts';
 import {
   between,
   closed,
@@ -15,16 +24,7 @@ import {
   oneOf,
   optional,
   text,
-} from '../../adapters/documents/schema.ts';
-import type {
-  JudgedDeviation,
-  JudgedDeviations,
-  Note,
-  PropertyResult,
-  SessionAccount,
-  SituationResult,
-} from '../../engine/index.ts';
-import { harmLevels } from '../../engine/index.ts';
+} from '../../model/util/schema.ts';
 import type { Basis } from '../../properties/questions/index.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import { conditions } from './deviations.ts';

@@ -1,3 +1,6 @@
+import { backendActions, clusterActions, tableActions } from '../../model/commands/unmodelled.ts';
+import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
+import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
 import {
   type Cases,
   closed,
@@ -11,10 +14,7 @@ import {
   optional,
   tagged,
   text,
-} from '../../adapters/documents/schema.ts';
-import { backendActions, clusterActions, tableActions } from '../../model/commands/unmodelled.ts';
-import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
-import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
+} from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 import { snapshotCommands } from './snapshotCommands.ts';
 import { denseCommands, tabletCommands } from './tabletCommands.ts';

@@ -1,3 +1,4 @@
+import type { WireSharedData } from '../../adapters/stdio/wireTypes.ts';
 import {
   count,
   definition,
@@ -9,8 +10,7 @@ import {
   oneOf,
   optional,
   orNull,
-} from '../../adapters/documents/schema.ts';
-import type { WireSharedData } from '../../adapters/stdio/wireTypes.ts';
+} from '../../model/util/schema.ts';
 import type { FrontendView, SnapshotFileView, SnapshotFolderView, VolumeView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../model/views/snapshot.ts';
 import { cell, cellId, MANY, SOME, signed } from './cells.ts';

@@ -1,4 +1,15 @@
 import type { DiskView } from '../../adapters/adapter.ts';
+import type {
+  WireBackend,
+  WireLoad,
+  WireObservation,
+  WirePartition,
+  WireReplica,
+  WireSlots,
+  WireTable,
+  WireTablet,
+  WireTask,
+} from '../../adapters/stdio/wireTypes.ts';
 import {
   closed,
   count,
@@ -13,18 +24,7 @@ import {
   optional,
   someOf,
   text,
-} from '../../adapters/documents/schema.ts';
-import type {
-  WireBackend,
-  WireLoad,
-  WireObservation,
-  WirePartition,
-  WireReplica,
-  WireSlots,
-  WireTable,
-  WireTablet,
-  WireTask,
-} from '../../adapters/stdio/wireTypes.ts';
+} from '../../model/util/schema.ts';
 import type { HintRow } from '../../model/views/replication.ts';
 import { cellId, countOrNone, MANY, SOME, signed, time } from './cells.ts';
 

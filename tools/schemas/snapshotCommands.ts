@@ -1,4 +1,14 @@
 import {
+  type ClusterObject,
+  type RestoredFrontend,
+  type RestoredVolume,
+  type RestoreSource,
+  restoreFlaws,
+  type SnapshotCommand,
+  snapshotParts,
+} from '../../model/snapshot/commands.ts';
+import type { SnapshotInterval } from '../../model/snapshot/interval.ts';
+import {
   between,
   type Cases,
   definition,
@@ -9,17 +19,7 @@ import {
   oneOf,
   optional,
   tagged,
-} from '../../adapters/documents/schema.ts';
-import {
-  type ClusterObject,
-  type RestoredFrontend,
-  type RestoredVolume,
-  type RestoreSource,
-  restoreFlaws,
-  type SnapshotCommand,
-  snapshotParts,
-} from '../../model/snapshot/commands.ts';
-import type { SnapshotInterval } from '../../model/snapshot/interval.ts';
+} from '../../model/util/schema.ts';
 import { host, location, name, word } from './words.ts';
 
 const ordinal = between(1, 100_000);

@@ -1,4 +1,6 @@
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
+import { type Answers, PROTOCOL_VERSION, type WireChanges, type WireShown } from '../../adapters/stdio/wireTypes.ts';
+import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
 import {
   anyObjectOf,
   anything,
@@ -20,9 +22,7 @@ import {
   someOf,
   tagged,
   text,
-} from '../../adapters/documents/schema.ts';
-import { type Answers, PROTOCOL_VERSION, type WireChanges, type WireShown } from '../../adapters/stdio/wireTypes.ts';
-import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+} from '../../model/util/schema.ts';
 import { MANY } from './cells.ts';
 import { schemaFile } from './file.ts';
 import { sharedData } from './shownSharedData.ts';

@@ -1,16 +1,6 @@
 import { type LawCall, lawNames } from '../../adapters/adapter.ts';
-import {
-  anything,
-  between,
-  count,
-  described,
-  exactly,
-  listOf,
-  oneOf,
-  tagged,
-  text,
-} from '../../adapters/documents/schema.ts';
 import type { Command, Topology } from '../../model/scenario.ts';
+import { anything, between, count, described, exactly, listOf, oneOf, tagged, text } from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
 import { command, topology } from './words.ts';
 

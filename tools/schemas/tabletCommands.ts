@@ -1,3 +1,4 @@
+import type { DenseCommand, OwnCommand, TabletCommand } from '../../model/scenario.ts';
 import {
   between,
   type Cases,
@@ -9,8 +10,7 @@ import {
   open,
   optional,
   text,
-} from '../../adapters/documents/schema.ts';
-import type { DenseCommand, OwnCommand, TabletCommand } from '../../model/scenario.ts';
+} from '../../model/util/schema.ts';
 import { medium, name, names, tableName, word } from './words.ts';
 
 const replicationNum = between(-32_768, 32_767);

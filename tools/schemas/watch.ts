@@ -12,7 +12,7 @@ import {
   tagged,
   texts,
   words,
-} from '../../adapters/documents/schema.ts';
+} from '../../model/util/schema.ts';
 import type { LookEvent, Violation, WatchEvent } from '../../operators/watch/events.ts';
 import { schemaFile } from './file.ts';
 

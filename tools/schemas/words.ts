@@ -1,7 +1,7 @@
 /** The names and values that several schemas have. */
 
-import { listOf, matching, named, oneOf, optional, ref, text } from '../../adapters/documents/schema.ts';
 import type { Command, Scenario, Topology } from '../../model/scenario.ts';
+import { listOf, matching, named, oneOf, optional, ref, text } from '../../model/util/schema.ts';
 
 export const name = named(
   'name',

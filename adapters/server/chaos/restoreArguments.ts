@@ -1,6 +1,6 @@
 import { type Restore, type RestoredFrontend, restoreFlaws } from '../../../model/snapshot/commands.ts';
 import { isObject, jsonIn } from '../../../model/util/json.ts';
-import { between, listOf, oneOf, open, optional, text } from '../../documents/schema.ts';
+import { between, listOf, oneOf, open, optional, text } from '../../../model/util/schema.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';
 import { type Refusal, refusal } from '../replies/index.ts';
 

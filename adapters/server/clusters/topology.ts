@@ -2,8 +2,8 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Topology } from '../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
 import { isObject, jsonIn } from '../../../model/util/json.ts';
+import { count, described, flag, listOf, matching, oneOf, open, optional, record } from '../../../model/util/schema.ts';
 import { lineOf } from '../../documents/document.ts';
-import { count, described, flag, listOf, matching, oneOf, open, optional, record } from '../../documents/schema.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';
 import { refusal } from '../replies/index.ts';
 

@@ -21,7 +21,7 @@ import {
   record,
   texts,
   words,
-} from '../../documents/schema.ts';
+} from '../../../model/util/schema.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';
 import type { Param } from '../protocol/index.ts';
 

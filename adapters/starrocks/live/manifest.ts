@@ -1,7 +1,7 @@
 import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import type { SchemaOf } from '../../../model/util/schema.ts';
 import { TargetError } from '../../adapter.ts';
-import type { SchemaOf } from '../../documents/schema.ts';
 import { validatorOf } from '../../documents/schemaCompiler.ts';
 import { isRunning } from '../../processes.ts';
 

@@ -1,8 +1,8 @@
+import type { Story } from '../../../model/history/story.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Clock from './clock.ts';
 import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
-import type { Story } from './story.ts';
 import { enterCaptures } from './storyCaptures.ts';
 import { enterFaults } from './storyFaults.ts';
 import { enterRestore } from './storyRestore.ts';

@@ -1,6 +1,6 @@
+import type { Story } from '../../../model/history/story.ts';
 import type { ClusterSnapshotJobRow } from '../../../model/views/snapshot.ts';
 import type { SharedDataStep } from '../property.ts';
-import type { Story } from './story.ts';
 
 /** Times are shown in whole seconds. */
 const ROUNDING_MS = 1_000;

@@ -1,8 +1,8 @@
+import type { Story } from '../../../model/history/story.ts';
 import { memoized, memoizedLatest } from '../../../model/util/memo.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow, ClusterSnapshotRow } from '../../../model/views/snapshot.ts';
 import type { SharedDataStep } from '../property.ts';
-import type { Story } from './story.ts';
 
 export type JobState = ClusterSnapshotJobRow['STATE'];
 

@@ -1,10 +1,10 @@
+import type { Automation, Capture, Moment, Place, Restoration, Story } from '../../../model/history/story.ts';
+import { unknownAutomation } from '../../../model/history/story.ts';
 import type { Restore, RestoredVolume } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView, SnapshotFolderView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
-import type { Automation, Capture, Moment, Place, Restoration, Story } from './story.ts';
-import { unknownAutomation } from './story.ts';
 import { locationIn } from './volumeData.ts';
 
 /** Where a restore looks. */

@@ -1,8 +1,8 @@
+import type { Moment, Story } from '../../../model/history/story.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
-import type { Moment, Story } from './story.ts';
 
 /**
  * Enters the moments at which jobs may have captured the cluster: from before a job was first seen until after it was seen

@@ -1,7 +1,7 @@
+import type { Place, Story } from '../../../model/history/story.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
-import type { Place, Story } from './story.ts';
 import { holdsData, locationIn } from './volumeData.ts';
 
 /** Enters what the kit did to the store, the clock, volumes and folders, and which loads are on their way. */

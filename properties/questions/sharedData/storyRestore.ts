@@ -1,10 +1,10 @@
+import { type Restoration, type Story, unknownAutomation } from '../../../model/history/story.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Clock from './clock.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
-import { type Restoration, type Story, unknownAutomation } from './story.ts';
 
 /** Enters that a restore was begun or has come to its end. */
 export function enterRestore(story: Story, step: SharedDataStep): void {

@@ -1,9 +1,9 @@
+import type { Story } from '../../../model/history/story.ts';
 import type { ClusterSnapshotJobRow } from '../../../model/views/snapshot.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 import * as Restores from './restores.ts';
-import type { Story } from './story.ts';
 
 const historyNames = ['max_historical_automated_cluster_snapshot_jobs'];
 

@@ -1,9 +1,9 @@
+import type { Automation, Story } from '../../../model/history/story.ts';
 import { lengthMsOf, type SnapshotInterval } from '../../../model/snapshot/interval.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
-import type { Automation, Story } from './story.ts';
 
 /** Enters that automated snapshots were switched on or off. */
 export function enterSwitch(story: Story, step: SharedDataStep): void {

@@ -1,6 +1,6 @@
+import type { Moment, Place, Story } from '../../../model/history/story.ts';
 import type { CatalogView } from '../../../model/views/sharedData.ts';
 import * as Folders from './folders.ts';
-import type { Moment, Place, Story } from './story.ts';
 
 /** Where a volume lies; undefined when there is none of that name. */
 export function locationIn({ volumes }: CatalogView, volume: string): string | undefined {

@@ -1,6 +1,6 @@
 import type { Command, CommandKind } from '../../../../model/scenario.ts';
+import { closed, integer, listOf, mapOf, someOf, text } from '../../../../model/util/schema.ts';
 import { TargetError } from '../../../adapter.ts';
-import { closed, integer, listOf, mapOf, someOf, text } from '../../../documents/schema.ts';
 import type { FaultInjector, FaultyBackend } from '../faultInjector.ts';
 import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
 import { backendValues, changeBy, commandsOf, expectPlain, isSame, type PlacedFault, valuesOf } from './fault.ts';

@@ -1,5 +1,5 @@
+import { closed, type Fitting, integer, listOf, matching, record, text } from '../../../../model/util/schema.ts';
 import { TargetError } from '../../../adapter.ts';
-import { closed, type Fitting, integer, listOf, matching, record, text } from '../../../documents/schema.ts';
 import { isRunning } from '../../../processes.ts';
 import { type Manifest, type ManifestPlace, manifestFor, otherOwnerOf } from '../manifest.ts';
 import type { Change } from './notes.ts';

@@ -1,6 +1,6 @@
-import type { Restore, RestoredVolume } from '../../../model/snapshot/commands.ts';
-import type { CatalogView, SharedDataView } from '../../../model/views/sharedData.ts';
-import type { ClusterSnapshotJobRow } from '../../../model/views/snapshot.ts';
+import type { Restore, RestoredVolume } from '../snapshot/commands.ts';
+import type { CatalogView, SharedDataView } from '../views/sharedData.ts';
+import type { ClusterSnapshotJobRow } from '../views/snapshot.ts';
 
 /** Whether automated snapshots are made, as far as what was acknowledged tells, and where to. */
 export interface Automation {
