@@ -3,6 +3,7 @@
  * symbolic names (`b1`, `t1`, `p1`, `l1`), so that a scenario replays from a file, on any target, without a seed.
  */
 
+import type { FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
 import type { SharedDataSpec, SnapshotCommand } from './snapshot/commands.ts';
 
@@ -122,6 +123,9 @@ export interface OnBackend<Name extends string> {
 export interface SwitchFault<Name extends string> extends OnBackend<Name> {
   readonly on: boolean;
 }
+
+/** A command that turns one of the switches of `commands/switches.ts`. */
+export type SwitchCommand = { [Kind in FaultSwitch]: SwitchFault<Kind> }[FaultSwitch];
 
 export interface OnReplica<Name extends string> extends TabletRef, OnBackend<Name> {}
 
@@ -274,8 +278,7 @@ export interface Recycle extends OnTable<'recycle'> {
 
 /** Commands that only dense scenarios hold, which are those of a stepped frontend. `TabletCommand` is released, so a new fault goes here. */
 export type DenseCommand =
-  | SwitchFault<'delayReports'>
-  | SwitchFault<'loseAnswers'>
+  | Exclude<SwitchCommand, TabletCommand>
   | OnReplica<'loseVersion'>
   | OnBackend<'dropBackendWithoutForce'>
   | Recycle;

@@ -2,6 +2,8 @@
  * Text that came from a target or a file is untrusted: it must neither steer a terminal nor a page.
  */
 
+export { counted, quoted } from '../model/util/words.ts';
+
 /** Longest text that is shown as one line. */
 const LINE_LENGTH = 600;
 
@@ -57,16 +59,6 @@ export function clip(text: string, length: number): string {
   // A cut between the two halves of a character would leave something that is no text.
   const kept = text.slice(0, length).replace(/[\uD800-\uDBFF]$/, '');
   return `${kept}... (${text.length - kept.length} more)`;
-}
-
-/** `1 command`, `2 commands`. */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
-/** A word as somebody has written it. */
-export function quoted(word: string): string {
-  return `"${word}"`;
 }
 
 /** A table of Markdown; the cells are escaped already. */

@@ -1,5 +1,6 @@
 import { denseKinds } from '../../model/commands/denseCommands.ts';
-import { faultsWith, isSwitchKind } from '../../model/commands/faults.ts';
+import { faultsWith } from '../../model/commands/faults.ts';
+import { isSwitchKind } from '../../model/commands/switches.ts';
 import { laterKinds } from '../../model/editions.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 

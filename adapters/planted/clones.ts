@@ -1,3 +1,4 @@
+import { suffers } from '../../model/replication/backendFaults.ts';
 import { destinationOf, recordClone } from '../../model/clones/finish.ts';
 import { replicaWith, tabletWith, taskWith } from '../../model/replication/change.ts';
 import { redundantReplicas } from '../../model/replication/choices/redundant.ts';
@@ -24,7 +25,7 @@ export const cloneEffects: Effects<Draft> = {
     replaceReplica(draft, tablet, replicaWith(after, { id: takeId(draft) }));
   },
   afterClone(draft, task) {
-    if (destinationOf(draft, task)?.faults.reportsLate === true) believeStaleReport(draft, task);
+    if (suffers(destinationOf(draft, task), 'reports late')) believeStaleReport(draft, task);
     if (task.type === 'REPAIR' && task.clone === 'full' && draft.planted.condemnsClone(task.id)) condemn(draft, task);
     if (task.type === 'REPAIR' && draft.planted.trimsAfterClone()) trim(draft, task.ordinal);
   },

@@ -1,3 +1,4 @@
+import { suffers } from '../../model/replication/backendFaults.ts';
 import { cancelDecommission } from '../../model/replication/backends.ts';
 import { replicaWith, tabletWith } from '../../model/replication/change.ts';
 import { type Draft, putTablet, tabletAt, touchBackend } from '../../model/replication/draft.ts';
@@ -11,7 +12,7 @@ export const restartEffects: Effects<Draft> = {
   afterDrop: (draft, former) => revise(draft, draft.planted.changesWithDrop(draft.state, former)),
   beforeWait(draft) {
     if (draft.planted.staleReportEffect() !== 'lowersVersion') return;
-    for (const { id, faults } of draft.state.backends) if (faults.reportsLate) reviseReplicas(draft, id, setBack);
+    for (const backend of draft.state.backends) if (suffers(backend, 'reports late')) reviseReplicas(draft, backend.id, setBack);
   },
   afterRestart(draft, backend) {
     reviseReplicas(draft, backend.id, draft.planted.replicaAfterRestart);

@@ -1,3 +1,4 @@
+import { suffers } from '../replication/backendFaults.ts';
 import { replicaWith, taskWith, withVersions } from '../replication/change.ts';
 import { blankCopy, cloned, hasSingly, missingVersions } from '../replication/copies.ts';
 import { backendById, copyOn, type Draft, putReplica, putTablet, tabletAt, withCopy } from '../replication/draft.ts';
@@ -50,7 +51,7 @@ function copyData(draft: Draft, task: Task, tablet: Tablet): Copy | string {
   const source = task.source && backendById(state, task.source.backendId);
   const destination = destinationOf(draft, task);
   if (source?.running !== true || destination === undefined) return 'the source backend does not answer';
-  if (source.faults.clonesFail || destination.faults.clonesFail) return 'the clone failed on a backend';
+  if (suffers(source, 'clones fail') || suffers(destination, 'clones fail')) return 'the clone failed on a backend';
   const from = copyOn(tablet, source.id) ?? blankCopy(source.id);
   const into = copyOn(tablet, destination.id) ?? blankCopy(destination.id);
   // Versions that were committed but not visible when the task started come along, if the source has them.
@@ -78,7 +79,7 @@ function succeed(draft: Draft, task: Task, tablet: Tablet, replica: Replica, ver
   const copiedBytes = draft.planted.bytesTold(Math.max(0, bytesAt(version, tablet.rowBytes) - keptBytes));
   end(draft, taskWith(task, { copiedBytes }), 'FINISHED', '');
   if (task.type === 'BALANCE') rememberMoved(draft, task, tablet);
-  if (destinationOf(draft, task)?.faults.reportsTwice === true) {
+  if (suffers(destinationOf(draft, task), 'clone answers repeated')) {
     draft.state.abandoned = [...draft.state.abandoned, taskWith(task, { state: 'FINISHED' })];
   }
 }
@@ -121,7 +122,7 @@ function rememberMoved(draft: Draft, task: Task, tablet: Tablet): void {
 /** Releases only: a replica that has gone to another disk of its backend. */
 function switchPath(draft: Draft, task: Task, tablet: Tablet, replica: Replica): void {
   const backend = destinationOf(draft, task);
-  if (backend?.faults.clonesFail === true || task.destination === undefined) {
+  if (suffers(backend, 'clones fail') || task.destination === undefined) {
     fail(draft, task, 'the migration failed on its backend');
     return;
   }

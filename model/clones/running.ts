@@ -1,3 +1,4 @@
+import { suffers } from '../replication/backendFaults.ts';
 import { taskWith } from '../replication/change.ts';
 import type { Draft } from '../replication/draft.ts';
 import { forEachAbandoned } from '../replication/shortcuts/silentClones.ts';
@@ -57,7 +58,8 @@ function progress(draft: Draft, task: Task): void {
 
 function reports(draft: Draft, task: Task): boolean {
   const backend = destinationOf(draft, task);
-  return backend?.running === true && !backend.faults.clonesStall && !backend.faults.answersLost && !task.forgotten;
+  if (backend?.running !== true || task.forgotten) return false;
+  return !suffers(backend, 'clones stall') && !suffers(backend, 'clone answers lost');
 }
 
 function giveUp(draft: Draft, task: Task): void {

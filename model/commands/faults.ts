@@ -1,4 +1,5 @@
-import type { Command, CommandKind, SwitchFault } from '../scenario.ts';
+import type { Command, SwitchCommand } from '../scenario.ts';
+import { isSwitchKind } from './switches.ts';
 
 /** What the kit must know of a fault, beside its effect. */
 interface Traits {
@@ -21,9 +22,6 @@ type StatementKind =
 /** A command that makes or ends a fault of a backend. Each command that names a backend is one, unless it is a statement. */
 export type Fault = Exclude<Extract<Command, { readonly backend: string }>, { readonly do: StatementKind }>;
 export type FaultKind = Fault['do'];
-
-/** A fault that lasts until it is switched off. */
-export type FaultSwitch = Extract<Fault, SwitchFault<string>>['do'];
 
 /** The registry of faults. Lists of faults are derived from it, and tables of faults are keyed by its types, so that none can miss one. */
 const faults = {
@@ -49,17 +47,6 @@ const faults = {
 /** The faults that have these traits. */
 export type FaultWith<Wanted> = { [Kind in FaultKind]: (typeof faults)[Kind] extends Wanted ? Kind : never }[FaultKind];
 
-/** For each switch, its flag on a backend of the model. */
-export const faultSwitches = {
-  failWrites: 'writesFail',
-  failClones: 'clonesFail',
-  stallClones: 'clonesStall',
-  stallPublish: 'publishStalls',
-  repeatReports: 'reportsTwice',
-  delayReports: 'reportsLate',
-  loseAnswers: 'answersLost',
-} as const satisfies Record<FaultSwitch, string>;
-
 /** All faults of backends. */
 export const faultKinds: readonly FaultKind[] = Object.keys(faults).filter(isFaultKind);
 
@@ -75,13 +62,8 @@ export function isFault(command: Command): command is Fault {
 }
 
 /** Whether the command switches a fault of a backend on or off. */
-export function isSwitch(command: Command): command is Extract<Fault, SwitchFault<string>> {
+export function isSwitch(command: Command): command is SwitchCommand {
   return 'on' in command && isSwitchKind(command.do);
-}
-
-/** The same for a kind of command. */
-export function isSwitchKind<Kind extends CommandKind>(kind: Kind): kind is Kind & FaultSwitch {
-  return Object.hasOwn(faultSwitches, kind);
 }
 
 function isFaultKind(name: string): name is FaultKind {

@@ -3,7 +3,7 @@
 import type { Profile } from '../profile.ts';
 import type { Command, CreateTable } from '../scenario.ts';
 import type { ClusterObject, Restore } from '../snapshot/commands.ts';
-import type { FaultSwitch } from './faults.ts';
+import type { FaultSwitch } from './switches.ts';
 
 export const heal: Command = { do: 'heal' };
 export const changeLeader: Command = { do: 'changeLeader' };

@@ -1,3 +1,6 @@
+import { entryOf, type LaterSwitch } from '../commands/releasedNames.ts';
+import { switchKinds } from '../commands/switches.ts';
+
 /** A load that was begun and neither committed nor aborted. */
 export interface LoadInFlight {
   readonly table: string;
@@ -68,9 +71,9 @@ export interface Residue {
 
 /**
  * What the kit itself has done to the system so far: faults in force, loads and how they ended. It holds nothing that a
- * target has claimed except the outcomes that it answered.
+ * target has claimed except the outcomes that it answered. For each switch it has the backends on which that is on: `faults.ts` reads them.
  */
-export interface Ledger {
+export interface Ledger extends Readonly<Partial<Record<LaterSwitch, Set<string>>>> {
   readonly crashed: Set<string>;
   readonly dropped: Set<string>;
   readonly writesFail: Set<string>;
@@ -133,9 +136,11 @@ export interface Ledger {
   residue?: Residue;
 }
 
+const switchEntries = switchKinds.map(entryOf);
+
 /** The ledger of a run that has not begun. */
 export function newLedger(): Ledger {
-  return {
+  const ledger: { -readonly [Field in keyof Ledger]: Ledger[Field] } = {
     crashed: new Set(),
     dropped: new Set(),
     writesFail: new Set(),
@@ -169,5 +174,7 @@ export function newLedger(): Ledger {
     orphans: new Set(),
     leaderChanges: 0,
     slotsLowered: false,
-  } satisfies Required<Omit<Ledger, 'residue'>>;
+  } satisfies Required<Omit<Ledger, 'residue' | LaterSwitch>>;
+  for (const entry of switchEntries) ledger[entry] ??= new Set();
+  return ledger;
 }

@@ -1,5 +1,6 @@
+import { noFaults, turned } from './backendFaults.ts';
 import { cancelClonesOf, forgetClones } from '../clones/running.ts';
-import { type FaultSwitch, faultSwitches } from '../commands/faults.ts';
+import { type FaultSwitch } from '../commands/switches.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus, SwitchFault } from '../scenario.ts';
 import { addPaths, removePaths } from '../slots/slots.ts';
 import { copyWith } from '../util/copyWith.ts';
@@ -34,17 +35,6 @@ import {
   type Table,
   type Tablet,
 } from './state.ts';
-
-/** Nothing is wrong with a backend. */
-export const noFaults: Required<BackendFaults> = {
-  writesFail: false,
-  clonesFail: false,
-  clonesStall: false,
-  publishStalls: false,
-  reportsTwice: false,
-  reportsLate: false,
-  answersLost: false,
-};
 
 /** What is new about a backend that joins the cluster. */
 export interface NewBackend {
@@ -191,8 +181,7 @@ export function restartBackend(draft: Draft, name: string): Outcome {
 
 /** Begins or ends one fault of a backend. */
 export function switchFault(draft: Draft, { do: kind, backend, on }: SwitchFault<FaultSwitch>): Outcome {
-  const flag: keyof BackendFaults = faultSwitches[kind];
-  return setFaults(draft, backend, { [flag]: on });
+  return setFaults(draft, backend, turned([kind], on));
 }
 
 /** Switches faults of a backend. */

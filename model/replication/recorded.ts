@@ -1,7 +1,7 @@
 import { makeStatistics } from '../balancing/statistics.ts';
 import type { Profile } from '../profile.ts';
 import { emptyVector, push } from '../util/vector.ts';
-import { noFaults } from './backends.ts';
+import { noFaults } from './backendFaults.ts';
 import { newReplica } from './change.ts';
 import { INITIAL_VERSION, newVersions } from './decisions/versions.ts';
 import { type Draft, open } from './draft.ts';

@@ -1,3 +1,4 @@
+import type { LaterSwitch } from '../commands/releasedNames.ts';
 import type { Profile } from '../profile.ts';
 import type { Medium } from '../scenario.ts';
 import type { OrdinalSet } from '../util/ordinals.ts';
@@ -106,8 +107,8 @@ export interface Disk {
   readonly online: boolean;
 }
 
-/** Faults that a backend shows until they are switched off. */
-export interface BackendFaults {
+/** The switches whose flags were released under other names than those of their commands. */
+export interface ReleasedFlags {
   readonly writesFail: boolean;
   readonly clonesFail: boolean;
   readonly clonesStall: boolean;
@@ -119,6 +120,9 @@ export interface BackendFaults {
   /** The FE does not hear that it has published a load or ended a clone. */
   readonly answersLost?: boolean;
 }
+
+/** Which switches are on for a backend: a flag for each. `isOn` and `suffers` read them. */
+export type BackendFaults = ReleasedFlags & { readonly [Kind in LaterSwitch]?: boolean };
 
 export interface Backend {
   readonly id: number;

@@ -8,6 +8,7 @@
  * A load that fails in the first two stages is refused and changes no replica. In the third it can only wait.
  */
 
+import { suffers } from '../replication/backendFaults.ts';
 import { partitionWith } from '../replication/change.ts';
 import {
   backendById,
@@ -101,8 +102,8 @@ function stores({ state }: Draft, tablet: Tablet, { backendId }: Replica): boole
   return backend !== undefined && takesWrites(backend) && copyOn(tablet, backendId) !== undefined;
 }
 
-function takesWrites({ running, faults }: Backend): boolean {
-  return running && !faults.writesFail;
+function takesWrites(backend: Backend): boolean {
+  return backend.running && !suffers(backend, 'writes fail');
 }
 
 /** Commits a load, and tries at once to publish it. The answer is VISIBLE if that succeeds, and COMMITTED if it has to wait. */

@@ -1,3 +1,4 @@
+import { suffers } from '../replication/backendFaults.ts';
 import { partitionWith, replicaWith, tabletWith, withVersions } from '../replication/change.ts';
 import { withRowset } from '../replication/copies.ts';
 import { hasPublished } from '../replication/decisions/versions.ts';
@@ -56,9 +57,9 @@ export function publishOnBackends(draft: Draft, load: LoadTransaction, { ordinal
 
 function canPublish({ state, planted }: Draft, { backendId }: Replica): boolean {
   const backend = backendById(state, backendId);
-  if (backend?.running !== true || backend.faults.publishStalls) return false;
+  if (backend?.running !== true || suffers(backend, 'publish stalls')) return false;
   // A tablet report makes up for a lost answer, and takes no time here.
-  return !backend.faults.answersLost || planted.learnsFromReports();
+  return !suffers(backend, 'publish answers lost') || planted.learnsFromReports();
 }
 
 /** A replica that stands right before this version lacks nothing so far, even if it has missed a later load. */

@@ -1,3 +1,4 @@
+import { Faults } from '../questions/index.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
@@ -42,8 +43,8 @@ function watchHeldReports(): Watcher {
 
 /** Keeps, by name, since when each backend has held back its reports without a break. */
 function noteStalls({ ledger, before }: Step, heldSinceMs: Map<string, number>): void {
-  for (const name of heldSinceMs.keys()) if (!ledger.clonesStall.has(name)) heldSinceMs.delete(name);
-  for (const name of ledger.clonesStall) if (!heldSinceMs.has(name)) heldSinceMs.set(name, before.nowMs);
+  for (const name of heldSinceMs.keys()) if (!Faults.where(ledger, 'clones stall').has(name)) heldSinceMs.delete(name);
+  for (const name of Faults.where(ledger, 'clones stall')) if (!heldSinceMs.has(name)) heldSinceMs.set(name, before.nowMs);
 }
 
 const mayEndUnreported = excuses<[step: Step, task: TaskRow, sinceMs: number]>({

@@ -46,7 +46,7 @@ function watchReports(): Watcher {
       if (earlier !== undefined && !twins.excuse(say, task) && !mayHaveSuccessor(say, earlier))
         say.violated('ended twice', `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`);
     }
-    const mayBeStale = ledger.repeatReports.size > 0 || Faults.areReportsLate(ledger);
+    const mayBeStale = Faults.where(ledger, 'clone answers repeated').size > 0 || Faults.areReportsLate(ledger);
     if (!mayBeStale || command.do !== 'advance') return;
     if (after.ended.some((task) => task.State === 'FINISHED')) say.exercised();
     for (const index of after.touched) judgeTablet(step, say, index);

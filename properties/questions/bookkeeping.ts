@@ -1,6 +1,7 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { type GeneralCommand, generalized } from '../../model/commands/denseCommands.ts';
-import { type FaultSwitch, isSwitch } from '../../model/commands/faults.ts';
+import { type FaultSwitch } from '../../model/commands/switches.ts';
+import { isSwitch } from '../../model/commands/faults.ts';
 import type { AnyTabletCommand } from '../../model/editions.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
 import type { Profile } from '../../model/profile.ts';

@@ -1,5 +1,5 @@
+import { areNone, where } from '../../model/history/faults.ts';
 import type { BackendView, DiskView, Observation, Sighting, TabletView } from '../../adapters/adapter.ts';
-import type { FaultSwitch } from '../../model/commands/faults.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
@@ -8,6 +8,8 @@ import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { allTablets, backendName, placeOf, tabletWithId } from './cluster.ts';
 import type { Facts, Step } from './property.ts';
 import { has, isBad } from './tablets.ts';
+
+export { areNone, areNoneBut, inForce, switchedOn, where } from '../../model/history/faults.ts';
 
 /** Whether no fault is in force and the command does nothing, so that only time changes anything. */
 export function areAbsent({ command, ledger }: Pick<Step, 'command' | 'ledger'>): boolean {
@@ -33,46 +35,19 @@ export const isQuiet = memoizedLatest((command: Command): boolean => {
   }
 });
 
-/** For each switch, where the ledger has the backends on which it is on. */
-const switchEntries = {
-  failWrites: 'writesFail',
-  failClones: 'clonesFail',
-  stallClones: 'clonesStall',
-  stallPublish: 'publishStalls',
-  repeatReports: 'repeatReports',
-  delayReports: 'reportsLate',
-  loseAnswers: 'answersLost',
-} as const satisfies Record<FaultSwitch, keyof Ledger>;
-const lastingEntries = ['crashed', ...Object.values(switchEntries)] as const;
-
-/** The backends on which this switch is on. */
-export function switchedOn(ledger: Ledger, kind: FaultSwitch): Set<string> {
-  return ledger[switchEntries[kind]] ?? new Set();
-}
-
-/** Whether no fault is in force. */
-export function areNone(ledger: Ledger): boolean {
-  return lastingEntries.every((entry) => !ledger[entry]?.size);
-}
-
-/** The faults that last until they are switched off, each as the backends that show it. */
-export function inForce(ledger: Ledger): readonly Set<string>[] {
-  return lastingEntries.map((entry) => ledger[entry] ?? new Set());
-}
-
 /** Whether the kit has left this backend able to take writes. */
 export function takesWrites(ledger: Ledger, backend: string): boolean {
-  return !ledger.crashed.has(backend) && !ledger.dropped.has(backend) && !ledger.writesFail.has(backend);
+  return !ledger.crashed.has(backend) && !ledger.dropped.has(backend) && !where(ledger, 'writes fail').has(backend);
 }
 
 /** Whether the kit keeps the frontend from hearing at once that this backend has published a load. */
-export function mayNotPublish({ publishStalls, answersLost }: Ledger, backend: string): boolean {
-  return publishStalls.has(backend) || answersLost?.has(backend) === true;
+export function mayNotPublish(ledger: Ledger, backend: string): boolean {
+  return where(ledger, 'publish stalls').has(backend) || where(ledger, 'publish answers lost').has(backend);
 }
 
 /** Whether any tablet report may be late. A leader asks its backends in turn, so a slow one holds up the reports of all. */
-export function areReportsLate({ reportsLate }: Ledger): boolean {
-  return reportsLate !== undefined && reportsLate.size > 0;
+export function areReportsLate(ledger: Ledger): boolean {
+  return where(ledger, 'reports late').size > 0;
 }
 
 /** How long a late report is under way. */
@@ -90,7 +65,7 @@ export function mayLackFirstReport({ ledger, before }: Step): boolean {
 /** Whether clones to this backend may fail by the kit's doing. A real backend gives up a download that hangs, and a played one does not. */
 export function mayFailClones({ ledger, isRunning, after }: Step, backend: string): boolean {
   const mayGiveUp = isRunning === true && after.witnessed === undefined;
-  return ledger.clonesFail.has(backend) || (mayGiveUp && ledger.clonesStall.has(backend));
+  return where(ledger, 'clones fail').has(backend) || (mayGiveUp && where(ledger, 'clones stall').has(backend));
 }
 
 const latestPlace = memoizedLatest(placeOf);

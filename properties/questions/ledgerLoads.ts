@@ -1,3 +1,4 @@
+import { where } from '../../model/history/faults.ts';
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Ledger, LoadInFlight } from '../../model/history/ledger.ts';
 import type { Outcome, TabletRef } from '../../model/scenario.ts';
@@ -16,7 +17,7 @@ export function begun(ledger: Ledger, after: Observation, table: string, partiti
     replicas: new Set(finished.filter((row) => row.Status !== 'DEAD').map((row) => row.ReplicaId)),
     present: new Set(finished.map((row) => row.ReplicaId)),
     leaving: new Set(finished.filter((row) => row.State === 'DECOMMISSION').map((row) => row.ReplicaId)),
-    unreachable: new Set([...ledger.crashed, ...ledger.writesFail]),
+    unreachable: new Set([...ledger.crashed, ...where(ledger, 'writes fail')]),
     disturbed: false,
   };
 }

@@ -1,3 +1,4 @@
+import { allEffects, effects, hasEffectThat, isSwitchKind } from '../../model/commands/switches.ts';
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/util/vector.ts';
@@ -19,9 +20,6 @@ import {
   type Watcher,
 } from '../questions/index.ts';
 import { recoveries } from './recoveries.ts';
-
-/** What is done to a backend without touching its data. */
-const harmless: readonly CommandKind[] = ['addBackend', 'stallClones', 'repeatReports', 'delayReports', 'loseAnswers'];
 
 /** Properties of damage that nobody has caused (R06). */
 export const damageProperties: readonly Property[] = [
@@ -79,6 +77,13 @@ function watchDamage(): Watcher {
   };
 }
 
+const harmful = allEffects.filter((effect) => effects[effect].isHarmful);
+
+/** Whether it is done to a backend without touching its data. */
+function isHarmless(kind: CommandKind): boolean {
+  return kind === 'addBackend' || (isSwitchKind(kind) && !hasEffectThat('isHarmful', kind));
+}
+
 function noteHarm({ command, ledger, before, after, index, isRunning }: Step, harm: Harm): void {
   const { latestMs, stoppedByDisk, excusedUntilMs } = harm;
   const untilMs = after.nowMs + Limits.startMs({ isRunning });
@@ -90,11 +95,9 @@ function noteHarm({ command, ledger, before, after, index, isRunning }: Step, ha
   };
   if ('backend' in command && command.do !== 'readReplica') {
     excuse(command.backend);
-    if (!harmless.includes(command.do)) latestMs.set(command.backend, after.nowMs);
+    if (!isHarmless(command.do)) latestMs.set(command.backend, after.nowMs);
   }
-  for (const faulty of Faults.areNone(ledger)
-    ? []
-    : [ledger.crashed, ledger.writesFail, ledger.clonesFail, ledger.publishStalls])
+  for (const faulty of Faults.areNone(ledger) ? [] : [ledger.crashed, ...harmful.map((each) => Faults.where(ledger, each))])
     for (const name of faulty) latestMs.set(name, after.nowMs);
   // A new leader has had no heartbeat yet.
   if (command.do === 'changeLeader') for (const { name } of after.backends) excuse(name);

@@ -46,7 +46,7 @@ function removedIn({ before, after, ledger }: Step): readonly Orphan[] {
 function mayStay({ command, after, ledger }: Step, { tabletId, backendId }: Orphan): boolean {
   const [tablet, backend] = [Cluster.tabletWithId(after, tabletId), Cluster.backendWithId(after, backendId)];
   if (tablet === undefined || backend?.alive !== true || Tablets.rowOn(tablet, backendId) !== undefined) return true;
-  const isHindered = [ledger.crashed, ledger.clonesStall].some((faults) => faults.has(backend.name));
+  const isHindered = [ledger.crashed, Faults.where(ledger, 'clones stall')].some((faults) => faults.has(backend.name));
   const isDisturbed = command.do === 'changeLeader' || ('backend' in command && command.backend === backend.name);
   return isHindered || Faults.areReportsLate(ledger) || isDisturbed || backend.disks.some(({ online }) => !online);
 }

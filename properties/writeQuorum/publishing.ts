@@ -226,7 +226,7 @@ function watchStalls(): Watcher {
     if (!Faults.isQuiet(command)) {
       sinceMs = after.nowMs;
       if (!['load', 'stallPublish', 'stallClones'].includes(command.do)) waiting.clear();
-      if (hasSilentBackend(step) && ledger.crashed.size + ledger.writesFail.size === 0) note(step, waiting);
+      if (hasSilentBackend(step) && ledger.crashed.size + Faults.where(ledger, 'writes fail').size === 0) note(step, waiting);
     }
     if (waiting.size === 0 || !hasSilentBackend(step)) return;
     dropEnded(step, say, waiting, firstVersion ?? 1);
@@ -244,7 +244,7 @@ function watchStalls(): Watcher {
 
 /** Whether some backend does not answer publications. Where it is the answer that is lost, its next tablet report counts instead. */
 function hasSilentBackend({ ledger }: Step): boolean {
-  return ledger.answersLost?.size ? !Faults.areReportsLate(ledger) : ledger.publishStalls.size > 0;
+  return Faults.where(ledger, 'publish answers lost').size > 0 ? !Faults.areReportsLate(ledger) : Faults.where(ledger, 'publish stalls').size > 0;
 }
 
 /** The loads with only those of their holders that can publish now. */
@@ -253,7 +253,7 @@ function withoutStalled({ after, ledger }: Step, waiting: ReadonlyMap<string, Co
     row.State === 'NORMAL' &&
     row.Status === 'OK' &&
     Tablets.isComplete(row, tablet.visibleVersion) &&
-    !ledger.publishStalls.has(Cluster.backendName(after, row.BackendId));
+    !Faults.where(ledger, 'publish stalls').has(Cluster.backendName(after, row.BackendId));
   const able = new Set(
     Cluster.allTablets(after).flatMap((tablet) =>
       tablet.replicas.filter((row) => canPublish(tablet, row)).map(({ ReplicaId }) => ReplicaId),

@@ -13,8 +13,6 @@ export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonl
 
 /** So often a backend tries to tell of a task, with this pause (agent/finish_task.cpp). */
 const telling = { tries: 3, pauseMs: 1_000 };
-/** The tasks whose answers `loseAnswers` hits. */
-const losable: readonly number[] = [taskTypes.publish, taskTypes.clone];
 /** The tasks whose answers carry the report version, also when they have failed. */
 const versioned: readonly number[] = [taskTypes.create, taskTypes.publish];
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
@@ -71,7 +69,7 @@ export class Agent {
     };
     await this.#tellPatiently(finished);
     // As when the answer to the first call was lost.
-    if (type !== taskTypes.clone || !this.#life.machine.switches.has('repeatReports', signature)) return;
+    if (type !== taskTypes.clone || !this.#life.machine.switches.has('clone answers repeated', signature)) return;
     await wait(this.#life.surroundings.clock, telling.pauseMs);
     await this.#tellPatiently(finished);
   }
@@ -91,7 +89,10 @@ export class Agent {
   }
 
   #tellOnce(finished: Finished): Promise<unknown> {
-    const isLost = losable.includes(finished.type) && this.#life.machine.switches.has('loseAnswers');
+    const { switches } = this.#life.machine;
+    const isLost =
+      (finished.type === taskTypes.publish && switches.has('publish answers lost')) ||
+      (finished.type === taskTypes.clone && switches.has('clone answers lost'));
     return isLost ? Promise.reject(new Error('the call is lost')) : this.#tell(finished);
   }
 

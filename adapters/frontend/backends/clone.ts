@@ -84,8 +84,8 @@ function snapshotOf({ copy, newest }: Tablet, missing: readonly number[] | undef
 async function copyFiles({ machine, surroundings, signal }: Life, source: Machine, tabletId: number): Promise<void> {
   await wait(surroundings.clock, surroundings.cloneMs);
   signal.throwIfAborted();
-  await machine.switches.outwait('stallClones', [tabletId], signal);
-  if (!source.isUp || [source, machine].some(({ switches }) => switches.has('failClones', tabletId)))
+  await machine.switches.outwait('clones stall', [tabletId], signal);
+  if (!source.isUp || [source, machine].some(({ switches }) => switches.has('clones fail', tabletId)))
     throw new Refusal(`download snapshot failed. backend_ip: ${source.host}`);
 }
 

@@ -15,10 +15,10 @@ export async function publish(
       return version === undefined ? [] : [{ tabletId, tablet, version }];
     });
   const tabletIds = concerned().map(({ tabletId }) => tabletId);
-  await switches.outwait('stallPublish', tabletIds, signal);
+  await switches.outwait('publish stalls', tabletIds, signal);
   const targets = concerned();
   const broken = targets.filter(
-    ({ tabletId, tablet }) => switches.has('failPublications', tabletId) && tablet.pending.has(transactionId),
+    ({ tabletId, tablet }) => switches.has('publish fails', tabletId) && tablet.pending.has(transactionId),
   );
   const published = targets.filter(
     (each) => !broken.includes(each) && each.tablet.publish(transactionId, each.version),

@@ -136,7 +136,7 @@ function unreached(backendId: number): Refusal {
 function open({ storage, switches, host }: Machine, tabletId: number, rows: number): Tablet | Refusal {
   const tablet = storage.tablets.get(tabletId);
   if (tablet === undefined) return new Refusal(`Fail to get tablet. tablet_id=${tabletId}: be:${host}`);
-  if (switches.has('failWrites', tabletId)) {
+  if (switches.has('writes fail', tabletId)) {
     const why = `Failed to load data into tablet ${tabletId}, because of too many versions: be:${host}`;
     return new Refusal(why, statusCodes.serviceUnavailable);
   }

@@ -1,45 +1,56 @@
 import { EventEmitter, once } from 'node:events';
+import { type FaultSwitch, switches } from '../../../model/commands/switches.ts';
 
 /** In place of a tablet: all that a backend has or will have. */
 const ALL = -1;
 
-/** The switches that some part of a backend obeys. Name a new one here once it does: until then `faults.ts` does not compile. */
+/** The effects that some part of a backend asks for. Name a new one here once it does: until then this file does not compile. */
 type Obeyed =
-  | 'failWrites'
-  | 'failClones'
-  | 'stallClones'
-  | 'stallPublish'
-  | 'repeatReports'
-  | 'delayReports'
-  | 'loseAnswers'
-  | 'failPublications';
+  | 'writes fail'
+  | 'clones fail'
+  | 'clones stall'
+  | 'publish stalls'
+  | 'publish fails'
+  | 'clone answers repeated'
+  | 'clone answers lost'
+  | 'publish answers lost'
+  | 'reports late';
+
+/** A command of scenarios, or the one switch that only comparisons turn. */
+type Name = FaultSwitch | 'failPublications';
+
+function effectsOf(name: Name): readonly Obeyed[] {
+  return name === 'failPublications' ? ['publish fails'] : switches[name].effects;
+}
 
 /** The faults of a backend that last until they are switched off. They outlast a crash. */
 export class Switches {
-  /** The tablets that each fault hits. */
-  readonly #on = new Map<Obeyed, Set<number>>();
+  /** The tablets that each switch hits. */
+  readonly #on = new Map<Name, Set<number>>();
   readonly #ended = new EventEmitter().setMaxListeners(0);
 
-  /** Whether this fault is in force for any of these tablets. */
-  has(fault: Obeyed, ...tabletIds: readonly number[]): boolean {
-    return [ALL, ...tabletIds].some((id) => this.#on.get(fault)?.has(id));
+  /** Whether a switch with this effect is on for any of these tablets. */
+  has(effect: Obeyed, ...tabletIds: readonly number[]): boolean {
+    for (const [name, hit] of this.#on)
+      if (effectsOf(name).includes(effect) && [ALL, ...tabletIds].some((id) => hit.has(id))) return true;
+    return false;
   }
 
   /** Begins or ends a fault: for these tablets, or for all. */
-  turn(fault: Obeyed, isOn: boolean, tabletIds: readonly number[] = [ALL]): void {
-    const hit = this.#on.get(fault) ?? new Set();
+  turn(name: Name, isOn: boolean, tabletIds: readonly number[] = [ALL]): void {
+    const hit = this.#on.get(name) ?? new Set();
     for (const id of tabletIds) hit[isOn ? 'add' : 'delete'](id);
-    this.#on.set(fault, hit);
-    if (!isOn) this.#ended.emit(fault);
+    this.#on.set(name, hit);
+    if (!isOn) for (const effect of effectsOf(name)) this.#ended.emit(effect);
   }
 
   /** Ends all of them. */
   heal(): void {
-    for (const [fault, hit] of this.#on) this.turn(fault, false, [...hit]);
+    for (const [name, hit] of this.#on) this.turn(name, false, [...hit]);
   }
 
-  /** Waits while a fault is in force for any of these tablets. Rejects at the signal. */
-  async outwait(fault: Obeyed, tabletIds: readonly number[], signal: AbortSignal): Promise<void> {
-    while (this.has(fault, ...tabletIds)) await once(this.#ended, fault, { signal });
+  /** Waits while a switch with this effect is on for any of these tablets. Rejects at the signal. */
+  async outwait(effect: Obeyed, tabletIds: readonly number[], signal: AbortSignal): Promise<void> {
+    while (this.has(effect, ...tabletIds)) await once(this.#ended, effect, { signal });
   }
 }

@@ -23,7 +23,7 @@ export class TabletReports {
   send(life: Life, make: () => TabletReport): TabletReport | Promise<TabletReport> {
     if (life.signal.aborted) return Promise.reject(life.signal.reason);
     if (this.#underWay !== undefined) return this.#underWay.then(() => this.send(life, make));
-    return life.machine.switches.has('delayReports') ? this.#late(life, make()) : this.#arrived(make());
+    return life.machine.switches.has('reports late') ? this.#late(life, make()) : this.#arrived(make());
   }
 
   /** The version of a tablet in the last report that the leader got; 0 if there is none. */

@@ -1,19 +1,17 @@
-import type { FaultKind, FaultSwitch } from '../../../model/commands/faults.ts';
+import { snakeCase } from '../../../model/util/words.ts';
+import { switchKinds } from '../../../model/commands/switches.ts';
+import type { FaultKind } from '../../../model/commands/faults.ts';
+import type { FaultSwitch } from '../../../model/commands/switches.ts';
 import { backendOfId, countOf, switchOf, tabletRefOf } from './chaosArguments.ts';
 import { command, type Procedure } from './chaosProcedure.ts';
 import { setRowBytes } from './rowBytes.ts';
 import { sharedProcedures } from './sharedDataFaults.ts';
 
-const backendFaults: Readonly<Record<FaultKind, readonly [name: string, Procedure]>> = {
+const backendFaults: Readonly<Record<Exclude<FaultKind, FaultSwitch>, readonly [name: string, Procedure]>> = {
   crashBackend: ['crash_backend', onBackend('crashBackend')],
   restartBackend: ['restart_backend', onBackend('restartBackend')],
   loseReplica: ['lose_replica', onReplica('loseReplica')],
   compact: ['compact', onReplica('compact')],
-  failWrites: ['fail_writes', faultSwitch('failWrites')],
-  failClones: ['fail_clones', faultSwitch('failClones')],
-  stallClones: ['stall_clones', faultSwitch('stallClones')],
-  stallPublish: ['stall_publish', faultSwitch('stallPublish')],
-  repeatReports: ['repeat_reports', faultSwitch('repeatReports')],
   failDisk: ['fail_disk', onDisk('failDisk')],
   replaceDisk: ['replace_disk', onDisk('replaceDisk')],
   fillDisk: [
@@ -25,14 +23,13 @@ const backendFaults: Readonly<Record<FaultKind, readonly [name: string, Procedur
       usedBytes: countOf(bytes, 'number of bytes'),
     })),
   ],
-  delayReports: ['delay_reports', faultSwitch('delayReports')],
-  loseAnswers: ['lose_answers', faultSwitch('loseAnswers')],
   loseVersion: ['lose_version', onReplica('loseVersion')],
 };
 
 /** What can befall a cluster from outside, by name: procedures of the schema `chaos`, and paths of the control port. */
 export const faults: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
   ...Object.values(backendFaults),
+  ...switchKinds.map((kind) => [snakeCase(kind), faultSwitch(kind)] as const),
   ['begin_schema_change', onTable('beginSchemaChange')],
   ['end_schema_change', onTable('endSchemaChange')],
   ['change_leader', command([], () => ({ do: 'changeLeader' }))],

@@ -1,3 +1,4 @@
+import { turned } from '../../../model/replication/backendFaults.ts';
 import { setTimeout as wait } from 'node:timers/promises';
 import { setFaults } from '../../../model/replication/backends.ts';
 import type { Backend, BackendFaults } from '../../../model/replication/state.ts';
@@ -119,7 +120,7 @@ class Watch implements Processes {
   #stall(id: number): void {
     const before = this.#backend(id)?.faults;
     if (before === undefined || this.#stalled.has(id)) return;
-    this.#setFaults(id, { writesFail: true, clonesFail: true, clonesStall: true, publishStalls: true });
+    this.#setFaults(id, turned(['failWrites', 'failClones', 'stallClones', 'stallPublish'], true));
     this.#stalled.set(id, { before, now: this.#backend(id)?.faults });
   }
 

@@ -1,4 +1,5 @@
-import { faultKinds, isSwitchKind } from '../../../model/commands/faults.ts';
+import { faultKinds } from '../../../model/commands/faults.ts';
+import { isSwitchKind } from '../../../model/commands/switches.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, mayStayOpen, type Observation, showKinds } from '../../adapter.ts';

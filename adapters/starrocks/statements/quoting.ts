@@ -1,3 +1,4 @@
+import { snakeCase } from '../../../model/util/words.ts';
 import { SCENARIO_DATABASE, splitName } from '../../../model/replication/names.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 
@@ -38,8 +39,7 @@ export function doubleQuoted(value: string): string {
 
 /** A call of the procedure that does what a command of a scenario does, such as `chaos.crash_backend` for `crashBackend`. */
 export function chaosCall(command: CommandKind, ...args: readonly (string | number)[]): string {
-  const procedure = command.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
-  return `CALL chaos.${procedure}(${args.join(', ')})`;
+  return `CALL chaos.${snakeCase(command)}(${args.join(', ')})`;
 }
 
 /** A truth value, as those procedures take it. */

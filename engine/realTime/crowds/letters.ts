@@ -1,5 +1,6 @@
+import { isOn } from '../../../model/replication/backendFaults.ts';
 import { ownFaultKinds } from '../../../adapters/adapter.ts';
-import { type FaultWith, faultSwitches } from '../../../model/commands/faults.ts';
+import { type FaultWith } from '../../../model/commands/faults.ts';
 import type { Backend, State } from '../../../model/replication/state.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../scenarios/random.ts';
@@ -53,7 +54,7 @@ function ownFault(kind: OwnFault): Letter {
 }
 
 function hitBy(kind: OwnFault, { backends }: State): readonly Backend[] {
-  return backends.filter(({ faults }) => faults[faultSwitches[kind]]);
+  return backends.filter((backend) => isOn(backend, kind));
 }
 
 const loseReplica: Letter = {

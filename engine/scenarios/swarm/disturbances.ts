@@ -1,4 +1,5 @@
-import { type FaultSwitch, faultKinds, isSwitchKind } from '../../../model/commands/faults.ts';
+import { type FaultSwitch, isSwitchKind } from '../../../model/commands/switches.ts';
+import { faultKinds } from '../../../model/commands/faults.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { oneIn, oneOf } from '../random.ts';
 import type { Stage } from './stage.ts';

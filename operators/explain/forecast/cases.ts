@@ -1,6 +1,7 @@
+import { turned } from '../../../model/replication/backendFaults.ts';
 import { makeStatistics } from '../../../model/balancing/statistics.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
-import { noFaults } from '../../../model/replication/backends.ts';
+import { noFaults } from '../../../model/replication/backendFaults.ts';
 import { newReplica } from '../../../model/replication/change.ts';
 import type { WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
 import { hasCaughtUp, newVersions } from '../../../model/replication/decisions/versions.ts';
@@ -66,7 +67,7 @@ export function stateOf(given: Case, config: Config): State {
   const silent = given.waitingLoads > 0 ? replicas.filter(isLate).map(({ backendId }) => backendId) : [];
   const backends = given.backends.map((backend) => ({
     ...backendOf(backend, medium),
-    faults: { ...noFaults, publishStalls: backend.alive && silent.includes(backend.id) },
+    faults: { ...noFaults, ...turned(['stallPublish'], backend.alive && silent.includes(backend.id)) },
   }));
   const state = clusterOf(config, backends, [partition], { writeQuorum, altering, medium, replicationNum });
   const versions = [NEXT, LATER].filter((version) => version <= committedVersion);

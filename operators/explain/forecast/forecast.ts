@@ -1,3 +1,4 @@
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import { isDestination } from '../../../model/replication/choices/destinations.ts';
 import { healthyReplicas } from '../../../model/replication/choices/sources.ts';
 import { backendById, tabletAt } from '../../../model/replication/draft.ts';
@@ -150,7 +151,7 @@ function measuresFor(state: State): readonly Measure[] {
   const { backends, tables } = state;
   const wanted = tables[0]?.replicationNum ?? 0;
   const hosts = distinct(backends.filter(isAvailable).map(({ host }) => host)).length;
-  const stalling = backends.filter(({ faults }) => faults.publishStalls);
+  const stalling = backends.filter((backend) => suffers(backend, 'publish stalls'));
   const leaving = backends.filter(({ decommissioned }) => decommissioned);
   const ending: readonly Command[] = tables[0]?.altering === true ? [{ do: 'endSchemaChange', table: TABLE }] : [];
   const added = Array.from(

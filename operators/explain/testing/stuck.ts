@@ -1,3 +1,4 @@
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import * as fc from 'fast-check';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
 import { profiles } from '../../../model/profile.ts';
@@ -226,10 +227,10 @@ export function isTrueOf(state: State, tablet: Tablet, cause: Cause): boolean {
     ),
     'waits-for-loads': state.loads.length > 0,
     'schema-change': table?.altering === true,
-    'clones-fail': some(({ faults }) => faults.clonesFail),
-    'clones-time-out': some(({ faults }) => faults.clonesStall),
+    'clones-fail': some((backend) => suffers(backend, 'clones fail')),
+    'clones-time-out': some((backend) => suffers(backend, 'clones stall')),
     'load-not-published': partition?.committedVersion !== partition?.visibleVersion,
-    'writes-fail': some(({ faults }) => faults.writesFail),
+    'writes-fail': some((backend) => suffers(backend, 'writes fail')),
     'backend-kept': !state.config.dropsDecommissioned && some(({ decommissioned }) => decommissioned),
     'backend-dead': some(({ running }) => !running),
     'disk-full': some(({ disks }) => disks.some((disk) => disk.online && roomOf(state, disk) <= 0)),

@@ -1,3 +1,4 @@
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Explanation } from '../explain.ts';
@@ -97,7 +98,7 @@ function isPassing({ outlook }: Problem): boolean {
 export function hasTrueCause(state: State, problem: Problem): boolean {
   const { cause, tablets: ids, backends = [] } = problem;
   if (cause === 'writes-fail')
-    return state.backends.every(({ id, faults }) => faults.writesFail || !backends.includes(id));
+    return state.backends.every((backend) => suffers(backend, 'writes fail') || !backends.includes(backend.id));
   if (ids === undefined) return tabletsOf(state).some((tablet) => isTrueOf(state, tablet, cause));
   return (
     isPassing(problem) || tabletsOf(state).every((tablet) => !ids.includes(tablet.id) || isTrueOf(state, tablet, cause))
@@ -147,6 +148,6 @@ function isOver(state: State, { cause, tablets, backends = [] }: Problem): boole
   const concerned = state.backends.filter(({ id }) => backends.includes(id));
   if (cause === 'too-few-backends') return unwellIn(state).length === 0;
   if (cause === 'backend-kept') return concerned.length === 0;
-  if (cause === 'writes-fail') return concerned.every(({ faults: own }) => !own.writesFail);
+  if (cause === 'writes-fail') return concerned.every((backend) => !suffers(backend, 'writes fail'));
   return !tabletsOf(state).some((tablet) => isTrueOf({ ...state, backends: concerned }, tablet, cause));
 }

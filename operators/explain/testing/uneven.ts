@@ -1,3 +1,4 @@
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import * as fc from 'fast-check';
 import { profiles } from '../../../model/profile.ts';
 import { type Backend, type Disk, isAvailable, type State } from '../../../model/replication/state.ts';
@@ -161,7 +162,7 @@ export function isTrueOfLayout(state: State, problem: Problem): boolean {
     'nothing-can-move': () => !moves(...on) || remains(after(...on), problem),
     'balance-under-way': () => moves(),
     'schema-change': () => state.tables.some(({ altering }) => altering),
-    'clones-fail': () => backends.some(({ faults }) => faults.clonesFail),
+    'clones-fail': () => backends.some((backend) => suffers(backend, 'clones fail')),
     'disk-full': () => complaints.full(state),
   };
   return truths[problem.cause]?.() === true;

@@ -1,3 +1,4 @@
+import { type LaterSwitch } from '../../../../model/commands/releasedNames.ts';
 import type {
   BackendLoad,
   ClusterLoad,
@@ -71,7 +72,7 @@ const backend = allBut<Model.Backend>({
   // A crash sets it anew, so it means nothing while all is well.
   lastHeartbeatMs: (ms, out, { alive, running }) => (alive ? age(running ? -1 : ms, out) : downtime(ms, out)),
   disks: list(allBut<Model.Disk>({ pathHash: ownId })),
-  faults: allBut<Model.BackendFaults>({ reportsLate: exact, answersLost: exact }),
+  faults: allBut<Model.ReleasedFlags>({ reportsLate: exact, answersLost: exact }),
 });
 
 const replicas = onBackends(
@@ -257,7 +258,7 @@ const labelLists = normalized<Map<string, string[]>, Ledger, Frame>((lists, ledg
   [...lists].map(([partition, labels]) => [partition, numbered(labels, ledger)]),
 );
 
-const bookkeeping = allBut<Ledger>({
+const bookkeeping = allBut<Omit<Ledger, LaterSwitch>>({
   crashed: backendNames,
   dropped: backendNames,
   writesFail: backendNames,

@@ -1,4 +1,5 @@
-import { type FaultSwitch, faultSwitches } from '../../../../model/commands/faults.ts';
+import { isOn } from '../../../../model/replication/backendFaults.ts';
+import { type FaultSwitch } from '../../../../model/commands/switches.ts';
 import type { Backend, State } from '../../../../model/replication/state.ts';
 import type { OnReplica } from '../../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
@@ -91,7 +92,7 @@ export function faultSwitch(kind: FaultSwitch): Letter {
     isEnabled: always,
     draw: (state, random) => {
       const backend = oneOf(random, state.backends);
-      return { do: kind, backend: backend.name, on: !backend.faults[faultSwitches[kind]] };
+      return { do: kind, backend: backend.name, on: !isOn(backend, kind) };
     },
   };
 }

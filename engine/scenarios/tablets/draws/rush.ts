@@ -1,3 +1,4 @@
+import { isOn } from '../../../../model/replication/backendFaults.ts';
 import { nameOf } from '../../../../model/replication/names.ts';
 import { isAvailable, type State } from '../../../../model/replication/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
@@ -85,7 +86,7 @@ function writes(on: boolean): Letter {
 }
 
 function failingOnes({ backends }: State, failing: boolean): readonly string[] {
-  return backends.filter(({ faults }) => faults.writesFail === failing).map(({ name }) => name);
+  return backends.filter((backend) => isOn(backend, 'failWrites') === failing).map(({ name }) => name);
 }
 
 /** One load for each table in turn. */
@@ -133,7 +134,7 @@ const approach: Letter = {
 export function lagByStalling(letter: Letter): Letter {
   if (letter !== failingWrites && letter !== workingWrites) return letter;
   const on = letter === failingWrites;
-  const switchable = ({ backends }: State) => backends.filter(({ faults }) => faults.publishStalls !== on);
+  const switchable = ({ backends }: State) => backends.filter((backend) => isOn(backend, 'stallPublish') !== on);
   return {
     kind: 'stallPublish',
     isEnabled: (state) => switchable(state).length > 0,
