@@ -1,6 +1,4 @@
-import { commandKinds } from '../adapters/adapter.ts';
-import { denseKinds } from '../model/commands/denseCommands.ts';
-import { laterKinds } from '../model/editions.ts';
+import { allKinds } from '../model/commands/kinds.ts';
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import type { CommandKind } from '../model/scenario.ts';
 import type { Suite } from '../properties/questions/index.ts';
@@ -32,7 +30,7 @@ export function suitesValue(text: string): readonly Suite[] {
 
 /** The value of `--without`: names of commands with commas between. Throws a UsageError when one is unknown. */
 export function commandsValue(text: string): readonly CommandKind[] {
-  return wordsAmong('command', text, [...commandKinds, ...laterKinds, ...denseKinds, 'unmodelled']);
+  return wordsAmong('command', text, allKinds);
 }
 
 /** The value of `--format`. Throws a UsageError when it is neither. */

@@ -42,6 +42,7 @@ export { drillCount } from './scenarios/scripts/drills.ts';
 export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';
 export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
 export * from './scenarios/scripts/probes.ts';
+export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
 export { seeded, seededForRun } from './scenarios/seeded.ts';
 export { restoresFirst } from './scenarios/sharedData/stepped/steppedRestores.ts';
 export { combinations } from './scenarios/swarm/combinations.ts';

@@ -1,5 +1,4 @@
-import { isDenseKind } from '../../model/commands/denseCommands.ts';
-import { faultKinds } from '../../model/commands/faults.ts';
+import { faultKinds, isDenseKind } from '../../model/commands/kinds.ts';
 import { plainDisk } from '../../model/plainCluster.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { UnreliableError } from '../adapter.ts';

@@ -1,5 +1,5 @@
-import { suffers } from '../../model/replication/backendFaults.ts';
 import { destinationOf, recordClone } from '../../model/clones/finish.ts';
+import { suffers } from '../../model/replication/backendFaults.ts';
 import { replicaWith, tabletWith, taskWith } from '../../model/replication/change.ts';
 import { redundantReplicas } from '../../model/replication/choices/redundant.ts';
 import { type Draft, pick, putReplica, putTablet, tabletAt, takeId } from '../../model/replication/draft.ts';

@@ -12,7 +12,8 @@ export const restartEffects: Effects<Draft> = {
   afterDrop: (draft, former) => revise(draft, draft.planted.changesWithDrop(draft.state, former)),
   beforeWait(draft) {
     if (draft.planted.staleReportEffect() !== 'lowersVersion') return;
-    for (const backend of draft.state.backends) if (suffers(backend, 'reports late')) reviseReplicas(draft, backend.id, setBack);
+    for (const backend of draft.state.backends)
+      if (suffers(backend, 'reports late')) reviseReplicas(draft, backend.id, setBack);
   },
   afterRestart(draft, backend) {
     reviseReplicas(draft, backend.id, draft.planted.replicaAfterRestart);

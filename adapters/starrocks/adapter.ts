@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import { isSnapshotCommand } from '../../model/commands/definitions.ts';
 import type { Profile } from '../../model/profile.ts';
-import { isSnapshotCommand } from '../../model/snapshot/commands.ts';
 import { jsonIn } from '../../model/util/json.ts';
 import { type AsyncAdapter, allCapabilities, type Capability, type LawCall, TargetError } from '../adapter.ts';
 import { askText, askTexts, mustDo } from './connection/ask.ts';

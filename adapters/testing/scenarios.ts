@@ -1,5 +1,5 @@
+import { isSnapshotCommand } from '../../model/commands/definitions.ts';
 import type { Command, CommandKind, ShowTablets, TabletCommand, TabletRef, Topology } from '../../model/scenario.ts';
-import { isSnapshotCommand } from '../../model/snapshot/commands.ts';
 import { at } from '../../model/util/vector.ts';
 import { commandKinds, type Observation } from '../adapter.ts';
 

@@ -1,8 +1,8 @@
+import { isSnapshotCommand } from '../../model/commands/definitions.ts';
 import type { laterKinds } from '../../model/editions.ts';
 import type { Command, CommandKind, Topology } from '../../model/scenario.ts';
 import {
   type ClusterObject,
-  isSnapshotCommand,
   type Restore,
   restoreFlaws,
   type SnapshotCommand,

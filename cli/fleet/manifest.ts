@@ -3,7 +3,7 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import type { Campaign, CampaignOptions } from '../../engine/index.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
-import { isDenseKind } from '../../model/commands/denseCommands.ts';
+import { isDenseKind } from '../../model/commands/kinds.ts';
 import { laterKinds } from '../../model/editions.ts';
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';

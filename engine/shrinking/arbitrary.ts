@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { simplerCommands } from '../../model/commands/definitions.ts';
 import type { Command, OwnCommand, Scenario, Topology } from '../../model/scenario.ts';
 import { replaced, without } from '../scenarios/edits.ts';
 import { oneIn, oneOf, type Random } from '../scenarios/random.ts';
@@ -6,7 +7,6 @@ import { sourceOf } from '../scenarios/seeded.ts';
 import { walk } from '../scenarios/walk.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { shrinking } from './candidates/shrink.ts';
-import { simplerCommands } from './candidates/simpler/simplerCommands.ts';
 import { simplerTopologies } from './candidates/simpler/simplerTopologies.ts';
 import { shrinkingInSteps } from './candidates/stepped.ts';
 import { Turn } from './candidates/turns.ts';

@@ -99,6 +99,11 @@ export const switches = {
 /** The name of a switch. */
 export type FaultSwitch = keyof typeof switches;
 
+/** One that scenarios on a shared cluster may each turn on for their own tablets. */
+export type PerTabletSwitch = {
+  [Kind in FaultSwitch]: (typeof switches)[Kind] extends { isPerTablet: true } ? Kind : never;
+}[FaultSwitch];
+
 /** Whether this is the name of a switch. */
 export function isSwitchKind<Name extends string>(name: Name): name is Name & FaultSwitch {
   return Object.hasOwn(switches, name);

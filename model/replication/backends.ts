@@ -1,10 +1,10 @@
-import { noFaults, turned } from './backendFaults.ts';
 import { cancelClonesOf, forgetClones } from '../clones/running.ts';
-import { type FaultSwitch } from '../commands/switches.ts';
+import type { FaultSwitch } from '../commands/switches.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus, SwitchFault } from '../scenario.ts';
 import { addPaths, removePaths } from '../slots/slots.ts';
 import { copyWith } from '../util/copyWith.ts';
 import { memoizedLatest } from '../util/memo.ts';
+import { noFaults, turned } from './backendFaults.ts';
 import { backendWith, replicaWith } from './change.ts';
 import { compacted } from './copies.ts';
 import {

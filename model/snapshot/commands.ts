@@ -172,39 +172,3 @@ export type SnapshotCommand =
   /** The wall clock of the FE is set forward or back. */
   | { readonly do: 'stepClock'; readonly seconds: number }
   | Restore;
-
-const kinds: Readonly<Record<SnapshotCommand['do'], true>> = {
-  enableSnapshots: true,
-  alterSnapshotInterval: true,
-  showSnapshotStatus: true,
-  addNode: true,
-  disableSnapshots: true,
-  createSnapshot: true,
-  createVolume: true,
-  alterVolume: true,
-  dropVolume: true,
-  setDefaultVolume: true,
-  describeVolume: true,
-  createObject: true,
-  dropObject: true,
-  recoverTable: true,
-  writeTable: true,
-  readTable: true,
-  holdPublish: true,
-  vacuum: true,
-  eraseRecycleBin: true,
-  checkpoint: true,
-  failStore: true,
-  breakStore: true,
-  damageSnapshot: true,
-  copyVolume: true,
-  crashFrontend: true,
-  restartFrontend: true,
-  stepClock: true,
-  restore: true,
-};
-
-/** Whether a command concerns shared-data clusters only. */
-export function isSnapshotCommand(command: { readonly do: string }): command is SnapshotCommand {
-  return Object.hasOwn(kinds, command.do);
-}

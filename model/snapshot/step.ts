@@ -1,3 +1,4 @@
+import { isSnapshotCommand } from '../commands/definitions.ts';
 import { editionRefusal } from '../editions.ts';
 import type { Profile } from '../profile.ts';
 import { done, refused } from '../replication/outcomes.ts';
@@ -5,7 +6,7 @@ import { restore } from '../restore/restore.ts';
 import type { Command, Outcome, Topology } from '../scenario.ts';
 import { emptyBucket } from './bucket.ts';
 import { advance } from './clock.ts';
-import { isSnapshotCommand, type SharedDataSpec, type SnapshotCommand } from './commands.ts';
+import type { SharedDataSpec, SnapshotCommand } from './commands.ts';
 import { setConfig } from './config.ts';
 import { holdPublish, readTable, writeTable } from './data.ts';
 import { type Choose, openSharedData, type SharedDataDraft } from './draft.ts';

@@ -18,7 +18,7 @@ export type Fitting<Schema> = Schema extends SchemaOf<infer T> ? T : never;
 export type Described<T> = [schema: SchemaOf<T>] | [description: string, schema: SchemaOf<T>];
 
 /** A member that may be absent. */
-interface Optional<T> {
+export interface Optional<T> {
   readonly ifPresent: SchemaOf<T>;
 }
 
@@ -190,7 +190,16 @@ export function tagged<Union, Tag extends keyof Union & string>(
   cases: Cases<Union, Tag>,
   otherNames: Readonly<Record<string, string>> = {},
 ): SchemaOf<Union> {
-  const all = Object.entries<readonly [string, AnyMembers]>(cases).map(([name, [description, members]]) =>
+  return unionOf(tag, Object.entries<readonly [string, AnyMembers]>(cases), otherNames);
+}
+
+/** The same where the cases are computed, and so have no type. */
+export function unionOf(
+  tag: string,
+  cases: readonly (readonly [name: string, readonly [description: string, members: AnyMembers]])[],
+  otherNames: Readonly<Record<string, string>> = {},
+): SchemaOf<unknown> {
+  const all = cases.map(([name, [description, members]]) =>
     named(otherNames[name] ?? name, description, objectOf({ [tag]: exactly(name), ...members }, false)),
   );
   const json = { type: 'object', discriminator: { propertyName: tag }, oneOf: all.map((each) => each.json) };

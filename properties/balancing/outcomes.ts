@@ -245,8 +245,7 @@ function judgeInherited(step: Step, say: Say, move: TaskRow, firstEndMs: number)
 function disturbanceIn(step: Step): string | undefined {
   const { command, ledger } = step;
   // A clone that hangs for a while is only a slow one.
-  if (!Faults.areNoneBut(ledger, 'stallClones'))
-    return 'a fault is in force';
+  if (!Faults.areNoneBut(ledger, 'stallClones')) return 'a fault is in force';
   if (Loads.areUnfinished(step)) return 'a load is unfinished';
   return Faults.isQuiet(command) || neutralCommands.includes(command.do)
     ? undefined

@@ -1,9 +1,9 @@
-import { Faults } from '../questions/index.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
   Cluster,
   cases,
   excuses,
+  Faults,
   implied,
   type Property,
   type Say,
@@ -44,7 +44,8 @@ function watchHeldReports(): Watcher {
 /** Keeps, by name, since when each backend has held back its reports without a break. */
 function noteStalls({ ledger, before }: Step, heldSinceMs: Map<string, number>): void {
   for (const name of heldSinceMs.keys()) if (!Faults.where(ledger, 'clones stall').has(name)) heldSinceMs.delete(name);
-  for (const name of Faults.where(ledger, 'clones stall')) if (!heldSinceMs.has(name)) heldSinceMs.set(name, before.nowMs);
+  for (const name of Faults.where(ledger, 'clones stall'))
+    if (!heldSinceMs.has(name)) heldSinceMs.set(name, before.nowMs);
 }
 
 const mayEndUnreported = excuses<[step: Step, task: TaskRow, sinceMs: number]>({

@@ -1,8 +1,8 @@
 import type { BackendView, Observation, PartitionView, TabletView, TableView } from '../../adapters/adapter.ts';
-import type { TabletRef } from '../../model/scenario.ts';
-import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import type { Step } from './property.ts';
+
+export { partitionKey, placeOf } from '../../model/history/keys.ts';
 
 /** What a client sees of a cluster: its tables, its tablets and its backends. */
 
@@ -91,14 +91,4 @@ export function hasSameBackends(before: Observation, after: Observation): boolea
 /** Whether the schema of the table is being changed, as far as the kit or the target knows. */
 export function isAltering({ after, ledger }: Pick<Step, 'after' | 'ledger'>, tableName: string): boolean {
   return ledger.altering.has(tableName) || table(after, tableName)?.altering === true;
-}
-
-/** How a partition is called in the ledger: `table/partition`. */
-export function partitionKey(tableName: string, name: string): string {
-  return pairKey(tableName, name);
-}
-
-/** How the place of a tablet is called in the ledger: `table/partition/bucket`. */
-export function placeOf(ref: TabletRef): string {
-  return pairKey(partitionKey(ref.table, ref.partition), String(ref.bucket));
 }

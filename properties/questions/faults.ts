@@ -1,5 +1,6 @@
-import { areNone, where } from '../../model/history/faults.ts';
 import type { BackendView, DiskView, Observation, Sighting, TabletView } from '../../adapters/adapter.ts';
+import { quietKinds } from '../../model/commands/kinds.ts';
+import { areNone, where } from '../../model/history/faults.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
@@ -17,23 +18,7 @@ export function areAbsent({ command, ledger }: Pick<Step, 'command' | 'ledger'>)
 }
 
 /** Whether the command only lets time pass or looks at the system. */
-export const isQuiet = memoizedLatest((command: Command): boolean => {
-  switch (command.do) {
-    case 'advance':
-    case 'query':
-    case 'readReplica':
-    case 'showReplicaStatus':
-    case 'showReplicaDistribution':
-    case 'showTablets':
-    case 'showTablet':
-    case 'showStatistic':
-    case 'showProc':
-    case 'showBalance':
-      return true;
-    default:
-      return false;
-  }
-});
+export const isQuiet = memoizedLatest((command: Command): boolean => quietKinds.includes(command.do));
 
 /** Whether the kit has left this backend able to take writes. */
 export function takesWrites(ledger: Ledger, backend: string): boolean {

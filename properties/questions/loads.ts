@@ -1,7 +1,8 @@
 import type { Observation, TableView } from '../../adapters/adapter.ts';
-import type { Ledger } from '../../model/history/ledger.ts';
 import * as Cluster from './cluster.ts';
 import type { Step } from './property.ts';
+
+export { waitingIn } from '../../model/history/loads.ts';
 
 /** Which loads were unfinished when a step began. A committed one is so until its versions are shown, whether or not anybody reads it. */
 
@@ -26,11 +27,6 @@ export function mayBecomeVisible(step: Start, table?: string): boolean {
 /** Whether some load is being written, or may still become visible. */
 export function areUnfinished(step: Start): boolean {
   return step.ledger.inFlight.size > 0 || mayBecomeVisible(step);
-}
-
-/** The loads of the table that were not answered as visible, and that no reader has found. */
-export function waitingIn({ waiting }: Ledger, table: string): readonly string[] {
-  return [...waiting].filter(([, into]) => into === table).map(([label]) => label);
 }
 
 /** The visible version of a partition; 0 when it is not there. */

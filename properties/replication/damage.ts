@@ -1,5 +1,5 @@
-import { allEffects, effects, hasEffectThat, isSwitchKind } from '../../model/commands/switches.ts';
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
+import { allEffects, effects, hasEffectThat, isSwitchKind } from '../../model/commands/switches.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
@@ -97,7 +97,9 @@ function noteHarm({ command, ledger, before, after, index, isRunning }: Step, ha
     excuse(command.backend);
     if (!isHarmless(command.do)) latestMs.set(command.backend, after.nowMs);
   }
-  for (const faulty of Faults.areNone(ledger) ? [] : [ledger.crashed, ...harmful.map((each) => Faults.where(ledger, each))])
+  for (const faulty of Faults.areNone(ledger)
+    ? []
+    : [ledger.crashed, ...harmful.map((each) => Faults.where(ledger, each))])
     for (const name of faulty) latestMs.set(name, after.nowMs);
   // A new leader has had no heartbeat yet.
   if (command.do === 'changeLeader') for (const { name } of after.backends) excuse(name);

@@ -76,7 +76,9 @@ function backendsOfLeaving(
 
 const mayMissLoad = excuses<[step: Step, tablet: TabletView, row: ReplicaStatusRow, backend: string]>({
   'the replica could not store the load': (step, _tablet, _row, name) =>
-    !couldStore(step, name) || Faults.mayNotPublish(step.ledger, name) || Faults.where(step.ledger, 'writes fail').has(name),
+    !couldStore(step, name) ||
+    Faults.mayNotPublish(step.ledger, name) ||
+    Faults.where(step.ledger, 'writes fail').has(name),
   'its disk may be full': (step, _, { BackendId }) =>
     step.isReal === true &&
     step.before.backends.some((each) => each.id === BackendId && !hasRoomOnEveryDisk(step, each)),

@@ -226,7 +226,8 @@ function watchStalls(): Watcher {
     if (!Faults.isQuiet(command)) {
       sinceMs = after.nowMs;
       if (!['load', 'stallPublish', 'stallClones'].includes(command.do)) waiting.clear();
-      if (hasSilentBackend(step) && ledger.crashed.size + Faults.where(ledger, 'writes fail').size === 0) note(step, waiting);
+      if (hasSilentBackend(step) && ledger.crashed.size + Faults.where(ledger, 'writes fail').size === 0)
+        note(step, waiting);
     }
     if (waiting.size === 0 || !hasSilentBackend(step)) return;
     dropEnded(step, say, waiting, firstVersion ?? 1);
@@ -244,7 +245,9 @@ function watchStalls(): Watcher {
 
 /** Whether some backend does not answer publications. Where it is the answer that is lost, its next tablet report counts instead. */
 function hasSilentBackend({ ledger }: Step): boolean {
-  return Faults.where(ledger, 'publish answers lost').size > 0 ? !Faults.areReportsLate(ledger) : Faults.where(ledger, 'publish stalls').size > 0;
+  return Faults.where(ledger, 'publish answers lost').size > 0
+    ? !Faults.areReportsLate(ledger)
+    : Faults.where(ledger, 'publish stalls').size > 0;
 }
 
 /** The loads with only those of their holders that can publish now. */

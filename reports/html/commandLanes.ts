@@ -1,5 +1,5 @@
 import type { TraceStep } from '../../engine/index.ts';
-import { isSwitch } from '../../model/commands/faults.ts';
+import { definitionOf } from '../../model/commands/definitions.ts';
 import type { Command } from '../../model/scenario.ts';
 import { type Bar, bar } from './bars.ts';
 
@@ -11,18 +11,6 @@ export interface Effect {
   readonly bar: Bar | undefined;
   readonly lasts: boolean;
 }
-
-const switches = {
-  failWrites: 'writes fail',
-  failClones: 'clones fail',
-  stallClones: 'clones stall',
-  stallPublish: 'publish stalls',
-  repeatReports: 'reports twice',
-  delayReports: 'reports late',
-  loseAnswers: 'answers lost',
-  breakStore: 'store broken',
-  holdPublish: 'publish held',
-} as const;
 
 /** The loads, queries and faults that are under way in each of these steps. */
 export function effectsAt(trace: readonly TraceStep[], steps: readonly number[]): (readonly Effect[])[] {
@@ -63,32 +51,9 @@ function clientEffect({ command, outcome }: TraceStep): Effect | undefined {
 }
 
 function faultEffect(command: Command): Effect | undefined {
-  const group = 'backend' in command ? command.backend : 'Faults';
-  const fault = (text: string, isOn: boolean, lasts = true): Effect => ({
-    group,
-    lane: `fault: ${text}`,
-    bar: isOn ? { text, tone: 'bad' } : undefined,
-    lasts,
-  });
-  if (isSwitch(command)) return fault(switches[command.do], command.on);
-  switch (command.do) {
-    case 'breakStore':
-    case 'holdPublish':
-      return fault(switches[command.do], command.on);
-    case 'crashBackend':
-    case 'restartBackend':
-      return fault('crashed', command.do === 'crashBackend');
-    case 'loseReplica':
-      return fault('data lost', true, false);
-    case 'loseVersion':
-      return fault('version lost', true, false);
-    case 'failDisk':
-      return fault(`disk ${command.disk} fails`, true, false);
-    case 'failStore':
-      return fault(`a ${command.request} will fail`, true, false);
-    case 'damageSnapshot':
-      return fault('damage', true, false);
-    default:
-      return undefined;
-  }
+  const mark = definitionOf(command.do).mark?.(command);
+  if (mark === undefined) return undefined;
+  const { text, isOn, lasts } = mark;
+  const group = ('backend' in command ? command.backend : undefined) ?? 'Faults';
+  return { group, lane: `fault: ${text}`, bar: isOn ? { text, tone: 'bad' } : undefined, lasts };
 }

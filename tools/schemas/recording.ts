@@ -1,6 +1,7 @@
 import type { BackendView, DiskView, PartitionView, Sighting, TabletView, TableView } from '../../adapters/adapter.ts';
 import { lawNames, storedCapabilities } from '../../adapters/adapter.ts';
 import type * as Format from '../../fixtures/runs/format.ts';
+import { medium } from '../../model/commands/members.ts';
 import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
 import {
   anything,
@@ -37,7 +38,7 @@ import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views
 import type { View } from '../../model/views/view.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
-import { command, medium, topology } from './words.ts';
+import { command, topology } from './words.ts';
 
 const index = between(0, 10_000_000);
 

@@ -1,8 +1,9 @@
-import { backendActions, clusterActions, tableActions } from '../../model/commands/unmodelled.ts';
+import { definitionOf } from '../../model/commands/definitions.ts';
+import { allKinds } from '../../model/commands/kinds.ts';
+import { host, location, medium, name } from '../../model/commands/members.ts';
 import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
 import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
 import {
-  type Cases,
   closed,
   count,
   definition,
@@ -10,15 +11,11 @@ import {
   flag,
   listOf,
   named,
-  oneOf,
   optional,
-  tagged,
   text,
+  unionOf,
 } from '../../model/util/schema.ts';
 import { schemaFile } from './file.ts';
-import { snapshotCommands } from './snapshotCommands.ts';
-import { denseCommands, tabletCommands } from './tabletCommands.ts';
-import { host, location, medium, name, tableName } from './words.ts';
 
 const disk = definition<DiskSpec>('disk', 'One storage path of a backend.', {
   medium,
@@ -49,34 +46,15 @@ const topology = definition<Topology>('topology', 'The cluster in which a scenar
   sharedData: optional(sharedData),
 });
 
-const { alterSnapshotInterval, showSnapshotStatus, addNode, ...ofFirstEdition } = snapshotCommands;
+const commands = allKinds.map((kind) => {
+  const { description, members } = definitionOf(kind);
+  return [kind, [description, members]] as const;
+});
 
-/** Messages list the commands in this order: those of later editions come last. */
-const commands: Cases<Command, 'do'> = {
-  ...tabletCommands,
-  ...ofFirstEdition,
-  showBalance: [
-    'Shows the views of balance of the cluster and of one partition (R32 to R34).',
-    { table: tableName, partition: name },
-  ],
-  alterSnapshotInterval,
-  showSnapshotStatus,
-  addNode,
-  ...denseCommands,
-  unmodelled: [
-    'Does to a stepped frontend what the reference does not model. No property is checked after it.',
-    {
-      action: oneOf([...tableActions, ...backendActions, ...clusterActions]),
-      table: optional(tableName),
-      backend: optional(name),
-    },
-  ],
-};
-
-const command = named(
+const command = named<Command>(
   'command',
   'One thing that a client, an operator or misfortune does.',
-  tagged<Command, 'do'>('do', commands),
+  unionOf('do', commands),
 );
 
 const scenario = described(

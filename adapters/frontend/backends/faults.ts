@@ -1,4 +1,5 @@
-import { isFault, isSwitch } from '../../../model/commands/faults.ts';
+import { isSwitch } from '../../../model/commands/faults.ts';
+import { isFault } from '../../../model/commands/kinds.ts';
 import type { BackendAction } from '../../../model/commands/unmodelled.ts';
 import type { Command, FillDisk, OnDisk } from '../../../model/scenario.ts';
 import { unreachable } from '../../../model/util/exhaustive.ts';

@@ -1,6 +1,7 @@
+import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, CommandKind, Outcome } from '../../../model/scenario.ts';
-import { isSnapshotCommand, type Restore, snapshotParts } from '../../../model/snapshot/commands.ts';
+import { type Restore, snapshotParts } from '../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
 import { type AsyncSession, GoneError, type Observation, TargetError, UnrestError } from '../../adapter.ts';
 import { sharedOutcome } from '../../starrocks/outcomes/sharedData.ts';

@@ -1,5 +1,5 @@
+import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { isSnapshotCommand } from '../../../model/snapshot/commands.ts';
 import { quoted } from '../../starrocks/statements/quoting.ts';
 import { sharedPlainStatement } from '../../starrocks/statements/script.ts';
 import { type SharedPlaces, sharedDataStatement } from '../../starrocks/statements/sharedData.ts';

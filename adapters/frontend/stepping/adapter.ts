@@ -1,5 +1,4 @@
-import { denseKinds } from '../../../model/commands/denseCommands.ts';
-import { faultKinds } from '../../../model/commands/faults.ts';
+import { denseKinds, faultKinds } from '../../../model/commands/kinds.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import {

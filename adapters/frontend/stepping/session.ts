@@ -1,4 +1,4 @@
-import { isFault } from '../../../model/commands/faults.ts';
+import { isFault } from '../../../model/commands/kinds.ts';
 import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';

@@ -1,7 +1,7 @@
-import { snakeCase } from '../../../model/util/words.ts';
-import { switchKinds } from '../../../model/commands/switches.ts';
 import type { FaultKind } from '../../../model/commands/faults.ts';
 import type { FaultSwitch } from '../../../model/commands/switches.ts';
+import { switchKinds } from '../../../model/commands/switches.ts';
+import { snakeCase } from '../../../model/util/words.ts';
 import { backendOfId, countOf, switchOf, tabletRefOf } from './chaosArguments.ts';
 import { command, type Procedure } from './chaosProcedure.ts';
 import { setRowBytes } from './rowBytes.ts';

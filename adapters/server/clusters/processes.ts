@@ -1,5 +1,5 @@
-import { turned } from '../../../model/replication/backendFaults.ts';
 import { setTimeout as wait } from 'node:timers/promises';
+import { turned } from '../../../model/replication/backendFaults.ts';
 import { setFaults } from '../../../model/replication/backends.ts';
 import type { Backend, BackendFaults } from '../../../model/replication/state.ts';
 import type { Statement } from '../sql/index.ts';

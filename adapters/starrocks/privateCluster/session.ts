@@ -1,4 +1,4 @@
-import { faultKinds } from '../../../model/commands/faults.ts';
+import { faultKinds } from '../../../model/commands/kinds.ts';
 import { isSwitchKind } from '../../../model/commands/switches.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, CommandKind, Outcome, Topology } from '../../../model/scenario.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Topology } from '../../../model/scenario.ts';
-import { isSnapshotCommand } from '../../../model/snapshot/commands.ts';
 import { type AsyncSession, TargetError } from '../../adapter.ts';
 import { createMemoryStore } from '../../objects/memoryStore.ts';
 import { type ObjectStore, ObjectStoreError } from '../../objects/store.ts';

@@ -1,5 +1,6 @@
+import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
-import { isSnapshotCommand, type SharedDataSpec } from '../../../model/snapshot/commands.ts';
+import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
 import type { AsyncSession, Observation } from '../../adapter.ts';
 import type { ObjectStore } from '../../objects/store.ts';
 import { withoutTablets } from '../../withoutTablets.ts';

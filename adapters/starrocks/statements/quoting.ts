@@ -1,6 +1,6 @@
-import { snakeCase } from '../../../model/util/words.ts';
 import { SCENARIO_DATABASE, splitName } from '../../../model/replication/names.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
+import { snakeCase } from '../../../model/util/words.ts';
 
 /**
  * The table of that (qualified) name, in backticks.

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { isSnapshotCommand } from '../../../model/snapshot/commands.ts';
 import { commandKinds } from '../../adapter.ts';
 import { parseStatement } from '../../server/sql/index.ts';
 import { tablePropertiesIn } from '../views/tableProperties.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isSnapshotCommand, type SnapshotCommand } from '../../../model/snapshot/commands.ts';
+import { isSnapshotCommand } from '../../../model/commands/definitions.ts';
+import type { SnapshotCommand } from '../../../model/snapshot/commands.ts';
 import { commandKinds } from '../../adapter.ts';
 import { parseStatement } from '../../server/sql/index.ts';
 import { type SharedPlaces, sharedDataStatement } from './sharedData.ts';

@@ -1,6 +1,6 @@
-import { isOn } from '../../../model/replication/backendFaults.ts';
 import { ownFaultKinds } from '../../../adapters/adapter.ts';
-import { type FaultWith } from '../../../model/commands/faults.ts';
+import type { PerTabletSwitch } from '../../../model/commands/switches.ts';
+import { isOn } from '../../../model/replication/backendFaults.ts';
 import type { Backend, State } from '../../../model/replication/state.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../scenarios/random.ts';
@@ -70,7 +70,7 @@ function unlessPublicationHangs(letter: Letter): Letter {
   return { ...letter, isEnabled: (state) => letter.isEnabled(state) && !hangs(state) };
 }
 
-const weights: Weights & Record<FaultWith<{ scope: 'tablets' }>, number> = {
+const weights: Weights & Record<PerTabletSwitch, number> = {
   failWrites: 6,
   stallPublish: 3,
   failClones: 3,

@@ -1,5 +1,5 @@
 import type { Observation } from '../../../adapters/adapter.ts';
-import { generalized } from '../../../model/commands/denseCommands.ts';
+import { generalized } from '../../../model/commands/definitions.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Facts, Property, Say, SharedDataStep, Step } from '../../../properties/questions/index.ts';

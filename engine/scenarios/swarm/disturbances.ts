@@ -1,5 +1,5 @@
+import { faultKinds } from '../../../model/commands/kinds.ts';
 import { type FaultSwitch, isSwitchKind } from '../../../model/commands/switches.ts';
-import { faultKinds } from '../../../model/commands/faults.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { oneIn, oneOf } from '../random.ts';
 import type { Stage } from './stage.ts';

@@ -1,4 +1,7 @@
-import type { DenseKind } from '../../../model/commands/denseCommands.ts';
+import { definitionOf } from '../../../model/commands/definitions.ts';
+import type { DenseKind } from '../../../model/commands/kinds.ts';
+import { denseKinds } from '../../../model/commands/kinds.ts';
+import { type FaultSwitch, isSwitchKind } from '../../../model/commands/switches.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
@@ -39,15 +42,16 @@ const recycle: Letter = {
   },
 };
 
-/** How the commands of dense scenarios are drawn, with weights on the scale of `weights.ts`. */
-const draws: Readonly<Record<DenseKind, readonly [letter: Letter, weight: number]>> = {
-  delayReports: [faultSwitch('delayReports'), 3],
-  loseAnswers: [faultSwitch('loseAnswers'), 3],
-  loseVersion: [loseVersion, 4],
-  dropBackendWithoutForce: [onBackend('dropBackendWithoutForce', (_, { backends }) => backends.length > 2), 1],
-  recycle: [recycle, 2],
+/** How the arguments of each command of dense scenarios are drawn. All switches are drawn alike. */
+const draws: Readonly<Record<Exclude<DenseKind, FaultSwitch>, Letter>> = {
+  loseVersion,
+  dropBackendWithoutForce: onBackend('dropBackendWithoutForce', (_, { backends }) => backends.length > 2),
+  recycle,
 };
-const denseLetters = Object.values(draws).flatMap(([letter, weight]) => Array.from({ length: weight }, () => letter));
+const denseLetters = denseKinds.flatMap((kind) => {
+  const letter = isSwitchKind(kind) ? faultSwitch(kind) : draws[kind];
+  return Array.from({ length: Number(definitionOf(kind).weight) }, () => letter);
+});
 
 /**
  * The emphasis for a stepped system, which has work to do in every second. Waits are short, and many end where the model has just begun a

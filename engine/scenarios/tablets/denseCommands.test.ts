@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { commandKinds } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
-import { denseKinds, isDenseKind } from '../../../model/commands/denseCommands.ts';
+import { denseKinds, isDenseKind } from '../../../model/commands/kinds.ts';
 import { profiles } from '../../../model/profile.ts';
 import { seededForRun } from '../seeded.ts';
 import { walk } from '../walk.ts';

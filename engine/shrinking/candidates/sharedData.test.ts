@@ -3,6 +3,7 @@ import { describe, expect, it, test } from 'vitest';
 import { commandKinds } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { withSnapshotFault } from '../../../adapters/mutants/mutant.ts';
+import { simplerCommands } from '../../../model/commands/definitions.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../../properties/catalog.ts';
@@ -15,8 +16,7 @@ import { atDefaultInterval } from './edits/defaultInterval.ts';
 import { renamed } from './edits/rename.ts';
 import { referenceAt } from './repair/reference.ts';
 import { meaningOf, repaired } from './repair/repair.ts';
-import { simplerCommands } from './simpler/simplerCommands.ts';
-import { shorterTimes } from './simpler/simplerSnapshotCommands.ts';
+import { shorterTimes } from './simpler/simpler.ts';
 import { simplerTopologies } from './simpler/simplerTopologies.ts';
 
 const profile = profiles['documented-3.4'];

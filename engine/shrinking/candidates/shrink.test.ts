@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { simplerCommands } from '../../../model/commands/definitions.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
@@ -15,7 +16,6 @@ import { minimize } from '../minimize.ts';
 import { exchanged, lowerBackends } from './edits/lowerBackends.ts';
 import { renamed } from './edits/rename.ts';
 import { meaningOf, repaired } from './repair/repair.ts';
-import { simplerCommands } from './simpler/simplerCommands.ts';
 import { simplerTopologies } from './simpler/simplerTopologies.ts';
 
 const profile = profiles['documented-3.4'];

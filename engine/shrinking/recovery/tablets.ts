@@ -1,5 +1,5 @@
 import type { Observation, TabletView } from '../../../adapters/adapter.ts';
-import { isSwitch } from '../../../model/commands/faults.ts';
+import { definitionOf } from '../../../model/commands/definitions.ts';
 import { heal, load } from '../../../model/commands/script.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
 import { Cluster, type Step, settleMs, Tablets, Tasks, type Watcher } from '../../../properties/questions/index.ts';
@@ -9,29 +9,14 @@ import { examining, type Inquiry, type Symptom, type Tell } from './inquiry.ts';
 /** The inquiry into a cluster that keeps replicated tablets. */
 export const tabletInquiry: Inquiry = {
   recoveryMs: (profile) => settleMs(profile, profile.cloneTimeoutMinMs),
-  endsOfFaults: ({ commands }) => [heal, ...commands.flatMap(endOf)],
+  endsOfFaults: ({ commands }) => [
+    heal,
+    ...commands.flatMap((command) => definitionOf(command.do).end?.(command) ?? []),
+  ],
   loads: (scenario, label) => tablesOf(scenario).map(({ table, partitions }) => load(label(), table, partitions)),
   reads: (scenario) => tablesOf(scenario).flatMap((table) => readsOf(table, backendsOf(scenario))),
   examiner: (waited, last, tell) => ({ ...examining, suite: 'replication', start: () => examine(waited, last, tell) }),
 };
-
-function endOf(command: Command): readonly Command[] {
-  if (isSwitch(command)) return [{ ...command, on: false }];
-  switch (command.do) {
-    case 'crashBackend':
-      return [{ ...command, do: 'restartBackend' }];
-    case 'failDisk':
-      return [{ ...command, do: 'replaceDisk' }];
-    case 'fillDisk':
-      return [{ ...command, usedBytes: 0 }];
-    case 'beginLoad':
-      return [{ do: 'abortLoad', load: command.load }];
-    case 'beginSchemaChange':
-      return [{ ...command, do: 'endSchemaChange' }];
-    default:
-      return [];
-  }
-}
 
 /** Every table that may be there: a statement that drops or creates one may have been refused. */
 function tablesOf({ commands }: Scenario): readonly CreateTable[] {

@@ -1,7 +1,6 @@
-import { turned } from '../../../model/replication/backendFaults.ts';
 import { makeStatistics } from '../../../model/balancing/statistics.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
-import { noFaults } from '../../../model/replication/backendFaults.ts';
+import { noFaults, turned } from '../../../model/replication/backendFaults.ts';
 import { newReplica } from '../../../model/replication/change.ts';
 import type { WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
 import { hasCaughtUp, newVersions } from '../../../model/replication/decisions/versions.ts';

@@ -1,7 +1,7 @@
-import { suffers } from '../../../model/replication/backendFaults.ts';
 import * as fc from 'fast-check';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
 import { profiles } from '../../../model/profile.ts';
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import { backendById } from '../../../model/replication/draft.ts';
 import { diagnosisOf, homeOf } from '../../../model/replication/facts.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';

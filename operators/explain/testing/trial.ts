@@ -1,5 +1,5 @@
-import { suffers } from '../../../model/replication/backendFaults.ts';
 import { tabletsOfTable } from '../../../model/operations/lookup.ts';
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Explanation } from '../explain.ts';
 import { type Cause, type Problem, type Remedy, tabletsTold } from '../problem.ts';

@@ -1,6 +1,6 @@
-import { suffers } from '../../../model/replication/backendFaults.ts';
 import * as fc from 'fast-check';
 import { profiles } from '../../../model/profile.ts';
+import { suffers } from '../../../model/replication/backendFaults.ts';
 import { type Backend, type Disk, isAvailable, type State } from '../../../model/replication/state.ts';
 import { initialState } from '../../../model/replication/step.ts';
 import { roomOf, usedShareOf } from '../../../model/replication/usage.ts';

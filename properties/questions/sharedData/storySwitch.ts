@@ -5,38 +5,32 @@ import type { SharedDataStep } from '../property.ts';
 import * as Folders from './folders.ts';
 import * as Jobs from './jobs.ts';
 
-/** Enters that automated snapshots were switched on or off. */
-export function enterSwitch(story: Story, step: SharedDataStep): void {
-  const { command, outcome, before, after, afterMs } = step;
-  for (const folder of after.bucket.folders)
-    if (Folders.isLateOnOldVolume(step, folder)) story.foreign.add(Folders.identity(after, folder));
-  if (outcome.kind !== 'done') return;
-  if (command.do === 'disableSnapshots') {
-    if (story.automation.state === 'off') return;
-    story.wasRunningAtOff = before.jobs.some(Jobs.isUnfinished);
-    story.automation = { state: 'off', volume: undefined };
-    story.hasLive = false;
-    story.offSinceMs = afterMs;
-  } else if (command.do === 'setDefaultVolume') {
-    const { isByDefault, volume } = story.automation;
-    if (isByDefault && volume !== command.volume) story.automation = { ...story.automation, volume: undefined };
-  } else if (command.do === 'alterSnapshotInterval') {
-    if (story.automation.state !== 'off')
-      story.automation = { ...story.automation, intervalMs: lengthMsOf(command.interval) ?? 'unknown' };
-  } else if (command.do === 'enableSnapshots') {
-    const wasOff = story.automation.state === 'off';
-    const wasOn = story.automation.state === 'on';
-    story.automation = {
-      ...automationAfter(story.automation, command.volume, step),
-      ...intervalAfter(story.automation, command.interval, step),
-    };
-    if (wasOn) return;
-    enterOldVolumes(story, step);
-    story.onSinceMs = afterMs;
-    story.olderJobs = new Set(wasOff ? before.jobs.map((row) => row.SNAPSHOT_NAME) : []);
-    enterRunning(story, before);
-    story.hasLive = false;
-  }
+/** Enters the folders that jobs have left on a volume which is no longer in force. */
+export function enterLateFolders(story: Story, step: SharedDataStep): void {
+  for (const folder of step.after.bucket.folders)
+    if (Folders.isLateOnOldVolume(step, folder)) story.foreign.add(Folders.identity(step.after, folder));
+}
+
+/** Enters that automated snapshots were switched off. */
+export function enterOff(story: Story, { before, afterMs }: SharedDataStep): void {
+  if (story.automation.state === 'off') return;
+  story.wasRunningAtOff = before.jobs.some(Jobs.isUnfinished);
+  story.automation = { state: 'off', volume: undefined };
+  story.hasLive = false;
+  story.offSinceMs = afterMs;
+}
+
+/** Enters that they were switched on, with the volume and the interval that the statement names. */
+export function enterOn(story: Story, step: SharedDataStep, volume?: string, interval?: SnapshotInterval): void {
+  const { before, afterMs } = step;
+  const was = story.automation;
+  story.automation = { ...automationAfter(was, volume, step), ...intervalAfter(was, interval, step) };
+  if (was.state === 'on') return;
+  enterOldVolumes(story, step);
+  story.onSinceMs = afterMs;
+  story.olderJobs = new Set(was.state === 'off' ? before.jobs.map((row) => row.SNAPSHOT_NAME) : []);
+  enterRunning(story, before);
+  story.hasLive = false;
 }
 
 function enterRunning(story: Story, { jobs }: SharedDataView): void {

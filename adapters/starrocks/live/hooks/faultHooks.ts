@@ -1,7 +1,15 @@
-import { faultsWith } from '../../../../model/commands/faults.ts';
-
 /** The faults that a hook can make; each is a command of scenarios that can be taken back. */
-export const hookedFaults = [...faultsWith('hasHook', true), 'changeLeader'] as const;
+export const hookedFaults = [
+  'crashBackend',
+  'failWrites',
+  'failClones',
+  'stallClones',
+  'stallPublish',
+  'repeatReports',
+  'failDisk',
+  'fillDisk',
+  'changeLeader',
+] as const;
 
 export type HookedFault = (typeof hookedFaults)[number];
 

@@ -1,6 +1,7 @@
+import { isSnapshotCommand } from '../../../../model/commands/definitions.ts';
 import { SCENARIO_DATABASE } from '../../../../model/replication/names.ts';
 import type { Command, Outcome, Topology } from '../../../../model/scenario.ts';
-import { isSnapshotCommand, type Restore } from '../../../../model/snapshot/commands.ts';
+import type { Restore } from '../../../../model/snapshot/commands.ts';
 import { EPOCH_MS } from '../../../../model/views/columns.ts';
 import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import { type AsyncSession, type Observation, TargetError } from '../../../adapter.ts';

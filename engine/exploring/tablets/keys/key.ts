@@ -1,4 +1,4 @@
-import { type LaterSwitch } from '../../../../model/commands/releasedNames.ts';
+import type { LaterSwitch } from '../../../../model/commands/releasedNames.ts';
 import type {
   BackendLoad,
   ClusterLoad,

@@ -1,5 +1,5 @@
+import type { FaultSwitch } from '../../../../model/commands/switches.ts';
 import { isOn } from '../../../../model/replication/backendFaults.ts';
-import { type FaultSwitch } from '../../../../model/commands/switches.ts';
 import type { Backend, State } from '../../../../model/replication/state.ts';
 import type { OnReplica } from '../../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';

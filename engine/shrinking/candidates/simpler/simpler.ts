@@ -1,8 +1,7 @@
-import type { Scenario } from '../../../../model/scenario.ts';
+import { simplerCommands } from '../../../../model/commands/definitions.ts';
+import type { Command, Scenario } from '../../../../model/scenario.ts';
 import { replaced } from '../../../scenarios/edits.ts';
 import { waitsFor } from '../edits/variations.ts';
-import { simplerCommands } from './simplerCommands.ts';
-import { shorterTimes } from './simplerSnapshotCommands.ts';
 import { simplerTopologies } from './simplerTopologies.ts';
 
 /** Scenarios of the same length with one simpler command, fewer backends, or fewer decisions. */
@@ -21,6 +20,17 @@ export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
   }
   // Last, because shorter waits and smaller tables leave most decisions unused.
   yield* fewerChoices(scenario);
+}
+
+/** Less time, second by second: a job goes on in atoms of a second. */
+export function shorterTimes(command: Command): readonly Command[] {
+  if (command.do !== 'advance' || command.seconds <= 1) return [];
+  const { seconds } = command;
+  const shorter = new Set([1, 10, Math.floor(seconds / 2), seconds - 10, seconds - 1]);
+  return [...shorter]
+    .filter((fewer) => fewer >= 1 && fewer < seconds)
+    .sort((left, right) => left - right)
+    .map((fewer) => ({ ...command, seconds: fewer }));
 }
 
 /** A long wait takes hundreds of decisions, and nobody reads more than the first. */

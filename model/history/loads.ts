@@ -1,15 +1,12 @@
-import { where } from '../../model/history/faults.ts';
-import type { Observation } from '../../adapters/adapter.ts';
-import type { Ledger, LoadInFlight } from '../../model/history/ledger.ts';
-import type { Outcome, TabletRef } from '../../model/scenario.ts';
-import * as Cluster from './cluster.ts';
-import { shownVersion, waitingIn } from './loads.ts';
-import { rowsOf } from './tablets.ts';
-import { isFinishedClone } from './tasks.ts';
+import type { TabletRef } from '../scenario.ts';
+import { where } from './faults.ts';
+import type { History, Seen } from './history.ts';
+import { partitionKey } from './keys.ts';
+import type { Ledger, LoadInFlight } from './ledger.ts';
 
 /** A load that has just been planned and written. */
-export function begun(ledger: Ledger, after: Observation, table: string, partitions: readonly string[]): LoadInFlight {
-  const rows = rowsOf(Cluster.tabletsIn(after, table, partitions) ?? []);
+export function begun({ ledger, seen }: History, { table, partitions }: Destination): LoadInFlight {
+  const rows = seen.replicasIn(table, partitions);
   const finished = rows.filter((row) => row.State !== 'CLONE');
   return {
     table,
@@ -22,54 +19,38 @@ export function begun(ledger: Ledger, after: Observation, table: string, partiti
   };
 }
 
-/** A clone copies the files of a replica, and those of an open load may be among them. */
-export function enterClones({ inFlight }: Ledger, after: Observation): void {
-  if (inFlight.size === 0) return;
-  for (const { TabletId, DestBe } of after.ended.filter(isFinishedClone)) {
-    const table = Cluster.tabletWithId(after, TabletId)?.table;
-    for (const load of inFlight.values())
-      if (load.table === table && load.unreachable.has(Cluster.backendName(after, DestBe))) load.mayBeCloned = true;
-  }
-}
-
 /** Enters a load that was answered as visible, or as committed and visible later. */
-export function enterLoad(
-  ledger: Ledger,
-  label: string,
-  into: Destination,
-  outcome: Outcome,
-  after: Observation,
-): void {
+export function enterLoad({ ledger, outcome, seen }: History, label: string, into: Destination): void {
   if (outcome.kind !== 'loaded') return;
   const { table, partitions } = into;
-  for (const partition of partitions) append(ledger.committed, Cluster.partitionKey(table, partition), label);
+  for (const partition of partitions) append(ledger.committed, partitionKey(table, partition), label);
   if (outcome.status === 'COMMITTED') {
-    enterDueVersions(ledger, label, into, after);
+    enterDueVersions(ledger, label, into, seen);
     ledger.waiting.set(label, table);
     return;
   }
-  for (const partition of partitions) append(ledger.acknowledged, Cluster.partitionKey(table, partition), label);
-  if (ledger.waiting.size > 0) postponeOvertaken(ledger, into, after);
+  for (const partition of partitions) append(ledger.acknowledged, partitionKey(table, partition), label);
+  if (ledger.waiting.size > 0) postponeOvertaken(ledger, into, seen);
 }
 
 type Destination = Pick<LoadInFlight, 'table' | 'partitions'>;
 
 /** A committed load takes the version after those that are shown or due. Behind a load without a definite answer nobody can count. */
-function enterDueVersions(ledger: Ledger, label: string, { table, partitions }: Destination, after: Observation): void {
+function enterDueVersions(ledger: Ledger, label: string, { table, partitions }: Destination, seen: Seen): void {
   const earlier = waitingIn(ledger, table).map((other) => ledger.dueVersions?.get(other));
   if (earlier.includes(undefined)) return;
   const due = partitions.map((partition) => {
     const taken = earlier.flat().map((other) => (other?.partition === partition ? other.version : 0));
-    return { partition, version: Math.max(shownVersion(after, table, partition), ...taken) + 1 };
+    return { partition, version: Math.max(seen.versionOf(table, partition), ...taken) + 1 };
   });
   ledger.dueVersions?.set(label, due);
 }
 
 /** A load that becomes visible before one that was committed earlier takes a version that was due to that one. */
-function postponeOvertaken(ledger: Ledger, { table, partitions }: Destination, after: Observation): void {
+function postponeOvertaken(ledger: Ledger, { table, partitions }: Destination, seen: Seen): void {
   for (const label of waitingIn(ledger, table)) {
     const postponed = ledger.dueVersions?.get(label)?.map(({ partition, version }) => {
-      const isOvertaken = partitions.includes(partition) && version >= shownVersion(after, table, partition);
+      const isOvertaken = partitions.includes(partition) && version >= seen.versionOf(table, partition);
       return { partition, version: version + Number(isOvertaken) };
     });
     if (postponed !== undefined) ledger.dueVersions?.set(label, postponed);
@@ -94,4 +75,9 @@ export function settleWaiting(
 ): void {
   if (ledger.waiting.size === 0) return;
   for (const { loads } of contents) for (const label of loads) stopWaiting(ledger, label);
+}
+
+/** The loads of the table that were not answered as visible, and that no reader has found. */
+export function waitingIn({ waiting }: Ledger, table: string): readonly string[] {
+  return [...waiting].filter(([, into]) => into === table).map(([label]) => label);
 }

@@ -1,0 +1,98 @@
+import { inForce } from '../../history/faults.ts';
+import { type Definitions, lasting, none, nothing } from '../definition.ts';
+import { name } from '../members.ts';
+import { aWhile, b1, crashed } from '../probes.ts';
+import { addBackend, decommission } from '../script.ts';
+
+/** Commands that stop, start, add and remove backends. */
+export const backendCommands: Definitions<
+  | 'crashBackend'
+  | 'restartBackend'
+  | 'addBackend'
+  | 'dropBackend'
+  | 'dropBackendWithoutForce'
+  | 'decommissionBackend'
+  | 'cancelDecommission'
+> = {
+  crashBackend: {
+    description: 'Stops a backend at once.',
+    members: { backend: name },
+    traits: ['wholeCluster'],
+    isFault: true,
+    weight: [7, 5, 2],
+    words: ({ backend }) => `crash backend ${backend}`,
+    mark: () => lasting('crashed', true),
+    simpler: none,
+    record: ({ backend }, { ledger }) => ledger.crashed.add(backend),
+    end: (command) => ({ ...command, do: 'restartBackend' }),
+    probe: (table) => crashed(table),
+  },
+  restartBackend: {
+    description: 'Starts a stopped backend.',
+    members: { backend: name },
+    traits: ['wholeCluster'],
+    isFault: true,
+    weight: [7, 5, 5],
+    words: ({ backend }) => `restart backend ${backend}`,
+    mark: () => lasting('crashed', false),
+    simpler: none,
+    record: ({ backend }, { ledger }) => ledger.crashed.delete(backend),
+    probe: (table) => [...crashed(table), { do: 'restartBackend', ...b1 }, aWhile],
+  },
+  addBackend: {
+    description: 'Adds a backend to the cluster.',
+    members: { backend: name },
+    traits: ['wholeCluster'],
+    weight: [2, 3, 6],
+    words: ({ backend }) => `add backend ${backend}`,
+    simpler: none,
+    record: ({ backend }, { ledger }) => {
+      ledger.dropped.delete(backend);
+      ledger.spoiledBytes?.delete(`${backend}/0`);
+    },
+    probe: () => [addBackend('b9'), aWhile],
+  },
+  dropBackend: {
+    description: 'Removes a backend from the cluster.',
+    members: { backend: name },
+    traits: ['wholeCluster'],
+    weight: [2, 3, 2],
+    words: ({ backend }) => `drop backend ${backend}`,
+    simpler: none,
+    record: ({ backend }, { ledger }) => {
+      for (const faults of inForce(ledger)) faults.delete(backend);
+      ledger.dropped.add(backend);
+    },
+    probe: () => [{ do: 'dropBackend', ...b1 }],
+  },
+  dropBackendWithoutForce: {
+    description: 'Removes a backend, unless it has a tablet with one replica.',
+    members: { backend: name },
+    traits: [],
+    weight: 1,
+    words: ({ backend }) => `drop backend ${backend} without FORCE`,
+    simpler: (command) => [{ ...command, do: 'dropBackend' }],
+    general: (command) => ({ ...command, do: 'dropBackend' }),
+    probe: () => [{ do: 'dropBackendWithoutForce', ...b1 }],
+  },
+  decommissionBackend: {
+    description: 'Asks a backend to hand over its replicas and leave.',
+    members: { backend: name },
+    traits: ['wholeCluster'],
+    weight: [2, 2, 1],
+    words: ({ backend }) => `decommission backend ${backend}`,
+    simpler: none,
+    record: nothing,
+    probe: () => [decommission('b1')],
+  },
+  cancelDecommission: {
+    description: 'Lets a backend that was to leave stay.',
+    members: { backend: name },
+    traits: ['wholeCluster'],
+    weight: [2, 1, 2],
+    words: ({ backend }) => `cancel the decommission of backend ${backend}`,
+    simpler: none,
+    record: nothing,
+    probe: () => [decommission('b1'), { do: 'cancelDecommission', ...b1 }],
+  },
+};

@@ -1,0 +1,124 @@
+import { inForce } from '../../history/faults.ts';
+import type { Command, OwnCommand, SetConfig } from '../../scenario.ts';
+import { between, oneOf, open, optional, text } from '../../util/schema.ts';
+import { quoted } from '../../util/words.ts';
+import { type Definitions, none } from '../definition.ts';
+import { name, tableName, word } from '../members.ts';
+import { aWhile, crashed, onT1 } from '../probes.ts';
+import { changeLeader, heal, slotsPerPath } from '../script.ts';
+import { lower, shorter } from '../simpler.ts';
+import { backendActions, clusterActions, tableActions, type Unmodelled } from '../unmodelled.ts';
+
+/** Commands that concern a whole cluster of either kind. */
+export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advance' | 'heal' | 'unmodelled'> = {
+  changeLeader: {
+    description: 'Makes another FE the leader (R22).',
+    members: {},
+    traits: ['wholeCluster'],
+    weight: [1, 2, 1],
+    words: () => 'change the leader',
+    simpler: none,
+    record: (_, { ledger, seen }) => {
+      ledger.leaderChanges += 1;
+      ledger.hints.clear();
+      ledger.statusSet.clear();
+      for (const load of ledger.inFlight.values()) load.sawLeaderChange = true;
+      for (const id of seen.unfinishedReplicas()) ledger.orphans.add(id);
+    },
+    probe: (table) => [table, { do: 'repairTable', ...onT1 }, changeLeader],
+  },
+  setConfig: {
+    description: 'Changes a configuration item of the FE (R30).',
+    members: { name: word, value: word },
+    traits: ['wholeCluster'],
+    weight: [2, 3, 9],
+    words: (command) => `set ${command.name} to ${quoted(command.value)}`,
+    simpler: simplerConfig,
+    record: (command, { ledger, seen }) => {
+      // Deleted first, so that it comes last: of the names of one item the one that was set last counts.
+      ledger.config.delete(command.name);
+      ledger.config.set(command.name, command.value);
+      ledger.slotsLowered ||= seen.mayExceedSlots(command);
+    },
+    probe: () => [slotsPerPath(5), aWhile],
+  },
+  advance: {
+    description: 'Lets time pass.',
+    members: {
+      seconds: between(0, 31_536_000),
+      own: optional(
+        "A command of the user's own, which the target carries out first.",
+        open<Pick<OwnCommand, 'do'>>({ do: text(200) }),
+      ),
+    },
+    traits: ['quiet', 'ownTables', 'mayStayOpen', 'unseen'],
+    weight: [27, 28, 38],
+    words: ({ own, seconds }) => `${own === undefined ? '' : `do ${JSON.stringify(own)}, then `}let ${seconds} s pass`,
+    simpler: shorter,
+    record: (_, { ledger, seen }) => {
+      ledger.slotsLowered &&= !seen.fitsSlots(ledger);
+    },
+    probe: () => [aWhile],
+  },
+  heal: {
+    description: 'Ends every fault.',
+    members: {},
+    traits: ['wholeCluster'],
+    weight: [3, 3, 4],
+    words: () => 'end every fault',
+    simpler: none,
+    record: (_, { ledger }) => {
+      for (const faults of inForce(ledger)) faults.clear();
+    },
+    recordShared: (_, { story, afterMs, isUp }) => {
+      story.armed = 0;
+      story.armedDeletes = 0;
+      story.storeBroken = false;
+      story.troubleMs = afterMs;
+      if (isUp) story.publishHeld = false;
+    },
+    probe: (table) => [...crashed(table), heal, aWhile],
+  },
+  unmodelled: {
+    description: 'Does to a stepped frontend what the reference does not model. No property is checked after it.',
+    members: {
+      action: oneOf([...tableActions, ...backendActions, ...clusterActions]),
+      table: optional(tableName),
+      backend: optional(name),
+    },
+    traits: [],
+    words: unmodelledWords,
+    simpler: none,
+    general: () => ({ do: 'advance', seconds: 0 }),
+    probe: none,
+  },
+};
+
+function simplerConfig(command: SetConfig): Command[] {
+  const value = Number(command.value);
+  return Number.isNaN(value) ? [] : lower([0, 1, 2], value).map((number) => ({ ...command, value: String(number) }));
+}
+
+/** In words, what only comparisons do. */
+function unmodelledWords({ action, table, backend }: Unmodelled): string {
+  const words: Record<Unmodelled['action'], string> = {
+    truncate: `truncate ${table}`,
+    addPartition: `add a partition to ${table}`,
+    dropPartition: `drop the last partition of ${table} without FORCE`,
+    recoverPartition: `recover the last partition of ${table}`,
+    dropWithoutForce: `drop ${table} without FORCE`,
+    recover: `recover ${table}`,
+    moveToSsd: `set the medium of ${table} to SSD`,
+    moveToHdd: `set the medium of ${table} to HDD`,
+    disableReplicatedStorage: `switch replicated storage off for ${table}`,
+    expireLoads: `let ${backend} report its unpublished loads as expired`,
+    forgetLoads: `lose the unpublished rows on ${backend}`,
+    failPublications: `let publications fail on ${backend}`,
+    resumePublications: `let publications succeed again on ${backend}`,
+    removeDisk: `take the last disk out of ${backend}`,
+    rejoin: `drop backend ${backend}, and add it again with its data`,
+    cleanQueue: "empty the scheduler's queue",
+    recycleDatabase: 'drop the database without FORCE, and recover it some seconds later',
+  };
+  return words[action];
+}

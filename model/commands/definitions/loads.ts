@@ -1,0 +1,123 @@
+import type { History } from '../../history/history.ts';
+import type { Ledger } from '../../history/ledger.ts';
+import { begun, enterLoad, settleWaiting } from '../../history/loads.ts';
+import type { BeginLoad, Command, Load } from '../../scenario.ts';
+import { type Definitions, none } from '../definition.ts';
+import { name, names, onReplica, tableName } from '../members.ts';
+import { begin, loaded, replica } from '../probes.ts';
+import { query } from '../script.ts';
+import { inFirstBucket } from '../simpler.ts';
+import { tabletText } from '../words.ts';
+
+/** Commands that write and read rows. */
+export const loadCommands: Definitions<'load' | 'beginLoad' | 'commitLoad' | 'abortLoad' | 'query' | 'readReplica'> = {
+  load: {
+    description: 'A whole load: plan, write, commit, publish (R02).',
+    members: { load: name, table: tableName, partitions: names },
+    traits: ['ownTables', 'reachesBackends', 'mayStayOpen'],
+    weight: [18, 10, 12],
+    words: (command) => `load ${command.load} into ${command.table} (${command.partitions.join(', ')})`,
+    simpler: intoOnePartition,
+    record: (command, history) => {
+      useLabel(history.ledger, command.load);
+      enterLoad(history, command.load, command);
+    },
+    recordRefused: recordFailure,
+    // A load without a definite answer may be there, or come, or never.
+    recordIndefinite: ({ load, table }, { ledger }) => {
+      useLabel(ledger, load);
+      ledger.waiting.set(load, table);
+    },
+    probe: (table) => loaded(table),
+  },
+  beginLoad: {
+    description: 'Plans a load and writes it, without committing.',
+    members: { load: name, table: tableName, partitions: names },
+    traits: ['reachesBackends'],
+    weight: [6, 2, 3],
+    words: (command) => `begin load ${command.load} into ${command.table} (${command.partitions.join(', ')})`,
+    simpler: intoOnePartition,
+    record: (command, history) => {
+      useLabel(history.ledger, command.load);
+      history.ledger.inFlight.set(command.load, begun(history, command));
+    },
+    end: ({ load }) => ({ do: 'abortLoad', load }),
+    recordRefused: recordFailure,
+    probe: (table) => [table, begin, { do: 'commitLoad', load: 'l1' }],
+  },
+  commitLoad: {
+    description: 'Commits a load that was begun.',
+    members: { load: name },
+    traits: ['reachesBackends', 'mayStayOpen'],
+    weight: [8, 3, 5],
+    words: (command) => `commit load ${command.load}`,
+    simpler: none,
+    record: ({ load }, history) => {
+      const begunLoad = history.ledger.inFlight.get(load);
+      history.ledger.inFlight.delete(load);
+      if (begunLoad !== undefined) enterLoad(history, load, begunLoad);
+    },
+    recordRefused: ({ load }, { ledger }) => {
+      if (ledger.inFlight.delete(load)) ledger.failed.add(load);
+    },
+    recordIndefinite: ({ load }, { ledger }) => {
+      const table = ledger.inFlight.get(load)?.table;
+      ledger.inFlight.delete(load);
+      if (table !== undefined) ledger.waiting.set(load, table);
+    },
+    probe: (table) => [table, begin, { do: 'commitLoad', load: 'l1' }],
+  },
+  abortLoad: {
+    description: 'Gives up a load that was begun.',
+    members: { load: name },
+    traits: [],
+    weight: [2, 1, 1],
+    words: (command) => `abort load ${command.load}`,
+    simpler: none,
+    record: ({ load }, { ledger }) => {
+      ledger.inFlight.delete(load);
+      ledger.failed.add(load);
+    },
+    probe: (table) => [table, begin, { do: 'abortLoad', load: 'l1' }, { do: 'commitLoad', load: 'l1' }],
+  },
+  query: {
+    description: 'Reads a whole table.',
+    members: { table: tableName },
+    traits: ['quiet', 'ownTables', 'reachesBackends', 'mayStayOpen'],
+    weight: [7, 1, 2],
+    words: ({ table }) => `query ${table}`,
+    simpler: none,
+    record: recordRead,
+    probe: (table) => [...loaded(table), query],
+  },
+  readReplica: {
+    description: 'Reads one replica.',
+    members: onReplica,
+    traits: ['quiet', 'ownTables', 'reachesBackends', 'mayStayOpen'],
+    weight: [8, 1, 6],
+    words: (command) => `read the replica of ${tabletText(command)} on ${command.backend}`,
+    simpler: inFirstBucket,
+    record: recordRead,
+    probe: (table) => [...loaded(table), { do: 'readReplica', ...replica }],
+  },
+};
+
+function intoOnePartition(command: Load | BeginLoad): Command[] {
+  const { partitions } = command;
+  return partitions.length > 1 ? partitions.map((partition) => ({ ...command, partitions: [partition] })) : [];
+}
+
+function useLabel(ledger: Ledger, load: string): void {
+  ledger.labels.add(load);
+  ledger.failed.delete(load);
+}
+
+/** A refusal under a label that is taken says nothing of the load that has it. */
+function recordFailure({ load }: Load | BeginLoad, { ledger }: History): void {
+  if (!ledger.labels.has(load)) ledger.failed.add(load);
+  ledger.labels.add(load);
+}
+
+function recordRead(_: Command, { ledger, outcome }: History): void {
+  if (outcome.kind === 'answered') settleWaiting(ledger, outcome.contents);
+}
