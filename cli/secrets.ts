@@ -64,7 +64,7 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
     unanswered: Object.fromEntries(Object.entries(tally.unanswered).map(([id, why]) => [id, redact(why)])),
     found: tally.found.map((found) => ({
       ...found,
-      failure: { ...found.failure, message: redact(found.failure.message) },
+      failure: failureWithout(found.failure, redact),
     })),
     counterexamples: tally.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
     ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
@@ -80,18 +80,30 @@ function propertyWithout(property: PropertyResult, redact: Redact): PropertyResu
   };
 }
 
-function counterexampleWithout(counterexample: Counterexample, redact: Redact): Counterexample {
+/** Ids and the names of snapshots come from the target, as messages do. */
+function failureWithout<Failed extends Pick<Counterexample, 'message' | 'subject'>>(
+  failed: Failed,
+  redact: Redact,
+): Failed {
+  const parts = Object.entries(failed.subject ?? {}).map(([part, value]: [string, string | readonly string[]]) => [
+    part,
+    typeof value === 'string' ? redact(value) : value.map(redact),
+  ]);
+  return { ...failed, message: redact(failed.message), ...(failed.subject && { subject: Object.fromEntries(parts) }) };
+}
+
+function counterexampleWithout(given: Counterexample, redact: Redact): Counterexample {
+  const counterexample = failureWithout(given, redact);
   const { evidence } = counterexample;
-  const message = redact(counterexample.message);
   if (evidence.form === 'law') {
     const calls = evidence.calls.map((call) => ({ ...call, answer: answerWithout(call.answer, redact) }));
-    return { ...counterexample, message, evidence: { form: 'law', calls } };
+    return { ...counterexample, evidence: { form: 'law', calls } };
   }
   const worst = counterexample.worst === undefined ? {} : { worst: witnessWithout(counterexample.worst, redact) };
   const harm = counterexample.harm && {
     harm: { ...counterexample.harm, symptoms: counterexample.harm.symptoms.map(redact) },
   };
-  return { ...counterexample, message, evidence: witnessWithout(evidence, redact), ...worst, ...harm };
+  return { ...counterexample, evidence: witnessWithout(evidence, redact), ...worst, ...harm };
 }
 
 function witnessWithout<Seen extends Witness>(seen: Seen, redact: Redact): Seen {

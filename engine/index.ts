@@ -24,7 +24,7 @@ export type {
   WithDefaultTimings,
   Witness,
 } from './running/findings.ts';
-export { findingKey, harmLevels, unshrunk } from './running/findings.ts';
+export { findingKey, harmLevels, type Toleration, tolerationRules, unshrunk } from './running/findings.ts';
 export { judgeLaw } from './running/laws.ts';
 export { inLanes } from './running/pacing/lanes.ts';
 export { endAfter, isOver } from './running/pacing/timeLimit.ts';
@@ -66,22 +66,23 @@ export {
   type Deviations,
   holding,
   isShownBy,
-  isTolerated,
   type JudgedDeviation,
   type JudgedDeviations,
   type KnownDeviation,
-  unexcusedFacts,
+  type SubjectKind,
+  subjectKinds,
 } from './tolerating/deviation.ts';
 export { mustComeAgain, unconfirmedIn } from './tolerating/doubts.ts';
 export { judgeOf, neededFor } from './tolerating/knowingJudge.ts';
-export { accuses, isNote } from './tolerating/notes.ts';
+export { isNote } from './tolerating/notes.ts';
 export { joined } from './tolerating/occurrences.ts';
 export { releaseOf } from './tolerating/release.ts';
 export type { Campaign } from './tolerating/terms.ts';
-export { tolerate } from './verdict/deviations.ts';
+export { accuses, isTolerated, unexcusedFacts } from './tolerating/tolerate.ts';
+export { judgedWithList } from './verdict/deviations.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './verdict/result.ts';
 export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';
-export { addSkipped, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
+export { addSkipped, addUnjudged, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
 export type { CampaignResult, Note, PropertyResult, SituationResult, Tally } from './verdict/types.ts';
 export { isUnfinished, situationsLacking } from './verdict/verdict.ts';

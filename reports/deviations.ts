@@ -12,7 +12,9 @@ export function deviationsMarkdown({
 
 /** What a known deviation showed in this run. */
 export function sightOf(known: JudgedDeviation, runs: number): string {
-  return `${shownOf(known, runs)}${known.suspected === true ? ' (cause suspected from the source)' : ''}`;
+  const { unjudged, subject = 'subject', suspected } = known;
+  const left = unjudged === undefined ? '' : `, ${counted(unjudged, subject)} not judged after its cause`;
+  return `${shownOf(known, runs)}${left}${suspected === true ? ' (cause suspected from the source)' : ''}`;
 }
 
 function shownOf({ seen, withinRuns, lacking }: JudgedDeviation, runs: number): string {

@@ -11,6 +11,7 @@ import { harmNote } from './story/harm.ts';
 import { headingOf, storyBlocks } from './story/markdown.ts';
 import { issueLine, scopeLine, toldVerdict, verdictLine } from './summary.ts';
 import { counted, markdown, markdownTable } from './text.ts';
+import { toleratedTable } from './tolerated.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
 
 /**
@@ -38,11 +39,18 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...situationsMarkdown(result),
     '## Properties',
     propertyTable(result),
+    ...toleratedBlocks(result),
     ...deviationsMarkdown(result),
     ...knownCauses(findings).flatMap(causeBlocks),
     ...earlierRuns(earlier),
     '',
   ].join('\n\n');
+}
+
+function toleratedBlocks(result: CampaignResult): readonly string[] {
+  const rows = toleratedTable.rowsOf(result).map((row) => row.map((cell) => markdown(cell)));
+  const head = toleratedTable.head.map((each) => each.toLowerCase());
+  return rows.length === 0 ? [] : [`## ${toleratedTable.title}`, markdownTable(head, rows)];
 }
 
 function listBlocks(heading: string, lines: readonly string[]): readonly string[] {

@@ -10,6 +10,7 @@ import type {
 import { unconfirmedIn } from '../engine/index.ts';
 import type { Basis } from '../properties/questions/index.ts';
 import { clip } from './text.ts';
+import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
 
 /** Longest message of a target that is kept, in UTF-16 units. */
 const MESSAGE_LENGTH = 20_000;
@@ -20,6 +21,8 @@ export interface ReportedCounterexample {
   readonly clauses: readonly string[];
   readonly kind: string;
   readonly message: string;
+  /** What it is about; absent for the cluster as a whole. */
+  readonly subject?: ReportedSubject;
   /** What the demand rests on. */
   readonly basis?: Basis;
   /** Length of the shrunk scenario; 0 for a law. */
@@ -64,6 +67,8 @@ export interface Report extends Pick<CampaignResult, 'bailed' | 'leftOut' | 'rem
   readonly properties: readonly PropertyResult[];
   readonly counterexamples: readonly ReportedCounterexample[];
   readonly unconfirmed?: readonly UnconfirmedFailure[];
+  /** Each kind of failure that is not held against the target, with the rule that has applied. */
+  readonly tolerated?: readonly ToleratedFailure[];
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the known deviations; absent when none were given. */
   readonly deviations?: JudgedDeviations;
@@ -86,6 +91,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
   const { verdict, target, profile, seed, runs, commands, interrupted, deviations } = result;
   const { bailed, leftOut, remarks, log } = result;
   const unconfirmed = unconfirmedIn(result).map(reportedUnconfirmed);
+  const tolerated = toleratedIn(result);
   return {
     kind: 'tabletproof-report',
     version: 1,
@@ -101,6 +107,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
       reportedCounterexample(counterexample, folders[nth] ?? ''),
     ),
     ...(unconfirmed.length === 0 ? {} : { unconfirmed }),
+    ...(tolerated.length === 0 ? {} : { tolerated }),
     ...(interrupted === undefined
       ? {}
       : { interrupted: { fault: interrupted.fault, message: clip(interrupted.message, MESSAGE_LENGTH) } }),
@@ -183,6 +190,7 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     clauses,
     kind,
     message: clip(message, MESSAGE_LENGTH),
+    ...reportedSubject(counterexample),
     ...(basis === undefined ? {} : { basis }),
     commands: evidence.form === 'law' ? 0 : evidence.scenario.commands.length,
     foundCommands,

@@ -11,9 +11,11 @@ and tolerate a failure only if the run shows its cause. The column "recognised b
 
 - **profile**: checked against the [profile](#profiles) of the release, the same step has no such failure.
 - **kind**: the property has a kind of failure for this cause alone.
-- Anything else is a fact that must hold of the failure, or of its run.`;
+- Anything else is a fact that must hold of the failure, or of its subject.
 
-const head = ['deviation', 'releases', 'what happens', 'shows in', 'recognised by'];
+The last column names the subject that [is not judged](deviations.md#a-cause-is-tolerated-not-a-name) once the deviation is recognised, and says whether it is excused for lost rows.`;
+
+const head = ['deviation', 'releases', 'what happens', 'shows in', 'recognised by', 'leaves'];
 const releases = Object.values(profiles).filter(isRelease);
 
 /** `docs/habits.md`: every habit of a release, and the profiles. */
@@ -27,7 +29,7 @@ export function renderHabits(): string {
     'Each counterexample is shrunk, and can be [replayed on your frontend](found.md#trying-one-on-your-frontend).',
     tableOf('seen'),
     '## Not tolerated on the virtual clock',
-    'On a [stepped frontend](simulation.md), a deviation about replicas excuses only the failures that it has caused on one. These it has not:',
+    'On a [stepped frontend](simulation.md), a deviation about replicas is recognised only by failures that were reproduced there. These were not:',
     markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
     'Of the releases 3.4 and 3.5 only 3.5.15 was stepped, which has lost the deviations of its own. Check an older build with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
     '## Suspected from the source',
@@ -41,7 +43,7 @@ export function renderHabits(): string {
 }
 
 function row(habit: Habit): readonly string[] {
-  const { name, link, reason, shows, by, counterexample, facts = {} } = habit;
+  const { name, link, reason, shows, by, counterexample, subject, losesRows, facts = {} } = habit;
   const having = releases.filter((release) => habitsOf(release).includes(habit));
   return [
     `[${name}](starrocks/${link})`,
@@ -49,6 +51,7 @@ function row(habit: Habit): readonly string[] {
     markdown(reason) + (counterexample ? ` ([counterexample](../examples/found/${counterexample}.json))` : ''),
     Object.keys(shows).join(', '),
     [...(by === 'facts' ? [] : [by]), ...Object.entries(facts).map(([fact, is]) => `\`${fact}: ${is}\``)].join(', '),
+    [...(subject ? [`its ${subject} unjudged`] : []), ...(losesRows ? ['**rows lost**'] : [])].join(', '),
   ];
 }
 

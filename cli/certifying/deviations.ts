@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import type { Capability } from '../../adapters/adapter.ts';
 import type { CampaignResult } from '../../engine/index.ts';
-import { type Deviations, holding, isTolerated, type KnownDeviation, tolerate } from '../../engine/index.ts';
+import { type Deviations, holding, isTolerated, judgedWithList, type KnownDeviation } from '../../engine/index.ts';
 import { type Drafting, draftDeviations } from '../../fixtures/deviations/draft.ts';
 import { withoutFixed } from '../../fixtures/deviations/fixed.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
@@ -122,7 +122,7 @@ export function knowledgeOf(
   return {
     known,
     isKnown: (property, kind) => isTolerated(known, { property, kind }),
-    judge: (result, complete) => tolerate(result, deviations, { today, complete, capabilities }),
+    judge: (result, complete) => judgedWithList(result, deviations, { today, complete, capabilities }),
   };
 }
 

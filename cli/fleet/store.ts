@@ -163,8 +163,8 @@ export class CampaignStore {
       commands = 0,
       ...exercised
     } = Object.fromEntries(counts.filter(([name]) => !name.includes(SKIPPED)));
-    const skipped = skippedIn(counts);
-    const tally = { ...nothing, runs, commands, exercised, skipped, ...(await this.#reach()) };
+    const { [UNJUDGED]: unjudged = {}, ...skipped } = skippedIn(counts);
+    const tally = { ...nothing, runs, commands, exercised, skipped, unjudged, ...(await this.#reach()) };
     return expectValue(this.#key('counts'), checkTally(tally));
   }
 
@@ -191,10 +191,13 @@ export class CampaignStore {
 /** Stands between a property and a reason in the name of a count. */
 const SKIPPED = ' skipped: ';
 
+/** Stands in the place of a property for the subjects that known deviations have left unjudged. */
+const UNJUDGED = 'subjects';
+
 /** How often each property declined for each reason, as counts that can be added up by their names. */
-function skipCounts({ skipped = {} }: Tally): Readonly<Record<string, number>> {
+function skipCounts({ skipped = {}, unjudged = {} }: Tally): Readonly<Record<string, number>> {
   return Object.fromEntries(
-    Object.entries(skipped).flatMap(([id, reasons]) =>
+    Object.entries({ ...skipped, [UNJUDGED]: unjudged }).flatMap(([id, reasons]) =>
       Object.entries(reasons).map(([reason, count]) => [`${id}${SKIPPED}${reason}`, count] as const),
     ),
   );

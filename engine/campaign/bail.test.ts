@@ -7,7 +7,7 @@ import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
-import { tolerate } from '../verdict/deviations.ts';
+import { judgedWithList } from '../verdict/deviations.ts';
 import { nothingGathered, resultOf } from '../verdict/result.ts';
 import type { CampaignOptions } from './options.ts';
 
@@ -72,7 +72,7 @@ test('a search that was cut short never conforms, and refutes no known deviation
   expect(cut.verdict).toBe('unknown');
   const deviations = [{ property: 'WQ-14', kinds: ['quorum changed'], reason: 'so it is' }];
   const today = { today: '2026-01-01', capabilities: faulty.capabilities, complete: true };
-  expect(tolerate(cut, { profile: profile.name, deviations, unable: [] }, today)).toMatchObject({
+  expect(judgedWithList(cut, { profile: profile.name, deviations, unable: [] }, today)).toMatchObject({
     verdict: 'unknown',
     deviations: { outdated: [] },
   });

@@ -1,7 +1,6 @@
 import type { Counterexample } from '../running/findings.ts';
 import { type EndMs, endAfter } from '../running/pacing/timeLimit.ts';
-import { isTolerated } from '../tolerating/deviation.ts';
-import { accuses } from '../tolerating/notes.ts';
+import { accuses, tolerate } from '../tolerating/tolerate.ts';
 import type { Gathered } from '../verdict/result.ts';
 import type { CampaignOptions } from './options.ts';
 
@@ -10,9 +9,7 @@ const SHRINKING_MS = { usual: 30_000, stepped: 300_000 };
 
 /** Whether a counterexample is held against the target, and no known deviation excuses it. */
 export function isUnexcused(options: CampaignOptions, counterexample: Counterexample): boolean {
-  const { property, kind, circumstances } = counterexample;
-  if (!accuses(options, counterexample) || isTolerated(options.known ?? [], counterexample)) return false;
-  return circumstances !== undefined || options.isKnown?.(property, kind) !== true;
+  return tolerate(options, counterexample) === undefined;
 }
 
 /** The same campaign. With `bail`, its first unexcused finding marks what is gathered as cut short, whoever has met it. */

@@ -13,8 +13,8 @@ import { minimizeIfRepeated } from '../shrinking/repetition.ts';
 import { withWorst } from '../shrinking/worst.ts';
 import { checked, checkedAsMet, failsOnReference, failsOnSoundSystem } from '../tolerating/accusations.ts';
 import { afterRun, mustComeAgain } from '../tolerating/doubts.ts';
-import { isNote } from '../tolerating/notes.ts';
 import { joined } from '../tolerating/occurrences.ts';
+import { accuses, tolerateFound } from '../tolerating/tolerate.ts';
 import type { Gathered } from '../verdict/result.ts';
 import { addFound, isNews } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
@@ -39,11 +39,10 @@ export function asChecked(options: CampaignOptions, found: Found): Found {
   return isNew(options, found) ? checkedAsMet(options, found) : found;
 }
 
-/** Whether a failure is no note, no false alarm, and not on the list of what is known of the target; the others are not tried again. */
-export function isNew(options: CampaignOptions, { failure, soundSystem }: Found): boolean {
-  if (soundSystem !== undefined || isNote(options, failure)) return false;
-  if (failure.circumstances !== undefined) return failure.isKnown !== true;
-  return options.isKnown?.(failure.property, failure.kind) !== true;
+/** Whether a failure counts against the target, or will when it comes again. The others are not tried again. */
+export function isNew(options: CampaignOptions, found: Found): boolean {
+  const rule = tolerateFound(options, found)?.rule;
+  return rule === undefined || rule === 'unconfirmed';
 }
 
 /** A failure that was met just now, in doubt if it must come again to count. */
@@ -72,7 +71,7 @@ export function weighing(options: CampaignOptions, gathered: Gathered): Weigh {
 
 /** Whether a failure is to be run again and shortened. */
 export function isWorthShrinking(options: CampaignOptions, found: Found): boolean {
-  return isNew(options, found) && !isInDoubt(found);
+  return tolerateFound(options, found) === undefined;
 }
 
 /**
@@ -130,8 +129,8 @@ async function shrinkOne(
   const isTried = isWorthShrinking(options, found);
   const counts = { done, of: all.length, commands: gathered.commands, failures: all.length };
   options.onProgress?.({ phase: 'shrinking', ...counts, ...(isTried ? { finding: { property, kind } } : {}) });
-  if (found.soundSystem !== undefined || isNote(options, found.failure))
-    return { counterexamples: [unshrunk(found, judged)], found: [] };
+  const met = unshrunk(found, judged);
+  if (!accuses(options, met)) return { counterexamples: [met], found: [] };
   if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
   const waiting = all.slice(done).filter((other) => isWorthShrinking(options, other));
   // Shared among several, the little time after a search that was cut short would not do to run any of them again.
@@ -149,7 +148,7 @@ async function asMet(
   found: Found,
 ): Promise<Counterexample> {
   let told = unshrunk(found, properties);
-  if (adapter.mode === 'async' || isInDoubt(found)) return told;
+  if (adapter.mode === 'async') return told;
   await interruption(async () => {
     told = await witnessed(cutAfter(found.scenario, found.failure.index), found, {
       adapter,

@@ -15,7 +15,7 @@ import { afterRun } from '../tolerating/doubts.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { isNote } from '../tolerating/notes.ts';
 import type { Gathered } from '../verdict/result.ts';
-import { addExercised, addFound, addSkipped } from '../verdict/tally.ts';
+import { addExercised, addFound, addSkipped, addUnjudged } from '../verdict/tally.ts';
 import type { CampaignOptions } from './options.ts';
 import { asChecked, isNew, isWorthShrinking, keep, type Weigh, weighing } from './shrinkFindings.ts';
 
@@ -250,6 +250,7 @@ function gather(underway: Underway, played: Played, judge: Judge, steps: readonl
     isStill && options.adapter.stepping === undefined ? played.scenario.commands.length : steps.length;
   for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
   for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
+  addUnjudged(gathered, judge.unjudged);
   const harm = judge.failures.length > 0 && isStill ? harmOf(played.scenario, steps) : undefined;
   const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { ...played, harm } } : {};
   for (const failure of judge.failures) {

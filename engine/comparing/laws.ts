@@ -3,7 +3,7 @@ import { essenceOf, type LawProperty } from '../../properties/questions/index.ts
 import { lawsOf } from '../campaign/jobs.ts';
 import { type Counterexample, findingKey } from '../running/findings.ts';
 import { judgeLaw } from '../running/laws.ts';
-import { isNote } from '../tolerating/notes.ts';
+import { tolerate } from '../tolerating/tolerate.ts';
 import { isAmong } from './examining/promises.ts';
 import type { Build } from './traces/build.ts';
 import type { Both, Broken, Symptom } from './types.ts';
@@ -25,7 +25,7 @@ export async function brokenLaws(build: Build, seed: number): Promise<BrokenLaw[
       found.push(...(await counterexamplesOf(build, essence, seed)));
   }
   return found
-    .filter((law) => !isNote(build, law))
+    .filter((law) => tolerate(build, law) === undefined)
     .map((law) => ({ property: law.property, kind: law.kind, message: law.message, index: -1, law }));
 }
 

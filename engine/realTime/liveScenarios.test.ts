@@ -8,7 +8,7 @@ import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
-import { tolerate } from '../verdict/deviations.ts';
+import { judgedWithList } from '../verdict/deviations.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
@@ -98,7 +98,7 @@ test('a run that has reached too few situations does not conform, though every p
   const drawing = { seed: 1, length: 5, timeLimitMs: undefined, shrinkExecutions: 0 };
   const after = async (runs: number) => {
     const result = await runCampaign({ adapter, reference, profile, suites, properties, runs, ...drawing });
-    const tolerated = tolerate(
+    const tolerated = judgedWithList(
       result,
       { profile: profile.name, deviations: [], unable: [] },
       { ...adapter, today: '2026-01-01', complete: true },

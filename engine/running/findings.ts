@@ -1,5 +1,5 @@
 import type { Outcome, Scenario } from '../../model/scenario.ts';
-import type { Basis, Facts, Property } from '../../properties/questions/index.ts';
+import type { Basis, Facts, Property, Subject } from '../../properties/questions/index.ts';
 import { cutAfter } from '../scenarios/edits.ts';
 import type { Failure } from './checker/judge.ts';
 import type { Timeline } from './timeline/types.ts';
@@ -43,6 +43,8 @@ export interface Counterexample {
   /** The kind of divergence; shrinking never leaves it. */
   readonly kind: string;
   readonly message: string;
+  /** What it is about; absent for the cluster as a whole. */
+  readonly subject?: Subject;
   /** What the demand rests on, where its property says so. */
   readonly basis?: Basis;
   /** The sound system that fails alike: the kit is at fault, not the target. */
@@ -74,6 +76,24 @@ export interface Counterexample {
   readonly exceptions?: readonly string[];
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
+  /** Why it is not held against the target; absent when it is. */
+  readonly toleratedBy?: Toleration;
+}
+
+/** The rules by which a failure is not held against the target, in the order in which they are tried. */
+export const tolerationRules = [
+  'convention',
+  'false alarm',
+  'unconfirmed',
+  'known deviation',
+  'subject not judged',
+] as const;
+
+/** The rule that has applied to a failure. */
+export interface Toleration {
+  readonly rule: (typeof tolerationRules)[number];
+  /** The names of the known deviations that it went by. */
+  readonly deviations?: readonly string[];
 }
 
 /** A scenario, and what a client saw of it. */
@@ -142,6 +162,7 @@ export function unshrunk(found: Found, properties: readonly Property[]): Counter
     clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
     kind: failure.kind,
     message: failure.message,
+    ...(failure.subject === undefined ? {} : { subject: failure.subject }),
     evidence: {
       form: 'scenario',
       scenario: isInDoubt(found) ? scenario : cutAfter(scenario, failure.index),

@@ -1,6 +1,9 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import type { Facts } from '../../properties/questions/index.ts';
-import { situations } from './causes/situation.ts';
+
+/** What a deviation can leave in a state that the properties cannot reason about. */
+export const subjectKinds = ['tablet', 'replica', 'load', 'job', 'path'] as const;
+export type SubjectKind = (typeof subjectKinds)[number];
 
 /** How a property is known to fail on a target, and why that is tolerated. */
 export interface KnownDeviation {
@@ -15,6 +18,8 @@ export interface KnownDeviation {
    * whose profile has no such objection.
    */
   readonly when?: Facts;
+  /** Once the deviation is recognised on such a subject, that one is not judged for the rest of the scenario, except for lost rows. */
+  readonly subject?: SubjectKind;
   /** The habit of a release that shows in this way. */
   readonly habit?: string;
   /** It was read in the source, and no run of the real system has shown it. */
@@ -50,6 +55,8 @@ export interface Deviations {
 export interface JudgedDeviation extends KnownDeviation {
   /** Whether it was seen; if not, the campaign was too short to say that it is gone. */
   readonly seen: boolean;
+  /** How many subjects it has left unjudged, in all scenarios; absent if none. */
+  readonly unjudged?: number;
   /** What of its `needs` the target cannot do, so that it cannot show; absent when it can. */
   readonly lacking?: readonly Capability[];
 }
@@ -110,13 +117,18 @@ const formerKinds: Readonly<Record<string, readonly string[]>> = {
   'harmless flaw accepted': ['flawed file accepted'],
 };
 
+/** How reports call an entry. */
+export function nameOf({ habit, property, kinds }: KnownDeviation): string {
+  return habit ?? `${property} (${kinds.join(', ')})`;
+}
+
 /** Whether the entry names this kind of divergence, also by the name that it had when the list was written. */
 export function names({ kinds }: KnownDeviation, kind: string): boolean {
   return kinds.includes(kind) || kinds.some((known) => formerKinds[kind]?.includes(known) === true);
 }
 
 /** A kind of failure, with the facts of each way in which it has shown. */
-interface Shown {
+export interface Shown {
   readonly property: string;
   readonly kind: string;
   readonly circumstances?: readonly Facts[];
@@ -135,19 +147,6 @@ export function excuses(known: KnownDeviation, { property, kind }: Shown, facts:
 /** Whether the entry is about any occurrence of a failure. */
 export function isShownBy(known: KnownDeviation, failure: Shown): boolean {
   return (failure.circumstances ?? [undefined]).some((facts) => excuses(known, failure, facts));
-}
-
-/** Whether the entries excuse every occurrence of a failure. */
-export function isTolerated(known: readonly KnownDeviation[], failure: Shown): boolean {
-  return (failure.circumstances ?? [undefined]).every((facts) => known.some((each) => excuses(each, failure, facts)));
-}
-
-/** What the property has said of each way in which a failure has shown, and that the entries do not excuse. */
-export function unexcusedFacts(known: readonly KnownDeviation[], failure: Shown): readonly Facts[] {
-  const open = (failure.circumstances ?? [{}]).filter((facts) => !known.some((each) => excuses(each, failure, facts)));
-  const isOwn = ([fact]: readonly [string, unknown]): boolean => fact !== 'explainedBy' && !situations.includes(fact);
-  const own = open.map((facts) => Object.fromEntries(Object.entries(facts).filter(isOwn)));
-  return [...new Map(own.map((facts) => [JSON.stringify(facts), facts])).values()];
 }
 
 /**

@@ -11,7 +11,7 @@ import { judgeScenario, type Underway } from '../campaign/underway.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { isInDoubt } from '../running/findings.ts';
 import { never } from '../running/pacing/timeLimit.ts';
-import { tolerate } from '../verdict/deviations.ts';
+import { judgedWithList } from '../verdict/deviations.ts';
 import { nothingGathered } from '../verdict/result.ts';
 import type { CampaignResult } from '../verdict/types.ts';
 import { unconfirmedIn } from './doubts.ts';
@@ -89,7 +89,7 @@ test.each([false, true])('what does not come again is told, and the run conforms
   expect(result).toMatchObject({ verdict: 'conforms', counterexamples: [], runs: 3 + 5 });
   expect(unconfirmedIn(result)).toMatchObject([{ kind: 'odd', repetition: { runs: 5, failures: 0 } }]);
   expect(result.properties.map(({ unconfirmed }) => unconfirmed)).toEqual([true, undefined]);
-  expect(tolerate(result, nothingKnown, today).verdict).toBe('conforms');
+  expect(judgedWithList(result, nothingKnown, today).verdict).toBe('conforms');
   expect(onCounterexample).not.toHaveBeenCalled();
 });
 
@@ -115,7 +115,7 @@ test.each<[string, Property]>([
 test('repetitions in which the property has nothing to judge prove nothing, so the run is unknown', async () => {
   const result = await runCampaign(campaignOn((session) => (session === 1 ? odd : mute)));
   expect(result.properties[0]).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('seen once') });
-  expect([result.verdict, tolerate(result, nothingKnown, today).verdict]).toEqual(['unknown', 'unknown']);
+  expect([result.verdict, judgedWithList(result, nothingKnown, today).verdict]).toEqual(['unknown', 'unknown']);
 });
 
 test('a known deviation is seen, also where another occurrence of its kind is unconfirmed', async () => {
@@ -132,7 +132,7 @@ test('a known deviation is seen, also where another occurrence of its kind is un
   };
   const result = await runCampaign(campaignOn(oddIn(1, 2, 7), { properties: [judge, content], known: deviations }));
   expect(unconfirmedIn(result)).toHaveLength(1);
-  expect(tolerate(result, { ...nothingKnown, deviations }, today).verdict).toBe('conforms');
+  expect(judgedWithList(result, { ...nothingKnown, deviations }, today).verdict).toBe('conforms');
 });
 
 test('a repetition plays the whole scenario, because time brings a failure at another step in each run', async () => {
@@ -169,7 +169,7 @@ test('time is kept to repeat a failure of the last scenario', async () => {
 
 test('an empty list of deviations does not change the verdict on a SHOULD alone', async () => {
   const result = await runCampaign(campaignOn(oddIn(), { properties: [objecting] }));
-  expect([result.verdict, tolerate(result, nothingKnown, today).verdict]).toEqual(['conforms', 'conforms']);
+  expect([result.verdict, judgedWithList(result, nothingKnown, today).verdict]).toEqual(['conforms', 'conforms']);
 });
 
 test.each([

@@ -6,7 +6,7 @@ import {
   type Level,
   type Property,
 } from '../../properties/questions/index.ts';
-import type { Counterexample, Finding } from '../running/findings.ts';
+import type { Finding } from '../running/findings.ts';
 import { names } from './deviation.ts';
 import type { Campaign } from './terms.ts';
 
@@ -29,12 +29,6 @@ function bind(campaign: Weighing): boolean {
 export function isNote(campaign: Weighing, finding: Finding): boolean {
   if (basisOfFinding(campaign, finding)?.is !== 'convention' || bind(campaign)) return false;
   return !campaign.known?.some((known) => known.property === finding.property && names(known, finding.kind));
-}
-
-/** Whether a counterexample is held against the target: it is no note, no false alarm, and not unconfirmed. */
-export function accuses(campaign: Weighing, counterexample: Counterexample): boolean {
-  const { soundSystem, unconfirmed } = counterexample;
-  return soundSystem === undefined && unconfirmed !== true && !isNote(campaign, counterexample);
 }
 
 /** A certificate by the documentation does not wait for a convention to be judged. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Capability } from '../../adapters/adapter.ts';
 import type { Counterexample } from '../running/findings.ts';
 import type { Deviations, KnownDeviation } from '../tolerating/deviation.ts';
-import { tolerate } from './deviations.ts';
+import { judgedWithList } from './deviations.ts';
 import type { CampaignResult, PropertyResult } from './types.ts';
 
 const capabilities: ReadonlySet<Capability> = new Set(['laws']);
@@ -44,13 +44,13 @@ function known(deviations: readonly KnownDeviation[], unable: Deviations['unable
 }
 
 function judged(result: CampaignResult, deviations: Deviations): readonly [string, ...string[]] {
-  const { verdict, deviations: list } = tolerate(result, deviations, circumstances);
+  const { verdict, deviations: list } = judgedWithList(result, deviations, circumstances);
   return [verdict, ...(list?.outdated ?? [])];
 }
 
 describe('a known deviation', () => {
   test('is tolerated when it fails as it is listed', () => {
-    const result = tolerate(campaign(['slot not released']), known([leak]), circumstances);
+    const result = judgedWithList(campaign(['slot not released']), known([leak]), circumstances);
     expect(result.verdict).toBe('conforms');
     expect(result.properties[0]).toMatchObject({ id: 'SL-4', verdict: 'fail', tolerated: true });
     expect(result.deviations).toEqual({ known: [{ ...leak, seen: true }], notJudged: [], outdated: [] });
@@ -85,7 +85,7 @@ describe('a known deviation', () => {
     const needing = (...needs: readonly Capability[]) => known([{ ...leak, needs }]);
     expect(judged(campaign([]), needing('laws'))[0]).toBe('unknown');
     expect(judged(campaign([]), needing('laws', 'virtualTime'))).toEqual(['conforms']);
-    const { deviations } = tolerate(campaign([]), needing('laws', 'virtualTime'), circumstances);
+    const { deviations } = judgedWithList(campaign([]), needing('laws', 'virtualTime'), circumstances);
     expect(deviations?.known).toMatchObject([{ seen: false, lacking: ['virtualTime'] }]);
     expect(judged(campaign(['slot not released']), needing('virtualTime'))).toEqual(['conforms']);
   });
@@ -157,7 +157,7 @@ describe('what a target is unable to do', () => {
 
 test('a campaign that goes on calls nothing outdated, and conforms to nothing yet', () => {
   const open = property('WQ-1', { verdict: 'unknown', reason: 'the run has not ended' });
-  const result = tolerate(campaign(['slot not released'], [open]), known([leak, { ...leak, property: 'WQ-1' }]), {
+  const result = judgedWithList(campaign(['slot not released'], [open]), known([leak, { ...leak, property: 'WQ-1' }]), {
     ...circumstances,
     complete: false,
   });
@@ -168,6 +168,6 @@ test('a campaign that goes on calls nothing outdated, and conforms to nothing ye
 test('no habit is expected to show on a running cluster, however long the run', () => {
   const list = { profile: 'documented-3.4', deviations: [{ ...leak, habit: 'leak', withinRuns: 1 }], unable: [] };
   const verdictOn = (able: Capability) =>
-    tolerate(campaign([]), list, { ...circumstances, capabilities: new Set([able]) }).verdict;
+    judgedWithList(campaign([]), list, { ...circumstances, capabilities: new Set([able]) }).verdict;
   expect([verdictOn('advance'), verdictOn('virtualTime')]).toEqual(['conforms', 'unknown']);
 });

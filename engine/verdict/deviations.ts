@@ -9,8 +9,9 @@ import type {
   JudgedDeviations,
   KnownDeviation,
 } from '../tolerating/deviation.ts';
-import { holding, isExpired, isShownBy, isTolerated } from '../tolerating/deviation.ts';
+import { holding, isExpired, isShownBy, nameOf } from '../tolerating/deviation.ts';
 import { unconfirmedIn } from '../tolerating/doubts.ts';
+import { byList } from '../tolerating/tolerate.ts';
 import type { CampaignResult, PropertyResult } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
@@ -34,7 +35,11 @@ export interface Circumstances {
  * @param result what the campaign gave.
  * @param deviations what is known.
  */
-export function tolerate(result: CampaignResult, deviations: Deviations, circumstances: Circumstances): CampaignResult {
+export function judgedWithList(
+  result: CampaignResult,
+  deviations: Deviations,
+  circumstances: Circumstances,
+): CampaignResult {
   const { today, capabilities } = circumstances;
   const known = holding(deviations, capabilities, today);
   const counterexamples = result.counterexamples.map((each) => markedIfKnown(each, known));
@@ -50,7 +55,8 @@ export function tolerate(result: CampaignResult, deviations: Deviations, circums
 }
 
 function markedIfKnown(counterexample: Counterexample, known: readonly KnownDeviation[]): Counterexample {
-  return isTolerated(known, counterexample) ? { ...counterexample, tolerated: true } : counterexample;
+  const toleratedBy = byList(known, counterexample);
+  return toleratedBy === undefined ? counterexample : { ...counterexample, tolerated: true, toleratedBy };
 }
 
 function tolerated(
@@ -84,7 +90,13 @@ function judgedDeviations(
     .filter(({ property }) => judged.some(({ id }) => id === property))
     .map((each) => {
       const lacking = (each.needs ?? []).filter((need) => !capabilities.has(need));
-      return { ...each, seen: isSeen(each, result), ...(lacking.length === 0 ? {} : { lacking }) };
+      const unjudged = result.unjudged?.[nameOf(each)];
+      return {
+        ...each,
+        seen: isSeen(each, result),
+        ...(unjudged && { unjudged }),
+        ...(lacking.length === 0 ? {} : { lacking }),
+      };
     });
   const notJudged = result.properties.flatMap((property) => {
     const reason = inabilityOf(property, unable);

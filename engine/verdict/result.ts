@@ -5,9 +5,10 @@ import type { Counterexample, Found } from '../running/findings.ts';
 import type { Corpus } from '../scenarios/corpus.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
-import { accuses, basisOfFinding, isNote, levelIn } from '../tolerating/notes.ts';
+import { basisOfFinding, levelIn } from '../tolerating/notes.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import type { Campaign } from '../tolerating/terms.ts';
+import { accuses, tolerate } from '../tolerating/tolerate.ts';
 import type { CampaignResult, PropertyResult, Reach } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
@@ -22,6 +23,8 @@ export interface Gathered {
   readonly exercised: Map<string, number>;
   /** How often each property declined to judge, by the reason. */
   readonly skipped: Map<string, Map<string, number>>;
+  /** How many subjects each known deviation has left unjudged, by its name. */
+  readonly unjudged: Map<string, number>;
   /** The first failure of each property and kind. */
   readonly found: Map<string, Found>;
   readonly counterexamples: Counterexample[];
@@ -41,7 +44,7 @@ export interface Gathered {
 /** Nothing gathered yet. */
 export function nothingGathered(): Gathered {
   const found = { exercised: new Map(), found: new Map(), counterexamples: [], unanswered: new Map() };
-  return { ...found, skipped: new Map(), runs: 0, commands: 0, interrupted: undefined };
+  return { ...found, skipped: new Map(), unjudged: new Map(), runs: 0, commands: 0, interrupted: undefined };
 }
 
 /** What the campaign says of the target. */
@@ -50,9 +53,12 @@ export function resultOf(
   gathered: Gathered,
   account: Pick<CampaignResult, 'situations' | 'reach'> = {},
 ): CampaignResult {
-  const all = gathered.counterexamples.map((each) => withBasis(options, withAllOccurrences(each, gathered)));
+  // A stored part may have been judged by other terms.
+  const all = gathered.counterexamples.map(({ toleratedBy: _, ...each }) =>
+    withBasis(options, withAllOccurrences(each, gathered)),
+  );
   const counterexamples = all.filter((each) => accuses(options, each));
-  const setAside = all.filter((each) => !counterexamples.includes(each));
+  const setAside = all.filter((each) => !counterexamples.includes(each)).map((each) => withRule(options, each));
   const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
     propertyResult(options, { ...gathered, counterexamples }, setAside, each),
   );
@@ -66,6 +72,7 @@ export function resultOf(
     properties,
     counterexamples,
     ...(setAside.length === 0 ? {} : { setAside }),
+    ...(gathered.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries([...gathered.unjudged].sort()) }),
     ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
     ...(gathered.bailed ? { bailed: true } : {}),
     ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
@@ -73,6 +80,11 @@ export function resultOf(
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };
+}
+
+function withRule(options: Campaign, counterexample: Counterexample): Counterexample {
+  const toleratedBy = tolerate(options, counterexample);
+  return toleratedBy === undefined ? counterexample : { ...counterexample, toleratedBy };
 }
 
 function withBasis(options: Campaign, counterexample: Counterexample): Counterexample {
@@ -110,9 +122,9 @@ function propertyResult(
   const exercised = gathered.exercised.get(id) ?? 0;
   const own = setAside.filter((each) => each.property === id);
   const notes = own
-    .filter((each) => isNote(options, each))
+    .filter(({ toleratedBy }) => toleratedBy?.rule === 'convention')
     .flatMap(({ kind, message, basis }) => (basis === undefined ? [] : [{ kind, message, basis }]));
-  const open = own.find((each) => isUntried(each) || (each.soundSystem !== undefined && !isNote(options, each)));
+  const open = own.find((each) => isUntried(each) || each.toleratedBy?.rule === 'false alarm');
   const [unconfirmed] = unconfirmedIn({ setAside: own });
   const skipped = mostFrequentFirst(gathered, id);
   const judged = verdictOf(options.adapter, gathered, property, exercised + notes.length);

@@ -16,6 +16,7 @@ export function tallyOf(gathered: Gathered): Tally {
     commands,
     exercised: Object.fromEntries(gathered.exercised),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
+    ...(gathered.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries(gathered.unjudged) }),
     unanswered: Object.fromEntries(gathered.unanswered),
     found: [...gathered.found.values()],
     counterexamples: [...gathered.counterexamples],
@@ -33,6 +34,7 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   gathered.counterexamples.push(...tally.counterexamples);
   for (const [id, times] of Object.entries(tally.exercised)) addExercised(gathered, id, times);
   for (const [id, reasons] of Object.entries(tally.skipped ?? {})) addSkipped(gathered, id, Object.entries(reasons));
+  addUnjudged(gathered, Object.entries(tally.unjudged ?? {}));
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
   addReach(gathered, tally.reach);
@@ -96,6 +98,11 @@ export function addSkipped({ skipped }: Gathered, id: string, reasons: Iterable<
   const counts = skipped.get(id) ?? new Map<string, number>();
   for (const [reason, times] of reasons) counts.set(reason, (counts.get(reason) ?? 0) + times);
   skipped.set(id, counts);
+}
+
+/** Notes that known deviations have left so many more subjects unjudged. */
+export function addUnjudged({ unjudged }: Gathered, counts: Iterable<readonly [string, number]> = []): void {
+  for (const [name, count] of counts) unjudged.set(name, (unjudged.get(name) ?? 0) + count);
 }
 
 /** The sum of some tallies, in order. */

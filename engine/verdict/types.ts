@@ -15,8 +15,10 @@ export interface CampaignResult {
   readonly commands: number;
   readonly properties: readonly PropertyResult[];
   readonly counterexamples: readonly Counterexample[];
-  /** Failures that are not held against the target: notes, unconfirmed ones, and false alarms of the kit. */
+  /** Failures that are not held against the target: notes, unconfirmed ones, false alarms of the kit, and those of subjects that were not judged. */
   readonly setAside?: readonly Counterexample[];
+  /** How many subjects each known deviation has left unjudged, by its name. */
+  readonly unjudged?: Readonly<Record<string, number>>;
   /** Why the campaign ended before its time, when the target broke the conversation. */
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the plan of core promises; only a running cluster has one. */
@@ -85,6 +87,8 @@ export interface Tally {
   readonly exercised: Readonly<Record<string, number>>;
   /** How often each property declined to judge, by the reason. */
   readonly skipped?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** How many subjects each known deviation has left unjudged, by its name. */
+  readonly unjudged?: Readonly<Record<string, number>>;
   /** Why laws could not be judged, by their properties. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The first failure of each property and kind, not shrunk yet. */

@@ -3,6 +3,7 @@ import type { Medium } from '../../model/scenario.ts';
 import { countOf } from '../../model/util/lists.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -12,6 +13,7 @@ import {
   type Say,
   type Step,
   stated,
+  withItsTablets,
 } from '../questions/index.ts';
 import { gapProperties } from './gaps.ts';
 import { loadLaws } from './loadLaws.ts';
@@ -113,9 +115,13 @@ function judgeNeedlessMoves(step: Step, say: Say): void {
   for (const task of cases(say, newMoves(step))) {
     // Balancing need not have a switch. Then each move is judged whose statistics were seen.
     if (!isOff && isFresh(step, task) && !precedesStatistics(step, task)) say.exercised();
-    if (isOff) say.violated('moved while disabled', `${describeMove(task)} was picked, but balancing is switched off`);
+    if (isOff)
+      about(say, task).violated(
+        'moved while disabled',
+        `${describeMove(task)} was picked, but balancing is switched off`,
+      );
     else if (isEven(step, say, task))
-      say.violated('moved without need', `${describeMove(task)} was picked, but the load is even`);
+      about(say, task).violated('moved without need', `${describeMove(task)} was picked, but the load is even`);
   }
 }
 
@@ -235,6 +241,9 @@ function judgeCounts(step: Step, say: Say): void {
     if (surplus === undefined) continue;
     say.exercised();
     if (surplus < 2)
-      say.violated('too few replicas to move one', `${describeMove(task)}: it has ${surplus} more of the partition`);
+      about(say, withItsTablets(step.before, task.DestBe)).violated(
+        'too few replicas to move one',
+        `${describeMove(task)}: it has ${surplus} more of the partition`,
+      );
   }
 }

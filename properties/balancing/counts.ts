@@ -4,6 +4,7 @@ import { at } from '../../model/util/vector.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
   abandonedTablets,
+  about,
   Cluster,
   cases,
   excuses,
@@ -97,12 +98,12 @@ function judgeListed({ backends, load }: Observation, say: Say, medium: Medium):
   for (const backend of backends) {
     const row = load[medium].find(({ BeId }) => BeId === backend.id);
     if (row === undefined && offers(backend, medium))
-      say.violated(
+      about(say, backend).violated(
         'backend not counted',
         `${backend.name} has been there for a minute, but the statistics of ${medium} lack it`,
       );
     if (row?.Available === true && !backend.alive)
-      say.violated(
+      about(say, backend).violated(
         'dead backend offered',
         `${backend.name} has been dead for a minute, but the statistics call it available`,
       );
@@ -143,7 +144,7 @@ function judgeCount(step: Step, say: Say, counts: Counts, medium: Medium, row: L
   const backend = Cluster.backendWithId(step.after, row.BeId);
   if (backend === undefined) {
     say.exercised();
-    say.violated(
+    about(say, { backend: row.BeId }).violated(
       'statistics of what is gone',
       `backend ${row.BeId} left a minute ago, but the statistics still count it`,
     );
@@ -155,7 +156,7 @@ function judgeCount(step: Step, say: Say, counts: Counts, medium: Medium, row: L
   const most = count + (dropped.get(row.BeId) ?? 0);
   const isRight = (row.ReplicaNum >= count && row.ReplicaNum <= most) || addsUp(step, counts, backend);
   if (!isRight)
-    say.violated(
+    about(say, { backend: row.BeId }).violated(
       'old statistics',
       `the statistics count ${row.ReplicaNum} replicas of ${medium} on backend ${row.BeId}, which has had ${count} for a minute`,
       mayCountAbandoned(step, row.ReplicaNum - most) ? { afterFailedCreate: true } : {},

@@ -1,6 +1,16 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Property, type Say, type Step, stated, Tablets, Tasks } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  Faults,
+  type Property,
+  type Say,
+  type Step,
+  stated,
+  Tablets,
+  Tasks,
+} from '../questions/index.ts';
 import { describeMove, endsOf, goesToLoss, hasUnknownLoad, newMoves, shareOf, surelyCountedOn } from './moves.ts';
 import { basisOfSource, kindByOrigin } from './origins.ts';
 
@@ -36,7 +46,7 @@ function judgeMove(step: Step, say: Say, move: TaskRow): void {
   say.exercised();
   const isWrong = (task: TaskRow): boolean => isUphill(step, task, neighbours);
   if (isWrong(move))
-    say.violated(
+    about(say, move).violated(
       kindByOrigin(step, move, 'moves from low to high', isWrong),
       `${describeMove(move)}: the source has the lower score, no fuller disks, and ${Tablets.countOn(neighbours, move.SrcBe)} replicas of the partition against ${countedAtDestination(step, move, neighbours)}`,
     );

@@ -2,6 +2,7 @@ import type { BackendView, DiskView, TabletView } from '../../adapters/adapter.t
 import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -78,7 +79,7 @@ function judgeMedium(step: Step, say: Say, task: TaskRow): void {
     return disks.length > 0 && disks.every((disk) => wouldTake(step, task, tablet, backend, disk));
   });
   if (better !== undefined)
-    say.violated(
+    about(say, tablet).violated(
       'wrong medium',
       `the new replica of ${Tablets.describe(tablet)} is on ${chosen.medium} of ${Cluster.backendName(step.after, task.DestBe)}, while ${better.name} has room on ${medium}`,
     );
@@ -135,7 +136,7 @@ function judgeMove(step: Step, say: Say, task: TaskRow): void {
     (row) => isUnfit(row, before) && isUnfit(Tablets.rowWithId(after, row.ReplicaId), after),
   );
   if (isStarted && wrong !== undefined)
-    say.violated(
+    about(say, after).violated(
       'unhealthy tablet moved',
       `${Tablets.describe(after)} is moved, although its replica on ${Cluster.backendName(step.after, wrong.BackendId)} is bad or behind`,
     );

@@ -3,6 +3,7 @@ import type { Medium } from '../../model/scenario.ts';
 import { concatMap } from '../../model/util/lists.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   declarable,
   declines,
@@ -110,7 +111,7 @@ function watchCancelledMoves(): Watcher {
     const pickedMs = Math.max(...moves.map(({ Create }) => Create ?? 0));
     firstPickedMs ??= pickedMs;
     if (pickedMs - firstPickedMs > ROUND_MS)
-      say.violated(
+      about(say, moves[0]).violated(
         'moves never start',
         `the load is uneven, and all moves of two rounds were cancelled before they began: ${moves[0]?.ErrMsg}`,
       );

@@ -1,6 +1,7 @@
 import type { ResultSet } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   declarable,
@@ -58,7 +59,7 @@ export const historyProperties: readonly Property[] = [
         if (task.State === 'FINISHED') continue;
         say.exercised();
         if (task.ErrMsg.trim() === '')
-          say.violated(
+          about(say, task).violated(
             'no reason',
             `the task of tablet ${task.TabletId} ended ${task.State} without a reason in ErrMsg`,
             { ended: endOf(step, task) },
@@ -79,9 +80,13 @@ export const historyProperties: readonly Property[] = [
       for (const task of step.after.ended) {
         say.exercised();
         if (task.State === 'UNEXPECTED')
-          say.violated('ended unexpectedly', `the task of tablet ${task.TabletId} ended UNEXPECTED: ${task.ErrMsg}`, {
-            backendJustLeft: hasJustLeft(step, task),
-          });
+          about(say, task).violated(
+            'ended unexpectedly',
+            `the task of tablet ${task.TabletId} ended UNEXPECTED: ${task.ErrMsg}`,
+            {
+              backendJustLeft: hasJustLeft(step, task),
+            },
+          );
       }
     },
   },
@@ -141,9 +146,9 @@ function watchHistory(): Watcher {
 
 function judgeState(say: Say, task: TaskRow): void {
   if (!states.includes(task.State))
-    say.violated('unknown state', `the task of tablet ${task.TabletId} is listed as ${task.State}`);
+    about(say, task).violated('unknown state', `the task of tablet ${task.TabletId} is listed as ${task.State}`);
   if (task.State === 'FINISHED' && task.Finished === null)
-    say.violated('no time', `the task of tablet ${task.TabletId} has finished, but not at any time`);
+    about(say, task).violated('no time', `the task of tablet ${task.TabletId} has finished, but not at any time`);
 }
 
 const mayVanish = excuses<[Step]>({
@@ -162,7 +167,7 @@ function judgeVanished(step: Step, say: Say): void {
     Tasks.isOpenIn(after, task) || Tasks.sameIn(Tasks.endedFor(after, task.TabletId), task) !== undefined;
   for (const { TabletId, Status } of tasks.filter((task) => !isListed(task))) {
     const isDropped = isReal === true && Cluster.tabletWithId(after, TabletId) === undefined;
-    say.violated(
+    about(say, { tablet: TabletId }).violated(
       isDropped ? 'task of a dropped tablet lost' : kindOfLoss,
       `the task of tablet ${TabletId} (${Status}) neither waits nor runs nor is in the history`,
     );

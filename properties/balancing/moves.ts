@@ -4,6 +4,7 @@ import type { Medium } from '../../model/scenario.ts';
 import { concatMap, grouped } from '../../model/util/lists.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   excuses,
@@ -200,7 +201,10 @@ export function judgeMoves(
     say.exercised();
     const reasons = ends.map(wrong);
     if (reasons.every((reason) => reason !== undefined))
-      say.violated(typeof kind === 'string' ? kind : kind(task), `${describeMove(task)}: ${reasons.at(-1)}`);
+      about(say, task).violated(
+        typeof kind === 'string' ? kind : kind(task),
+        `${describeMove(task)}: ${reasons.at(-1)}`,
+      );
   }
 }
 

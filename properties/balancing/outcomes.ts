@@ -2,6 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import type { CommandKind } from '../../model/scenario.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -94,7 +95,7 @@ function judgeWholeness(step: Step, say: Say, before: TabletView, after: TabletV
   say.exercised();
   const left = Tablets.completeRows(after).length;
   if (left < after.replicationNum)
-    say.violated(
+    about(say, after).violated(
       'replica removed too early',
       `${Tablets.describe(after)} is moved and has ${left} complete replicas`,
       factsOfStaleMark(step, after),
@@ -238,7 +239,10 @@ function judgeInherited(step: Step, say: Say, move: TaskRow, firstEndMs: number)
   if (!hasLostCopy || mayMisjudge(say, step, move, tablet, firstEndMs)) return;
   say.exercised();
   if (Tablets.rowOn(tablet, move.DestBe) === undefined && Tablets.rowOn(tablet, move.SrcBe) !== undefined)
-    say.violated('new copy removed', `${describeMove(move)} had made its copy, and the next leader removed that one`);
+    about(say, move).violated(
+      'new copy removed',
+      `${describeMove(move)} had made its copy, and the next leader removed that one`,
+    );
 }
 
 /** A load that is being written decides itself which copies are complete, and a new leader remembers no moves. */
@@ -271,9 +275,9 @@ function judgeLeftover(
   const moved = `${Tablets.describe(tablet)} was moved from backend ${move.SrcBe} to ${move.DestBe}`;
   const hasRelievedLighter = lighter.some((id) => Tablets.rowOn(tablet, id) === undefined);
   if (Tablets.rowOn(tablet, move.DestBe) === undefined)
-    say.violated('new copy removed', `${moved}, and the new copy was removed`);
+    about(say, tablet).violated('new copy removed', `${moved}, and the new copy was removed`);
   else
-    say.violated(
+    about(say, tablet).violated(
       hasRelievedLighter ? 'another copy removed' : sourceNotRelieved,
       `${moved}, but a third replica was removed`,
     );

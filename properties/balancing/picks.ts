@@ -3,6 +3,7 @@ import type { Medium } from '../../model/scenario.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -90,7 +91,8 @@ const mayHaveBeenHealthy = excuses<[before: TabletView, after: TabletView]>({
 
 function judgePicked(step: Step, say: Say): void {
   const twice = movedTwice(Tasks.openIn(step.after));
-  if (twice !== undefined) say.violated('moved twice at once', `tablet ${twice.TabletId} has two moves at once`);
+  if (twice !== undefined)
+    about(say, twice).violated('moved twice at once', `tablet ${twice.TabletId} has two moves at once`);
   for (const task of cases(say, step.command.do === 'advance' ? newMoves(step) : [])) {
     const before = Cluster.tabletWithId(step.before, task.TabletId);
     const after = Cluster.tabletWithId(step.after, task.TabletId);
@@ -98,7 +100,7 @@ function judgePicked(step: Step, say: Say): void {
     say.exercised();
     const reason = ailment(step, before, after);
     if (reason !== undefined)
-      say.violated('unhealthy tablet moved', `${Tablets.describe(after)} is to be moved, but ${reason}`);
+      about(say, after).violated('unhealthy tablet moved', `${Tablets.describe(after)} is to be moved, but ${reason}`);
   }
 }
 
@@ -148,7 +150,7 @@ function judgeSpread(step: Step, say: Say): void {
     say.exercised();
     const held = Tablets.rowOn(before, task.DestBe);
     if (held !== undefined && Tablets.has(after, held.ReplicaId))
-      say.violated(
+      about(say, task).violated(
         'backend holds the tablet',
         `${describeMove(task)}: the destination already has replica ${held.ReplicaId}`,
       );
@@ -180,7 +182,7 @@ function judgeMedium(step: Step, say: Say): void {
       'medium changed',
       (move) => move.SrcBe === task.SrcBe || !mayHoldOn(step, move.SrcBe, to),
     );
-    say.violated(kind, `${describeMove(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
+    about(say, task).violated(kind, `${describeMove(task)} ends on ${to}, but ${other.name} has room on ${wanted}`);
   }
 }
 

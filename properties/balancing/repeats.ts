@@ -1,5 +1,14 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, implied, type Property, type Say, type Step, Tasks, type Watcher } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  implied,
+  type Property,
+  type Say,
+  type Step,
+  Tasks,
+  type Watcher,
+} from '../questions/index.ts';
 
 /** That a move takes the replica along, also between two disks of one backend (R23). */
 export const repeatProperties: readonly Property[] = [
@@ -48,7 +57,7 @@ const MOST_ARRIVALS = 2;
 function judgeArrival({ after }: Step, say: Say, { TabletId, DestBe, DestPath }: TaskRow, times: number): void {
   say.exercised();
   if (times <= MOST_ARRIVALS) return;
-  say.violated(
+  about(say, { tablet: TabletId }).violated(
     'move without effect',
     `${times} moves in a row have brought tablet ${TabletId} to the disk ${DestPath} of ${Cluster.backendName(after, DestBe)}, and each is FINISHED`,
   );

@@ -3,6 +3,7 @@ import type { BackendView, DiskView } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
+  about,
   cases,
   convention,
   excuses,
@@ -134,7 +135,7 @@ function judgeRow(say: Say, { name }: BackendView, disks: readonly DiskView[], m
   // A disk to which more was written than it holds takes room from the others in the sum.
   if (shown < freeOn(own) && disks.some(({ freeBytes }) => freeBytes === 0))
     return void say.skipped?.('a disk may be overfilled');
-  say.violated(
+  about(say, { backend: row.BeId }).violated(
     shown > freeOn(own) ? 'room that is not there' : 'room not counted',
     `the statistics say that ${name} uses ${row.UsedCapacity} of ${row.Capacity} bytes on ${medium}, but its disks have ${freeOn(own)} bytes free`,
   );

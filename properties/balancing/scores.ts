@@ -1,5 +1,5 @@
 import type { LoadRow } from '../../model/views/replication.ts';
-import { cases, excuses, type Say } from '../questions/index.ts';
+import { about, cases, excuses, type Say } from '../questions/index.ts';
 import { shareOf } from './moves.ts';
 
 /** How the numbers in the load statistics of one medium follow from each other (R25; balancing.md#load-score). */
@@ -29,7 +29,7 @@ export function judgeScores(say: Say, all: readonly LoadRow[]): void {
 
 function judgePercent(say: Say, row: LoadRow): void {
   if (Math.abs(row.UsedPercent - 100 * shareOf(row)) <= 0.5) return;
-  say.violated(
+  about(say, { backend: row.BeId }).violated(
     'wrong percentage',
     `backend ${row.BeId} uses ${row.UsedCapacity} of ${row.Capacity} bytes, which is shown as ${row.UsedPercent} %`,
   );
@@ -85,10 +85,13 @@ export function judgeFormula(say: Say, rows: readonly LoadRow[]): void {
     const [disks, count] = [partOf(shareOf(row), usedShare), partOf(row.ReplicaNum, replicas)];
     const expected = disks * row.CapCoeff + count * row.ReplCoeff;
     if (Math.abs(row.Score - expected) > PRINTED * (1 + disks + count))
-      say.violated('score off the formula', `the score of backend ${told(row)}, expected ${expected}`);
+      about(say, { backend: row.BeId }).violated(
+        'score off the formula',
+        `the score of backend ${told(row)}, expected ${expected}`,
+      );
     const higher = rows.find((other) => other.Score > row.Score + PRINTED && rankOf(other) < rankOf(row));
     if (higher !== undefined)
-      say.violated(
+      about(say, { backend: row.BeId }).violated(
         'classes out of order',
         `backend ${row.BeId} is ${row.Class} with the score ${row.Score}, and ${higher.BeId} ${higher.Class} with ${higher.Score}`,
       );

@@ -2,6 +2,7 @@ import type { BackendView } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -130,10 +131,13 @@ function judgeCoefficients(
     if (backend === undefined || hasUnknownShare(say, backend, medium)) continue;
     say.exercised();
     if (!isClose(CapCoeff + ReplCoeff, 1, PRINTED))
-      say.violated('coefficients do not sum to 1', `backend ${BeId} has the coefficients ${CapCoeff} and ${ReplCoeff}`);
+      about(say, { backend: BeId }).violated(
+        'coefficients do not sum to 1',
+        `backend ${BeId} has the coefficients ${CapCoeff} and ${ReplCoeff}`,
+      );
     const expected = (mark: number): number => documentedCoefficient(shareOf(row), mark);
     if (!marks.some((mark) => isOnLine(CapCoeff, expected(mark))))
-      say.violated(
+      about(say, { backend: BeId }).violated(
         'off the curve',
         `backend ${BeId} uses ${shareOf(row)} with coefficient ${CapCoeff}, expected ${marks.map(expected)[0]}`,
       );

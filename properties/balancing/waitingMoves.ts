@@ -1,7 +1,18 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/util/vector.ts';
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, Limits, type Say, Slots, type Step, Tablets, Tasks } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  excuses,
+  Faults,
+  Limits,
+  type Say,
+  Slots,
+  type Step,
+  Tablets,
+  Tasks,
+} from '../questions/index.ts';
 import { isHalfEmpty } from './moves.ts';
 
 /** Judges a move that waits through a round while repairs have all their slots at one of its ends (R31). */
@@ -15,7 +26,10 @@ export function judgeWaitingMove(step: Step, say: Say, task: TaskRow): void {
   if (!lacksRepairSlot(move) || mayWait(say, step, move)) return;
   say.exercised();
   if (![...move.sources, ...move.destinations].some((path) => isFullOfMoves(step, path)))
-    say.violated('move blocked by repairs', `a move of tablet ${task.TabletId} waits, although its own slots are free`);
+    about(say, task).violated(
+      'move blocked by repairs',
+      `a move of tablet ${task.TabletId} waits, although its own slots are free`,
+    );
 }
 
 /** The paths that a move may use. */

@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -86,7 +87,7 @@ function hasSuccessor(seen: Observation, task: TaskRow): boolean {
 
 function tellAbsent({ after }: Step, say: Say, { TabletId, DestBe }: TaskRow): void {
   say.exercised();
-  say.violated(
+  about(say, { tablet: TabletId, backend: DestBe }).violated(
     'finished without a replica',
     `the clone of tablet ${TabletId} to ${Cluster.backendName(after, DestBe)} is FINISHED, but the tablet has no replica there`,
   );

@@ -1,6 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -131,7 +132,7 @@ function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletVie
     say.exercised();
     const is = Tablets.rowOn(after, task.DestBe);
     if (is?.ReplicaId !== was.ReplicaId) {
-      say.violated(
+      about(say, after).violated(
         'replica replaced',
         `the lagging replica ${was.ReplicaId} of ${Tablets.describe(after)} became ${is?.ReplicaId ?? 'nothing'} instead of being repaired`,
       );
@@ -172,7 +173,7 @@ function judgeReplacement(step: Step, say: Say, before: TabletView, after: Table
     if (was === undefined || was.State === 'CLONE') continue;
     if (isGone) say.skipped?.('the replica may be lost');
     else if (!mayBeTrimmed(say, step, after, DestBe)) {
-      say.violated(
+      about(say, after).violated(
         'backend reused',
         `the new replica of ${Tablets.describe(after)} is on ${Cluster.backendName(step.after, DestBe)}, which had one already`,
       );
@@ -187,7 +188,7 @@ function judgeAcceptedVersion(step: Step, say: Say, _before: TabletView, after: 
     if (!isAccepted || followsRemoval(say, step, after)) continue;
     say.exercised();
     if (row.Version < task.VisibleVer) {
-      say.violated(
+      about(say, after).violated(
         'stale clone accepted',
         `the clone of ${Tablets.describe(after)} finished for version ${task.VisibleVer}, but its replica is at ${row.Version}`,
       );
@@ -212,7 +213,7 @@ function judgeRead(step: Step, say: Say, table: string, contents: Contents): voi
     say.exercised();
     const lost = lostFrom(step, table, content.partition, content.loads);
     if (lost !== undefined)
-      say.violated(
+      about(say, tablet).violated(
         'unfinished replica read',
         `while ${Tablets.describe(tablet)} was being copied, a query missed the rows of ${lost}`,
       );
@@ -228,7 +229,7 @@ function judgeCount(step: Step, say: Say, table: string, partitions: readonly st
     // Whether a finished replica that is behind may count is for WQ-10 to say.
     const finished = tablet.replicas.filter((row) => row.State !== 'CLONE' && !Tablets.isBad(row)).length;
     if (finished < quorum) {
-      say.violated(
+      about(say, tablet).violated(
         'unfinished replica counted',
         `a load succeeded with ${finished} finished replicas of ${Tablets.describe(tablet)}, quorum ${quorum}`,
       );
@@ -251,7 +252,7 @@ function judgeLeftover(step: Step, say: Say, tablet: TabletView): void {
     step.after.running.some((task) => task.TabletId === tablet.tabletId && task.DestBe === BackendId);
   for (const row of tablet.replicas) {
     if (row.State === 'CLONE' && !isCopiedTo(row) && !mayLinger(say, step, row))
-      say.violated(
+      about(say, tablet).violated(
         'unfinished replica left',
         `${Tablets.describe(tablet)} has an unfinished replica on backend ${row.BackendId}, but no clone to it runs`,
       );

@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   excuses,
   Faults,
@@ -126,7 +127,7 @@ function judgeReading(step: Step, say: Say, reading: Reading, kind: string): voi
   const name = Cluster.backendName(step.before, row.BackendId);
   if (loads === undefined) {
     const reason = step.outcome.kind === 'refused' ? step.outcome.message : 'no content';
-    say.violated(
+    about(say, tablet).violated(
       'sound replica not readable',
       `the replica of ${Tablets.describe(tablet)} on ${name} is recorded as complete, but: ${reason}`,
     );
@@ -134,13 +135,13 @@ function judgeReading(step: Step, say: Say, reading: Reading, kind: string): voi
   }
   const missing = lostFrom(step, tablet.table, tablet.partition, loads);
   if (missing !== undefined)
-    say.violated(
+    about(say, tablet).violated(
       kind,
       `the replica of ${Tablets.describe(tablet)} on ${name} is recorded as complete, but lacks the rows of ${missing}`,
     );
   const twice = loads.find((label, nth) => loads.indexOf(label) !== nth);
   if (twice !== undefined)
-    say.violated(
+    about(say, tablet).violated(
       'rows twice',
       `the replica of ${Tablets.describe(tablet)} on ${name} returns the rows of ${twice} twice`,
     );
@@ -204,7 +205,7 @@ function judgeEquality(say: Say, tablet: TabletView, one: Read, other: Read, clo
   const difference = [...one.loads, ...other.loads].find(
     (label) => one.loads.includes(label) !== other.loads.includes(label),
   );
-  say.violated(
+  about(say, tablet).violated(
     'replicas differ',
     `at version ${one.version} of ${Tablets.describe(tablet)} ${one.backend} and ${other.backend} differ in the rows of ${difference ?? 'a load'}`,
   );
@@ -223,7 +224,7 @@ function watchLoadedMeanwhile(): Watcher {
     say.exercised();
     const missing = [...loaded].find((label) => !loads.includes(label));
     if (missing !== undefined)
-      say.violated(
+      about(say, tablet).violated(
         'hole after a clone',
         `${missing} was loaded while ${Tablets.describe(tablet)} was cloned to ${Cluster.backendName(step.before, reading.row.BackendId)}, and is not there`,
       );
@@ -262,7 +263,7 @@ function judgeQuery(step: Step, say: Say, moves: ReadonlyMap<string, number>): v
     say.exercised();
     const missing = lostFrom(step, table, partition, loads);
     if (missing !== undefined)
-      say.violated(
+      about(say, tablet).violated(
         'lost in a move',
         `${Tablets.describe(tablet)} was moved more than once, and a query misses the rows of ${missing}`,
       );

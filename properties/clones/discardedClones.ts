@@ -1,6 +1,6 @@
 import type { CommandKind } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Step, Tablets, Tasks, type Watcher, witnessing } from '../questions/index.ts';
+import { about, Cluster, Faults, type Step, Tablets, Tasks, type Watcher, witnessing } from '../questions/index.ts';
 
 /** After any other command the report of a clone may be lost, or belong to another task, or its replica may be gone. */
 const harmless: readonly CommandKind[] = [
@@ -30,7 +30,7 @@ export function discardedClones(): Watcher {
           couldFinish(step, task) &&
           wasNeeded(step, task)
         )
-          say.violated(
+          about(say, { tablet: TabletId, backend: DestBe }).violated(
             'good clone discarded',
             `the clone of tablet ${TabletId} to ${Cluster.backendName(after, DestBe)} has succeeded there, but was cancelled: ${ErrMsg}`,
           );

@@ -1,5 +1,6 @@
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   excuses,
@@ -72,7 +73,7 @@ function judgeEnd(step: Step, say: Say, task: TaskRow, sinceMs: number): void {
   say.exercised();
   if (task.State !== 'FINISHED') return;
   const name = Cluster.backendName(step.after, task.DestBe);
-  say.violated(
+  about(say, task).violated(
     'finished without a report',
     `the clone of tablet ${task.TabletId} to ${name} is FINISHED, although ${name} has held back every report since before it began`,
   );

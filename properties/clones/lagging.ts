@@ -1,6 +1,7 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   excuses,
@@ -153,9 +154,12 @@ function judgeKindOfClone(step: Step, say: Say, memory: Memory, repair: Repair):
     `${Tablets.describe(was)} was only behind on ${placesOf(step, rows, was)}, so an incremental clone was due`;
   if (makesCopy(repair)) {
     const destination = Cluster.backendName(step.after, task.DestBe);
-    say.violated('full clone for a lagging replica', `${behind(lagging)}, but it got a full clone to ${destination}`);
+    about(say, repair.was).violated(
+      'full clone for a lagging replica',
+      `${behind(lagging)}, but it got a full clone to ${destination}`,
+    );
   } else if (Tasks.removesReplica(task) && task.DestBe === '-1' && removed !== undefined)
-    say.violated('lagging replica given up', `${behind([removed])}, but that replica was removed`);
+    about(say, repair.was).violated('lagging replica given up', `${behind([removed])}, but that replica was removed`);
 }
 
 function judgePile(step: Step, say: Say, memory: Memory, repair: Repair): void {
@@ -166,7 +170,7 @@ function judgePile(step: Step, say: Say, memory: Memory, repair: Repair): void {
   if (lagging.some((row) => mayHaveBeenBusy(step, row))) return void say.skipped?.('no free slot on its backend');
   say.exercised();
   if (!makesCopy(repair)) return;
-  say.violated(
+  about(say, was).violated(
     'replicas pile up',
     `${Tablets.describe(was)} has ${was.replicas.length} replicas for ${was.replicationNum}. The new copy on ${placesOf(step, fresh, was)} ` +
       `only has to catch up, but one more is made on ${Cluster.backendName(step.after, task.DestBe)}`,

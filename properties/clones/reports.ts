@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Faults,
   implied,
   mayHaveSuccessor,
@@ -44,7 +45,10 @@ function watchReports(): Watcher {
     for (const task of after.ended) {
       const earlier = ended(task.Type).put(task, task);
       if (earlier !== undefined && !twins.excuse(say, task) && !mayHaveSuccessor(say, earlier))
-        say.violated('ended twice', `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`);
+        about(say, task).violated(
+          'ended twice',
+          `the task of tablet ${task.TabletId} has ended a second time, ${task.State} now`,
+        );
     }
     const mayBeStale = Faults.where(ledger, 'clone answers repeated').size > 0 || Faults.areReportsLate(ledger);
     if (!mayBeStale || command.do !== 'advance') return;
@@ -58,7 +62,10 @@ function judgeTablet(step: Step, say: Say, index: number): void {
   if (after === undefined) return;
   const double = after.replicas.find((row) => Tablets.rowOn(after, row.BackendId) !== row);
   if (double !== undefined)
-    say.violated('replica added twice', `${Tablets.describe(after)} has two replicas on backend ${double.BackendId}`);
+    about(say, after).violated(
+      'replica added twice',
+      `${Tablets.describe(after)} has two replicas on backend ${double.BackendId}`,
+    );
   if (before === undefined) return;
   if (before.visibleVersion !== after.visibleVersion) return void say.skipped?.('a load became visible meanwhile');
   const fallen = after.replicas.find((row) => {
@@ -67,7 +74,7 @@ function judgeTablet(step: Step, say: Say, index: number): void {
   });
   if (Faults.areReportsLate(step.ledger)) say.exercised();
   if (fallen !== undefined)
-    say.violated(
+    about(say, after).violated(
       'version fell',
       `a report lowered the version of the replica of ${Tablets.describe(after)} on ${fallen.BackendId}`,
     );

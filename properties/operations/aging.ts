@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { priorities } from '../../model/replication/decisions/priority.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   declarable,
@@ -100,12 +101,15 @@ function judgeTask(step: Step, say: Say, task: TaskRow, was: Waiting | undefined
   if (command.do === 'repairTable' || (mayGiveHint(step) && rank > was.rank)) return now;
   const steps = Math.ceil((after.nowMs - before.nowMs) / profile.priorityAgingMs);
   if (rank - was.rank > Math.max(1, steps))
-    say.violated(
+    about(say, task).violated(
       'rises too far',
       `the task of tablet ${task.TabletId} rose from ${priorities[was.rank]} to ${task.DynmPrio}`,
     );
   if (task.OrigPrio === 'LOW' && task.DynmPrio === 'VERY_HIGH' && rank > was.rank)
-    say.violated('LOW became VERY_HIGH', `the task of tablet ${task.TabletId} was born LOW and waits with VERY_HIGH`);
+    about(say, task).violated(
+      'LOW became VERY_HIGH',
+      `the task of tablet ${task.TabletId} was born LOW and waits with VERY_HIGH`,
+    );
   if (rank !== was.rank) {
     say.exercised();
     return now;
@@ -115,7 +119,7 @@ function judgeTask(step: Step, say: Say, task: TaskRow, was: Waiting | undefined
   const hadRivals = was.hadRivals === true || hasRivals(step);
   if (isHighest || !isOverdue(step, task, waitedMs)) return hadRivals ? { ...was, hadRivals } : was;
   say.exercised();
-  say.violated(
+  about(say, task).violated(
     'never rises',
     `the task of tablet ${task.TabletId} has waited ${waitedMs / 1000} s with ${task.DynmPrio}`,
     { amongOthers: hadRivals || after.pending.length > 1 || Cluster.mostTablets(after) > after.tablets.size },

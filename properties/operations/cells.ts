@@ -4,7 +4,7 @@ import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../questions/index.ts';
-import { Cluster, convention, excuses, Faults, stated, Tablets, Tasks } from '../questions/index.ts';
+import { about, Cluster, convention, excuses, Faults, stated, Tablets, Tasks } from '../questions/index.ts';
 import { resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 const described = { level: 'should', suite: 'operations' } as const;
@@ -96,7 +96,7 @@ function judgeEndsOfTablet(say: Say, path: string, shown: readonly Shown[], own:
   if (wrong === undefined) return;
   const [source, sourcePath, destination, destinationPath] = ends.map((end) => wrong.cell(end));
   const real = own.map((task) => `from ${task.SrcBe} (${task.SrcPath}) to ${task.DestBe} (${task.DestPath})`);
-  say.violated(
+  about(say, own[0]).violated(
     'wrong ends of a task',
     `${path} shows a task of tablet ${wrong.cell('TabletId')} from ${source} (${sourcePath}) to ${destination} (${destinationPath}), but it went ${real.slice(-3).join(', or ')}`,
   );
@@ -155,9 +155,9 @@ function judgeSize(step: Step, say: Say, tablet: TabletView, row: Shown, disturb
   say.exercised();
   const holds = `the replica of ${Tablets.describe(tablet)} on ${name} holds the rows of ${loads === 1 ? 'a load' : `${loads} loads`}`;
   if ((wholeNumber(row.cell('RowCount')) ?? 0) < loads)
-    say.violated('too few rows shown', `${holds}, but its RowCount is ${row.cell('RowCount')}`);
+    about(say, tablet).violated('too few rows shown', `${holds}, but its RowCount is ${row.cell('RowCount')}`);
   if (!isPositive(row.cell('DataSize')))
-    say.violated('no size shown', `${holds}, but its DataSize is ${row.cell('DataSize')}`);
+    about(say, tablet).violated('no size shown', `${holds}, but its DataSize is ${row.cell('DataSize')}`);
 }
 
 function isPositive(cell: string): boolean {
@@ -178,7 +178,7 @@ function judgeRates(step: Step, say: Say): void {
     if (tablet === undefined || isRateExcused(say, step, row)) continue;
     say.exercised();
     if (!isPositive(row.cell('Rate')))
-      say.violated(
+      about(say, tablet).violated(
         'no rate shown',
         `a clone of ${Tablets.describe(tablet)} has finished, but its Rate is "${row.cell('Rate')}"`,
       );

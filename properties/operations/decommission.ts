@@ -2,6 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import { concatMap } from '../../model/util/lists.ts';
 import {
   abandonedTablets,
+  about,
   Cluster,
   convention,
   excuses,
@@ -110,7 +111,18 @@ function namedBackend({ command, before }: Step): BackendView | undefined {
 const isStartExcused = excuses<[Step, left: number, needed: number]>({
   'the outcome is unknown': ({ outcome }) => outcome.kind === 'indefinite',
   'too few backends have room': (_, left, needed) => left < needed,
+  'the others may lack room for its data': mayLackRoom,
 });
+
+/** A system may demand room for all that the leaving backends hold. A dead one is shown with what it held when it last reported. */
+function mayLackRoom(step: Step): boolean {
+  const isLeaving = (each: BackendView): boolean => each.decommissioned || each === namedBackend(step);
+  const disksOf = (backends: readonly BackendView[]) => backends.flatMap((each) => Faults.disksOf(step.ledger, each));
+  const { backends } = step.before;
+  const held = disksOf(backends.filter(isLeaving)).reduce((sum, disk) => sum + disk.totalBytes - disk.freeBytes, 0);
+  const others = disksOf(backends.filter((each) => !isLeaving(each)));
+  return held > others.reduce((sum, { online, freeBytes }) => sum + (online ? freeBytes : 0), 0);
+}
 
 function judgeStart(step: Step, say: Say): void {
   const { outcome, before } = step;
@@ -175,7 +187,7 @@ function judgeNewTable({ command, outcome, before, after }: Step, say: Say): voi
   for (const tablet of Cluster.tabletsIn(after, command.table, command.partitions) ?? []) {
     const backend = leaving.find(({ id }) => Tablets.rowOn(tablet, id) !== undefined);
     if (backend !== undefined)
-      say.violated(
+      about(say, tablet).violated(
         'new table on a leaving backend',
         `${Tablets.describe(tablet)} is new and has a replica on ${backend.name}, which is being decommissioned`,
       );
@@ -210,11 +222,14 @@ function judgeLeaving(step: Step, say: Say): void {
     say.exercised();
     const isAsked = command.do === 'decommissionBackend' && command.backend === backend.name;
     if (!backend.decommissioned && !isAsked) {
-      say.violated('left unasked', `${backend.name} has left the cluster although nobody has decommissioned it`);
+      about(say, backend).violated(
+        'left unasked',
+        `${backend.name} has left the cluster although nobody has decommissioned it`,
+      );
     }
     const tablet = Cluster.allTablets(after).find((each) => isLeftBehind(step, each, backend.id));
     if (tablet !== undefined) {
-      say.violated(
+      about(say, tablet).violated(
         'left too early',
         `${backend.name} has left the cluster with a replica of ${Tablets.describe(tablet)}`,
       );

@@ -1,6 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   excuses,
@@ -88,7 +89,7 @@ function damageOf({ task, tablet }: Repair): string {
 function judgeRepair(say: Say, { task, tablet }: Repair): void {
   say.exercised();
   if (task.OrigPrio === 'VERY_HIGH')
-    say.violated(
+    about(say, tablet).violated(
       'urgent after its hint has ended',
       `the hint for ${Tablets.describe(tablet)} has ended, but its repair was queued as VERY_HIGH, unlike others with the same damage`,
     );

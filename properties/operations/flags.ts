@@ -1,6 +1,7 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -76,7 +77,7 @@ function judgeWithoutReplica(step: Step, say: Say, { backend, before, after }: M
     return void say.skipped?.('a report may have shown that its data is gone');
   say.exercised();
   if (flagsOf(before) !== flagsOf(after))
-    say.violated('no replica, but an effect', `${Tablets.describe(after)} has none on ${backend.name}`);
+    about(say, after).violated('no replica, but an effect', `${Tablets.describe(after)} has none on ${backend.name}`);
 }
 
 /** What ADMIN SET REPLICA STATUS can change. The rest of a row changes by itself, with each report of a backend. */
@@ -91,9 +92,12 @@ function judgeFlag(say: Say, marking: Marking, was: ReplicaStatusRow, spoiled: R
   say.exercised();
   const key = replicaKey(is);
   if (Tablets.isBad(is) !== (status === 'bad'))
-    say.violated('flag not set', `replica ${key} was set ${status}, and IsBad is ${is.IsBad}`);
+    about(say, was).violated('flag not set', `replica ${key} was set ${status}, and IsBad is ${is.IsBad}`);
   if (status === 'bad' && is.Status === 'OK')
-    say.violated('bad, but OK', `replica ${key} was set bad, and its status is OK`);
+    about(say, was).violated('bad, but OK', `replica ${key} was set bad, and its status is OK`);
   if (status === 'ok' && spoiled !== undefined && replicaKey(spoiled) === key && is.Status !== spoiled.Status)
-    say.violated('not what it was', `replica ${key} was ${spoiled.Status} and is ${is.Status} after bad and ok`);
+    about(say, was).violated(
+      'not what it was',
+      `replica ${key} was ${spoiled.Status} and is ${is.Status} after bad and ok`,
+    );
 }

@@ -14,6 +14,7 @@ import {
 } from '../../model/views/replication.ts';
 import { columnsIn } from '../../model/views/view.ts';
 import {
+  about,
   Cluster,
   convention,
   implied,
@@ -212,13 +213,20 @@ function judgePartition({ before, after }: Step, say: Say): void {
   say.exercised();
   const waiting = running.length === 0 ? undefined : new Set(pending.map(({ TabletId }) => TabletId));
   const both = running.find(({ TabletId }) => waiting?.has(TabletId));
-  if (both !== undefined) say.violated('waits and runs', `a task of tablet ${both.TabletId} waits and one runs`);
+  if (both !== undefined)
+    about(say, both).violated('waits and runs', `a task of tablet ${both.TabletId} waits and one runs`);
   const undead = ended.find((task) => isOpenStill(task, { before, after }) && !mayHaveSuccessor(say, task));
   if (undead !== undefined)
-    say.violated('ended and open', `the task of tablet ${undead.TabletId} is in the history and waits or runs`);
+    about(say, undead).violated(
+      'ended and open',
+      `the task of tablet ${undead.TabletId} is in the history and waits or runs`,
+    );
   const early = ended.find(({ State }) => State === 'PENDING' || State === 'RUNNING');
   if (early !== undefined)
-    say.violated('open task in the history', `the history shows tablet ${early.TabletId} as ${early.State}`);
+    about(say, early).violated(
+      'open task in the history',
+      `the history shows tablet ${early.TabletId} as ${early.State}`,
+    );
 }
 
 /** Whether a task that has ended is among the open ones: more rows show it than did before. */

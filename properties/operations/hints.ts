@@ -1,5 +1,6 @@
 import type { HintRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   declarable,
@@ -120,13 +121,13 @@ function judgeRaised(step: Step, say: Say): void {
     if (isMeant && task.Type !== 'REPAIR') continue;
     say.exercised();
     if (isMeant && task.DynmPrio !== 'VERY_HIGH' && !mayMissHint(say, step, was, task))
-      say.violated(
+      about(say, task).violated(
         'not raised',
         `a task of ${tablet.table}.${tablet.partition} waits with ${task.DynmPrio} after the hint`,
       );
     // A priority may also sink or age, and a system may work that out only when it is next asked to do something.
     if (!isMeant && task.DynmPrio === 'VERY_HIGH' && was.DynmPrio !== 'VERY_HIGH')
-      say.violated(
+      about(say, task).violated(
         'others raised',
         `a task of ${tablet.table}.${tablet.partition} went from ${was.DynmPrio} to ${task.DynmPrio}, but the hint is for others`,
       );
@@ -197,7 +198,7 @@ function judgeTasksKept({ before, after }: Step, say: Say): void {
   say.exercised();
   const ended = tasks.find((task) => twinsIn(Tasks.openIn(after), task).length < twinsIn(tasks, task).length);
   if (ended !== undefined)
-    say.violated('task ended', `the task of tablet ${ended.TabletId} went when a hint was withdrawn`);
+    about(say, ended).violated('task ended', `the task of tablet ${ended.TabletId} went when a hint was withdrawn`);
 }
 
 function watchLeaders(): Watcher {

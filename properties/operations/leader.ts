@@ -4,6 +4,7 @@ import { surplus } from '../../model/util/lists.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   declines,
   excuses,
@@ -14,6 +15,7 @@ import {
   type Say,
   Slots,
   type Step,
+  type Subject,
   Tablets,
   Tasks,
 } from '../questions/index.ts';
@@ -40,6 +42,12 @@ export const leaderProperties: readonly Property[] = [
   },
 ];
 
+/** What has not stayed as it was. */
+interface Change {
+  readonly subject: Subject;
+  readonly words: string;
+}
+
 function judgeKept(step: Step, say: Say): void {
   if (step.outcome.kind !== 'done') return;
   say.exercised();
@@ -47,14 +55,21 @@ function judgeKept(step: Step, say: Say): void {
   const changes = {
     table: changedTable(step),
     backend: changedBackend(step, say),
-    replica: revivedReplica(step) ?? changedReplica(step, say, (was, is) => lostMark(step, was, is) === undefined),
     slots: changedSlots(step),
   };
   for (const [kind, change] of Object.entries(changes))
-    if (change !== undefined) say.violated(`${kind} changed`, `when ${event}, ${change}`);
-  for (const mark of marks) {
-    const lost = changedReplica(step, say, (was, is) => lostMark(step, was, is) === mark);
-    if (lost !== undefined) say.violated(`${mark} bad mark lost`, `when ${event}, ${lost}`);
+    if (change !== undefined) say.violated(`${kind} changed`, `when ${event}, ${change.words}`, {}, change.subject);
+  for (const [tablet, now] of changedTablets(step)) {
+    const tell = (kind: string, row: ReplicaStatusRow, was: string, is: string): void =>
+      about(say, row).violated(kind, `when ${event}, ${became(nameOf(step, tablet, row), was, is)}`);
+    for (const back of now.replicas)
+      if (isRevived(step, tablet, back)) tell('replica changed', back, ABSENT, condition(back));
+    for (const was of tablet.replicas) {
+      const is = Tablets.rowWithId(now, was.ReplicaId);
+      if (!isChanged(step, say, tablet, was, is)) continue;
+      const mark = lostMark(step, was, is);
+      tell(mark === undefined ? 'replica changed' : `${mark} bad mark lost`, was, condition(was), condition(is));
+    }
   }
 }
 
@@ -62,13 +77,13 @@ function judgeKept(step: Step, say: Say): void {
 const JOURNAL_MS = 10_000;
 
 /** The bad marks that a release loses: those that may be in an image, those before the end of a clone, and those from a report. */
-const marks = ['old', 'overwritten', 'reported'] as const;
+type Mark = 'old' | 'overwritten' | 'reported';
 
 function lostMark(
   { command, before, ledger, isRunning, isReal }: Step,
   was: ReplicaStatusRow,
   is?: ReplicaStatusRow,
-): (typeof marks)[number] | undefined {
+): Mark | undefined {
   if (command.do !== 'changeLeader' || isReal !== true || !isUnmarked(was, is)) return undefined;
   const mayReadImage = isRunning === true ? before.nowMs > JOURNAL_MS : startsFromImage(before.nowMs);
   if (mayReadImage) return 'old';
@@ -80,12 +95,17 @@ function isUnmarked(was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): bo
   return is !== undefined && Tablets.isBad(was) && !Tablets.isBad(is);
 }
 
-function changedTable({ before, after }: Step): string | undefined {
+function changedTable({ before, after }: Step): Change | undefined {
   if (before.tables === after.tables) return undefined;
   const table = [...before.tables, ...after.tables].find(
     ({ name }) => definition(before, name) !== definition(after, name),
   );
-  return table && became(`the table ${table.name}`, definition(before, table.name), definition(after, table.name));
+  if (table === undefined) return undefined;
+  const { name } = table;
+  return {
+    subject: { table: name },
+    words: became(`the table ${name}`, definition(before, name), definition(after, name)),
+  };
 }
 
 /** Whether it has taken a finished replica with it shows in the replicas. */
@@ -94,14 +114,15 @@ const mayHaveLeft = excuses<[after: Observation, BackendView]>({
     decommissioned && Cluster.backendWithId(after, id) === undefined,
 });
 
-function changedBackend({ before, after, isRunning }: Step, say: Say): string | undefined {
+function changedBackend({ before, after, isRunning }: Step, say: Say): Change | undefined {
   for (const backend of [...before.backends, ...after.backends]) {
     const [was, is] = [Cluster.backendWithId(before, backend.id), Cluster.backendWithId(after, backend.id)];
     const hasPaths = knowsPaths(was) && knowsPaths(is);
     // A backend that has just joined may report its disks at any moment.
     const isNew = isRunning === true && was?.disks.length === 0;
     const [earlier, later] = [standing(was, hasPaths), standing(isNew && is ? { ...is, disks: [] } : is, hasPaths)];
-    if (earlier !== later && !mayHaveLeft(say, after, backend)) return became(backend.name, earlier, later);
+    if (earlier !== later && !mayHaveLeft(say, after, backend))
+      return { subject: { backend: backend.id }, words: became(backend.name, earlier, later) };
   }
   return undefined;
 }
@@ -113,29 +134,6 @@ function changedTablets({ before, after }: Step): readonly (readonly [TabletView
     const is = was && Cluster.tabletWithId(after, was.tabletId);
     return was === undefined || is === undefined || is === was ? [] : [[was, is] as const];
   });
-}
-
-function revivedReplica(step: Step): string | undefined {
-  for (const [tablet, now] of changedTablets(step)) {
-    const back = now.replicas.find((row) => isRevived(step, tablet, row));
-    if (back !== undefined) return became(nameOf(step, tablet, back), ABSENT, condition(back));
-  }
-  return undefined;
-}
-
-function changedReplica(
-  step: Step,
-  say: Say,
-  concerns: (was: ReplicaStatusRow, is: ReplicaStatusRow | undefined) => boolean,
-): string | undefined {
-  for (const [tablet, now] of changedTablets(step)) {
-    for (const was of tablet.replicas) {
-      const is = Tablets.rowWithId(now, was.ReplicaId);
-      if (concerns(was, is) && isChanged(step, say, tablet, was, is))
-        return became(nameOf(step, tablet, was), condition(was), condition(is));
-    }
-  }
-  return undefined;
 }
 
 function nameOf({ before }: Step, tablet: TabletView, { BackendId }: ReplicaStatusRow): string {
@@ -204,12 +202,14 @@ function isKept(was: ReplicaStatusRow, is: ReplicaStatusRow | undefined): boolea
 }
 
 /** Of the number that a path has by default. One that was configured is the subject of SL-7. */
-function changedSlots({ before, after, ledger }: Step): string | undefined {
+function changedSlots({ before, after, ledger }: Step): Change | undefined {
   if (Limits.slots(ledger) !== undefined) return undefined;
   const path = before.slots.find(({ BeId, PathHash, TotalSlots }) =>
     after.slots.some((now) => now.BeId === BeId && now.PathHash === PathHash && now.TotalSlots !== TotalSlots),
   );
-  return path && `${Slots.pathName(path)} got another number of slots than its ${path.TotalSlots}`;
+  if (path === undefined) return undefined;
+  const words = `${Slots.pathName(path)} got another number of slots than its ${path.TotalSlots}`;
+  return { subject: { backend: path.BeId, path: path.PathHash }, words };
 }
 
 /** What a client has decided about a table. Loads go on meanwhile, so that its versions may be higher. */

@@ -1,7 +1,17 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, cases, excuses, type Say, type Step, Tablets, Tasks, type Watcher } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  cases,
+  excuses,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+  type Watcher,
+} from '../questions/index.ts';
 import { mayBeUrgentByStatus, partitionOf } from './hinted.ts';
 
 /** Repair tasks that this step has brought, whether they wait still or not. */
@@ -64,7 +74,7 @@ function isAfterItsHint({ ledger, profile }: Step, { Create }: TaskRow, tablet: 
 function judgeLate(say: Say, task: TaskRow, tablet: TabletView): void {
   say.exercised();
   if (task.OrigPrio === 'VERY_HIGH')
-    say.violated(
+    about(say, tablet).violated(
       'urgent after its time',
       `the hint for ${Tablets.describe(tablet)} is over, but its repair was queued as VERY_HIGH`,
     );

@@ -1,7 +1,7 @@
 import type { Profile } from '../../model/profile.ts';
 import type { Overview } from '../../model/views/overview.ts';
 import type { PartitionsMetaRow, StatisticRow } from '../../model/views/replication.ts';
-import { type Say, settleMs } from '../questions/index.ts';
+import { about, type Say, settleMs } from '../questions/index.ts';
 import { judgeRepeatedRepairs } from './sessions/repairs.ts';
 
 /** Judges two successive overviews of a system that others use; there is none before the first. */
@@ -77,7 +77,10 @@ function judgeNeglect(_before: Overview | undefined, { nowMs, neglected }: Overv
     const waitedMs = nowMs - sinceMs;
     if (waitedMs > neglectBoundMs(profile)) {
       const seconds = Math.round(waitedMs / 1000);
-      say.violated('never queued', `tablet ${id} has been unhealthy for ${seconds} s, and no task was made for it`);
+      about(say, { tablet: id }).violated(
+        'never queued',
+        `tablet ${id} has been unhealthy for ${seconds} s, and no task was made for it`,
+      );
     }
   }
 }
@@ -107,7 +110,7 @@ function judgeTurns(_before: Overview | undefined, { streaks }: Overview, say: S
   for (const [tabletId, { backendId, repairs, passedOver }] of streaks ?? []) {
     say.exercised();
     if (passedOver !== undefined)
-      say.violated(
+      about(say, { tablet: tabletId }).violated(
         'never its turn',
         `tablet ${tabletId} was repaired ${repairs} times in a row on backend ${backendId}, while its replica on ${passedOver} stayed behind`,
       );

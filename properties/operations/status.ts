@@ -3,6 +3,7 @@ import type { Command } from '../../model/scenario.ts';
 import { concatMap, surplus } from '../../model/util/lists.ts';
 import { at } from '../../model/util/vector.ts';
 import {
+  about,
   Cluster,
   convention,
   implied,
@@ -133,11 +134,15 @@ function judgeNumbers(step: Step, say: Say): void {
     const shown = own.filter((row) => row.cell('Status') !== 'MISSING').map(shownKey);
     const [absent, extra] = [surplus(records, shown), surplus(shown, records)];
     if (absent.length > 0)
-      say.violated('replica not shown', `${Tablets.describe(tablet)} has ${some(absent)} without a row`);
-    if (extra.length > 0) say.violated('replica invented', `${Tablets.describe(tablet)} does not have ${some(extra)}`);
+      about(say, tablet).violated('replica not shown', `${Tablets.describe(tablet)} has ${some(absent)} without a row`);
+    if (extra.length > 0)
+      about(say, tablet).violated('replica invented', `${Tablets.describe(tablet)} does not have ${some(extra)}`);
     const expected = Math.max(tablet.replicationNum, tablet.replicas.length);
     if (own.length !== expected)
-      say.violated('wrong number of rows', `${Tablets.describe(tablet)} has ${own.length} rows, expected ${expected}`);
+      about(say, tablet).violated(
+        'wrong number of rows',
+        `${Tablets.describe(tablet)} has ${own.length} rows, expected ${expected}`,
+      );
   }
 }
 
@@ -149,7 +154,7 @@ function judgeStatuses(step: Step, say: Say): void {
     const isOk = row.cell('Status') === 'OK';
     const flaw = flawOf(step.before, tablet, row);
     if (isOk && flaw !== undefined && flawOf(step.after, tablet, row) !== undefined)
-      say.violated(
+      about(say, tablet).violated(
         missesOnlyInvisible(step, tablet, row) ? 'shown as OK behind a committed load' : 'shown as OK',
         `replica ${shownKey(row)} is shown as OK, but ${flaw}`,
       );

@@ -1,6 +1,6 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, excuses, type Property, type Say, type Step, Tasks } from '../questions/index.ts';
+import { about, Cluster, convention, excuses, type Property, type Say, type Step, Tasks } from '../questions/index.ts';
 import { isSame, resultsOf, type Shown, shownRows, wholeNumber } from './results.ts';
 
 /** A longer list is cut off, so its length says nothing (statements.md#lists-of-tasks). */
@@ -79,7 +79,7 @@ function judgeBalance(seen: Observation, say: Say, row: Shown): void {
   // The move of a dropped table evens out nothing.
   const move = [...pending, ...running].find(({ TabletId }) => Cluster.tabletWithId(seen, TabletId) !== undefined);
   if (move !== undefined && row.cell('Balanced') === 'true')
-    say.violated(
+    about(say, move).violated(
       'balanced while moving',
       `${name} is called balanced, but tablet ${move.TabletId} is being moved for it`,
       { amongDisks: status === 'INTRA_NODE_TABLET_DISTRIBUTION' },

@@ -6,6 +6,7 @@ import { surplus } from '../../model/util/lists.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -203,11 +204,20 @@ function judgeCells(step: Step, say: Say): void {
 function judgeReplica(say: Say, row: Shown, replica: ReplicaStatusRow): void {
   const name = `replica ${replicaKey(replica)}`;
   if (row.cell('BackendId') !== replica.BackendId)
-    say.violated('wrong backend', `${name} is shown on backend ${row.cell('BackendId')}, not ${replica.BackendId}`);
+    about(say, replica).violated(
+      'wrong backend',
+      `${name} is shown on backend ${row.cell('BackendId')}, not ${replica.BackendId}`,
+    );
   if (wholeNumber(row.cell('Version')) !== replica.Version)
-    say.violated('wrong version', `${name} is shown with version ${row.cell('Version')}, not ${replica.Version}`);
+    about(say, replica).violated(
+      'wrong version',
+      `${name} is shown with version ${row.cell('Version')}, not ${replica.Version}`,
+    );
   if (!states.includes(row.cell('State')) || row.cell('State') !== replica.State)
-    say.violated('wrong state', `${name} is shown with state ${row.cell('State')}, not ${replica.State}`);
+    about(say, replica).violated(
+      'wrong state',
+      `${name} is shown with state ${row.cell('State')}, not ${replica.State}`,
+    );
 }
 
 function judgeDetail({ command, outcome, before, after }: Step, say: Say): void {
@@ -217,26 +227,29 @@ function judgeDetail({ command, outcome, before, after }: Step, say: Say): void 
   say.exercised();
   if (outcome.kind === 'listed') return void judgePlace(say, command, tablet, outcome.results);
   const text = outcome.kind === 'refused' ? `: ${outcome.message}` : '';
-  say.violated('no detail', `${Tablets.describe(tablet)} and its DetailCmd are not shown${text}`);
+  about(say, tablet).violated('no detail', `${Tablets.describe(tablet)} and its DetailCmd are not shown${text}`);
 }
 
 function judgePlace(say: Say, command: ShowTablet, tablet: TabletView, [place, detail]: readonly ResultSet[]): void {
   const [row, ...more] = place === undefined ? [] : shownRows(place);
   if (row === undefined || more.length > 0) {
-    say.violated('not one row', `SHOW TABLET ${tablet.tabletId} shows ${more.length + Number(row !== undefined)} rows`);
+    about(say, tablet).violated(
+      'not one row',
+      `SHOW TABLET ${tablet.tabletId} shows ${more.length + Number(row !== undefined)} rows`,
+    );
     return;
   }
   const { table, partition } = command;
   // A qualified name belongs to another database than the scenario's.
   const tableName = table.slice(table.indexOf('.') + 1);
   if (row.cell('TableName') !== tableName || row.cell('PartitionName') !== partition)
-    say.violated(
+    about(say, tablet).violated(
       'wrong place',
       `${Tablets.describe(tablet)} is shown in ${row.cell('TableName')}.${row.cell('PartitionName')}`,
     );
   if (detail !== undefined) judgeReplicas(say, tablet, shownRows(detail));
   else
-    say.violated(
+    about(say, tablet).violated(
       'no detail',
       `DetailCmd of ${Tablets.describe(tablet)} cannot be run: ${row.cell('DetailCmd').slice(0, 200)}`,
     );
@@ -247,7 +260,7 @@ function judgeReplicas(say: Say, tablet: TabletView, rows: readonly Shown[]): vo
   const shown = rows.map((row) => row.cell('ReplicaId'));
   const wrong = [...surplus(ids, shown), ...surplus(shown, ids)];
   if (wrong.length > 0)
-    say.violated(
+    about(say, tablet).violated(
       'other replicas',
       `DetailCmd of ${Tablets.describe(tablet)} lists ${some(shown)}, expected ${some(ids)}`,
     );
@@ -256,7 +269,10 @@ function judgeReplicas(say: Say, tablet: TabletView, rows: readonly Shown[]): vo
     if (replica === undefined) continue;
     judgeReplica(say, row, replica);
     if (row.cell('IsBad').toLowerCase() !== replica.IsBad.toLowerCase())
-      say.violated('wrong flag', `replica ${replicaKey(replica)} is shown with IsBad ${row.cell('IsBad')}`);
+      about(say, replica).violated(
+        'wrong flag',
+        `replica ${replicaKey(replica)} is shown with IsBad ${row.cell('IsBad')}`,
+      );
   }
 }
 

@@ -2,6 +2,7 @@ import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import type { Property, Say, Step, Watcher } from '../questions/index.ts';
 import {
+  about,
   Cluster,
   declarable,
   declines,
@@ -85,11 +86,14 @@ function judgeRow(say: Say, task: TaskRow): void {
   const hasRun = task.State === 'RUNNING' || Tasks.isFinishedClone(task);
   const absent = hasRun ? setByStart.find(([column, none]) => task[column] === none)?.[0] : undefined;
   if (absent !== undefined)
-    say.violated('no start shown', `the clone of tablet ${task.TabletId} is ${task.State}, but has no ${absent}`);
+    about(say, task).violated(
+      'no start shown',
+      `the clone of tablet ${task.TabletId} is ${task.State}, but has no ${absent}`,
+    );
   for (const [first, second] of order) {
     const [firstMs, secondMs] = [task[first], task[second]];
     if (firstMs === null || secondMs === null || firstMs <= secondMs) continue;
-    say.violated(
+    about(say, task).violated(
       'times out of order',
       `${second} of the task of tablet ${task.TabletId} is ${(firstMs - secondMs) / 1000} s before its ${first}`,
     );
@@ -104,7 +108,7 @@ function showsCounts({ FailedRunning }: TaskRow): boolean {
 function judgeFailedRuns({ before }: Step, say: Say, task: TaskRow): void {
   const was = showsCounts(task) ? undefined : Tasks.sameIn(before.running, task);
   if (was === undefined || !showsCounts(was)) return;
-  say.violated(
+  about(say, task).violated(
     'count below zero',
     `FailedRunning of the task of tablet ${task.TabletId} went from ${was.FailedRunning} to ${task.FailedRunning}`,
   );
@@ -132,9 +136,9 @@ const mayBeUncounted = excuses<[TaskRow, wasHinted: boolean]>({
 function judgeAttempt({ isRunning }: Step, say: Say, task: TaskRow, wasHinted: boolean): void {
   if (declines(say, isRunning && 'the row may have been read in the middle of an attempt')) return;
   const tried = `the task of tablet ${task.TabletId} was visited and has no replica to copy from`;
-  if (task.ErrMsg.trim() === '') say.violated('failure not named', `${tried}, but its ErrMsg is empty`);
+  if (task.ErrMsg.trim() === '') about(say, task).violated('failure not named', `${tried}, but its ErrMsg is empty`);
   if (task.FailedSched === 0 && !mayBeUncounted(say, task, wasHinted))
-    say.violated('failure not counted', `${tried}, but its FailedSched is 0`);
+    about(say, task).violated('failure not counted', `${tried}, but its FailedSched is 0`);
 }
 
 /** Urgent tasks may keep the scheduler from all others, so a visit to any task will do. */
@@ -143,7 +147,7 @@ function judgeQueue({ after, profile, isRunning }: Step, say: Say, idleSinceMs: 
   const overdue = after.pending.find((task) => task.Type === 'REPAIR' && waitedMs(task) > settleMs(profile, 0));
   if (overdue === undefined || after.pending.some(({ LstVisit }) => LstVisit !== null)) return;
   if (declines(say, isRunning && 'tasks of others may keep the scheduler busy')) return;
-  say.violated(
+  about(say, overdue).violated(
     'no visit shown',
     `the task of tablet ${overdue.TabletId} has waited ${waitedMs(overdue) / 1000} s while nothing ran, and no waiting task has a LstVisit`,
   );

@@ -2,6 +2,7 @@ import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -150,7 +151,7 @@ function judgeBirth(step: Step, say: Say, task: TaskRow): void {
   if (mayHaveBeenPutOff(say, step, task) || mayHaveBeenMove(say, step, task, tablet)) return;
   say.exercised();
   if (task.DynmPrio !== 'VERY_HIGH')
-    say.violated(
+    about(say, tablet).violated(
       isUpToScheduler(step, task) ? 'urgency changed by the scheduler' : 'born without urgency',
       `the repair of ${Tablets.describe(tablet)} is hinted, but was queued with ${task.DynmPrio}`,
     );
@@ -185,7 +186,7 @@ function judgeRound(step: Step, say: Say, roundMs: number): void {
     if (isHintInDoubt(say, step, tablet, roundMs)) continue;
     say.exercised();
     if (!busy.has(tablet.tabletId) && !Tasks.isInHand(step.after, tablet.tabletId))
-      say.violated(
+      about(say, tablet).violated(
         'delayed in spite of the hint',
         `${Tablets.describe(tablet)} is hinted and has lost a replica, but a round has passed it by`,
         { checkerMayWait: Limits.mayBeFull(step) },
@@ -225,7 +226,7 @@ function watchFullQueue(): Watcher {
         sinceMs.delete(tablet.tabletId);
       } else if (after.nowMs - (sinceMs.get(tablet.tabletId) ?? after.nowMs) > 2 * profile.checkerIntervalMs) {
         say.exercised();
-        say.violated(
+        about(say, tablet).violated(
           'kept out',
           `${Tablets.describe(tablet)} is hinted and has lost a replica, but gets no task while the queue is full`,
           // A release skips whole rounds while the queue is full.

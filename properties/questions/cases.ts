@@ -23,10 +23,15 @@ export class CaseCounter implements Say {
     this.#say.skipped?.(reason);
   };
 
-  readonly violated: Say['violated'] = (kind, message, facts) => {
+  readonly violated: Say['violated'] = (kind, message, facts, subject) => {
     this.#isViolated = true;
-    this.#say.violated(kind, message, facts);
+    this.#say.violated(kind, message, facts, subject);
   };
+
+  /** Takes back what the case has counted as passed. */
+  discount(reason: string): void {
+    if (this.#times > 0 && !this.#isExcused && !this.#isViolated) this.skipped(reason);
+  }
 
   endCase(): void {
     const times = this.#isExcused && !this.#isViolated ? 0 : this.#times;

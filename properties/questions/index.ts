@@ -29,6 +29,7 @@ export * as Limits from './limits.ts';
 export * as ListedHints from './listedHints.ts';
 export * as Loads from './loads.ts';
 export { isOverlapped } from './loads.ts';
+export { kindsOfLostRows } from './lostRows.ts';
 export { missingFor } from './needs.ts';
 export { isRelease } from './profiles.ts';
 export {
@@ -43,6 +44,7 @@ export {
   type SharedDataProperty,
   type SharedDataStep,
   type Step,
+  type Subject,
   type Suite,
   suites,
   type TabletProperty,
@@ -75,6 +77,7 @@ export { mayTakeNeededData } from './sharedData/storyRestore.ts';
 export { holdsData } from './sharedData/volumeData.ts';
 export * as Slots from './slots.ts';
 export { factsOfStaleMark } from './staleMarks.ts';
+export { about, subjectOfCommand, subjectOfLoad, subjectOfRows, tabletAt, withItsTablets } from './subject.ts';
 export * as Tablets from './tablets.ts';
 export { TaskMap, taskMapsByType } from './taskMap.ts';
 export * as Tasks from './tasks.ts';

@@ -44,8 +44,27 @@ export interface Say {
    * What it promises does not hold. `kind` names the divergence, the same for every instance of one bug.
    *
    * @param facts what tells the causes of this kind apart, where there are several.
+   * @param subject what it is about; `about` makes one from a row. When absent, it is what the command was aimed at if the property
+   *   judges outcomes, and otherwise the cluster as a whole.
    */
-  violated(kind: string, message: string, facts?: Facts): void;
+  violated(kind: string, message: string, facts?: Facts, subject?: Subject): void;
+}
+
+/** What a failure is about. A replica is a tablet and a backend; a task stands for its tablet. */
+export interface Subject {
+  /** The id of a tablet. */
+  readonly tablet?: string;
+  /** The id of a backend. */
+  readonly backend?: string;
+  /** The hash of a storage path of that backend. */
+  readonly path?: string;
+  readonly table?: string;
+  /** The label of a load. */
+  readonly load?: string;
+  /** A snapshot job, by the name of its snapshot. */
+  readonly job?: string;
+  /** The ids of the tablets that a load writes, a query reads or a count includes. Any one of them can make it fail. */
+  readonly tablets?: readonly string[];
 }
 
 /** What a client saw around a failure, in a few words that are the same each time: no ids, no numbers. A known deviation can ask for them. */

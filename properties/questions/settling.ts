@@ -11,6 +11,7 @@ import { declines, excuses } from './excuses.ts';
 import * as Faults from './faults.ts';
 import * as Limits from './limits.ts';
 import type { Say, Step, Watcher } from './property.ts';
+import { about } from './subject.ts';
 import * as Tablets from './tablets.ts';
 import * as Tasks from './tasks.ts';
 import { factsOfUnrepaired } from './unrepaired.ts';
@@ -147,7 +148,7 @@ function judgeTablet(step: Step, say: Say, kind: string, { moves, first }: Quiet
   say.exercised();
   if (Tablets.isHealthy(atRest, step.after)) return;
   const replicas = tablet.replicas.map((row) => replicaText(step.after, row)).join(', ');
-  say.violated(
+  about(say, tablet).violated(
     kind,
     `${Tablets.describe(tablet)} should be healthy by now, but has ${tablet.missing} replicas missing and these: ${replicas}`,
     factsOfUnrepaired(step, tablet),

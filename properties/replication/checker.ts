@@ -5,6 +5,7 @@ import { memoizedLatest } from '../../model/util/memo.ts';
 import { at } from '../../model/util/vector.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -66,7 +67,8 @@ export const checkerProperties: readonly Property[] = [
       say.exercised();
       const seen = new Set<string>();
       for (const { TabletId } of Tasks.openIn(after)) {
-        if (seen.has(TabletId)) say.violated('queued twice', `tablet ${TabletId} has two tasks at once`);
+        if (seen.has(TabletId))
+          about(say, { tablet: TabletId }).violated('queued twice', `tablet ${TabletId} has two tasks at once`);
         seen.add(TabletId);
       }
     },
@@ -138,7 +140,7 @@ function judgeWaiting(step: Step, say: Say, tablet: TabletView, sinceMs: number)
   const isOverdue = waitedMs > queueBoundMs(profile);
   if (hasTask || isOverdue) say.exercised();
   if (!hasTask && isOverdue)
-    say.violated(
+    about(say, tablet).violated(
       'never queued',
       `${Tablets.describe(tablet)} has been unhealthy for ${waitedMs / 1000} s and has no task`,
       factsOfUnrepaired(step, tablet),
@@ -206,7 +208,7 @@ function judgeNewRepair(step: Step, say: Say, task: TaskRow): void {
   if (wasHealthy && mayHaveAiled(say, step, tablet, task)) return;
   say.exercised();
   if (wasHealthy)
-    say.violated(
+    about(say, tablet).violated(
       'healthy tablet queued',
       `${Tablets.describe(tablet)} is healthy, but has a task with status ${task.Status}`,
     );

@@ -1,7 +1,17 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import { countOf } from '../../model/util/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, excuses, Faults, factsOfStaleMark, type Say, type Step, Tablets, Tasks } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  excuses,
+  Faults,
+  factsOfStaleMark,
+  type Say,
+  type Step,
+  Tablets,
+  Tasks,
+} from '../questions/index.ts';
 
 /** Why the scheduler may have left a tablet without a complete replica although it had sound ones. */
 const mayTakeTheLast = excuses<[step: Step, before: TabletView, after: TabletView]>({
@@ -27,13 +37,13 @@ export function judgeLastCopy(step: Step, say: Say, before: TabletView, after: T
   if (sound === 0 || mayTakeTheLast(say, step, before, after)) return;
   say.exercised();
   if (Tablets.completeRows(after).length === 0)
-    say.violated(
+    about(say, after).violated(
       'last copy removed',
       `${Tablets.describe(after)} had ${sound} complete replicas and has none now`,
       factsOfStaleMark(step, after),
     );
   else if (hasLostTheLiving(step, before, after))
-    say.violated(
+    about(say, after).violated(
       'last copy removed',
       `${Tablets.describe(after)} had ${sound} complete replicas on living backends and has none now; the backends of the others are dead`,
     );
@@ -81,7 +91,7 @@ export function judgeNeededCopies(step: Step, say: Say, before: TabletView, afte
   say.exercised();
   const left = Tablets.completeRows(after).length;
   if (left < after.replicationNum && left < complete.filter((row) => isSettledOn(step, row)).length)
-    say.violated(
+    about(say, after).violated(
       'needed copy removed',
       `the complete replica of ${Tablets.describe(after)} on ${Cluster.backendName(step.before, gone.BackendId)} was removed, and ${left} of ${after.replicationNum} are left`,
       factsOfStaleMark(step, after),
@@ -138,7 +148,7 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
   if (removals.length === 0 && removed.length === 0) return;
   say.exercised();
   if (removed.length > removals.length + clonesThatReplace(step, before)) {
-    say.violated(
+    about(say, after).violated(
       'removed without a task',
       `${removed.length} replicas of ${Tablets.describe(after)} are gone, but ${removals.length} tasks removed one`,
     );
@@ -149,7 +159,7 @@ export function judgeRemovals(step: Step, say: Say, before: TabletView, after: T
     removed.length > 0 &&
     after.replicas.length + gone.length - removed.length < Math.min(before.replicationNum, before.replicas.length)
   ) {
-    say.violated(
+    about(say, after).violated(
       removed.every((row) => mayBeGivenUp(step, before, row)) ? 'lost replica removed first' : 'removed below N',
       `${Tablets.describe(after)} has ${after.replicas.length} of ${before.replicationNum} replicas after redundant ones were removed`,
     );

@@ -4,6 +4,7 @@ import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -150,7 +151,10 @@ function judgeBackend(step: Step, say: Say, harm: Harm, backend: BackendView): v
   if (mayBeDead(say, step, harm, name)) return;
   say.exercised();
   if (!alive)
-    say.violated('backend died by itself', `${name} is dead, although nobody has stopped it, or it was started again`);
+    about(say, backend).violated(
+      'backend died by itself',
+      `${name} is dead, although nobody has stopped it, or it was started again`,
+    );
 }
 
 function judgeDisks(
@@ -158,25 +162,28 @@ function judgeDisks(
   say: Say,
   harm: Harm,
   was: BackendView | undefined,
-  { name, disks }: BackendView,
+  { id, name, disks }: BackendView,
 ): void {
   for (const { pathHash, online } of disks) {
     const wentOffline = !online && was?.disks.some((disk) => disk.pathHash === pathHash && disk.online) === true;
     if (wentOffline && !mayShowDamage(say, step, harm, name))
-      say.violated('disk lost by itself', `path ${pathHash} of ${name} is offline, although nobody has harmed it`);
+      about(say, { backend: id, path: pathHash }).violated(
+        'disk lost by itself',
+        `path ${pathHash} of ${name} is offline, although nobody has harmed it`,
+      );
   }
 }
 
 /** Real backends report their disks once a minute. Those that the kit plays do so at once. */
 const REPORTED_MS = 8_000;
 
-function judgeReplacedDisks(step: Step, say: Say, { replacedMs }: Harm, { name, disks }: BackendView): void {
+function judgeReplacedDisks(step: Step, say: Say, { replacedMs }: Harm, { id, name, disks }: BackendView): void {
   const sinceMs = replacedMs.get(name);
   const offline = sinceMs === undefined ? undefined : disks.find(({ online }) => !online);
   if (offline === undefined || hasSpoiledDisk(step.ledger, name)) return;
   const waitedMs = step.after.nowMs - (sinceMs ?? 0);
   if (waitedMs > (step.after.witnessed === undefined ? settleBoundMs(step) : REPORTED_MS))
-    say.violated(
+    about(say, { backend: id, path: offline.pathHash }).violated(
       'disk stays offline',
       `path ${offline.pathHash} of ${name} is offline ${waitedMs / 1000} s after it was replaced`,
     );
@@ -193,7 +200,7 @@ function judgeReplicas(step: Step, say: Say, harm: Harm, was?: TabletView, is?: 
     const isOldMark = step.command.do === 'changeLeader' && step.ledger.residue?.unmarked.has(row.ReplicaId) === true;
     const backend = hasTurnedBad(was, row) && !isOldMark ? Cluster.backendWithId(step.after, row.BackendId) : undefined;
     if (backend !== undefined && !mayBeBad(say, step, is, backend) && !mayShowDamage(say, step, harm, backend.name))
-      say.violated(
+      about(say, { tablet: is.tabletId, backend: backend.id }).violated(
         'replica bad by itself',
         `the replica of ${Tablets.describe(is)} on ${backend.name} is bad, although nobody has harmed it`,
         factsOfStaleMark(step, is),

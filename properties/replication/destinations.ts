@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   excuses,
@@ -72,7 +73,7 @@ function judgeTablet(
 ): void {
   const twice = after.replicas.find((row) => Tablets.rowOn(after, row.BackendId) !== row);
   if (twice !== undefined)
-    say.violated(
+    about(say, after).violated(
       'two replicas on a backend',
       `${Tablets.describe(after)} has two replicas on backend ${twice.BackendId}`,
     );
@@ -86,7 +87,10 @@ function judgeTablet(
       judgeBackend(step, say, after, row);
     if (backend?.freeBytes === 0 && !mayBeChosenFull(say, step, before, fullSinceMs.get(row.BackendId))) {
       const name = Cluster.backendName(step.after, row.BackendId);
-      say.violated('full destination', `a new replica of ${Tablets.describe(after)} is on ${name}, which has no room`);
+      about(say, after).violated(
+        'full destination',
+        `a new replica of ${Tablets.describe(after)} is on ${name}, which has no room`,
+      );
     }
   }
 }
@@ -132,9 +136,12 @@ function judgeBackend(step: Step, say: Say, after: TabletView, row: ReplicaStatu
   const is = Cluster.backendWithId(step.after, row.BackendId);
   const name = Cluster.backendName(step.after, row.BackendId);
   if (was?.alive === false && is?.alive === false)
-    say.violated('dead destination', `a new replica of ${Tablets.describe(after)} is on ${name}, which is dead`);
+    about(say, after).violated(
+      'dead destination',
+      `a new replica of ${Tablets.describe(after)} is on ${name}, which is dead`,
+    );
   if (was?.decommissioned === true && is?.decommissioned === true) {
-    say.violated(
+    about(say, after).violated(
       'decommissioned destination',
       `a new replica of ${Tablets.describe(after)} is on ${name}, which is decommissioned`,
     );
@@ -150,7 +157,7 @@ export const fittingDestinations = whenBytesAreKnown((step, say) => {
     if (tablet === undefined || backend === undefined || Tablets.rowOn(tablet, backend.id) !== undefined) continue;
     const bytes = leastBytesOf(step, tablet);
     if (bytes > backend.freeBytes)
-      say.violated(
+      about(say, tablet).violated(
         'destination too small',
         `${Tablets.describe(tablet)} takes ${bytes} bytes, but is sent to ${backend.name}, which has ${backend.freeBytes} free`,
       );

@@ -10,6 +10,7 @@ import {
 import { replicaStates } from '../../model/replication/decisions/healthFacts.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -95,9 +96,9 @@ function judgeRepair(step: Step, say: Say, task: TaskRow): void {
   const sound = was.replicas.filter(({ Status }) => Status === 'OK').length;
   const queued = `${Tablets.describe(was)} has ${sound} sound of ${was.replicationNum} replicas, and was queued as`;
   if (!statuses.some((status) => status === task.Status))
-    say.violated('wrong status', `${queued} ${task.Status} instead of ${eitherOf(statuses)}`);
+    about(say, task).violated('wrong status', `${queued} ${task.Status} instead of ${eitherOf(statuses)}`);
   else if (!mayBeReranked(task, due) && !priorities.some((priority) => priority === task.OrigPrio))
-    say.violated('wrong priority', `${queued} ${task.OrigPrio} instead of ${eitherOf(priorities)}`);
+    about(say, task).violated('wrong priority', `${queued} ${task.OrigPrio} instead of ${eitherOf(priorities)}`);
 }
 
 /** A removal marks its replica and waits, and then finds one too few. 3.4 takes the mark back when it gives up (scheduler.md#waiting-for-loads). */

@@ -1,5 +1,5 @@
 import type { Recycle } from '../../model/scenario.ts';
-import { type Basis, Cluster, convention, Loads, type Say, type Step, Tablets } from '../questions/index.ts';
+import { about, type Basis, Cluster, convention, Loads, type Say, type Step, Tablets } from '../questions/index.ts';
 
 /** What a drop without FORCE promises, by the kind of failure (statements.md#drops-without-force). */
 export const basisOfSafeDrops: Readonly<Record<string, Basis>> = {
@@ -30,7 +30,7 @@ function judgeOnlyReplicas({ before, outcome, ledger }: Step, say: Say, backend:
     if (tablet.replicationNum > 1 || only === undefined || only.BackendId !== id || others.length > 0) continue;
     say.exercised();
     if (outcome.kind !== 'done') continue;
-    say.violated(
+    about(say, tablet).violated(
       'only replica dropped',
       `${backend} had the only replica of ${Tablets.describe(tablet)}, and was dropped without FORCE`,
       {
@@ -54,12 +54,12 @@ function judgeCommittedLoads({ before, outcome, ledger }: Step, say: Say, { tabl
   say.exercised();
   if (outcome.kind !== 'done') return;
   const message = `${partition ?? table} was dropped without FORCE while ${label} was committed and not visible`;
-  say.violated('dropped under a committed load', message, { isPartition: partition !== undefined });
+  about(say, { table }).violated('dropped under a committed load', message, { isPartition: partition !== undefined });
 }
 
 function judgeRecovery({ before, after }: Step, say: Say): void {
   say.exercised();
   const gone = Cluster.allTablets(before).find(({ tabletId }) => Cluster.tabletWithId(after, tabletId) === undefined);
   if (gone !== undefined)
-    say.violated('not recovered', `${Tablets.describe(gone)} has not come back from the recycle bin`);
+    about(say, gone).violated('not recovered', `${Tablets.describe(gone)} has not come back from the recycle bin`);
 }

@@ -1,6 +1,7 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   adoptedReplicas,
   Cluster,
   cases,
@@ -24,7 +25,7 @@ export function judgeRoom(step: Step, say: Say): void {
     say.exercised();
     const free = freeBackend(step, tablet, task);
     if (free !== undefined && !mayIgnoreRoom(say, step, tablet))
-      say.violated(
+      about(say, tablet).violated(
         'removed though a backend is free',
         `a replica of ${Tablets.describe(tablet)} was removed to make room, but ${free.name} has room and none of the tablet`,
       );

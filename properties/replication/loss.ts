@@ -1,6 +1,7 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { concatMap } from '../../model/util/lists.ts';
 import {
+  about,
   Cluster,
   Faults,
   implied,
@@ -100,7 +101,7 @@ function tell({ after, ledger }: Step, say: Say, { tabletId, backend, replicaId 
   say.exercised();
   const name = Cluster.backendName(after, backend);
   const isMarked = Tablets.rowWithId(Cluster.tabletWithId(after, tabletId), replicaId)?.State === 'DECOMMISSION';
-  say.violated(
+  about(say, { tablet: tabletId, backend }).violated(
     'loss never noticed',
     `${ledger.residue?.lostVersions.has(replicaId) ? 'the newest version' : 'the data'} of tablet ${tabletId} on ${name} is gone, but its replica is still shown as OK`,
     { ...Faults.factsOfLoss(ledger, [replicaId]), ...(isMarked && { markedForRemoval: true }) },

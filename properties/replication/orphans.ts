@@ -1,6 +1,16 @@
 import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
-import { Cluster, Faults, type Step, Tablets, type Watcher, witnessing } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  Faults,
+  mayHaveAdopted,
+  type Step,
+  Tablets,
+  Tasks,
+  type Watcher,
+  witnessing,
+} from '../questions/index.ts';
 
 /** Played backends report every second, and the next report has such a copy dropped. The rest is for a busy machine. */
 const DROPPED_MS = 10_000;
@@ -17,14 +27,19 @@ export function orphans(): Watcher {
   const open = new Map<string, Orphan>();
   return witnessing({
     look: (soFar, step, say) => {
-      for (const orphan of removedIn(step)) open.set(pairKey(orphan.tabletId, orphan.backendId), orphan);
+      const again = [...open.values()].filter((each) => mayBeRemovedAgain(step, each));
+      for (const orphan of [...again, ...removedIn(step)])
+        open.set(pairKey(orphan.tabletId, orphan.backendId), { ...orphan, sinceMs: step.after.nowMs });
       for (const [key, orphan] of open) {
         const { tabletId, backendId, sinceMs } = orphan;
         const [isKept, keptMs] = [soFar.keepers(tabletId, 1).includes(backendId), step.after.nowMs - sinceMs];
         if (!isKept || mayStay(step, orphan)) open.delete(key);
         else if (keptMs > DROPPED_MS) {
           const copy = `${Cluster.backendName(step.after, backendId)} still has its copy of tablet ${tabletId}`;
-          say.violated('removed replica keeps its data', `${copy}, ${Math.floor(keptMs / 1000)} s after its removal`);
+          about(say, { tablet: tabletId, backend: backendId }).violated(
+            'removed replica keeps its data',
+            `${copy}, ${Math.floor(keptMs / 1000)} s after its removal`,
+          );
         }
       }
     },
@@ -40,6 +55,15 @@ function removedIn({ before, after, ledger }: Step): readonly Orphan[] {
       .filter(({ BackendId }) => !Faults.mayBeLost(ledger, was, Cluster.backendName(before, BackendId)))
       .map(({ BackendId: backendId }) => ({ tabletId: was.tabletId, backendId, sinceMs: after.nowMs }));
   });
+}
+
+/** A report may have added the copy to the catalog again, and a task removed it a second time, within one wait (clones.md#tablet-reports). */
+function mayBeRemovedAgain(step: Step, { tabletId }: Orphan): boolean {
+  const was = Cluster.tabletWithId(step.before, tabletId);
+  const removals = Tasks.endedFor(step.after, tabletId).filter(
+    (task) => task.State === 'FINISHED' && Tasks.removesReplica(task),
+  );
+  return was !== undefined && removals.length > 0 && mayHaveAdopted(step, was);
 }
 
 /** Whether the copy is needed again, cannot be dropped, or may be gone without anybody's order. A clone that hangs keeps its tablet. */

@@ -2,6 +2,7 @@ import type { BackendView, Observation, TabletView } from '../../adapters/adapte
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import { FEW_VERSIONS } from '../clones/lagging.ts';
 import {
+  about,
   Cluster,
   declines,
   excuses,
@@ -58,7 +59,10 @@ function watchDeadEnds(): Watcher {
       if (deadMs <= graceMs(step, task)) continue;
       say.exercised();
       const backend = `${Cluster.backendName(after, task.DestBe)}, which had been dead for ${Math.floor(deadMs / 1000)} s`;
-      say.violated('clone to a dead backend', `a repair of tablet ${task.TabletId} was sent to ${backend}`);
+      about(say, task).violated(
+        'clone to a dead backend',
+        `a repair of tablet ${task.TabletId} was sent to ${backend}`,
+      );
     }
     for (const { id, name, alive } of after.backends) {
       if (alive || !ledger.crashed.has(name)) deadSinceMs.delete(id);
@@ -160,12 +164,12 @@ function judgeTablet(step: Step, say: Say, tablet: TabletView, stillMs: number):
   say.exercised();
   const still = `${[...step.ledger.crashed].join(' and ')} stayed dead, and nothing was cloned for ${Math.floor(stillMs / 1000)} s`;
   if (spare !== undefined)
-    say.violated(
+    about(say, tablet).violated(
       'lost replica not replaced',
       `${Tablets.describe(tablet)} has ${usable.length} of ${tablet.replicationNum} replicas left, and ${spare.name} could take another: ${still}`,
     );
   else if (behind !== undefined)
-    say.violated(
+    about(say, tablet).violated(
       'lagging replica not repaired',
       `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, behind.BackendId)} is at version ${behind.Version} of ${tablet.visibleVersion}, and could catch up: ${still}`,
       { aLivingBackendCannotTakeTheLostOne: isShort && livingIn(after) > usable.length },

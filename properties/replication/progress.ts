@@ -1,6 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   declines,
@@ -106,10 +107,10 @@ function tellVain({ after }: Step, say: Say, tablet: TabletView, { DestBe, Visib
   );
   const name = Cluster.backendName(after, DestBe);
   const repeated = `the replica of ${Tablets.describe(tablet)} on ${name} was repaired more than ${VAIN_REPAIRS} times for version ${VisibleVer}`;
-  if (neglected === undefined) say.violated('repaired in vain', repeated);
+  if (neglected === undefined) about(say, tablet).violated('repaired in vain', repeated);
   else {
     const other = Cluster.backendName(after, neglected.BackendId);
-    say.violated('another one neglected', `${repeated}, while the one on ${other} stays behind`);
+    about(say, tablet).violated('another one neglected', `${repeated}, while the one on ${other} stays behind`);
   }
 }
 
@@ -159,7 +160,7 @@ function judgeTurns({ after }: Step, say: Say, tablet: TabletView, row: ReplicaS
   say.exercised();
   if (times <= VAIN_REPAIRS) return;
   const name = Cluster.backendName(after, row.BackendId);
-  say.violated(
+  about(say, tablet).violated(
     'never its turn',
     `${Tablets.describe(tablet)} was repaired ${times} times, but never its replica on ${name}, which stays at version ${row.Version}`,
   );

@@ -1,6 +1,6 @@
 import type { Sighting } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../questions/index.ts';
+import { about, Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../questions/index.ts';
 
 /** In real time played backends report every second, and the rest is for a busy machine. A stepped leader asks each in turn, after 5 s. */
 const reportedMs = { running: 5_000, stepped: 6_000 };
@@ -37,7 +37,11 @@ function isSettled(step: Step, say: Say, { tabletId, backendId, version }: Recov
   if (Tablets.isBad(row) && after.nowMs < dueMs) return false;
   say.exercised();
   const replica = `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, backendId)}`;
-  if (Tablets.isBad(row)) say.violated('replica stays bad', `${replica} is whole again, but stays bad`);
+  if (Tablets.isBad(row))
+    about(say, { tablet: tabletId, backend: backendId }).violated(
+      'replica stays bad',
+      `${replica} is whole again, but stays bad`,
+    );
   return true;
 }
 

@@ -1,7 +1,17 @@
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
-import { Cluster, Faults, Limits, Loads, type Say, type Step, Tablets, type Watcher } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  Faults,
+  Limits,
+  Loads,
+  type Say,
+  type Step,
+  Tablets,
+  type Watcher,
+} from '../questions/index.ts';
 
 /** In a longer step a frontend may have made load statistics that no observation shows. */
 const LONGEST_MS = 20_000;
@@ -44,7 +54,7 @@ function judgeRelief({ before, after }: Step, say: Say, was: TabletView, is: Tab
   );
   if (heavier === undefined) return;
   const [name, other] = [chosen, heavier].map(({ BackendId }) => Cluster.backendName(before, BackendId));
-  say.violated(
+  about(say, was).violated(
     'less loaded backend relieved',
     `of ${Tablets.describe(was)} the replica on ${name} goes, although ${other} has the higher load score`,
   );

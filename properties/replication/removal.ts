@@ -3,6 +3,7 @@ import { memoizedLatest } from '../../model/util/memo.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -148,7 +149,7 @@ function judgeChoice(step: Step, say: Say, before: TabletView, after: TabletView
     if (declines(say, was === is ? undefined : 'another replica has changed meanwhile')) continue;
     say.exercised();
     if (was + 1 <= rank)
-      say.violated(
+      about(say, after).violated(
         'better replica removed',
         `of ${Tablets.describe(after)} the replica on ${name} went, while the one on ${Cluster.backendName(step.after, other.BackendId)} is less useful`,
       );
@@ -165,7 +166,7 @@ function judgeLoads(step: Step, say: Say, before: TabletView, after: TabletView)
     if (load === undefined) continue;
     say.exercised();
     if (!Tablets.has(after, row.ReplicaId))
-      say.violated(
+      about(say, after).violated(
         'removed under a load',
         `the replica of ${Tablets.describe(after)} on ${Cluster.backendName(step.before, row.BackendId)} went while ${load[0]} was writing to it`,
       );
@@ -231,7 +232,7 @@ function judgeNumber({ before }: Step, say: Say, tablet: TabletView, finished: n
     at(before.tablets, tablet.index)?.replicas.length ?? 0,
   );
   if (finished > 2 * records + 2)
-    say.violated(
+    about(say, tablet).violated(
       'cloned again and again',
       `${Tablets.describe(tablet)} was cloned ${finished} times although nothing happened to it`,
     );

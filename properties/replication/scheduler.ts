@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -143,7 +144,10 @@ export const schedulerProperties: readonly Property[] = [
       for (const task of clonesIn(step)) {
         say.exercised();
         if (task.SrcBe === task.DestBe && !Tasks.staysOnBackend(task))
-          say.violated('self-clone', `the clone of tablet ${task.TabletId} runs from backend ${task.SrcBe} to itself`);
+          about(say, task).violated(
+            'self-clone',
+            `the clone of tablet ${task.TabletId} runs from backend ${task.SrcBe} to itself`,
+          );
       }
     },
   },
@@ -236,15 +240,21 @@ function judgeTaskLists(step: Step, say: Say): void {
   for (const extra of scheduled.filter((id) => !listed.has(id) && id !== '-1' && !Tasks.isInHand(step.after, id))) {
     const isDropped = step.isReal === true && Cluster.tabletWithId(step.after, extra) === undefined;
     const kind = isDropped ? 'id of a dropped tablet' : 'id without a task';
-    say.violated(kind, `tablet ${extra} is held as scheduled, but no task of it waits or runs`);
+    about(say, { tablet: extra }).violated(
+      kind,
+      `tablet ${extra} is held as scheduled, but no task of it waits or runs`,
+    );
   }
   const absent = [...listed].find((id) => !scheduled.includes(id));
   if (absent !== undefined)
-    say.violated('task without an id', `tablet ${absent} has a task, but is not held as scheduled`);
+    about(say, { tablet: absent }).violated(
+      'task without an id',
+      `tablet ${absent} has a task, but is not held as scheduled`,
+    );
   const misplaced =
     pending.find((task) => task.State !== 'PENDING') ?? running.find((task) => task.State !== 'RUNNING');
   if (misplaced !== undefined)
-    say.violated(
+    about(say, misplaced).violated(
       'state in the wrong list',
       `the task of tablet ${misplaced.TabletId} is listed with state ${misplaced.State}`,
     );
@@ -275,7 +285,7 @@ function watchTaskStates(): Watcher {
 function judgeNewState(say: Say, task: TaskRow, was: string | undefined): void {
   say.exercised();
   if (was === 'RUNNING' && task.State === 'PENDING')
-    say.violated('back to waiting', `the task of tablet ${task.TabletId} ran and waits again`);
+    about(say, task).violated('back to waiting', `the task of tablet ${task.TabletId} ran and waits again`);
 }
 
 function isEnded(state: string): boolean {
@@ -285,7 +295,7 @@ function isEnded(state: string): boolean {
 function judgeRevival(say: Say, task: TaskRow, was: TaskRow): void {
   if (mayHaveSuccessor(say, was)) return;
   say.exercised();
-  say.violated(
+  about(say, task).violated(
     'ended task revived',
     `the task of tablet ${task.TabletId} had ended ${was.State} and is ${task.State} now`,
   );
@@ -302,7 +312,7 @@ function judgeTimeout(step: Step, say: Say): void {
     const timeoutMs = Limits.timeoutMsOf(step, task);
     const ranMs = step.after.nowMs - (task.LstSched ?? step.after.nowMs);
     if (ranMs > timeoutMs + 2 * step.profile.schedulerIntervalMs) {
-      say.violated(
+      about(say, task).violated(
         ranMs > timeoutMs + Limits.longestRoundMs(step) ? 'never times out' : 'times out late',
         `the clone of tablet ${task.TabletId} runs for ${ranMs / 1000} s with a timeout of ${timeoutMs / 1000} s`,
       );
@@ -318,7 +328,7 @@ function judgeTimedOut(step: Step, say: Say, task: TaskRow): void {
   const ranMs = task.Finished - task.LstSched;
   const timeoutMs = timeoutOf(step, task);
   if (ranMs < timeoutMs)
-    say.violated(
+    about(say, task).violated(
       'times out early',
       `the clone of tablet ${task.TabletId} was given up after ${ranMs / 1000} s with a timeout of ${timeoutMs / 1000} s`,
     );
@@ -348,13 +358,13 @@ function judgeSource(step: Step, say: Say, task: TaskRow): void {
   say.exercised();
   const rows = [was, is].filter((row) => row !== undefined);
   if (!rows.some((row) => Tablets.isComplete(row, task.VisibleVer)))
-    say.violated(
+    about(say, after).violated(
       rows.some((row) => Tablets.holds(row, task.VisibleVer)) ? 'source behind a committed load' : 'unfit source',
       `the clone of ${Tablets.describe(after)} copies from backend ${task.SrcBe}, ${is !== undefined && Tablets.isBad(is) ? 'whose replica is bad' : `which is not complete for version ${task.VisibleVer}`}`,
     );
   const wasDead = Cluster.backendWithId(step.before, task.SrcBe)?.alive === false;
   if (wasDead && Cluster.backendWithId(step.after, task.SrcBe)?.alive === false)
-    say.violated(
+    about(say, after).violated(
       'dead source',
       `the clone of ${Tablets.describe(after)} copies from backend ${task.SrcBe}, which is dead`,
       { isMove: task.Type === 'BALANCE' },

@@ -1,5 +1,5 @@
 import type { TaskRow } from '../../model/views/replication.ts';
-import { Cluster, convention, type Property, type Say, type Step, Tablets, Tasks } from '../questions/index.ts';
+import { about, Cluster, convention, type Property, type Say, type Step, Tablets, Tasks } from '../questions/index.ts';
 
 /** What may be repaired while the schema of a table changes (R09; scheduler.md#outdated-tasks). */
 export const schemaChangeProperties: readonly Property[] = [
@@ -26,7 +26,7 @@ function judgeDuringChange(step: Step, say: Say, task: TaskRow): void {
   if (!isDuringChange) return;
   say.exercised();
   if (task.Type === 'BALANCE' || task.Status !== 'VERSION_INCOMPLETE')
-    say.violated(
+    about(say, tablet).violated(
       'repaired during a schema change',
       `the schema of ${tablet.table} changes, but a clone of ${Tablets.describe(tablet)} was started (${task.Type}, ${task.Status})`,
     );

@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   cases,
   convention,
   excuses,
@@ -136,7 +137,7 @@ function judgeRivals(
       say.exercised();
       const kind = isUnfair(waiting, [rival, was]);
       if (kind !== undefined)
-        say.violated(
+        about(say, waiting.tablet).violated(
           kind,
           `the repair of ${Tablets.describe(waiting.tablet)} (${waiting.task.DynmPrio}) waits for backend ${waiting.destination.is.BeId}, ` +
             `whose slot went to tablet ${rival.TabletId} (${rival.DynmPrio})`,

@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import { at } from '../../model/util/vector.ts';
 import {
+  about,
   Cluster,
   cases,
   declarable,
@@ -118,7 +119,7 @@ function hasOnlySoundReplicas(step: Step, tablet: TabletView): boolean {
 
 function tell(step: Step, say: Say, tablet: TabletView, waitedMs: number): void {
   say.exercised();
-  say.violated(
+  about(say, tablet).violated(
     'waits for ever newer loads',
     `${Tablets.describe(tablet)} has had ${tablet.replicas.length} complete replicas for ${tablet.replicationNum} for ${Math.round(waitedMs / 1000)} s. ` +
       'Every load that was open at first has long ended, but no replica has gone',

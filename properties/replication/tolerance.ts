@@ -1,6 +1,7 @@
 import type { Command } from '../../model/scenario.ts';
 import type { TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   declarable,
@@ -115,7 +116,7 @@ function judgeSilence(step: Step, say: Say, { backend, sinceMs, tabletIds }: Sil
   );
   if (early === undefined) return;
   const tolerated = `${Limits.toleranceMs(step.ledger, profile) / 1000} s are tolerated`;
-  say.violated(
+  about(say, early).violated(
     'replaced too soon',
     `tablet ${early.TabletId} was queued for a new replica within ${Math.ceil(silentMs(early) / 1000)} s of the crash of ${backend}, but ${tolerated}`,
   );

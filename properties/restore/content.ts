@@ -1,5 +1,6 @@
 import type { CatalogView, SharedTableView } from '../../model/views/sharedData.ts';
 import {
+  about,
   excuses,
   implied,
   Restores,
@@ -181,7 +182,10 @@ function judgeLost(step: SharedDataStep, say: Say): void {
   if (command.do !== 'writeTable' || outcome.kind !== 'loaded' || outcome.status !== 'VISIBLE') return;
   const written = tableNamed(after.catalog, command.table);
   if (written?.loads?.includes(command.load) === false)
-    say.violated('rows lost', `${command.load} was answered as visible after a restore, but ${command.table} lacks it`);
+    about(say, { load: command.load, table: command.table }).violated(
+      'rows lost',
+      `${command.load} was answered as visible after a restore, but ${command.table} lacks it`,
+    );
 }
 
 function rowKind(message: string): string {
@@ -227,7 +231,7 @@ function judgeWaiting(step: SharedDataStep, say: Say, waiting: Map<string, strin
     if (table?.loads === undefined) say.skipped?.('the table is gone or cannot be read');
     else say.exercised();
     if (isMissing)
-      say.violated(
+      about(say, { load, table: table.name }).violated(
         'committed load lost',
         `${load} was committed into ${table.name} at the capture, but is not visible`,
       );

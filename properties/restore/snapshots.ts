@@ -1,5 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   cases,
   convention,
   excuses,
@@ -101,9 +102,15 @@ function judgeKept(step: SharedDataStep, say: Say, ended: Ended, row: ClusterSna
   const { after, story } = step;
   const { state } = Restores.agreedAutomation(ended.moments.map(({ automation }) => automation));
   if (row.STATE !== 'FINISHED')
-    say.violated('restored snapshot not kept', `${Jobs.describe(row)} was restored from, and is ${row.STATE} now`);
+    about(say, row).violated(
+      'restored snapshot not kept',
+      `${Jobs.describe(row)} was restored from, and is ${row.STATE} now`,
+    );
   else if (state === 'on' && Jobs.listed(after, ended.source) === undefined)
-    say.violated('restored snapshot not listed', `${Jobs.describe(row)} was restored from, but is not listed`);
+    about(say, row).violated(
+      'restored snapshot not listed',
+      `${Jobs.describe(row)} was restored from, but is not listed`,
+    );
   judgeOtherJobs(step, say, ended);
   const folders = after.bucket.folders.filter((folder) => folder.name === ended.source);
   if (!story.damaged.has(ended.source) && !folders.some(Folders.isRestorable))
@@ -116,7 +123,7 @@ function judgeOtherJobs({ after, story }: SharedDataStep, say: Say, { source, mo
     if (is.SNAPSHOT_NAME === source || Jobs.isNameRepeated(story, is.SNAPSHOT_NAME)) continue;
     const was = moments.map(({ jobs }) => jobs.find((row) => row.SNAPSHOT_NAME === is.SNAPSHOT_NAME));
     if (!was.some((row) => row === undefined || Jobs.reachable[row.STATE].includes(is.STATE)))
-      say.violated(
+      about(say, is).violated(
         'other job changed',
         `${Jobs.describe(is)} was ${was[0]?.STATE} at the capture and is ${is.STATE} now`,
       );
@@ -130,7 +137,8 @@ function judgeOff(step: SharedDataStep, say: Say): void {
   if (!waitsWhileOff || !after.isUp || isUnsettled(say, step)) return;
   const known = new Set(before.jobs.map((row) => row.JOB_ID));
   const job = after.jobs.find((row) => !known.has(row.JOB_ID));
-  if (job !== undefined) say.violated('ON after a restore', `${Jobs.describe(job)} was created, but OFF was restored`);
+  if (job !== undefined)
+    about(say, job).violated('ON after a restore', `${Jobs.describe(job)} was created, but OFF was restored`);
 }
 
 /** A restored cluster as far as nothing but its snapshot and the file decide about it. */

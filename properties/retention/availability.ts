@@ -1,4 +1,5 @@
 import {
+  about,
   convention,
   declarable,
   excuses,
@@ -183,13 +184,20 @@ function judgeListing(step: SharedDataStep, say: Say): void {
   for (const { SNAPSHOT_NAME: name } of after.snapshots) {
     say.exercised();
     const row = Jobs.named(after, name);
-    if (row === undefined) say.violated('listed without a job', `${name} is listed, but has no job`);
+    if (row === undefined)
+      about(say, { job: name }).violated('listed without a job', `${name} is listed, but has no job`);
     else if (row.STATE !== 'FINISHED' && row.STATE !== 'EXPIRED')
-      say.violated('listed though not there', `${name} is listed, but ${Jobs.describe(row)} is ${row.STATE}`);
+      about(say, row).violated(
+        'listed though not there',
+        `${name} is listed, but ${Jobs.describe(row)} is ${row.STATE}`,
+      );
   }
   const newest = Jobs.newestFinished(step, after);
   if (newest === undefined || isGivenUp(step, newest)) return;
   say.exercised();
   if (Jobs.listed(after, newest.SNAPSHOT_NAME) === undefined)
-    say.violated('newest not listed', `${Jobs.describe(newest)} is FINISHED, but not in cluster_snapshots`);
+    about(say, newest).violated(
+      'newest not listed',
+      `${Jobs.describe(newest)} is FINISHED, but not in cluster_snapshots`,
+    );
 }

@@ -1,4 +1,4 @@
-import { cases, Folders, Restores, type Say, type SharedDataStep } from '../questions/index.ts';
+import { about, cases, Folders, Restores, type Say, type SharedDataStep } from '../questions/index.ts';
 
 /** StarRocks looks at its recycle bin every 30 s, and needs a round for each of database, table and partition, and for each deletion. */
 const ERASING_MS = 300_000;
@@ -46,7 +46,7 @@ export class Erasure {
     this.#dropped.delete(path);
     say.exercised();
     if ([...after.bucket.data.keys()].some((key) => Folders.normalised(key).startsWith(`${Folders.normalised(path)}/`)))
-      say.violated(
+      about(say, { table: name }).violated(
         'garbage kept',
         `${name} was dropped, and neither the recycle bin nor a snapshot needs it, but its objects stay`,
       );

@@ -1,5 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   Clock,
   convention,
   excuses,
@@ -81,7 +82,10 @@ function judgeErasure(step: SharedDataStep, say: Say, { dropped, started }: Time
     if (droppedMs === undefined || droppedMs >= boundaryMs) continue;
     say.exercised();
     if (after.catalog.recycled.includes(name))
-      say.violated('garbage kept', `${name} was dropped before every snapshot that anyone needs, but cannot be erased`);
+      about(say, { table: name }).violated(
+        'garbage kept',
+        `${name} was dropped before every snapshot that anyone needs, but cannot be erased`,
+      );
   }
 }
 

@@ -1,6 +1,7 @@
 import { memoized } from '../../model/util/memo.ts';
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
+  about,
   type Capture,
   cases,
   excuses,
@@ -89,7 +90,7 @@ function judgeLiveVersions(step: SharedDataStep, say: Say): void {
       if (mayDeleteLiveData(say, step)) continue;
       say.exercised();
       if (!keys.some((key) => after.bucket.data.has(key)))
-        say.violated(
+        about(say, { job: name, table: table.name }).violated(
           'needed data deleted',
           `${name} is live and holds ${table.name} at version ${table.visibleVersion}, which is gone`,
         );
@@ -121,9 +122,12 @@ function judgeTable(step: SharedDataStep, say: Say, name: string, capture: Captu
   say.exercised();
   const moments = Restores.momentsOf(capture);
   if (isInAll(moments, table) && hasLostAll(step, moments, table))
-    say.violated('needed data deleted', `${name} is live and needs ${table.name}, but all objects of that are gone`);
+    about(say, { job: name, table: table.name }).violated(
+      'needed data deleted',
+      `${name} is live and needs ${table.name}, but all objects of that are gone`,
+    );
   else if (moments !== capture.moments && hasLostAll(step, capture.moments, table))
-    say.violated(
+    about(say, { job: name, table: table.name }).violated(
       'captured late',
       `all objects that ${table.name} had when the job of ${name} left INITIALIZING are gone`,
     );

@@ -1,5 +1,5 @@
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
-import { excuses, implied, type Property, type Say, Slots, type Step, Tasks } from '../questions/index.ts';
+import { about, excuses, implied, type Property, type Say, Slots, type Step, Tasks } from '../questions/index.ts';
 
 /** What purging the queue does to slots (R29; scheduler.md#purging-the-queue). */
 export const purgeProperties: readonly Property[] = [
@@ -35,7 +35,7 @@ function judgePurge(step: Step, say: Say): void {
     if (used === 0 || isOlderFault(say, was, used)) continue;
     say.exercised();
     if (path.AvailSlots <= path.TotalSlots - used) continue;
-    say.violated(
+    about(say, path).violated(
       Slots.kindOn(step, path, 'slot in use freed'),
       `the waiting task of tablet ${purged.TabletId} was purged, and now ${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free while ${used} clones use it`,
     );

@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   declarable,
@@ -88,7 +89,7 @@ function judgeFailedAttempts(step: Step, say: Say): void {
     say.exercised();
     const used = usedSlots(step, path);
     if (path.AvailSlots < path.TotalSlots - used)
-      say.violated(
+      about(say, path).violated(
         Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : 'slot lost in an attempt',
         `${Slots.pathName(path)} has ${path.AvailSlots} of ${path.TotalSlots} slots free with ${used} clones, after a task could not be scheduled`,
         Slots.factsOf(step, path),
@@ -126,14 +127,14 @@ function judgeConfigured(step: Step, say: Say, isEarly: boolean): void {
   for (const path of after.slots) {
     say.exercised();
     if (path.TotalSlots < configured)
-      say.violated(
+      about(say, path).violated(
         isEarly ? 'slots changed late' : 'slots not raised',
         `${Slots.pathName(path)} has ${path.TotalSlots} slots, but ${configured} are configured`,
         Slots.factsOf(step, path),
       );
     // A path on which more clones still run shows the new total too, with fewer than no free slots.
     if (path.TotalSlots > configured)
-      say.violated(
+      about(say, path).violated(
         isEarly ? 'slots changed late' : 'more slots than configured',
         `${Slots.pathName(path)} has ${path.TotalSlots} slots, but only ${configured} are configured`,
         Slots.factsOf(step, path),
@@ -158,7 +159,7 @@ function judgeFullPaths(step: Step, say: Say): void {
     say.exercised();
     // Clones that ran through the whole step were running when the newer one started.
     if (own.length > older.length)
-      say.violated(
+      about(say, path).violated(
         Slots.kindOn(step, path, 'started above the limit'),
         `${Slots.pathName(path)} has ${path.TotalSlots} slots, ${older.length} clones ran, and another one started`,
       );
@@ -174,7 +175,10 @@ function judgeKept({ before, after }: Step, say: Say): void {
   for (const task of before.running) {
     say.exercised();
     if (Tasks.sameIn(after.running, task) === undefined)
-      say.violated('clone ended', `the clone of tablet ${task.TabletId} ended when the number of slots was changed`);
+      about(say, task).violated(
+        'clone ended',
+        `the clone of tablet ${task.TabletId} ended when the number of slots was changed`,
+      );
   }
 }
 
@@ -191,13 +195,16 @@ function judgeFormerPaths(step: Step, say: Say): void {
     (path) => !hasPath(before, path) && !hasPath(after, path) && before.slots.some((was) => isSamePath(was, path)),
   );
   if (stray !== undefined)
-    say.violated('slots of what is gone', `path ${stray.PathHash} of backend ${stray.BeId} is gone, but has slots`);
+    about(say, stray).violated(
+      'slots of what is gone',
+      `path ${stray.PathHash} of backend ${stray.BeId} is gone, but has slots`,
+    );
 }
 
 function judgeNewPaths(step: Step, say: Say): void {
   for (const path of pathsAddedIn(step)) {
     if (path.AvailSlots < path.TotalSlots - usedSlots(step, path))
-      say.violated(
+      about(say, path).violated(
         'new path not free',
         `${Slots.pathName(path)} has just come, but has ${path.AvailSlots} of ${path.TotalSlots} slots free`,
       );

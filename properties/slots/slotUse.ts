@@ -1,6 +1,7 @@
 import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import { judgeWaitingMove } from '../balancing/waitingMoves.ts';
 import {
+  about,
   cases,
   convention,
   declarable,
@@ -97,7 +98,7 @@ function judgeWaiting(step: Step, say: Say, waiting: Slots.WaitingRepair, kind: 
   say.exercised();
   const { tablet, destination, sources } = waiting;
   if (Slots.areFree(destination) && sources.some(Slots.areFree) && !mayLackRound(say, step))
-    say.violated(
+    about(say, tablet).violated(
       kind,
       `the repair of ${Tablets.describe(tablet)} waits, although backend ${destination.is.BeId} and a source have free slots`,
     );
@@ -121,7 +122,10 @@ function judgeRepairSlots(step: Step, say: Say, path: SlotsRow, moves: readonly 
   const own = moves.filter((task) => Slots.areUsedBy(task, path)).length;
   const repairs = Slots.takersOf(path, step.after.running, step).length;
   if (own > 0 && path.AvailSlots < path.TotalSlots - repairs)
-    say.violated('repair slot taken', `${own} moves use path ${path.PathHash}, and a slot for repairs is gone`);
+    about(say, path).violated(
+      'repair slot taken',
+      `${own} moves use path ${path.PathHash}, and a slot for repairs is gone`,
+    );
 }
 
 /** This needs no list of slots, which says nothing about a path that the clones of others use as well. */

@@ -1,5 +1,6 @@
 import type { SlotsRow } from '../../model/views/replication.ts';
 import {
+  about,
   cases,
   excuses,
   implied,
@@ -73,7 +74,7 @@ const mayRunMore = excuses<[Step]>({ 'the number of slots was just lowered': are
 
 function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
   if (used > path.TotalSlots && !mayRunMore(say, step))
-    say.violated(
+    about(say, path).violated(
       Slots.kindOn(step, path, 'too many clones'),
       `${used} clones use ${Slots.pathName(path)}, which has ${path.TotalSlots} slots`,
     );
@@ -84,7 +85,7 @@ function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
   // Where more clones run than a lowered number allows, the free slots may be shown as none.
   const addsUp = path.AvailSlots === free || (path.AvailSlots === 0 && free < 0 && areLowered(step));
   if (addsUp) return;
-  say.violated(
+  about(say, path).violated(
     Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),
     `${Slots.pathName(path)}: ${path.TotalSlots} slots, ${used} clones, but ${path.AvailSlots} free`,
     Slots.factsOf(step, path),
@@ -106,7 +107,7 @@ function judgeEnds(step: Step, say: Say): void {
       }
       say.exercised();
       if (path.AvailSlots >= path.TotalSlots)
-        say.violated(
+        about(say, path).violated(
           Slots.kindOn(step, path, `no slot at the ${end}`),
           `the clone of tablet ${task.TabletId} occupies no slot at its ${end}, backend ${path.BeId}`,
         );
@@ -121,7 +122,7 @@ function judgeIdle(step: Step, say: Say): void {
   say.exercised();
   for (const held of step.after.slots) {
     if (held.AvailSlots === held.TotalSlots) continue;
-    say.violated(
+    about(say, held).violated(
       Slots.areTakenByMoves(step, held, 0) ? Slots.takenByMoves : 'slot not released',
       `no repair runs, but ${Slots.pathName(held)} has ${held.AvailSlots} of ${held.TotalSlots} slots free`,
       Slots.factsOf(step, held),

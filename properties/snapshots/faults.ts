@@ -1,6 +1,7 @@
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   declarable,
   excuses,
   Folders,
@@ -121,7 +122,7 @@ function judgeSame(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow, k
     const is = Folders.withIdentity(after, key);
     say.exercised();
     if (is === undefined || Folders.contentOf(is) !== Folders.contentOf(was))
-      say.violated(
+      about(say, row).violated(
         kind,
         `${Jobs.describe(row)} has been FINISHED all the time, but the files of its folder have changed`,
       );
@@ -148,7 +149,10 @@ function judgeDeletion(step: SharedDataStep, say: Say): void {
   if (going.length === 0 || mayChangeFolders(say, step)) return;
   say.exercised();
   for (const { name } of going.filter((folder) => isLive(step, folder) || isOthers(step, folder)))
-    say.violated('another folder touched', `files of ${name} were deleted together with those of another snapshot`);
+    about(say, { job: name }).violated(
+      'another folder touched',
+      `files of ${name} were deleted together with those of another snapshot`,
+    );
   judgeObjects(step, say);
   say.endCase?.();
   if (step.after.isUp) judgeTables(step, say);
@@ -183,7 +187,10 @@ function judgeTables(step: SharedDataStep, say: Say): void {
   for (const table of after.catalog.tables) {
     const was = before.catalog.tables.find(({ name, path }) => name === table.name && path === table.path);
     if (was?.loads !== undefined && table.loads === undefined)
-      say.violated('data deleted', `${table.name} cannot be read any more since a snapshot was deleted`);
+      about(say, { table: table.name }).violated(
+        'data deleted',
+        `${table.name} cannot be read any more since a snapshot was deleted`,
+      );
   }
 }
 
@@ -218,9 +225,9 @@ function judgeFailedUpload(step: SharedDataStep, say: Say): void {
   const when =
     Jobs.turned(step, 'ERROR').length > 0 ? 'after another job has failed' : 'while another job waits for the store';
   if (now?.STATE !== 'FINISHED')
-    say.violated('old snapshot lost', `${Jobs.describe(live)} is ${now?.STATE ?? 'gone'} ${when}`);
+    about(say, live).violated('old snapshot lost', `${Jobs.describe(live)} is ${now?.STATE ?? 'gone'} ${when}`);
   else if (Jobs.listed(after, live.SNAPSHOT_NAME) === undefined)
-    say.violated('old snapshot not listed', `${Jobs.describe(live)} is not listed ${when}`);
+    about(say, live).violated('old snapshot not listed', `${Jobs.describe(live)} is not listed ${when}`);
 }
 
 /** Whether a release may have ended the old snapshot for a new one that it has not recorded yet. */
@@ -244,7 +251,7 @@ function judgeFailedDeletion(step: SharedDataStep, say: Say): void {
   if (live === undefined || mayFailInCleanUp(say, step)) return;
   say.exercised();
   if (Jobs.named(step.after, live.SNAPSHOT_NAME)?.STATE === 'ERROR')
-    say.violated(
+    about(say, live).violated(
       'new snapshot failed',
       `${Jobs.describe(live)} was FINISHED and is ERROR since an old one cannot be deleted`,
     );

@@ -1,5 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   cases,
   convention,
   declines,
@@ -131,7 +132,7 @@ function judgeInterrupted(
   const row = Jobs.withId(after, id);
   const lost = 'was under way when the leader was lost';
   if (row !== undefined && Jobs.isUnfinished(row)) {
-    if (isLate) say.violated('interrupted job goes on', `${Jobs.describe(row)} ${lost}, and still is`);
+    if (isLate) about(say, row).violated('interrupted job goes on', `${Jobs.describe(row)} ${lost}, and still is`);
     return isLate;
   }
   say.exercised();
@@ -139,7 +140,7 @@ function judgeInterrupted(
   if (row === undefined && !after.jobs.some((other) => Jobs.compareIds(other.JOB_ID, id) > 0))
     say.violated('interrupted job vanished', `job ${id} ${lost}, and is gone`);
   if (row !== undefined && Jobs.hasFinished(row) && !declines(say, excuse))
-    say.violated('interrupted job finished', `${Jobs.describe(row)} ${lost}, but is ${row.STATE}`);
+    about(say, row).violated('interrupted job finished', `${Jobs.describe(row)} ${lost}, but is ${row.STATE}`);
   return true;
 }
 
@@ -156,10 +157,16 @@ function judgeFinished(step: SharedDataStep, say: Say): void {
     say.exercised();
     const folders = after.bucket.folders.filter((folder) => folder.name === row.SNAPSHOT_NAME);
     if (folders.length === 0) {
-      say.violated('finished without objects', `${Jobs.describe(row)} is FINISHED, but has no folder in the bucket`);
+      about(say, row).violated(
+        'finished without objects',
+        `${Jobs.describe(row)} is FINISHED, but has no folder in the bucket`,
+      );
     } else if (folders.every((folder) => Folders.missingParts(folder).length > 0)) {
       const missing = folders.flatMap(Folders.missingParts).join(', ');
-      say.violated('finished too early', `${Jobs.describe(row)} is FINISHED, but its folder lacks ${missing}`);
+      about(say, row).violated(
+        'finished too early',
+        `${Jobs.describe(row)} is FINISHED, but its folder lacks ${missing}`,
+      );
     }
   }
 }
@@ -177,7 +184,7 @@ function judgeDeleted(step: SharedDataStep, say: Say): void {
     say.exercised();
     const left = Folders.ownNamed(step, row.SNAPSHOT_NAME).find((folder) => folder.files.length > 0);
     if (left !== undefined)
-      say.violated(
+      about(say, row).violated(
         'deleted but there',
         `${Jobs.describe(row)} is DELETED, but ${left.files.length} files of it are there`,
       );
@@ -205,7 +212,7 @@ function judgeExpired(step: SharedDataStep, say: Say): void {
     say.exercised();
     const isReplaced = step.after.jobs.some((other) => Jobs.isNewer(step, other, row) && supersedes(step, other));
     if (!isReplaced && !mayExpireAlone(say, step, row))
-      say.violated(
+      about(say, row).violated(
         'expired without a successor',
         `${Jobs.describe(row)} is not FINISHED any more, but nothing replaced it`,
       );
@@ -241,7 +248,7 @@ function judgeFailed(step: SharedDataStep, say: Say): void {
   for (const was of before.jobs) {
     const is = Jobs.withId(after, was.JOB_ID);
     if (is !== undefined && is.STATE !== was.STATE && !failed.includes(is) && !goesItsWay(step, was, is))
-      say.violated('failure changed another job', `${Jobs.describe(was)} went to ${is.STATE} ${when}`);
+      about(say, was).violated('failure changed another job', `${Jobs.describe(was)} went to ${is.STATE} ${when}`);
   }
 }
 

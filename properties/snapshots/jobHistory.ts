@@ -1,5 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   convention,
   excuses,
   implied,
@@ -55,14 +56,14 @@ function judgeHistory(step: SharedDataStep, say: Say): void {
     if (Jobs.withId(after, row.JOB_ID) !== undefined || isUnsettled(say, step)) continue;
     say.exercised();
     if (!Jobs.isTerminal(row) && !mayHaveEnded(step, row))
-      say.violated('row lost', `${Jobs.describe(row)} was ${row.STATE}, and its row is gone`);
+      about(say, row).violated('row lost', `${Jobs.describe(row)} was ${row.STATE}, and its row is gone`);
     const kept = Jobs.inOrder(step, before.jobs).find(
       (other) =>
         Jobs.isTerminal(other) && Jobs.isNewer(step, row, other) && Jobs.withId(after, other.JOB_ID) !== undefined,
     );
     // A failed job may be kept longer than a younger one, as long as its folder is in the bucket.
     if (kept?.STATE === 'DELETED' && !isOrderUnknown(say, step))
-      say.violated(
+      about(say, row).violated(
         'younger row given up',
         `the row of ${Jobs.describe(row)} is gone, but that of ${Jobs.describe(kept)} is not`,
       );
@@ -90,16 +91,19 @@ function judgeReplay(step: SharedDataStep, say: Say): void {
     const is = Jobs.withId(after, was.JOB_ID);
     if (is === undefined) {
       if (!Jobs.isTerminal(was))
-        say.violated('row not replayed', `${Jobs.describe(was)} was ${was.STATE}, and is gone`);
+        about(say, was).violated('row not replayed', `${Jobs.describe(was)} was ${was.STATE}, and is gone`);
     } else if (Jobs.isTerminal(was) && shown(step, was) !== shown(step, is)) {
-      say.violated('row replayed otherwise', `${Jobs.describe(was)} looks different after the leader came up`);
+      about(say, was).violated(
+        'row replayed otherwise',
+        `${Jobs.describe(was)} looks different after the leader came up`,
+      );
     } else if (
       was.STATE === 'FINISHED' &&
       is.STATE !== 'FINISHED' &&
       !isSuperseded(step, is) &&
       !Jobs.isForgotten(step, was, is)
     ) {
-      say.violated(
+      about(say, was).violated(
         'snapshot lost by replay',
         `${Jobs.describe(was)} was FINISHED and is ${is.STATE} under the new leader`,
       );

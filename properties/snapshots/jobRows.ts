@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   Clock,
   cases,
   convention,
@@ -58,7 +59,10 @@ export const jobRowProperties: readonly SharedDataProperty[] = [
       if (unfinished.length === 0) return;
       say.exercised();
       if (unfinished.length > 1)
-        say.violated('two jobs at once', `${unfinished.map(Jobs.describe).join(' and ')} are under way at once`);
+        about(say, unfinished[0]).violated(
+          'two jobs at once',
+          `${unfinished.map(Jobs.describe).join(' and ')} are under way at once`,
+        );
     },
   },
   {
@@ -131,7 +135,7 @@ function judgeStates(step: SharedDataStep, say: Say): void {
     if (is === undefined) continue;
     if (is.STATE !== was.STATE) judgeTransition(step, say, was, is);
     if (is.SNAPSHOT_NAME !== was.SNAPSHOT_NAME || is.CREATED_TIME !== was.CREATED_TIME)
-      say.violated('another job', `job ${is.JOB_ID} was ${was.SNAPSHOT_NAME} and is ${is.SNAPSHOT_NAME}`);
+      about(say, is).violated('another job', `job ${is.JOB_ID} was ${was.SNAPSHOT_NAME} and is ${is.SNAPSHOT_NAME}`);
   }
 }
 
@@ -139,7 +143,7 @@ function judgeTransition(step: SharedDataStep, say: Say, was: ClusterSnapshotJob
   say.exercised();
   if (Jobs.reachable[was.STATE].includes(is.STATE) || mayGoBack(say, step, was, is)) return;
   const kind = was.STATE === 'ERROR' && is.STATE === 'DELETED' ? 'failed job deleted' : 'illegal transition';
-  say.violated(kind, `${Jobs.describe(is)} went from ${was.STATE} to ${is.STATE}`);
+  about(say, is).violated(kind, `${Jobs.describe(is)} went from ${was.STATE} to ${is.STATE}`);
 }
 
 function watchIds(): Watcher<SharedDataStep> {
@@ -156,11 +160,14 @@ function watchIds(): Watcher<SharedDataStep> {
     for (const row of Jobs.newIn(step)) {
       say.exercised();
       if (highest !== undefined && Jobs.compareIds(row.JOB_ID, highest) <= 0)
-        say.violated('job id did not grow', `${Jobs.describe(row)} is new, but there has been a job ${highest}`);
+        about(say, row).violated(
+          'job id did not grow',
+          `${Jobs.describe(row)} is new, but there has been a job ${highest}`,
+        );
     }
     const behind = rows.slice(0, -1).find((row) => Jobs.isUnfinished(row) && !isStuck(say, step, row));
     if (behind !== undefined && greatest !== undefined)
-      say.violated(
+      about(say, behind).violated(
         'older job unfinished',
         `${Jobs.describe(behind)} is ${behind.STATE}, though job ${greatest} is newer`,
       );
@@ -202,7 +209,7 @@ function judgeFollowerTimes({ after }: SharedDataStep, say: Say): void {
   for (const row of after.followerJobs) {
     const leader = Jobs.withId(after, row.JOB_ID);
     if (leader !== undefined && leader.FINISHED_TIME !== row.FINISHED_TIME)
-      say.violated('finish time differs', `${Jobs.describe(row)} has another FINISHED_TIME on another FE`);
+      about(say, row).violated('finish time differs', `${Jobs.describe(row)} has another FINISHED_TIME on another FE`);
   }
 }
 
@@ -210,13 +217,13 @@ function judgeFinishTime(step: SharedDataStep, say: Say, row: ClusterSnapshotJob
   const { FINISHED_TIME: time } = row;
   if (Jobs.hasFinished(row)) say.exercised();
   if (Jobs.hasFinished(row) && time === null)
-    say.violated('no finish time', `${Jobs.describe(row)} is ${row.STATE}, but has no FINISHED_TIME`);
+    about(say, row).violated('no finish time', `${Jobs.describe(row)} is ${row.STATE}, but has no FINISHED_TIME`);
   if (Jobs.isUnfinished(row) && time !== null)
-    say.violated('finish time too early', `${Jobs.describe(row)} is ${row.STATE}, but has a FINISHED_TIME`);
+    about(say, row).violated('finish time too early', `${Jobs.describe(row)} is ${row.STATE}, but has a FINISHED_TIME`);
   const was = Restores.areAbsent(step) ? Jobs.withId(step.before, row.JOB_ID) : undefined;
   const hasChanged = was !== undefined && was.FINISHED_TIME !== null && was.FINISHED_TIME !== time;
   if (hasChanged && !mayStampAgain(say, step, was, row))
-    say.violated('finish time changed', `the FINISHED_TIME of ${Jobs.describe(row)} has changed`);
+    about(say, row).violated('finish time changed', `the FINISHED_TIME of ${Jobs.describe(row)} has changed`);
 }
 
 const hasNoOrder = excuses<[SharedDataStep]>(unsteadyClock);
@@ -229,20 +236,20 @@ function judgeTimes(step: SharedDataStep, say: Say): void {
     if (created === null || finished === null) continue;
     say.exercised();
     if (finished < created && !Clock.isMisdated(story, row))
-      say.violated('finished before created', `${Jobs.describe(row)} finished before it was created`);
+      about(say, row).violated('finished before created', `${Jobs.describe(row)} finished before it was created`);
     else if (finished > Clock.rangeOf(step)[1])
-      say.violated('finished in the future', `${Jobs.describe(row)} finished in the future`);
+      about(say, row).violated('finished in the future', `${Jobs.describe(row)} finished in the future`);
   }
 }
 
 function judgeMessage(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow): void {
   if (row.STATE === 'ERROR') {
     say.exercised();
-    if (isEmpty(row)) say.violated('failed without a reason', `${Jobs.describe(row)} is ERROR`);
+    if (isEmpty(row)) about(say, row).violated('failed without a reason', `${Jobs.describe(row)} is ERROR`);
   } else if (!isEmpty(row)) {
     const told = `${Jobs.describe(row)} is ${row.STATE}, but says: ${row.ERROR_MESSAGE}`;
-    say.violated('reason without a failure', told);
-    if (hadNothingToDo(step, row)) say.violated('error of a job that was over', told);
+    about(say, row).violated('reason without a failure', told);
+    if (hadNothingToDo(step, row)) about(say, row).violated('error of a job that was over', told);
   }
 }
 

@@ -1,5 +1,6 @@
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   Clock,
   convention,
   excuses,
@@ -88,10 +89,10 @@ function judgeDistance({ after }: SharedDataStep, say: Say, last: Last, row: Clu
   say.exercised();
   if (distanceMs > after.intervalMs - 1000) return false;
   const told = `${Jobs.describe(row)} starts ${distanceMs / 1000} s after ${Jobs.describe(last.row)}; the interval is ${after.intervalMs / 1000} s`;
-  say.violated('job too early', told);
+  about(say, row).violated('job too early', told);
   const earlier = Jobs.withId(after, last.row.JOB_ID);
   const isEarly = earlier !== undefined && Jobs.hasFinished(earlier);
-  if (isEarly && last.wasEarly) say.violated('cycle too short', `for the second time in a row, ${told}`);
+  if (isEarly && last.wasEarly) about(say, row).violated('cycle too short', `for the second time in a row, ${told}`);
   return isEarly;
 }
 
@@ -159,7 +160,7 @@ function judgeNext(step: SharedDataStep, say: Say, changed: Changed, next: Clust
   const distanceMs = distanceOf(last, next);
   if (distanceMs === undefined) say.skipped?.('the time between the jobs is not known');
   else if (distanceMs <= intervalMs - 1000)
-    say.violated(
+    about(say, next).violated(
       'old interval goes on',
       `${Jobs.describe(next)} starts before the new interval of ${seconds(changed)} s`,
     );

@@ -2,6 +2,7 @@ import { memoizedLatest } from '../../model/util/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   cases,
   convention,
   excuses,
@@ -101,7 +102,7 @@ function judge(step: SharedDataStep, say: Say, leftover: Leftover, kind: string,
   say.exercised();
   const seconds = Math.round((step.afterMs - leftover.sinceMs) / 1000);
   const state = leftover.row?.STATE ?? 'no longer listed';
-  say.violated(
+  about(say, { job: leftover.folder.name }).violated(
     kindOfLeftover(step, leftover.folder, kind),
     `${message}: ${leftover.folder.name} (${state}) is still there after ${seconds} s`,
   );

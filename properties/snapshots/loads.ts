@@ -1,5 +1,6 @@
 import type { SharedTableView } from '../../model/views/sharedData.ts';
 import {
+  about,
   cases,
   excuses,
   implied,
@@ -71,7 +72,7 @@ function judgeWaiting(step: SharedDataStep, say: Say, waiting: Map<string, Share
     if (now === undefined) say.skipped?.('the table is gone');
     else say.exercised();
     if (now !== undefined && !isVisible)
-      say.violated(
+      about(say, { load, table: table.name }).violated(
         'committed load stuck',
         `${load} was committed into ${table.name}, and nothing holds it up any more, but it is not visible`,
       );
@@ -88,7 +89,10 @@ function judgeReadable(step: SharedDataStep, say: Say): void {
     if (now === undefined || !mayDiffer || mayHarmTables(say, step)) continue;
     say.exercised();
     if (now.loads === undefined)
-      say.violated('table unreadable', `${was.name} cannot be read any more, at version ${now.visibleVersion}`);
+      about(say, { table: was.name }).violated(
+        'table unreadable',
+        `${was.name} cannot be read any more, at version ${now.visibleVersion}`,
+      );
   }
 }
 

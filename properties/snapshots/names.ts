@@ -1,6 +1,7 @@
 import { EPOCH_MS } from '../../model/views/columns.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   Clock,
   cases,
   convention,
@@ -104,20 +105,28 @@ function judgeIds(step: SharedDataStep, say: Say, name: string, ids: Ids, known:
   say.exercised();
   const facts = restoredWithoutId(step, name);
   if (ids.fe <= 0 || ids.starmgr <= 0)
-    say.violated('no journal id', `${name} is listed with the journal ids ${ids.fe} and ${ids.starmgr}`, facts);
+    about(say, { job: name }).violated(
+      'no journal id',
+      `${name} is listed with the journal ids ${ids.fe} and ${ids.starmgr}`,
+      facts,
+    );
   const was = known.get(name);
   if (was !== undefined && (was.fe !== ids.fe || was.starmgr !== ids.starmgr))
-    say.violated('journal ids changed', `the journal ids of ${name} changed from ${was.fe}/${was.starmgr}`, facts);
+    about(say, { job: name }).violated(
+      'journal ids changed',
+      `the journal ids of ${name} changed from ${was.fe}/${was.starmgr}`,
+      facts,
+    );
   for (const [other, { job, fe, starmgr }] of known) {
     if (!Jobs.isNewer(step, ids.job, job)) continue;
     if (fe >= ids.fe)
-      say.violated(
+      about(say, { job: name }).violated(
         'FE journal id did not grow',
         `${name} has FE journal id ${ids.fe}, ${other} before it had ${fe}`,
         facts,
       );
     if (starmgr > ids.starmgr)
-      say.violated(
+      about(say, { job: name }).violated(
         'StarMgr journal id fell',
         `${name} has StarMgr journal id ${ids.starmgr}, ${other} before it had ${starmgr}`,
       );
@@ -134,10 +143,14 @@ function judgeTimes(step: SharedDataStep, say: Say): void {
   for (const { SNAPSHOT_NAME: name, CREATED_TIME: time, SNAPSHOT_TYPE: type } of after.snapshots) {
     const job = Jobs.named(after, name);
     if (job !== undefined && job.CREATED_TIME !== time) {
-      say.violated('views disagree', `${name} was created at another time in cluster_snapshots than in its job's row`);
+      about(say, { job: name }).violated(
+        'views disagree',
+        `${name} was created at another time in cluster_snapshots than in its job's row`,
+      );
       judgeWithin(step, say, job, time);
     }
-    if (type.toLowerCase() !== 'automated') say.violated('wrong type', `${name} has the type ${type}`);
+    if (type.toLowerCase() !== 'automated')
+      about(say, { job: name }).violated('wrong type', `${name} has the type ${type}`);
   }
   judgeClock(step, say);
 }
@@ -146,12 +159,15 @@ function judgeName(step: SharedDataStep, say: Say, row: ClusterSnapshotJobRow): 
   const { SNAPSHOT_NAME: name, CREATED_TIME: created } = row;
   const [, digits] = /^automated_cluster_snapshot_([1-9]\d{12})$/.exec(name) ?? [];
   if (digits === undefined) {
-    say.violated('malformed name', `${name} is not automated_cluster_snapshot_ and a time in milliseconds`);
+    about(say, { job: name }).violated(
+      'malformed name',
+      `${name} is not automated_cluster_snapshot_ and a time in milliseconds`,
+    );
     return;
   }
   const seconds = Math.floor(Number(digits) / 1000);
   if (created !== null && Math.floor((EPOCH_MS + created) / 1000) === seconds) return;
-  say.violated('time of the name', `${name} does not carry the CREATED_TIME of its job`);
+  about(say, { job: name }).violated('time of the name', `${name} does not carry the CREATED_TIME of its job`);
   judgeWithin(step, say, row, seconds * 1000 - EPOCH_MS);
 }
 
@@ -168,7 +184,10 @@ function judgeWithin(step: SharedDataStep, say: Say, job: ClusterSnapshotJobRow,
   const [fromMs, toMs] = [job.CREATED_TIME ?? Number.NaN, job.FINISHED_TIME ?? Clock.rangeOf(step)[1]];
   const isWithin = time !== null && time >= fromMs - ROUNDING_MS && time <= toMs + ROUNDING_MS;
   if (!isWithin)
-    say.violated('time outside the job', `the snapshot of ${Jobs.describe(job)} has a time at which that did not run`);
+    about(say, job).violated(
+      'time outside the job',
+      `the snapshot of ${Jobs.describe(job)} has a time at which that did not run`,
+    );
 }
 
 const mayBeAhead = excuses<[SharedDataStep]>({ ...unsettled, ...unsteadyClock });
@@ -181,7 +200,7 @@ function judgeClock(step: SharedDataStep, say: Say): void {
   for (const row of fresh) {
     const created = row.CREATED_TIME ?? Number.NaN;
     if (!(created >= Math.floor(fromMs / 1000) * 1000 && created <= toMs))
-      say.violated(
+      about(say, row).violated(
         'not the time of creation',
         `${Jobs.describe(row)} was created within this step, but says otherwise`,
       );
@@ -203,7 +222,7 @@ function watchNames(): Watcher<SharedDataStep> {
         if (named.size > 0) say.exercised();
         named.set(name, id);
       } else if (owner !== id && Jobs.withId(step.before, id)?.SNAPSHOT_NAME !== name && !mayRepeat(say, step, row))
-        say.violated(
+        about(say, { job: name }).violated(
           isFreeAgain(step, owner) ? 'name of a deleted snapshot' : 'name used twice',
           `jobs ${owner} and ${id} both make ${name}`,
         );

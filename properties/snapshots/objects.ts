@@ -1,6 +1,7 @@
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotRow } from '../../model/views/snapshot.ts';
 import {
+  about,
   convention,
   excuses,
   Folders,
@@ -125,11 +126,14 @@ function watchPaths(): Watcher<SharedDataStep> {
       say.exercised();
       const id = serviceIdIn(Folders.normalised(path), Folders.normalised(location), name);
       if (id === undefined) {
-        say.violated('wrong path', `${name} on ${volume} (${location}) has the path ${path}`);
+        about(say, { job: name }).violated('wrong path', `${name} on ${volume} (${location}) has the path ${path}`);
         continue;
       }
       if (serviceId !== undefined && id !== serviceId)
-        say.violated('service id changed', `${name} lies under the service id ${id}, others did under ${serviceId}`);
+        about(say, { job: name }).violated(
+          'service id changed',
+          `${name} lies under the service id ${id}, others did under ${serviceId}`,
+        );
       serviceId ??= id;
       judgeService(step, say, row, id);
     }
@@ -144,7 +148,10 @@ function judgeService(
 ): void {
   const found = after.bucket.folders.filter((folder) => folder.name === name);
   if (found.length > 0 && !found.some((folder) => folder.serviceId === id))
-    say.violated('path of another service', `${name} is listed under the service id ${id}, but is not there`);
+    about(say, { job: name }).violated(
+      'path of another service',
+      `${name} is listed under the service id ${id}, but is not there`,
+    );
 }
 
 function serviceIdIn(path: string, location: string, name: string): string | undefined {
@@ -169,7 +176,10 @@ function judgeFolders(step: SharedDataStep, say: Say): void {
     say.exercised();
     const hasJob = (Jobs.named(after, folder.name) ?? Jobs.named(before, folder.name)) !== undefined;
     if (!hasJob && !mayHaveHadJob(say, step))
-      say.violated('folder of no job', `a folder ${folder.name} has appeared, but no job makes it`);
+      about(say, { job: folder.name }).violated(
+        'folder of no job',
+        `a folder ${folder.name} has appeared, but no job makes it`,
+      );
   }
   for (const folder of earlier.values()) judgeGone(step, say, folder);
 }
@@ -190,12 +200,15 @@ function judgeGone(step: SharedDataStep, say: Say, folder: SnapshotFolderView): 
   const { before, after, story } = step;
   if (story.foreign.has(Folders.identity(before, folder))) {
     if (Jobs.named(before, folder.name) === undefined)
-      say.violated('folder of another deleted', `the folder ${folder.name} belongs to no job, but was deleted`);
+      about(say, { job: folder.name }).violated(
+        'folder of another deleted',
+        `the folder ${folder.name} belongs to no job, but was deleted`,
+      );
     return;
   }
   const row = Jobs.named(after, folder.name);
   if (row !== undefined && Jobs.isLive(step, row))
-    say.violated('live folder deleted', `${Jobs.describe(row)} is FINISHED, but its folder was deleted`);
+    about(say, row).violated('live folder deleted', `${Jobs.describe(row)} is FINISHED, but its folder was deleted`);
 }
 
 function judgeContent(step: SharedDataStep, say: Say): void {
@@ -210,7 +223,7 @@ function judgeContent(step: SharedDataStep, say: Say): void {
     if (!folders.some(Folders.isRestorable)) {
       const missing = folders.flatMap(Folders.missingParts);
       const what = missing.length > 0 ? `lacks ${missing.join(', ')}` : 'does not fit its checksum';
-      say.violated('finished but not whole', `${Jobs.describe(job)} is FINISHED, but its folder ${what}`);
+      about(say, job).violated('finished but not whole', `${Jobs.describe(job)} is FINISHED, but its folder ${what}`);
     }
     // That the folder is whole is judged also where its files tell no ids.
     say.endCase?.();
@@ -224,7 +237,7 @@ function judgeIds(step: SharedDataStep, say: Say, name: string, folders: readonl
   if (folders.every(Folders.hasOwnLayout)) return void say.skipped?.('the files are not named after journal ids');
   const { FE_JOURNAL_ID: fe, STARMGR_JOURNAL_ID: starmgr } = row;
   if (!folders.some((folder) => folder.feJournalId === fe && folder.starmgrJournalId === starmgr))
-    say.violated(
+    about(say, { job: name }).violated(
       'images of other journal ids',
       `${name} has the journal ids ${fe} and ${starmgr}, its images have others`,
       restoredWithoutId(step, name),

@@ -1,5 +1,12 @@
 import type { SharedDataView } from '../../model/views/sharedData.ts';
-import { implied, type Say, type SharedDataProperty, type SharedDataStep, type Watcher } from '../questions/index.ts';
+import {
+  about,
+  implied,
+  type Say,
+  type SharedDataProperty,
+  type SharedDataStep,
+  type Watcher,
+} from '../questions/index.ts';
 import { plainLists, tableNamed } from './differences.ts';
 
 /** What a snapshot is to hold must first outlive an ordinary restart (S10). */
@@ -66,6 +73,9 @@ function judgeRows(say: Say, before: SharedDataView, after: SharedDataView): voi
     const now = tableNamed(after.catalog, name)?.loads;
     const lost = loads.find((load) => now?.includes(load) === false);
     if (lost !== undefined)
-      say.violated('rows lost', `the rows of ${lost} in ${name} were lost with the former leader`);
+      about(say, { table: name }).violated(
+        'rows lost',
+        `the rows of ${lost} in ${name} were lost with the former leader`,
+      );
   }
 }

@@ -2,7 +2,7 @@ import { shownLengthMs } from '../../model/snapshot/interval.ts';
 import { time } from '../../model/views/columns.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import { type Shown, shownRows } from '../operations/index.ts';
-import { Clock, excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../questions/index.ts';
+import { about, Clock, excuses, Jobs, type Say, type SharedDataStep, type Watcher } from '../questions/index.ts';
 import { isSeenThroughout, staysOn } from './conditions.ts';
 import { hasNoAnswer, unknownSwitch } from './excuses.ts';
 
@@ -73,12 +73,12 @@ function judgeTimes(step: SharedDataStep, say: Say, row: Shown, hasStartedJob: b
     say.violated('time of no snapshot', 'no snapshot was ever finished, but LastSnapshotTime is shown');
   if (finished === undefined || story.olderJobs.has(finished.SNAPSHOT_NAME)) return;
   if (last === undefined)
-    return void say.violated('no time of the last snapshot', `${Jobs.describe(finished)} is FINISHED`);
+    return void about(say, finished).violated('no time of the last snapshot', `${Jobs.describe(finished)} is FINISHED`);
   if (!hasStartedJob || newest === undefined || Jobs.isUnfinished(newest) || Clock.isMisdated(story, finished))
     return void say.skipped?.('when the next job is due is left open');
   const [least, most] = distancesMs(finished, newest, after.intervalMs);
   if (next === undefined || next - last < least || next - last > most)
-    say.violated(
+    about(say, newest).violated(
       'wrong time of the next snapshot',
       `it is not ${after.intervalMs / 1000} s after the start of ${Jobs.describe(newest)}`,
     );

@@ -1,6 +1,7 @@
 import { lengthMsOf } from '../../model/snapshot/interval.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
 import {
+  about,
   convention,
   declarable,
   excuses,
@@ -159,7 +160,10 @@ function judgeGivenUp(step: SharedDataStep, say: Say): void {
   if (step.story.automation.state !== 'on' || !leaderAnswers(step) || isUnsettled(say, step)) return;
   for (const row of step.before.jobs.filter(({ STATE }) => STATE === 'FINISHED'))
     if (Jobs.withId(step.after, row.JOB_ID)?.STATE === 'FINISHED')
-      say.violated('not given up by OFF', `${Jobs.describe(row)} is still FINISHED when OFF has been answered`);
+      about(say, row).violated(
+        'not given up by OFF',
+        `${Jobs.describe(row)} is still FINISHED when OFF has been answered`,
+      );
 }
 
 function judgeOff(step: SharedDataStep, say: Say, quiet: Quiet, survivors: ReadonlySet<string>): void {
@@ -177,10 +181,13 @@ function judgeOff(step: SharedDataStep, say: Say, quiet: Quiet, survivors: Reado
   say.exercised();
   const [listed] = snapshots.filter(({ STORAGE_VOLUME }) => !story.droppedVolumes.has(STORAGE_VOLUME));
   if (listed !== undefined)
-    say.violated('listed though OFF', `${listed.SNAPSHOT_NAME} is still listed, though automated snapshots are OFF`);
+    about(say, { job: listed.SNAPSHOT_NAME }).violated(
+      'listed though OFF',
+      `${listed.SNAPSHOT_NAME} is still listed, though automated snapshots are OFF`,
+    );
   const left = folders.filter((folder) => !profile.trimsFailedJobs || Jobs.named(after, folder.name) !== undefined);
   for (const folder of left)
-    say.violated(
+    about(say, { job: folder.name }).violated(
       kindOfLeftover(step, folder, 'folder left after OFF'),
       `the folder of ${folder.name} is still there after OFF, and the store worked`,
     );
@@ -191,7 +198,7 @@ function judgeFinished(step: SharedDataStep, say: Say, quiet: Quiet, row: Shared
   if (step.afterMs - quiet.sinceMs <= expiryBoundMs(step, row)) return;
   const mustBeGone = (step.story.wasRunningAtOff && !quiet.hadTrouble) || isDeletionOverdue(step, quiet.sinceMs);
   const kind = mustBeGone && isStillThere(step, row) ? 'finished though OFF' : 'job not marked after OFF';
-  say.violated(kind, `${Jobs.describe(row)} is FINISHED, though automated snapshots are OFF`);
+  about(say, row).violated(kind, `${Jobs.describe(row)} is FINISHED, though automated snapshots are OFF`);
 }
 
 /** A job that was running at OFF tells how long it took. After that it only has to be marked as expired. */
@@ -217,7 +224,10 @@ function judgeStale(step: SharedDataStep, say: Say): void {
     // A job that has outlasted the whole time of OFF has made no snapshot for it to purge.
     const isOld = story.olderJobs.has(name) && story.runningAtOn?.includes(name) !== true;
     if (isOld && Jobs.named(after, name)?.STATE === 'FINISHED')
-      say.violated('stale snapshot listed', `${name} is from before OFF, when nothing kept its data, but is listed`);
+      about(say, { job: name }).violated(
+        'stale snapshot listed',
+        `${name} is from before OFF, when nothing kept its data, but is listed`,
+      );
   }
 }
 
@@ -263,7 +273,7 @@ function judgeIdle(step: SharedDataStep, say: Say): void {
   if (command.do === 'advance') say.exercised();
   const [job] = Jobs.newIn(step);
   if (job !== undefined)
-    say.violated('job while OFF', `${Jobs.describe(job)} was created, though automated snapshots are OFF`);
+    about(say, job).violated('job while OFF', `${Jobs.describe(job)} was created, though automated snapshots are OFF`);
 }
 
 const mayChangeAnyway = excuses<[SharedDataStep]>({

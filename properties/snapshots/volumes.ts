@@ -1,5 +1,6 @@
 import { memoized } from '../../model/util/memo.ts';
 import {
+  about,
   cases,
   convention,
   excuses,
@@ -88,7 +89,10 @@ function watchVolumes(): Watcher<SharedDataStep> {
       if (wanted === undefined) continue;
       say.exercised();
       if (is !== wanted)
-        say.violated('wrong volume', `${name} was begun while snapshots went to ${wanted}, but lies on ${is}`);
+        about(say, { job: name }).violated(
+          'wrong volume',
+          `${name} was begun while snapshots went to ${wanted}, but lies on ${is}`,
+        );
       else judgePlace(step, say, name, wanted, overtaken.has(name) ? { switchedOnBeforeUpload: true } : {});
     }
   };
@@ -111,7 +115,11 @@ function judgePlace(step: SharedDataStep, say: Say, name: string, wanted: string
   const placeOf = (volume: string): string =>
     Folders.normalised(after.catalog.volumes.find((other) => other.name === volume)?.location ?? volume);
   if (!found.some((folder) => placeOf(folder.volume) === placeOf(wanted)))
-    say.violated('folder on another volume', `the folder of ${name} should be on ${wanted}, but is not there`, facts);
+    about(say, { job: name }).violated(
+      'folder on another volume',
+      `the folder of ${name} should be on ${wanted}, but is not there`,
+      facts,
+    );
 }
 
 function watchOldVolume(): Watcher<SharedDataStep> {

@@ -1,6 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -10,6 +11,7 @@ import {
   type Step,
   type TabletProperty,
   Tablets,
+  tabletAt,
 } from '../questions/index.ts';
 import { type Contents, lostFrom } from './loading.ts';
 import { readOrders } from './witnesses.ts';
@@ -45,7 +47,7 @@ function judgeAnswer(step: Step, say: Say, contents: Contents): void {
   for (const content of [...contents, ...leftOutOf(step, contents)]) {
     const lost = lostFrom(step, content.table, content.partition, content.loads);
     if (lost !== undefined) {
-      say.violated(
+      about(say, tabletAt(step.before, content)).violated(
         'acknowledged load is gone',
         `bucket ${content.bucket} of ${content.table}.${content.partition} answers without the rows of ${lost}`,
       );

@@ -1,6 +1,7 @@
 import type { TabletView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   cases,
   excuses,
@@ -91,7 +92,8 @@ function judgeStored(step: Step, say: Say, before: TabletView, after: TabletView
   const now = Tablets.rowWithId(after, row.ReplicaId);
   if (now === undefined || mayMissLoad(say, step, before, row, name)) return;
   say.exercised();
-  if (!Tablets.isComplete(now, after.visibleVersion)) say.violated('leaving replica left out', leftOut(after, name));
+  if (!Tablets.isComplete(now, after.visibleVersion))
+    about(say, row).violated('leaving replica left out', leftOut(after, name));
 }
 
 /**
@@ -111,7 +113,7 @@ export function leavingBackends(): Watcher {
           // A copy with a gap stores a load as well.
           const [id, on] = [tablet.tabletId, row.BackendId];
           if ((soFar.newest(id, on) ?? soFar.highest(id, on)) <= tablet.visibleVersion)
-            say.violated(kind, leftOut(tablet, name));
+            about(say, tablet).violated(kind, leftOut(tablet, name));
         }
       }
     },

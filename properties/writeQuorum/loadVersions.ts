@@ -1,5 +1,6 @@
 import type { PartitionView, TableView } from '../../adapters/adapter.ts';
 import {
+  about,
   Cluster,
   cases,
   convention,
@@ -8,6 +9,7 @@ import {
   Loads,
   type Say,
   type Step,
+  subjectOfRows,
   type TabletProperty,
   Tablets,
 } from '../questions/index.ts';
@@ -95,7 +97,11 @@ function judgeGhosts({ ledger: { failed } }: Step, say: Say, contents: Contents)
   say.exercised();
   for (const { loads } of contents) {
     const ghost = loads.find((load) => failed.has(load));
-    if (ghost !== undefined) say.violated('failed load is read', `a query returned rows of ${ghost}, which had failed`);
+    if (ghost !== undefined)
+      about(say, { load: ghost }).violated(
+        'failed load is read',
+        `a query returned rows of ${ghost}, which had failed`,
+      );
   }
 }
 
@@ -103,9 +109,10 @@ function judgeFailedLoad(step: Step, say: Say): void {
   const loading = loadingOf(step);
   if (loading === undefined || (step.isReal === true && mayRise(say, step, loading.table))) return;
   say.exercised();
-  const moved = loading.after.find((tablet, nth) => tablet.visibleVersion !== loading.before[nth]?.visibleVersion);
-  if (moved !== undefined)
-    say.violated(
+  for (const moved of loading.after.filter(
+    (tablet, nth) => tablet.visibleVersion !== loading.before[nth]?.visibleVersion,
+  ))
+    about(say, moved).violated(
       'failed load moved a version',
       `the load failed, but ${Tablets.describe(moved)} is at version ${moved.visibleVersion} now`,
     );
@@ -122,7 +129,7 @@ function judgeMissedReplicas(step: Step, say: Say): void {
       say.exercised();
       const now = Tablets.rowOn(after, row.BackendId);
       if (now?.ReplicaId === row.ReplicaId && Tablets.isComplete(now, after.visibleVersion)) {
-        say.violated(
+        about(say, after).violated(
           kindOfMiss(step, backend),
           `${backend} could not ${mayHaveWritten(step, backend) ? 'publish' : 'store'} the load, but its replica of ${Tablets.describe(after)} counts as complete`,
         );
@@ -172,10 +179,14 @@ const mayRise = excuses<[step: Step, table: string]>({
 function judgePartition(step: Step, say: Say, table: string, earlier: PartitionView, is: number, wrote: boolean): void {
   const { name, visibleVersion: was } = earlier;
   say.exercised();
-  if (is < was) say.violated('version fell', `the visible version of ${table}.${name} fell from ${was} to ${is}`);
+  if (is < was)
+    about(say, subjectOfRows(step.after, table, [name])).violated(
+      'version fell',
+      `the visible version of ${table}.${name} fell from ${was} to ${is}`,
+    );
   else if (is !== was + Number(wrote) && !mayRise(say, step, table)) {
     const expected = wrote ? 'one load became visible' : 'no load wrote to it';
-    say.violated(
+    about(say, subjectOfRows(step.after, table, [name])).violated(
       'version skipped',
       `the visible version of ${table}.${name} went from ${was} to ${is}, but ${expected}`,
     );

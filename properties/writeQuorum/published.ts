@@ -1,5 +1,15 @@
 import type { TabletView, TableView } from '../../adapters/adapter.ts';
-import { Cluster, Faults, Limits, Loads, type Step, Tablets, type Watcher } from '../questions/index.ts';
+import {
+  about,
+  Cluster,
+  Faults,
+  Limits,
+  Loads,
+  type Step,
+  subjectOfRows,
+  Tablets,
+  type Watcher,
+} from '../questions/index.ts';
 import { quorumOf } from './quorum.ts';
 
 /** A release waits five seconds for a silent backend, unless it is told otherwise. The rest is for a busy machine. */
@@ -22,7 +32,7 @@ export function watchPublished(): Watcher {
       const ms = sinceMs.get(withVersions(table)) ?? after.nowMs;
       if (after.nowMs - ms <= Math.max(WAIT_MS.usual, configuredMs) + WAIT_MS.beyond) continue;
       const waited = `${Math.floor((after.nowMs - ms) / 1000)} s`;
-      say.violated(
+      about(say, subjectOfRows(after, table.name)).violated(
         'published but not visible',
         `${withVersions(table)} for ${waited}, though a write quorum of every tablet has the next version`,
         Faults.factsOfDrop(ledger, table.name),

@@ -1,6 +1,7 @@
 import type { TabletView, TableView } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   canBeWhole,
   convention,
@@ -16,6 +17,7 @@ import {
   type Step,
   settleBoundMs,
   stated,
+  subjectOfLoad,
   Tablets,
   type Watcher,
   whileRepairing,
@@ -159,7 +161,7 @@ function judgeLatecomer(
   if (after.nowMs !== before.nowMs) return void say.skipped?.('it may have been repaired meanwhile');
   say.exercised();
   if (Tablets.isComplete(row, tablet.visibleVersion))
-    say.violated(
+    about(say, row).violated(
       'data that never came',
       `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, row.BackendId)} came after ${label} was written, but counts as having it`,
     );
@@ -235,7 +237,7 @@ function watchStalls(): Watcher {
     if (after.nowMs - sinceMs < Math.max(STALL_MS.usual, configuredMs) + STALL_MS.beyond) return;
     for (const [label, { table }] of waiting)
       if (!mayBeHeldUp(say, step, table, withoutStalled(step, waiting), hasQuorum))
-        say.violated(
+        about(say, subjectOfLoad(after, label, table)).violated(
           'held up by a minority',
           `${label} is committed and a write quorum can publish it, but ${table} does not show it after ${(after.nowMs - sinceMs) / 1000} s`,
           Faults.factsOfDrop(ledger, table),
@@ -312,7 +314,7 @@ function judgeWaiting(step: Step, say: Say, waiting: ReadonlyMap<string, Committ
   for (const [label, load] of waiting) {
     if (mayBeHeldUp(say, step, load.table, waiting, canPublish)) continue;
     say.exercised();
-    say.violated(
+    about(say, subjectOfLoad(step.after, label, load.table)).violated(
       'never visible',
       `${label} was answered as committed, enough of the replicas that stored it live, but ${load.table} does not show it`,
       {

@@ -2,6 +2,7 @@ import type { PartitionView, TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import { mustBeCarriedOut } from '../operations/index.ts';
 import {
+  about,
   Cluster,
   convention,
   excuses,
@@ -134,9 +135,8 @@ function judgeLoad(step: Step, say: Say, loading: Loading, needed: (tablet: Tabl
     );
   const lacksQuorum = (tablet: TabletView, nth: number): boolean =>
     Tablets.completeRows(tablet).length + markedSinceWritten(step, loading.before[nth]).length < needed(tablet);
-  const short = isVisible(outcome) ? loading.after.find(lacksQuorum) : undefined;
-  if (short !== undefined)
-    say.violated(
+  for (const short of isVisible(outcome) ? loading.after.filter(lacksQuorum) : [])
+    about(say, short).violated(
       'quorum of another number',
       `the load succeeded with ${Tablets.completeRows(short).length} replicas of ${Tablets.describe(short)}`,
     );

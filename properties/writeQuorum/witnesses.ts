@@ -3,6 +3,7 @@ import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   Faults,
   type Say,
@@ -31,7 +32,10 @@ export function recordedVersions(): Watcher {
           say.exercised();
           const excess = excessOf(row, soFar);
           if (excess !== undefined)
-            say.violated('version never held', `${Tablets.describe(tablet)} is recorded on ${backend} with ${excess}`);
+            about(say, row).violated(
+              'version never held',
+              `${Tablets.describe(tablet)} is recorded on ${backend} with ${excess}`,
+            );
         }
       }
     },
@@ -62,9 +66,10 @@ export function visibleVersions(): Watcher {
         const holders = soFar.holders(tablet.tabletId, tablet.visibleVersion);
         const shown = `version ${tablet.visibleVersion} of ${Tablets.describe(tablet)} is visible`;
         const needed = Math.min(quorumIn(step.before, was), quorumIn(step.after, tablet));
-        if (holders === 0) say.violated('visible though never held', `${shown}, but no backend has ever held it`);
+        if (holders === 0)
+          about(say, tablet).violated('visible though never held', `${shown}, but no backend has ever held it`);
         else if (holders < needed && was.visibleVersion < tablet.visibleVersion)
-          say.violated(
+          about(say, tablet).violated(
             'never held by a quorum',
             `${shown}, but only ${holders} of ${needed} backends have ever held it`,
           );
@@ -96,7 +101,10 @@ export function cloneOrders(): Watcher {
       const held = soFar.highest(order.tabletId, order.sourceId);
       if (held >= order.version) return;
       const told = `${Cluster.backendName(after, order.backendId)} was told to clone version ${order.version} of ${Tablets.describe(tablet)}`;
-      say.violated('source never held the version', `${told} from ${source}, which has never held more than ${held}`);
+      about(say, { tablet: order.tabletId, backend: order.sourceId }).violated(
+        'source never held the version',
+        `${told} from ${source}, which has never held more than ${held}`,
+      );
     },
   });
 }
@@ -113,10 +121,16 @@ export function readOrders(): Watcher {
         Cluster.backendName(after, read.backendId),
       ];
       if ([before, after].every((seen) => isBadIn(seen, read)))
-        say.violated('bad replica read', `a query has read ${Tablets.describe(tablet)} on ${backend}, where it is bad`);
+        about(say, { tablet: read.tabletId, backend: read.backendId }).violated(
+          'bad replica read',
+          `a query has read ${Tablets.describe(tablet)} on ${backend}, where it is bad`,
+        );
       if (held >= read.version || Faults.mayBeLostDuring(step, tablet, read.backendId)) return;
       const asked = `a query asked ${backend} for version ${read.version} of ${Tablets.describe(tablet)}`;
-      say.violated('read where the version never was', `${asked}, but it has never held more than ${held}`);
+      about(say, { tablet: read.tabletId, backend: read.backendId }).violated(
+        'read where the version never was',
+        `${asked}, but it has never held more than ${held}`,
+      );
     },
   });
 }
@@ -170,7 +184,11 @@ function judgeOnlyCopy({ ledger }: Step, say: Say, tablet: TabletView, backend: 
   if (ids.some((id) => ledger.residue?.lostVersions.get(id) === true))
     return void say.skipped?.('a loss may be unnoticed');
   const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion} on a living backend`;
-  say.violated('last copy dropped', `${backend} was told to drop ${copy}`, Faults.factsOfLoss(ledger, ids));
+  about(say, tablet).violated(
+    'last copy dropped',
+    `${backend} was told to drop ${copy}`,
+    Faults.factsOfLoss(ledger, ids),
+  );
 }
 
 /** Whether the replica is marked for removal, or its backend is decommissioned or dead. */
@@ -191,7 +209,10 @@ export function finishedClones(): Watcher {
         say.exercised();
         if ((filed.get(key) ?? 0) <= soFar.clones(TabletId, DestBe)) continue;
         const clone = `a clone of ${Tablets.describe(tablet)} to ${Cluster.backendName(after, DestBe)}`;
-        say.violated('finished without success', `${clone} is filed as FINISHED, but has not succeeded there`);
+        about(say, tablet).violated(
+          'finished without success',
+          `${clone} is filed as FINISHED, but has not succeeded there`,
+        );
       }
     },
   });

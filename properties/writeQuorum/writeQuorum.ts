@@ -2,6 +2,7 @@ import type { TabletView } from '../../adapters/adapter.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
+  about,
   Cluster,
   convention,
   declines,
@@ -137,9 +138,8 @@ function judgeGaps(step: Step, say: Say): void {
   const loading = visibleLoadOf(step);
   if (loading === undefined) return;
   say.exercised();
-  const short = loading.before.find((tablet) => withoutGap(step, tablet) < loading.quorumOf(tablet));
-  if (short !== undefined)
-    say.violated(
+  for (const short of loading.before.filter((tablet) => withoutGap(step, tablet) < loading.quorumOf(tablet)))
+    about(say, short).violated(
       'gap counted',
       `the load succeeded, but only ${withoutGap(step, short)} of ${loading.quorumOf(short)} replicas of ${Tablets.describe(short)} held every earlier version`,
     );
@@ -156,7 +156,7 @@ function judgeCommit(step: Step, say: Say): void {
     const needed = loading?.quorumOf(tablet) ?? 0;
     say.exercised();
     if (whole.length < needed)
-      say.violated(
+      about(say, tablet).violated(
         'gap counted',
         `the load was committed, but only ${whole.length} of ${needed} replicas of ${Tablets.describe(tablet)} could store it and had missed no version`,
       );
@@ -192,7 +192,7 @@ function judgeQuorum(step: Step, say: Say): void {
     const holding = Tablets.completeRows(tablet).length;
     const needed = quorumOf(tablet) - markedSinceWritten(step, before[nth]).length;
     if (holding >= needed) continue;
-    say.violated(
+    about(say, tablet).violated(
       shortfallOf(step, tablet, needed),
       `the load succeeded, but ${Tablets.describe(tablet)} has ${holding} of ${quorumOf(tablet)} replicas with its data`,
     );
@@ -214,7 +214,7 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
   if (step.ledger.labels.has(loading.label)) return void say.skipped?.('the label was used before');
   say.exercised();
   if (step.outcome.kind === 'loaded') {
-    say.violated(
+    about(say, short).violated(
       'loaded below quorum',
       `the load succeeded, but fewer replicas of ${Tablets.describe(short)} than the quorum can be written`,
     );

@@ -4,6 +4,7 @@ import { skippedText } from '../basis.ts';
 import { sightOf } from '../deviations.ts';
 import type { Findings } from '../findings.ts';
 import { toldVerdict } from '../summary.ts';
+import { toleratedTable } from '../tolerated.ts';
 import { anchorOf } from './finding.ts';
 import { type Content, folded, html, type Markup, table } from './markup.ts';
 
@@ -78,6 +79,13 @@ function propertyCells(property: PropertyResult): Content[] {
       property.skipped && html`<span class="soft">${skippedText(property)}</span>`,
     ],
   ];
+}
+
+/** Which rule has tolerated which failure. */
+export function toleratedOverview(result: CampaignResult): Content {
+  const { title, head, rowsOf } = toleratedTable;
+  const rows = rowsOf(result);
+  return rows.length > 0 && html`<h2>${title}</h2>${table(title, head, rows)}`;
 }
 
 /** What became of the list of known deviations. */

@@ -13,7 +13,7 @@ import { issueLine, scopeLine, verdictLine, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
 import { anchorOf, findingBody } from './finding.ts';
 import { type Content, html, type Markup } from './markup.ts';
-import { clauseOverview, deviationOverview, listOverview, propertyOverview } from './overview.ts';
+import { clauseOverview, deviationOverview, listOverview, propertyOverview, toleratedOverview } from './overview.ts';
 import { script } from './script.ts';
 import { styleSheet } from './styleSheet.ts';
 
@@ -43,7 +43,7 @@ export function reportPage(findings: Findings): string {
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
     ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
-    ${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
+    ${toleratedOverview(result)}${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,
   );
 }

@@ -3,7 +3,7 @@ import { memoryAdapter } from '../../adapters/memory.ts';
 import { flawOfAdapter } from '../../adapters/module/form.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import type { CampaignOptions, CampaignResult } from '../../engine/index.ts';
-import { campaignDefaults, drawableSuites, holding, runCampaign, tolerate } from '../../engine/index.ts';
+import { campaignDefaults, drawableSuites, holding, judgedWithList, runCampaign } from '../../engine/index.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
 import { shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
@@ -97,5 +97,5 @@ async function judged(options: ConformanceSettings, campaign: CampaignOptions): 
   const today = options.today ?? new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
   const { capabilities } = campaign.adapter;
   const result = await runCampaign({ ...campaign, known: holding(deviations, capabilities, today) });
-  return tolerate(await withOutOfReach(result, campaign), deviations, { today, complete: true, capabilities });
+  return judgedWithList(await withOutOfReach(result, campaign), deviations, { today, complete: true, capabilities });
 }

@@ -1,3 +1,4 @@
+import { subjectKinds } from '../../engine/index.ts';
 import type { DeviationsDocument, ListedDeviation } from '../../fixtures/deviations/document.ts';
 import {
   between,
@@ -10,6 +11,7 @@ import {
   mapOf,
   matching,
   named,
+  oneOf,
   optional,
   refined,
   text,
@@ -24,6 +26,10 @@ export const conditions = {
   when: optional(
     'The facts that must hold of an occurrence; it is tolerated whatever they are when absent.',
     mapOf(either(text(200), flag), 64),
+  ),
+  subject: optional(
+    'What it leaves unjudged: once it is recognised on such a subject, only lost rows are judged there for the rest of the scenario.',
+    oneOf(subjectKinds),
   ),
   suspected: optional('It was read in the source, and no run of the real system has shown it.', flag),
   onlyThere: optional('Whether it is tolerated only on targets that have what it needs.', flag),

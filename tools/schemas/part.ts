@@ -10,6 +10,7 @@ import {
   type Repetition,
   type Row,
   type Shard,
+  subjectKinds,
   subjects,
   type Tally,
   type Timeline,
@@ -40,8 +41,10 @@ import {
   texts,
   words,
 } from '../../model/util/schema.ts';
+import type { Subject } from '../../properties/questions/index.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
+import { subjectMembers, tabletsOfSubject } from './subject.ts';
 import { scenario } from './words.ts';
 
 const recorded = <T>(name: string) => ref<T>(`urn:tabletproof:schema:recording:1#/$defs/${name}`);
@@ -70,11 +73,13 @@ const evidence = either(
 const harm = open<Harm>({ lostLoads: natural, outageMs: number });
 const facts = mapOf(either(words, flag));
 const circumstances = listOf(facts, undefined, 1);
+const subject = named('subject', open<Subject>({ ...subjectMembers, tablets: tabletsOfSubject }));
 const repetition = open<Repetition>({ runs: natural, failures: natural });
-const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated'>>({
+const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated' | 'toleratedBy'>>({
   ...finding,
   clauses: texts,
   message: words,
+  subject: optional(subject),
   evidence,
   foundCommands: natural,
   foundRun: natural,
@@ -99,6 +104,7 @@ const found = open<Found>({
   failure: open({
     ...finding,
     message: words,
+    subject: optional(subject),
     index: integer(),
     circumstances: optional(circumstances),
     isKnown: optional(exactly(true)),
@@ -122,6 +128,7 @@ const knownDeviation = open<KnownDeviation>({
   reason: words,
   clauses: optional(texts),
   when: optional(facts),
+  subject: optional(oneOf(subjectKinds)),
   habit: optional(words),
   suspected: optional(flag),
   link: optional(words),
@@ -168,6 +175,7 @@ const tally = named(
     found: listOf(found),
     counterexamples: listOf(counterexample),
     skipped: optional(mapOf(mapOf(natural))),
+    unjudged: optional(mapOf(natural)),
     interrupted: optional(open({ fault: words, message: words })),
     reach: optional(open({ known: natural, missed: texts })),
     coverage: optional(open({ branches: natural, corpus: listOf(corpusEntry) })),

@@ -6,7 +6,7 @@ import type {
   SessionAccount,
   SituationResult,
 } from '../../engine/index.ts';
-import { harmLevels } from '../../engine/index.ts';
+import { harmLevels, tolerationRules } from '../../engine/index.ts';
 import {
   between,
   closed,
@@ -27,8 +27,10 @@ import {
 } from '../../model/util/schema.ts';
 import type { Basis } from '../../properties/questions/index.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
+import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
 import { conditions } from './deviations.ts';
 import { schemaFile } from './file.ts';
+import { subjectMembers } from './subject.ts';
 import { clause, property, schemaLink } from './words.ts';
 
 const word = text(64);
@@ -36,6 +38,8 @@ const kind = text(200, 1);
 const message = text(100_000);
 
 const clauses = listOf(clause, 64);
+
+const subject = definition<ReportedSubject>('subject', 'What a failure is about.', subjectMembers);
 
 const basis = definition<Basis>('basis', 'What a demand rests on.', {
   is: described(
@@ -85,6 +89,7 @@ const counterexample = definition<ReportedCounterexample>(
     kind,
     message,
     commands: described('Length of the shrunk scenario; 0 for a law.', count),
+    subject: optional(subject),
     basis: optional(basis),
     foundCommands: count,
     foundRun: count,
@@ -114,6 +119,14 @@ const counterexample = definition<ReportedCounterexample>(
     tolerated: optional('It is a known deviation.', exactly(true)),
   },
 );
+
+const toleratedFailure = closed<ToleratedFailure>({
+  property,
+  kind,
+  subject: optional(subject),
+  rule: described('The first rule that has applied.', oneOf(tolerationRules)),
+  deviations: optional('The known deviations that the rule went by.', listOf(message, 10_000)),
+});
 
 const unconfirmed = closed<UnconfirmedFailure>({
   property,
@@ -162,6 +175,7 @@ const deviation = definition<JudgedDeviation>('deviation', 'A known deviation.',
   until: optional('The last day on which it is tolerated.', text(10)),
   ...conditions,
   habit: optional('The known deviation of a release that shows in this way.', word),
+  unjudged: optional('How many subjects it has left unjudged, in all scenarios.', count),
   lacking: optional(
     'What of it the target cannot do, so that it cannot show; absent when it can.',
     listOf(word, 1_000, 1),
@@ -222,6 +236,7 @@ const report = described(
     ),
     session: optional(session),
     unconfirmed: optional('Failures that may be accidents of timing, and have not come again.', listOf(unconfirmed)),
+    tolerated: optional('Each kind of failure that is not held against the target, and why.', listOf(toleratedFailure)),
     interrupted: optional(interrupted),
     deviations: optional(deviations),
     bailed: optional('A finding has ended the search, as --bail asks.', exactly(true)),

@@ -9,7 +9,7 @@ import { probed } from '../../running/coverage.ts';
 import { type OnStep, runAsync, runSync } from '../../running/execute.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { isUnfollowedSetting } from '../../scenarios/swarm/settled.ts';
-import { isNote } from '../../tolerating/notes.ts';
+import { tolerate } from '../../tolerating/tolerate.ts';
 import type { Broken } from '../types.ts';
 import type { Look } from './trace.ts';
 
@@ -67,7 +67,7 @@ export async function execute(adapter: Adapter | RemoteAdapter, order: Execution
     await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
   }
   const broken = judge.failures
-    .filter((failure) => !isNote(options, failure) && isUnderProfile(looks.slice(0, failure.index + 1)))
+    .filter((failure) => tolerate(options, failure) === undefined && isUnderProfile(looks.slice(0, failure.index + 1)))
     .map(({ property, kind, message, index }) => ({ property, kind, message, index }));
   return { looks: looks.map((look, step) => ({ ...look, details: details[step] })), broken, hits: measured[0] };
 }

@@ -11,6 +11,8 @@ import {
   newLedger,
   newStory,
   openIfLost,
+  type Subject,
+  subjectOfCommand,
 } from '../../../properties/questions/index.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 
@@ -19,6 +21,8 @@ export interface Failure {
   readonly property: string;
   readonly kind: string;
   readonly message: string;
+  /** What it is about; absent for the cluster as a whole. */
+  readonly subject?: Subject;
   /** Index of the command after which it was seen. */
   readonly index: number;
   /** The facts of each way in which it has shown; only where a list of known deviations asks for them. */
@@ -27,8 +31,13 @@ export interface Failure {
   readonly isKnown?: true;
 }
 
-/** Told of every occurrence of a failure, not only of the first of its kind. */
-export type Hear = (failure: Failure, facts: Facts) => void;
+/** Follows a run for the sake of known deviations. */
+export interface Listener {
+  /** Told of every occurrence of a failure, not only of the first of its kind. */
+  hear(failure: Failure, facts: Facts): void;
+  /** Why what passes on this tablet does not count; undefined when it does. */
+  whyUnjudged?(tabletId: string): string | undefined;
+}
 
 /** Judges one run, step by step. */
 export interface Judge {
@@ -37,6 +46,10 @@ export interface Judge {
   readonly exercised: Uint32Array;
   /** How often each property declined to judge, by its id and the reason. */
   readonly skipped: ReadonlyMap<string, ReadonlyMap<string, number>>;
+  /** Counts a case that a property was not to judge. */
+  skip(property: string, reason: string): void;
+  /** How many subjects each known deviation has left unjudged, by its name. */
+  readonly unjudged?: ReadonlyMap<string, number>;
   feed(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
   /** The same when something else has happened meanwhile: what is seen is judged, but not as the command's doing. */
   feedBlurred(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
@@ -45,27 +58,32 @@ export interface Judge {
 }
 
 /** A judge for one run. */
-export function newJudge(properties: readonly Property[], profile: Profile, hear?: Hear): Judge {
+export function newJudge(properties: readonly Property[], profile: Profile, listener?: Listener): Judge {
   const ledger = newLedger();
   const story = newStory();
   const failures: Failure[] = [];
   const exercised = new Uint32Array(properties.length);
   const skipped = new Map<string, Map<string, number>>();
   let index = -1;
+  let current: Step | undefined;
   let isRunning = false;
   let isModelled = true;
+  const skip: Judge['skip'] = (id, reason) => {
+    const reasons = skipped.get(id) ?? new Map<string, number>();
+    skipped.set(id, reasons.set(reason, (reasons.get(reason) ?? 0) + 1));
+  };
   const sayOf = (property: Property, nth: number): Say => ({
     exercised: () => {
       exercised[nth] = (exercised[nth] ?? 0) + 1;
     },
-    skipped: (reason) => {
-      const reasons = skipped.get(property.id) ?? new Map<string, number>();
-      skipped.set(property.id, reasons.set(reason, (reasons.get(reason) ?? 0) + 1));
-    },
-    violated: (kind, message, facts) => {
-      hear?.({ property: property.id, kind, message, index }, facts ?? {});
-      const known = failures.some((failure) => failure.property === property.id && failure.kind === kind);
-      if (!known) failures.push({ property: property.id, kind, message, index });
+    skipped: (reason) => skip(property.id, reason),
+    violated: (kind, message, facts, named) => {
+      const isFirst = !failures.some((failure) => failure.property === property.id && failure.kind === kind);
+      if (!isFirst && listener === undefined) return;
+      const subject = named ?? (property.form === 'outcome' && current ? subjectOfCommand(current) : undefined);
+      const failure = { property: property.id, kind, message, ...(subject && { subject }), index };
+      listener?.hear(failure, facts ?? {});
+      if (isFirst) failures.push(failure);
     },
   });
   // A run is about one kind of cluster, and shrinking makes thousands of short ones.
@@ -93,7 +111,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
         ledger,
         profile,
       };
-      tablets ??= tabletPlan(properties, sayOf, profile);
+      current = step;
+      tablets ??= tabletPlan(properties, sayOf, profile, listener?.whyUnjudged);
       const isBlurred = isReal && !isRunning && isOverlapped(step);
       tablets[isBlurred ? 'judgeSeen' : how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
       if (isReal) enterResidue({ ...step, isReal });
@@ -119,6 +138,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, hear
     failures,
     exercised,
     skipped,
+    skip,
     feed: (command, outcome, before, after) => {
       index += 1;
       take('judge', command, outcome, before, after);

@@ -41,16 +41,25 @@ interface Duties {
   /** When tasks or slots have changed. */
   readonly tasks: readonly Entry<Step>[];
   readonly all: ByCommand<Entry<Step>>;
+  readonly whyUnjudged: WhyUnjudged | undefined;
 }
 
+/** The reason why what passes on a tablet does not count, if there is one. */
+type WhyUnjudged = (tabletId: string) => string | undefined;
+
 /** The plan of those properties that are about clusters which keep replicated tablets. */
-export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profile: Profile): Plan<Step> {
+export function tabletPlan(
+  properties: readonly Property[],
+  sayOf: SayOf,
+  profile: Profile,
+  whyUnjudged?: WhyUnjudged,
+): Plan<Step> {
   const outcomes = new ByCommand<Entry<Step>>();
   const lenient = new ByCommand<Entry<Step>>();
   const tasks: Entry<Step>[] = [];
-  const seen: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand() };
+  const seen: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand(), whyUnjudged };
   const witnesses: Entry<Step>[] = [];
-  const both: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand() };
+  const both: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand(), whyUnjudged };
   properties.forEach((property, nth) => {
     if (!holdsIn(profile, property)) return;
     if (property.form === 'law' || property.of === 'sharedData') return;
@@ -84,14 +93,14 @@ export function tabletPlan(properties: readonly Property[], sayOf: SayOf, profil
   };
 }
 
-function judgeDuties({ tablet, tasks, all }: Duties, step: Step): void {
+function judgeDuties({ tablet, tasks, all, whyUnjudged }: Duties, step: Step): void {
   const kind = step.command.do;
-  if (step.after.touched.length + step.after.ended.length > 0) judgeTablets(tablet.of(kind), step);
+  if (step.after.touched.length + step.after.ended.length > 0) judgeTablets(tablet.of(kind), step, whyUnjudged);
   if (tasks.length > 0 && concernsTasks(step)) judgeEach(tasks, step);
   judgeEach(all.of(kind), step);
 }
 
-function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step): void {
+function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step, whyUnjudged?: WhyUnjudged): void {
   if (entries.length === 0) return;
   if (isOverflown(step)) {
     for (const { say } of entries) skipCase(say, 'more tasks have ended than the history keeps');
@@ -102,8 +111,10 @@ function judgeTablets(entries: readonly Entry<Step, TabletView>[], step: Step): 
     const was = at(before.tablets, index);
     const is = at(after.tablets, index);
     if (was === undefined || is === undefined) continue;
+    const reason = whyUnjudged?.(is.tabletId);
     for (const { judge, property, say } of entries) {
       judge.call(property, step, say, was, is);
+      if (reason !== undefined) say.discount(reason);
       say.endCase();
     }
   }

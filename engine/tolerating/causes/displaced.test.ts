@@ -13,10 +13,8 @@ test('only the second drop of a name displaces, and only what the first has drop
   const displaced = new DisplacedDatabases();
   displaced.follow(drop, filled, withEmpty());
   displaced.follow(drop, withEmpty(), withEmpty());
-  expect(displaced.concern('s1 needs t1')).toBe(false);
+  expect(displaced.subjects).toEqual([]);
 
   displaced.follow(drop, withEmpty('d1'), withEmpty());
-  expect(['s1 needs t1', 's1 needs t10', 's2 needs t1'].filter((each) => displaced.concern(each))).toEqual([
-    's1 needs t1',
-  ]);
+  expect(displaced.subjects).toEqual([{ table: 't1', job: 's1' }]);
 });

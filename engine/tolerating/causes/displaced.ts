@@ -1,4 +1,5 @@
 import type { Command } from '../../../model/scenario.ts';
+import type { Subject } from '../../../properties/questions/index.ts';
 
 /** What matters here of an observation with shared data. */
 interface Seen {
@@ -20,7 +21,8 @@ export class DisplacedDatabases {
   /** By database, also those that were dropped before it. */
   readonly #tables = new Map<string, Set<string>>();
   readonly #inBin = new Map<string, Dropped>();
-  readonly #displaced: Dropped[] = [];
+  /** Each table of one of them, in each snapshot from before its drop. */
+  readonly subjects: Subject[] = [];
 
   /** Told of each step. */
   follow(command?: Command, before?: Seen, after?: Seen): void {
@@ -31,17 +33,12 @@ export class DisplacedDatabases {
     const { name } = command.object;
     if (!before.catalog.databases.includes(name) || after?.catalog.databases.includes(name) === true) return;
     const earlier = this.#inBin.get(name);
-    if (earlier !== undefined) this.#displaced.push(earlier);
+    for (const job of earlier?.snapshots ?? [])
+      this.subjects.push(...(earlier?.tables ?? []).map((table) => ({ table, job })));
     this.#inBin.set(name, {
       tables: [...(this.#tables.get(name) ?? [])],
       snapshots: before.jobs.map((row) => row.SNAPSHOT_NAME),
     });
     this.#tables.delete(name);
-  }
-
-  /** Whether a message names a table of one of them, and a snapshot from before its drop. */
-  concern(message: string): boolean {
-    const isNamed = (name: string): boolean => message.split(/\W+/).includes(name);
-    return this.#displaced.some(({ tables, snapshots }) => tables.some(isNamed) && snapshots.some(isNamed));
   }
 }

@@ -2,15 +2,19 @@ import type { Observation } from '../../../adapters/adapter.ts';
 import { clampSlotsPerPath } from '../../../model/replication/decisions/slots.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { SlotsRow } from '../../../model/views/replication.ts';
-import { type Facts, Limits, Slots } from '../../../properties/questions/index.ts';
+import { Limits, Slots, type Subject } from '../../../properties/questions/index.ts';
 
 /**
  * Follows the paths that have had a wrong total since the round in which the number of slots changed, because they came in that round, or
  * a path was unknown in it (clones.md#disks-that-come-back).
  *
- * @returns to be told of each step; says whether there is such a path, and whether one has no slot at all.
+ * @returns to be told of each step; gives these paths, and the tablets that wait while one of them has no slot at all.
  */
-export function watchMiscounted(): (before: Observation, after: Observation, command?: Command) => Facts {
+export function watchMiscounted(): (
+  before: Observation,
+  after: Observation,
+  command?: Command,
+) => Record<'miscountedPath' | 'pathWithoutSlots', readonly Subject[]> {
   let configured: number | undefined;
   let isChanging = false;
   const names = new Set<string>();
@@ -26,7 +30,12 @@ export function watchMiscounted(): (before: Observation, after: Observation, com
         if (path.TotalSlots !== configured && isUnsettled(before, path)) names.add(Slots.pathName(path));
     }
     const paths = names.size === 0 ? [] : after.slots.filter((path) => names.has(Slots.pathName(path)));
-    return { miscountedPath: paths.length > 0, pathWithoutSlots: paths.some((path) => hasNoSlot(after, path)) };
+    // No view shows for which path a task waits.
+    const waiting = paths.some((path) => hasNoSlot(after, path)) ? after.pending : [];
+    return {
+      miscountedPath: paths.map(({ BeId, PathHash }) => ({ backend: BeId, path: PathHash })),
+      pathWithoutSlots: waiting.map(({ TabletId }) => ({ tablet: TabletId })),
+    };
   };
 }
 

@@ -3,7 +3,7 @@ import { memoryAdapter } from '../../../adapters/memory.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { mayConcern, watchReplaced } from './replaced.ts';
+import { watchReplaced } from './replaced.ts';
 
 const load = { load: 'l1', table: 't1', partitions: ['p1'] };
 /** Every backend has a replica, so the successor of a bad one can only go to the same backend. */
@@ -31,11 +31,4 @@ test('only a replacement while a load is open counts', () => {
   expect(hasHappenedIn(begin, { do: 'commitLoad', load: 'l1' }, ...replacement)).toBe(false);
   expect(hasHappenedIn(begin, { do: 'abortLoad', load: 'l1' }, ...replacement)).toBe(false);
   expect(hasHappenedIn({ do: 'load', ...load }, ...replacement)).toBe(false);
-});
-
-test('it excuses no failure that names only other tablets', () => {
-  expect(mayConcern('tablet 10009 (t1.p1[0]) is recorded with version 3', ['10009'])).toBe(true);
-  expect(mayConcern('tablet 10013 (t1.p1[1]) is recorded with version 3', ['10009'])).toBe(false);
-  expect(mayConcern('l1 was answered as committed', ['10009'])).toBe(true);
-  expect(mayConcern('l1 was answered as committed', [])).toBe(false);
 });

@@ -28,12 +28,6 @@ export function watchReplaced(): (before: Observation, after: Observation, comma
   };
 }
 
-/** Whether a failure with this message may be about one of these tablets: it names one of them, or no tablet at all. */
-export function mayConcern(message: string, tabletIds: readonly string[]): boolean {
-  const named: readonly string[] = message.match(/(?<=\btablet )\d+/g) ?? [];
-  return tabletIds.some((id) => named.length === 0 || named.includes(id));
-}
-
 function isReplaced(was: TabletView, seen: Observation): boolean {
   const { replicas = [] } = Cluster.tabletWithId(seen, was.tabletId) ?? {};
   return replicas.some((row) => !Tablets.has(was, row.ReplicaId) && Tablets.rowOn(was, row.BackendId) !== undefined);

@@ -3,8 +3,8 @@ import { adoptedReplicas, Cluster, Tablets, Tasks } from '../../../properties/qu
 
 /** What revived replicas mean for a step. */
 interface Revivals {
-  /** Whether there was one before it. */
-  readonly wasThere: boolean;
+  /** The ids of the tablets that had one before it. */
+  readonly withOne: readonly string[];
   /** The ids of the tablets whose last complete replicas are, or were, revived ones. */
   readonly withoutSource: readonly string[];
 }
@@ -21,7 +21,7 @@ export function watchRevived(): (before: Observation, after: Observation) => Rev
   const revived = new Map<string, string>();
   const withoutSource = new Set<string>();
   return (before, after) => {
-    const wasThere = [...revived].some(([id, tabletId]) => Tablets.has(Cluster.tabletWithId(before, tabletId), id));
+    const there = [...revived].filter(([id, tabletId]) => Tablets.has(Cluster.tabletWithId(before, tabletId), id));
     for (const task of after.ended)
       if (Tasks.removesReplica(task) && task.State === 'FINISHED') trimmed.add(task.TabletId);
     for (const tabletId of trimmed) {
@@ -29,7 +29,7 @@ export function watchRevived(): (before: Observation, after: Observation) => Rev
       if (was !== is) for (const id of adoptedReplicas(was, is, after)) revived.set(id, tabletId);
     }
     noteSources(after, revived, withoutSource);
-    return { wasThere, withoutSource: [...withoutSource] };
+    return { withOne: there.map(([, tabletId]) => tabletId), withoutSource: [...withoutSource] };
   };
 }
 

@@ -1,0 +1,49 @@
+import type { CampaignResult, Counterexample, Toleration } from '../engine/index.ts';
+import type { Subject } from '../properties/questions/index.ts';
+import { clip } from './text.ts';
+
+/** What a failure is about, without the tablets of a whole table. */
+export type ReportedSubject = Omit<Subject, 'tablets'>;
+
+/** A kind of failure that is not held against the target, with the subject of one occurrence. */
+export interface ToleratedFailure extends Toleration, Pick<Counterexample, 'property' | 'kind'> {
+  readonly subject?: ReportedSubject;
+}
+
+const NAME_LENGTH = 200;
+
+/** The subject of a failure as a member of a report; none for the cluster as a whole. */
+export function reportedSubject({ subject }: Counterexample): { readonly subject?: ReportedSubject } {
+  const { tablets: _, ...named } = subject ?? {};
+  const parts = Object.entries(named).map(([part, name]) => [part, clip(name, NAME_LENGTH)]);
+  return parts.length === 0 ? {} : { subject: Object.fromEntries(parts) };
+}
+
+/** All that a campaign has tolerated, each with its rule. */
+export function toleratedIn({
+  counterexamples,
+  setAside = [],
+}: Pick<CampaignResult, 'counterexamples' | 'setAside'>): readonly ToleratedFailure[] {
+  return [...counterexamples, ...setAside].flatMap((each) => {
+    const { property, kind, toleratedBy } = each;
+    return toleratedBy === undefined ? [] : [{ property, kind, ...reportedSubject(each), ...toleratedBy }];
+  });
+}
+
+/** The table of tolerated failures, for pages. */
+export const toleratedTable = {
+  title: 'Tolerated failures',
+  head: ['Property', 'Kind', 'Seen on', 'Rule'],
+  rowsOf: (result: CampaignResult): readonly (readonly string[])[] =>
+    toleratedIn(result).map(({ property, kind, subject, rule, deviations }) => [
+      property,
+      kind,
+      subjectText(subject),
+      deviations === undefined ? rule : `${rule}: ${deviations.join(', ')}`,
+    ]),
+};
+
+function subjectText(subject: ReportedSubject | undefined): string {
+  const parts = Object.entries(subject ?? {}).map(([part, name]) => `${part} ${name}`);
+  return parts.length === 0 ? 'the cluster' : parts.join(', ');
+}
