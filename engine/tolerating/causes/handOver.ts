@@ -12,8 +12,9 @@ export function watchHandOvers(): (before: Observation, command?: Command) => re
   const lost: Subject[] = [];
   return ({ sharedData }, command) => {
     const jobs = command?.do === 'crashFrontend' || command?.do === 'changeLeader' ? (sharedData?.jobs ?? []) : [];
-    if (jobs.some(({ STATE }) => STATE === 'EXPIRED'))
-      lost.push(...jobs.filter(({ STATE }) => STATE === 'FINISHED').map((row) => ({ job: row.SNAPSHOT_NAME })));
+    const undeleted = jobs.filter(({ STATE }) => STATE === 'FINISHED' || STATE === 'EXPIRED');
+    const [newest, older] = undeleted.toSorted((one, other) => Number(other.JOB_ID) - Number(one.JOB_ID));
+    if (newest?.STATE === 'FINISHED' && older !== undefined) lost.push({ job: newest.SNAPSHOT_NAME });
     return lost;
   };
 }
