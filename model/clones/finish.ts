@@ -1,3 +1,4 @@
+import type { Obeys } from '../commands/switches.ts';
 import { suffers } from '../replication/backendFaults.ts';
 import { replicaWith, taskWith, withVersions } from '../replication/change.ts';
 import { blankCopy, cloned, hasSingly, missingVersions } from '../replication/copies.ts';
@@ -6,6 +7,12 @@ import { homeOf } from '../replication/facts.ts';
 import type { Backend, CloneKind, Copy, Replica, Tablet, Task } from '../replication/state.ts';
 import { end } from '../replication/tasks.ts';
 import { bytesAt } from '../replication/usage.ts';
+
+/** What switches do to clones. `running.ts` asks for the effects that keep one from ending. */
+export type Obeyed = Obeys<
+  'clone' | 'cloneAnswer',
+  { 'clones fail': true; 'clones stall': true; 'clone answers repeated': true; 'clone answers lost': true }
+>;
 
 /** A clone reports: the data is copied first, then the FE's record is changed, then the task ends (R10, R11). */
 export function finishClone(draft: Draft, task: Task): void {

@@ -1,6 +1,10 @@
 /** The faults of a backend that last until they are switched off. An entry of `switches` is the whole definition of such a command. */
 
+/** What a backend does. For each, the reference and the simulated backends have one file that says which effects it obeys. */
+type Activity = 'write' | 'read' | 'publish' | 'publishAnswer' | 'clone' | 'cloneAnswer' | 'report' | 'heartbeat';
+
 interface EffectTraits {
+  readonly hits: Activity;
   /** Whether a replica may rightly turn bad through it. */
   readonly isHarmful: boolean;
   /** Whether a load that needs every replica shows it at once. */
@@ -9,17 +13,25 @@ interface EffectTraits {
 
 /** What a switch can do to a backend. The reference, the simulated backends and the properties all ask for these, not for switches. */
 export const effects = {
-  'writes fail': { isHarmful: true, showsInLoad: true },
-  'clones fail': { isHarmful: true, showsInLoad: false },
-  'clones stall': { isHarmful: false, showsInLoad: false },
-  'publish stalls': { isHarmful: true, showsInLoad: true },
-  'clone answers repeated': { isHarmful: false, showsInLoad: false },
-  'clone answers lost': { isHarmful: false, showsInLoad: false },
-  'publish answers lost': { isHarmful: false, showsInLoad: false },
-  'reports late': { isHarmful: false, showsInLoad: false },
+  'writes fail': { hits: 'write', isHarmful: true, showsInLoad: true },
+  'clones fail': { hits: 'clone', isHarmful: true, showsInLoad: false },
+  'clones stall': { hits: 'clone', isHarmful: false, showsInLoad: false },
+  'publish stalls': { hits: 'publish', isHarmful: true, showsInLoad: true },
+  'clone answers repeated': { hits: 'cloneAnswer', isHarmful: false, showsInLoad: false },
+  'clone answers lost': { hits: 'cloneAnswer', isHarmful: false, showsInLoad: false },
+  'publish answers lost': { hits: 'publishAnswer', isHarmful: false, showsInLoad: false },
+  'reports late': { hits: 'report', isHarmful: false, showsInLoad: false },
 } as const satisfies Record<string, EffectTraits>;
 
 export type Effect = keyof typeof effects;
+
+type EffectOn<Hit> = { [Each in Effect]: (typeof effects)[Each]['hits'] extends Hit ? Each : never }[Effect];
+
+/**
+ * Stands in the file that carries out some activities of a backend, and names the effects on them that it obeys. It does not compile
+ * while one is missing, so that a new effect leads to the place where each target must ask for it.
+ */
+export type Obeys<Hit extends Activity, Named extends Record<EffectOn<Hit>, true>> = Named;
 
 /** How often a command is drawn for each suite, compared with the others. */
 export type SuiteWeights = readonly [replication: number, operations: number, balancing: number];
@@ -121,6 +133,6 @@ export function switchesWith(effect: Effect): readonly FaultSwitch[] {
 }
 
 /** Whether any effect of a switch has this trait. */
-export function hasEffectThat(trait: keyof EffectTraits, kind: FaultSwitch): boolean {
+export function hasEffectThat(trait: 'isHarmful' | 'showsInLoad', kind: FaultSwitch): boolean {
   return switches[kind].effects.some((effect) => effects[effect][trait]);
 }

@@ -1,5 +1,5 @@
 import { cancelClonesOf, forgetClones } from '../clones/running.ts';
-import type { FaultSwitch } from '../commands/switches.ts';
+import type { FaultSwitch, Obeys } from '../commands/switches.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus, SwitchFault } from '../scenario.ts';
 import { addPaths, removePaths } from '../slots/slots.ts';
 import { copyWith } from '../util/copyWith.ts';
@@ -35,6 +35,9 @@ import {
   type Table,
   type Tablet,
 } from './state.ts';
+
+/** What switches do to reports and heartbeats. The reference lets no late report change anything. */
+export type Obeyed = Obeys<'report' | 'heartbeat', { 'reports late': true }>;
 
 /** What is new about a backend that joins the cluster. */
 export interface NewBackend {

@@ -1,3 +1,4 @@
+import type { Obeys } from '../commands/switches.ts';
 import type { OnReplica, Outcome, TabletContent } from '../scenario.ts';
 import { tabletWith } from './change.ts';
 import { loadsAt } from './copies.ts';
@@ -6,6 +7,9 @@ import { homeOf } from './facts.ts';
 import { nameOf, ordinalAt, splitName, tableNamed } from './names.ts';
 import { refused } from './outcomes.ts';
 import type { Copy, Partition, Table, Tablet } from './state.ts';
+
+/** No switch does anything to reads. */
+export type Obeyed = Obeys<'read', object>;
 
 /**
  * Reads a table, or the named partitions of it: of each tablet one readable replica, another one where a backend does not

@@ -8,6 +8,7 @@
  * A load that fails in the first two stages is refused and changes no replica. In the third it can only wait.
  */
 
+import type { Obeys } from '../commands/switches.ts';
 import { suffers } from '../replication/backendFaults.ts';
 import { partitionWith } from '../replication/change.ts';
 import {
@@ -36,6 +37,9 @@ import {
 } from './counting.ts';
 import { lostReplicas, quorumFailure } from './messages.ts';
 import { publish } from './publication.ts';
+
+/** What switches do to writes. */
+export type Obeyed = Obeys<'write', { 'writes fail': true }>;
 
 /** A whole load. */
 export function load(draft: Draft, command: Load): Outcome {

@@ -1,3 +1,4 @@
+import type { Obeys } from '../commands/switches.ts';
 import { suffers } from '../replication/backendFaults.ts';
 import { partitionWith, replicaWith, tabletWith, withVersions } from '../replication/change.ts';
 import { withRowset } from '../replication/copies.ts';
@@ -6,6 +7,9 @@ import { backendById, copyOn, type Draft, putPartition, putTablet, tableById, ta
 import type { LoadTransaction, Replica, Table, TabletWrite } from '../replication/state.ts';
 import { keptOf, updated } from '../util/lists.ts';
 import { type Count, countInTablets, forgetLoad, isCommitted, markOthersAsLagging, versionIn } from './counting.ts';
+
+/** What switches do to publications. */
+export type Obeyed = Obeys<'publish' | 'publishAnswer', { 'publish stalls': true; 'publish answers lost': true }>;
 
 /** Tries again to publish every committed load. The clock calls this while time passes. */
 export function publishCommitted(draft: Draft): void {

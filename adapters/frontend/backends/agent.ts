@@ -1,3 +1,4 @@
+import type { Obeys } from '../../../model/commands/switches.ts';
 import { type CreateRequest, type Report, type Task, type TaskResult, taskTypes } from '../messages/agent.ts';
 import { ok, type Status, statusCodes } from '../messages/common.ts';
 import { wait } from './clock.ts';
@@ -7,6 +8,12 @@ import { orderOf } from './orders.ts';
 import { publish } from './publish.ts';
 import { given, NotOffered, Refusal, refusalOf } from './refusal.ts';
 import { Tablet } from './tablet.ts';
+
+/** What switches do to the answers of tasks. */
+export type Obeyed = Obeys<
+  'publishAnswer' | 'cloneAnswer',
+  { 'clone answers repeated': true; 'clone answers lost': true; 'publish answers lost': true }
+>;
 
 /** A task that has ended. */
 export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonly status: Status };

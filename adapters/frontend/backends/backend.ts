@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { Duplex } from 'node:stream';
+import type { Obeys } from '../../../model/commands/switches.ts';
 import { LakeService } from '../computeNodes/lakeService.ts';
 import type { Worker } from '../computeNodes/worker.ts';
 import * as Messages from '../messages/agent.ts';
@@ -16,6 +17,9 @@ import type { Storage } from './storage.ts';
 import { Switches } from './switches.ts';
 import type { Tablet } from './tablet.ts';
 import { type TabletReport, TabletReports } from './tabletReports.ts';
+
+/** No switch does anything to heartbeats. */
+export type Obeyed = Obeys<'heartbeat', object>;
 
 /** What a backend listens for, in the order in which it begins to. */
 const services = ['agent', 'brpc', 'http', 'heartbeat'] as const;

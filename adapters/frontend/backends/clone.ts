@@ -1,3 +1,4 @@
+import type { Obeys } from '../../../model/commands/switches.ts';
 import { blankCopy, cloned, hasSingly, missingVersions } from '../../../model/replication/copies.ts';
 import type { Copy } from '../../../model/replication/state.ts';
 import type { CloneRequest, TaskResult } from '../messages/agent.ts';
@@ -5,6 +6,9 @@ import { wait } from './clock.ts';
 import type { Life, Machine } from './machine.ts';
 import { given, Refusal } from './refusal.ts';
 import { type Disk, Tablet } from './tablet.ts';
+
+/** What switches do to clones. */
+export type Obeyed = Obeys<'clone', { 'clones fail': true; 'clones stall': true }>;
 
 /** Copies a tablet from another backend, or the versions that the local one lacks (storage/task/engine_clone_task.cpp). */
 export function clone(life: Life, request: CloneRequest): Promise<TaskResult> {

@@ -1,3 +1,4 @@
+import type { Obeys } from '../../../model/commands/switches.ts';
 import {
   EQUALS,
   type Expression,
@@ -12,6 +13,9 @@ import type { Life } from './machine.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 import type { Row, Value } from './sink.ts';
 import { viewRows } from './views.ts';
+
+/** No switch does anything to reads. */
+export type Obeyed = Obeys<'read', object>;
 
 /** A row on its way through a plan: values by the ids of their slots. */
 export type Tuple = ReadonlyMap<number, Value>;

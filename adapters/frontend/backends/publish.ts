@@ -1,6 +1,10 @@
+import type { Obeys } from '../../../model/commands/switches.ts';
 import type { PublishRequest, TaskResult } from '../messages/agent.ts';
 import { type Status, statusCodes } from '../messages/common.ts';
 import type { Life } from './machine.ts';
+
+/** What switches do to publications. */
+export type Obeyed = Obeys<'publish', { 'publish stalls': true }>;
 
 /** Gives the rows of a transaction their versions, and tells those of all tablets of its partitions (agent/publish_version.cpp). */
 export async function publish(

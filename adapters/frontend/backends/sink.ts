@@ -1,3 +1,4 @@
+import type { Obeys } from '../../../model/commands/switches.ts';
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
 import { bucketOfKey } from '../../starrocks/statements/bucketKeys.ts';
 import { storeRows } from '../computeNodes/load.ts';
@@ -8,6 +9,9 @@ import type { Machine, Surroundings } from './machine.ts';
 import { ordersIn } from './orders.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
 import type { Tablet } from './tablet.ts';
+
+/** What switches do to writes. */
+export type Obeyed = Obeys<'write', { 'writes fail': true }>;
 
 /** A cell. */
 export type Value = string | number | null;

@@ -1,25 +1,14 @@
 import { EventEmitter, once } from 'node:events';
-import { type FaultSwitch, switches } from '../../../model/commands/switches.ts';
+import { type Effect, type FaultSwitch, switches } from '../../../model/commands/switches.ts';
 
 /** In place of a tablet: all that a backend has or will have. */
 const ALL = -1;
 
-/** The effects that some part of a backend asks for. Name a new one here once it does: until then this file does not compile. */
-type Obeyed =
-  | 'writes fail'
-  | 'clones fail'
-  | 'clones stall'
-  | 'publish stalls'
-  | 'publish fails'
-  | 'clone answers repeated'
-  | 'clone answers lost'
-  | 'publish answers lost'
-  | 'reports late';
-
 /** A command of scenarios, or the one switch that only comparisons turn. */
 type Name = FaultSwitch | 'failPublications';
+type AnyEffect = Effect | 'publish fails';
 
-function effectsOf(name: Name): readonly Obeyed[] {
+function effectsOf(name: Name): readonly AnyEffect[] {
   return name === 'failPublications' ? ['publish fails'] : switches[name].effects;
 }
 
@@ -30,7 +19,7 @@ export class Switches {
   readonly #ended = new EventEmitter().setMaxListeners(0);
 
   /** Whether a switch with this effect is on for any of these tablets. */
-  has(effect: Obeyed, ...tabletIds: readonly number[]): boolean {
+  has(effect: AnyEffect, ...tabletIds: readonly number[]): boolean {
     for (const [name, hit] of this.#on)
       if (effectsOf(name).includes(effect) && [ALL, ...tabletIds].some((id) => hit.has(id))) return true;
     return false;
@@ -50,7 +39,7 @@ export class Switches {
   }
 
   /** Waits while a switch with this effect is on for any of these tablets. Rejects at the signal. */
-  async outwait(effect: Obeyed, tabletIds: readonly number[], signal: AbortSignal): Promise<void> {
+  async outwait(effect: AnyEffect, tabletIds: readonly number[], signal: AbortSignal): Promise<void> {
     while (this.has(effect, ...tabletIds)) await once(this.#ended, effect, { signal });
   }
 }

@@ -1,6 +1,10 @@
+import type { Obeys } from '../../../model/commands/switches.ts';
 import type { TabletInfo } from '../messages/agent.ts';
 import { wait } from './clock.ts';
 import type { Life } from './machine.ts';
+
+/** What switches do to reports. */
+export type Obeyed = Obeys<'report', { 'reports late': true }>;
 
 /** Longer than a clone, and shorter than any timeout of such a call (`thrift_rpc_timeout_ms`). */
 const DELAY_MS = 4_000;

@@ -25,7 +25,7 @@ export const backendCommands: Definitions<
     simpler: none,
     record: ({ backend }, { ledger }) => ledger.crashed.add(backend),
     end: (command) => ({ ...command, do: 'restartBackend' }),
-    probe: (table) => crashed(table),
+    probe: crashed,
   },
   restartBackend: {
     description: 'Starts a stopped backend.',

@@ -28,7 +28,7 @@ export const loadCommands: Definitions<'load' | 'beginLoad' | 'commitLoad' | 'ab
       useLabel(ledger, load);
       ledger.waiting.set(load, table);
     },
-    probe: (table) => loaded(table),
+    probe: loaded,
   },
   beginLoad: {
     description: 'Plans a load and writes it, without committing.',
