@@ -1,7 +1,7 @@
 /** What others may use of this folder; the rest is private. */
 
 export { isUnexcused } from './campaign/bail.ts';
-export { jobsOf, judgedOf, lawsOf, OPENING_RUNS } from './campaign/jobs.ts';
+export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
 export type { CampaignOptions, Checkpoint, EarlierCase, Job, Pool, Progress, Shard } from './campaign/options.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
@@ -43,10 +43,9 @@ export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';
 export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
 export * from './scenarios/scripts/probes.ts';
 export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './scenarios/scripts/probes.ts';
-export { seeded, seededForRun } from './scenarios/seeded.ts';
-export { restoresFirst } from './scenarios/sharedData/stepped/steppedRestores.ts';
-export { combinations } from './scenarios/swarm/combinations.ts';
-export { excerpt, exploringSwarm, variation } from './scenarios/swarm/exploring.ts';
+export { seeded, seededFor } from './scenarios/seeded.ts';
+export { OPENING_RUNS, type Source, sourcesFor } from './scenarios/sources.ts';
+export { exploringSwarm, variation } from './scenarios/swarm/exploring.ts';
 export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
 export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
 export { emphases } from './scenarios/tablets/emphasis.ts';

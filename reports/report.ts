@@ -29,6 +29,8 @@ export interface ReportedCounterexample {
   readonly commands: number;
   readonly foundCommands: number;
   readonly foundRun: number;
+  /** The source that has made the scenario of that run. */
+  readonly foundSource?: string;
   readonly shrinkExecutions: number;
   readonly repetition?: Counterexample['repetition'];
   /** What is left of it long after the faults have ended. */
@@ -44,7 +46,7 @@ export interface ReportedCounterexample {
 }
 
 /** A failure that may be an accident of timing, and has not come again. */
-export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'message' | 'foundRun'> & {
+export type UnconfirmedFailure = Pick<Counterexample, 'property' | 'kind' | 'message' | 'foundRun' | 'foundSource'> & {
   /** How often its scenario was played again; with 0 the verdict is not `conforms`. */
   readonly repetitions: number;
 };
@@ -173,8 +175,22 @@ function reportedProperty(property: PropertyResult): PropertyResult {
   };
 }
 
-function reportedUnconfirmed({ property, kind, message, foundRun, repetition }: Counterexample): UnconfirmedFailure {
-  return { property, kind, message: clip(message, MESSAGE_LENGTH), foundRun, repetitions: repetition?.runs ?? 0 };
+function reportedUnconfirmed({
+  property,
+  kind,
+  message,
+  foundRun,
+  foundSource,
+  repetition,
+}: Counterexample): UnconfirmedFailure {
+  return {
+    property,
+    kind,
+    message: clip(message, MESSAGE_LENGTH),
+    foundRun,
+    ...(foundSource === undefined ? {} : { foundSource }),
+    repetitions: repetition?.runs ?? 0,
+  };
 }
 
 /** What a campaign has refuted may quote the target. */
@@ -184,7 +200,7 @@ function reportedDeviations({ known, notJudged, outdated }: JudgedDeviations): J
 
 function reportedCounterexample(counterexample: Counterexample, folder: string): ReportedCounterexample {
   const { property, clauses, kind, message, evidence, foundCommands, foundRun, shrinkExecutions } = counterexample;
-  const { repetition, basis, exceptions, harm, withDefaultTimings } = counterexample;
+  const { foundSource, repetition, basis, exceptions, harm, withDefaultTimings } = counterexample;
   return {
     property,
     clauses,
@@ -195,6 +211,7 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     commands: evidence.form === 'law' ? 0 : evidence.scenario.commands.length,
     foundCommands,
     foundRun,
+    ...(foundSource === undefined ? {} : { foundSource }),
     shrinkExecutions,
     ...(repetition === undefined ? {} : { repetition }),
     ...(exceptions === undefined ? {} : { exceptions }),

@@ -24,6 +24,7 @@ test('the first finding is the last run', { tags: 'long' }, async () => {
   const { runs, verdict, bailed, counterexamples } = await runCampaign(campaign);
   expect({ verdict, bailed }).toEqual({ verdict: 'violates', bailed: true });
   expect(counterexamples[0]?.foundRun).toBe(runs);
+  expect(counterexamples[0]?.foundSource).toBe('opening');
   expect(runs).toBeLessThan(campaign.runs);
 });
 

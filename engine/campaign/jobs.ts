@@ -1,11 +1,9 @@
 import { holdsIn } from '../../model/editions.ts';
 import { type LawProperty, missingFor, type Property } from '../../properties/questions/index.ts';
+import { OPENING_RUNS } from '../scenarios/sources.ts';
 import { drawableSuites } from '../scenarios/walking/suites.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import type { Job } from './options.ts';
-
-/** The first runs are one job, because each is chosen by what the runs before it have left unexercised. */
-export const OPENING_RUNS = 20;
 
 /** Few enough that all cores finish at about the same time, and that a killed process loses little. */
 const RUNS_OF_A_JOB = 5;

@@ -2,7 +2,6 @@ import type * as fc from 'fast-check';
 import type { Adapter, LawCall, SyncAdapter } from '../../adapters/adapter.ts';
 import type { OwnCommand, Scenario } from '../../model/scenario.ts';
 import type { Counterexample, Finding, Found } from '../running/findings.ts';
-import type { Prefix } from '../scenarios/corpus.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import type { Tally } from '../verdict/types.ts';
 
@@ -49,7 +48,7 @@ export interface CampaignOptions extends Campaign {
   readonly pool?: Pool;
   /** For a stepped target: does a job of scenarios on a copy in another thread, while this one is busy. The result is the same. */
   readonly runElsewhere?: Pool['run'];
-  /** On a stepped target, coverage steers only after so many runs; 1,000 when absent. */
+  /** @deprecated Has no effect: the coverage of a target steers no campaign. */
   readonly unsteeredRuns?: number;
   /** The part of the jobs to do; all of them when absent. */
   readonly shard?: Shard;
@@ -65,7 +64,7 @@ export interface CampaignOptions extends Campaign {
  */
 export type Job =
   | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
-  | { readonly do: 'scenarios'; readonly first: number; readonly last: number; readonly prefixes?: readonly Prefix[] }
+  | { readonly do: 'scenarios'; readonly first: number; readonly last: number }
   | { readonly do: 'shrink'; readonly found: Found };
 
 /** Threads that do jobs, each on a target of its own. */

@@ -7,22 +7,15 @@ import { isOver } from '../running/pacing/timeLimit.ts';
 import { witness } from '../running/witness.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { type Gathered, nothingGathered } from '../verdict/result.ts';
-import { addCoverage, tallyOf } from '../verdict/tally.ts';
+import { tallyOf } from '../verdict/tally.ts';
 import { isUnexcused } from './bail.ts';
-import { judgedOf, OPENING_RUNS } from './jobs.ts';
+import { judgedOf } from './jobs.ts';
 import type { CampaignOptions, Pool } from './options.ts';
-import { Feedback } from './steering/feedback.ts';
 import type { Underway } from './underway.ts';
 import { work } from './work.ts';
 
 /** So many exceptions stay with a finding: the last ones. */
 const MOST_EXCEPTIONS = 3;
-
-/** A job does not learn from so many runs before it. Other processes then have work while one does the long job of the opening runs. */
-const LAG_RUNS = 2 * OPENING_RUNS;
-
-/** More than a gate runs. Any edit changes the coverage, and steering would then lead to old bugs that the edit is not to blame for. */
-const UNSTEERED_RUNS = 1_000;
 
 /** The same campaign, whose jobs run side by side if the target is stepped. */
 export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): CampaignOptions {
@@ -35,7 +28,7 @@ export function withSteppedJobs(options: CampaignOptions, campaign: Gathered): C
     await work({ options: { ...ofJob, timeLimitMs: undefined }, judged: judgedOf(options), gathered, endMs }, job);
     return tallyOf(gathered);
   };
-  return { ...options, pool: { size, run: steered(overflowing(run, options.runElsewhere), options, campaign) } };
+  return { ...options, pool: { size, run: overflowing(run, options.runElsewhere) } };
 }
 
 /** Scenarios go elsewhere while some run here. */
@@ -47,25 +40,6 @@ function overflowing(here: Pool['run'], elsewhere = here): Pool['run'] {
     isBusy = true;
     return here(job, endMs).finally(() => {
       isBusy = false;
-    });
-  };
-}
-
-/** Gives each job the prefixes by which earlier runs have reached rare branches. A shard knows only its own runs. */
-function steered(
-  run: Pool['run'],
-  { shard, unsteeredRuns = UNSTEERED_RUNS }: CampaignOptions,
-  campaign: Gathered,
-): Pool['run'] {
-  const feedback = new Feedback(LAG_RUNS * (shard?.count ?? 1));
-  return (job, endMs) => {
-    if (job.do !== 'scenarios') return run(job, endMs);
-    return feedback.run(job.first, async (lastRun) => {
-      const corpus = job.first <= unsteeredRuns ? undefined : campaign.coverage?.corpus;
-      const tally = await run({ ...job, prefixes: corpus?.prefixes(lastRun) ?? [] }, endMs);
-      // Jobs that wait for this one go on before the campaign has its tally.
-      addCoverage(campaign, tally);
-      return tally;
     });
   };
 }

@@ -5,7 +5,7 @@ import type { Judge } from '../running/checker/judge.ts';
 import type { Follow } from '../running/execute.ts';
 import { type OnStep, runAsync, runSync } from '../running/execute.ts';
 import type { Found } from '../running/findings.ts';
-import { findingKey, isInDoubt } from '../running/findings.ts';
+import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
 import { type EndMs, endAfter, isOver } from '../running/pacing/timeLimit.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { type Answered, harmOf, notingIn } from '../shrinking/harm.ts';
@@ -91,8 +91,8 @@ function endByTime(underway: Underway): EndMs {
   return adapter.capabilities.has('virtualTime') ? endMs : endMs - Math.min(mostMs, share * timeLimitMs);
 }
 
-/** A scenario, and its number in the campaign. */
-export type Played = Pick<Found, 'scenario' | 'run'>;
+/** A scenario, its number in the campaign, and its source. */
+export type Played = Pick<Found, 'scenario' | 'run' | 'source'>;
 
 /** Where a scenario runs: by itself on the target, unless this says otherwise. */
 interface Place {
@@ -104,7 +104,6 @@ interface Place {
  * Runs a scenario on the target and gathers what it shows. If that is a failure which must come again to count, the scenario is played
  * again at once, in its own place among those that run side by side. Each repetition is a run like any other.
  *
- * @param run its number in the campaign.
  * @param follow told of each step once it is judged.
  * @param adapter the cluster that it runs on.
  * @returns the judge, who knows what this run has exercised.
@@ -112,13 +111,12 @@ interface Place {
  */
 export async function judgeScenario(
   underway: Underway,
-  scenario: Scenario,
-  run: number,
+  played: Played,
   follow?: Follow,
   adapter = underway.options.adapter,
 ): Promise<Judge> {
-  const judge = await play(underway, { scenario, run }, scenariosEnd(underway), neverStopping(follow), { adapter });
-  await repeatWhileInDoubt(underway, { scenario, run }, { adapter });
+  const judge = await play(underway, played, scenariosEnd(underway), neverStopping(follow), { adapter });
+  await repeatWhileInDoubt(underway, played, { adapter });
   return judge;
 }
 
@@ -141,8 +139,8 @@ export function openDoubts({ gathered }: Underway, scenario: Scenario): readonly
  */
 export async function repeatDoubts(underway: Underway): Promise<void> {
   const doubts = [...underway.gathered.found.values()].filter(isInDoubt);
-  for (const { scenario, run } of doubts.sort((one, other) => runsOf(one) - runsOf(other)))
-    await repeatWhileInDoubt(underway, { scenario, run });
+  for (const found of doubts.sort((one, other) => runsOf(one) - runsOf(other)))
+    await repeatWhileInDoubt(underway, originOf(found));
 }
 
 function runsOf({ repetition }: Found): number {
@@ -252,7 +250,10 @@ function gather(underway: Underway, played: Played, judge: Judge, steps: readonl
   for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
   addUnjudged(gathered, judge.unjudged);
   const harm = judge.failures.length > 0 && isStill ? harmOf(played.scenario, steps) : undefined;
-  const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { ...played, harm } } : {};
+  const worst =
+    harm !== undefined && harm.lostLoads + harm.outageMs > 0
+      ? { worst: { scenario: played.scenario, run: played.run, harm } }
+      : {};
   for (const failure of judge.failures) {
     const met = { failure, ...played, ...worst };
     const found = weigh(isOver(endByTime(underway)) ? met : asChecked(options, met));

@@ -68,10 +68,7 @@ function samplesOf({ adapter, runs }: CampaignOptions): number {
   return adapter.mode === 'sync' ? Math.min(most, Math.max(fewest, runs)) : wireLawSamples;
 }
 
-async function judgeRuns(
-  underway: Underway,
-  { first, last, prefixes }: Extract<Job, { do: 'scenarios' }>,
-): Promise<void> {
+async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do: 'scenarios' }>): Promise<void> {
   const { options, judged, gathered } = underway;
   const sample = options.adapter.isSteered === true ? sampleFor(options.adapter, walkOptionsOf(options)) : undefined;
   const likely = releaseOf(options.known ?? [])?.name ?? options.adapter.profile;
@@ -87,11 +84,12 @@ async function judgeRuns(
   );
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
-    const scenario = chooser.scenarioOf(run, prefixes);
+    const scenario = chooser.scenarioOf(run);
     const adapter = probed(options.adapter, (hits, code) =>
       corpusOf(gathered, branchesOf(code).length).add(run, scenario, hits, branchesOf(code)),
     );
-    chooser.note(await judgeScenario(underway, scenario, run, sample && following(met), adapter));
+    const played = { scenario, run, source: chooser.sourceOf(run) };
+    chooser.note(await judgeScenario(underway, played, sample && following(met), adapter));
     addReach(gathered, sample?.reachOf(met));
     await yieldNowAndThen();
   }

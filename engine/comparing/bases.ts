@@ -48,18 +48,18 @@ export function sidesOf(options: ComparisonOptions, endMs: number): Sides {
 function running(adapter: Adapter, options: ComparisonOptions, endMs: number): Sides {
   const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
   const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
-  const [pair, scenarioOf] = [new Pair(base, target), scenariosFor(base, options)];
+  const [pair, nextScenario] = [new Pair(base, target), scenariosFor(base, options)];
   const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
   const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
   return {
     ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),
     run: async (number, coverage) => {
-      const drawn = scenarioOf(number, coverage);
+      const drawn = nextScenario(coverage);
       const scenario = expectAble(target, drawn.scenario);
       const judge = (build: Build) =>
         build.measure(scenario, (hits) => coverage?.add(build === base ? 'base' : 'target', drawn, hits));
-      return { number, scenario, ...(await pair.both(judge)) };
+      return { ...drawn, number, scenario, ...(await pair.both(judge)) };
     },
   };
 }
@@ -105,12 +105,12 @@ function expectAble({ adapter }: Build, scenario: Scenario): Scenario {
 export async function recordBase(adapter: Adapter, options: SearchOptions = {}): Promise<RecordedBase> {
   const { seed = campaignDefaults.seed, suites = allSuites } = options;
   const [endMs, build, yieldNowAndThen] = [endAfter(options.timeLimitMs), buildOf(adapter, options), yielding()];
-  const scenarioOf = scenariosFor(build, options);
+  const nextScenario = scenariosFor(build, options);
   const laws = (await brokenLaws(build, seed))?.map(({ law: _, ...promise }) => promise);
   const code = await adapter.stepping?.code?.();
   const runs: RecordedRun[] = [];
   for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
-    const { scenario } = scenarioOf(number);
+    const { scenario } = nextScenario();
     const trace = await build.judge(scenario);
     if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
     runs.push({ scenario, timeline: timelineOf(trace), broken: trace.broken });

@@ -7,8 +7,8 @@ import {
 } from '../../adapters/adapter.ts';
 import type { Prefix } from '../scenarios/corpus.ts';
 import type { Side } from './examining/promises.ts';
+import type { Drawn, Guide } from './scenarios/draw.ts';
 import { Edits } from './scenarios/edits.ts';
-import type { Drawn, Guide } from './scenarios/steppedDraw.ts';
 import type { Both, CodeChange, ComparisonOptions } from './types.ts';
 
 /** Follows how much of the code in which the builds differ has run, and knows the ways to it. Only the base can show the way to a deleted line. */

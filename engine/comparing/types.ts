@@ -63,6 +63,8 @@ export interface Symptom {
   readonly kind: string;
   /** In which run it was found; 0 for a law. */
   readonly run: number;
+  /** The name of the source that has made the scenario of that run; absent for a law, and against a recorded base. */
+  readonly source?: string;
   /** Promises that only the target breaks. */
   readonly breaks: readonly Broken[];
   /** Promises that only the base breaks. */

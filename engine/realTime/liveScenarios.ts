@@ -9,7 +9,8 @@ import type { Follow } from '../running/execute.ts';
 import { isOver } from '../running/pacing/timeLimit.ts';
 import type { Random } from '../scenarios/random.ts';
 import { backlogsFor, type Episode, episodeOf } from '../scenarios/scripts/goals/episodes.ts';
-import { seeded, seededForRun } from '../scenarios/seeded.ts';
+import { seededFor } from '../scenarios/seeded.ts';
+import type { RealTimeSource } from '../scenarios/sources.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { tallyOf } from '../verdict/tally.ts';
 import type { CampaignResult } from '../verdict/types.ts';
@@ -49,12 +50,11 @@ const RUNS_KEPT = 100;
  */
 export class LiveSearch {
   readonly #underway: Underway;
-  readonly #random: Random;
-  readonly #seek: Seek;
+  readonly #seek: () => Promise<Scenario>;
   readonly #plan: Plan | undefined;
   readonly #backlogs: Episode[];
   readonly #steering: Steering;
-  /** Crowds take their chance from below this number, runs from above it. */
+  /** Each source counts its scenarios from here, since a campaign that is resumed must not draw its first ones again. */
   readonly #firstDraw: number;
   /** How many crowds were drawn for each cluster. */
   readonly #crowds = new Map<number, number>();
@@ -69,20 +69,25 @@ export class LiveSearch {
     const drawing = walkOptionsOf(options);
     const isChosen = ({ suite }: Property): boolean => options.suites.includes(suite);
     const length = canShare(topology) ? Math.min(options.length, MOST_COMMANDS) : options.length;
-    // A campaign that is resumed must not draw its first scenarios again.
-    const random = gathered.runs === 0 ? seeded(options.seed) : seededForRun(options.seed, gathered.runs);
     this.#underway = underway;
-    this.#random = random;
     this.#steering = new Steering(reference);
-    this.#firstDraw = -1 - gathered.runs;
+    this.#firstDraw = gathered.runs;
     const seekOn = (where: WalkOptions): Seek =>
       coverageGuided({ ...where, length }, reference, judged.filter(isChosen), this.#isExercised);
     const { topology: _, ...anywhere } = drawing;
     const [usual, other] = [seekOn(drawing), options.adapter.takesAnyTopology === true ? seekOn(anywhere) : undefined];
-    this.#seek = (from) => (other !== undefined && this.#turn % OTHER_CLUSTER_EVERY === 1 ? other(from) : usual(from));
-    this.#plan = topology && new Plan({ ...drawing, topology }, random, options.properties.filter(isChosen), judged);
+    this.#seek = () => {
+      const seek = other !== undefined && this.#turn % OTHER_CLUSTER_EVERY === 1 ? other : usual;
+      return seek(this.#chanceFor('chosen', this.#turn));
+    };
+    this.#plan =
+      topology &&
+      new Plan({ ...drawing, topology }, this.#chanceFor('script', 0), options.properties.filter(isChosen), judged);
     const slow =
-      topology && backlogsFor(topology, options.suites).map((each) => episodeOf(each, drawing, topology, random));
+      topology &&
+      backlogsFor(topology, options.suites).map((each, nth) =>
+        episodeOf(each, drawing, topology, this.#chanceFor('backlog', nth)),
+      );
     this.#backlogs = (slow ?? []).filter(({ obstacle }) => obstacle === undefined);
   }
 
@@ -119,7 +124,7 @@ export class LiveSearch {
     const groups = this.#plan?.opening() ?? [];
     const work = async (start: () => Promise<Adapter>): Promise<void> => {
       const adapter = await start();
-      for (const plays of groups) await this.#play(plays, adapter);
+      for (const plays of groups) await this.#play('script', plays, adapter);
     };
     return this.#allOf(this.isOpen ? clusters.map(work) : []);
   }
@@ -130,15 +135,15 @@ export class LiveSearch {
     // What has missed its moment gets a second chance at once.
     await this.#playOpenEpisodes();
     const sharing = timeShare();
-    let chosen = this.isOpen ? await this.#seek(this.#random) : undefined;
+    let chosen = this.isOpen ? await this.#seek() : undefined;
     while (chosen !== undefined && this.isOpen) {
       this.#turn += 1;
-      const next = this.#runsLeft() > 1 ? this.#seek(this.#random) : undefined;
-      [chosen] = await Promise.all([next, this.#play([{ scenario: chosen }])]);
+      const next = this.#runsLeft() > 1 ? this.#seek() : undefined;
+      [chosen] = await Promise.all([next, this.#play('chosen', [{ scenario: chosen }])]);
       if (this.#turn % REPLAY_EVERY === 0) await this.#playOpenEpisodes();
       while (this.#runsToSpare() > 0 && sharing.isBelow(CROWDED_TIME))
         await sharing.spend(async () => this.#playCrowd(adapter, await this.#drawCrowd(0)));
-      if (this.#turn % BACKLOG_EVERY === 0) await this.#play(this.#backlogs.splice(0, 1));
+      if (this.#turn % BACKLOG_EVERY === 0) await this.#play('backlog', this.#backlogs.splice(0, 1));
     }
   }
 
@@ -162,6 +167,10 @@ export class LiveSearch {
 
   readonly #isExercised = (id: string): boolean => (this.#underway.gathered.exercised.get(id) ?? 0) > 0;
 
+  #chanceFor(source: RealTimeSource, nth: number): Random {
+    return seededFor(this.#underway.options.seed, source, this.#firstDraw + nth);
+  }
+
   #runsLeft(): number {
     const isEnded = this.#errors.length > 0 || isOver(scenariosEnd(this.#underway));
     return isEnded ? 0 : this.#underway.options.runs - Math.max(this.#begun, this.#underway.gathered.runs);
@@ -172,7 +181,7 @@ export class LiveSearch {
   }
 
   async #playOpenEpisodes(): Promise<void> {
-    for (const plays of this.#plan?.pass(this.#isExercised) ?? []) await this.#play(plays);
+    for (const plays of this.#plan?.pass(this.#isExercised) ?? []) await this.#play('script', plays);
   }
 
   /** @param nth of the cluster that it is for, from 0 */
@@ -181,7 +190,7 @@ export class LiveSearch {
     const { adapter } = options;
     const count = this.#crowds.get(nth) ?? 0;
     this.#crowds.set(nth, count + 1);
-    const chanceFor = (turn: number): Random => seededForRun(options.seed, this.#firstDraw - 1_000_000 * nth - turn);
+    const chanceFor = (turn: number): Random => this.#chanceFor('batch', 1_000_000 * nth + turn);
     // A target that takes any backends gets others with each deck. The change costs it up to 20 s.
     const ofDeck = chanceFor(count - (count % WEATHERS_A_DECK));
     const topology = drawCluster(adapter, ofDeck);
@@ -197,16 +206,18 @@ export class LiveSearch {
   }
 
   async #playCrowd(adapter: Adapter, scenarios: readonly Scenario[]): Promise<void> {
-    const members = scenarios.slice(0, Math.max(0, this.#runsToSpare())).map((scenario) => this.#begin({ scenario }));
+    const members = scenarios
+      .slice(0, Math.max(0, this.#runsToSpare()))
+      .map((scenario) => this.#begin('batch', { scenario }));
     await judgeCrowd(this.#underway, members, adapter);
     saveCheckpoint(this.#underway);
   }
 
   /** All begin at once. When one breaks off, the others still end and clean up. */
-  async #play(plays: readonly Play[], adapter = this.#underway.options.adapter): Promise<void> {
+  async #play(source: RealTimeSource, plays: readonly Play[], adapter = this.#underway.options.adapter): Promise<void> {
     const judge = async (play: Play): Promise<void> => {
-      const { scenario, run, follow } = this.#begin(play);
-      await judgeScenario(this.#underway, scenario, run, follow, adapter).catch((error: unknown) => {
+      const { follow, ...played } = this.#begin(source, play);
+      await judgeScenario(this.#underway, played, follow, adapter).catch((error: unknown) => {
         if (!(error instanceof UnrestError)) this.#errors.push(error);
       });
       if (this.#errors.length === 0) saveCheckpoint(this.#underway);
@@ -215,14 +226,14 @@ export class LiveSearch {
   }
 
   /** Gives a scenario its number, and has the steering learn from it. */
-  #begin({ scenario, follow }: Play) {
+  #begin(source: RealTimeSource, { scenario, follow }: Play) {
     this.#begun = Math.max(this.#begun, this.#underway.gathered.runs) + 1;
     const steer = this.#steering.follow();
     const both: Follow = (...step) => {
       follow?.(...step);
       steer(...step);
     };
-    return { scenario, run: this.#begun, follow: both };
+    return { scenario, run: this.#begun, source, follow: both };
   }
 }
 

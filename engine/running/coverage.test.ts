@@ -8,7 +8,7 @@ import type { CampaignOptions, Checkpoint } from '../campaign/options.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { Corpus } from '../scenarios/corpus.ts';
 import { seeded } from '../scenarios/seeded.ts';
-import { walk, walkOn } from '../scenarios/walk.ts';
+import { walk } from '../scenarios/walk.ts';
 import { mergeShards } from '../verdict/merging.ts';
 
 const profile = profiles['documented-3.4'];
@@ -42,21 +42,24 @@ async function campaign(jobs: number, more: Partial<CampaignOptions> = {}, hasPr
   };
   const result = await runCampaign({
     ...{ adapter, profile, suites: ['replication'], properties: [], seed: 1, runs: 110, length: 8 },
-    ...{ shrinkExecutions: 0, timeLimitMs: undefined, unsteeredRuns: 60, ...more },
+    ...{ shrinkExecutions: 0, timeLimitMs: undefined, ...more },
     onCheckpoint: (checkpoint) => checkpoints.push(JSON.parse(JSON.stringify(checkpoint))),
   });
   const reached = new Set(played.flat().map((each) => each.do));
   return { result, checkpoints, reached, played: played.map((each) => JSON.stringify(each)).sort() };
 }
 
-test('coverage decides scenarios, and they are the same for any jobs and after a checkpoint', {
+test('coverage is counted and changes no scenario, and both are the same for any jobs and after a checkpoint', {
   tags: 'long',
 }, async () => {
-  const [alone, together, unsteered] = [await campaign(1), await campaign(3), await campaign(1, {}, false)];
+  const [alone, together, unmeasured] = [
+    await campaign(1),
+    await campaign(3, { unsteeredRuns: 0 }),
+    await campaign(1, {}, false),
+  ];
   expect(alone.result.branches).toEqual({ reached: alone.reached.size, total: kinds.length });
-  expect(unsteered.result.branches).toBeUndefined();
-  expect(unsteered.played).not.toEqual(alone.played);
-  expect((await campaign(1, { unsteeredRuns: 110 })).played).toEqual(unsteered.played);
+  expect(unmeasured.result.branches).toBeUndefined();
+  expect(unmeasured.played).toEqual(alone.played);
   expect([together.result, together.played]).toEqual([alone.result, alone.played]);
   for (const resumed of together.checkpoints.filter((_, nth) => nth === 4 || nth === 12)) {
     const rest = await campaign(2, { resumed });
@@ -79,13 +82,4 @@ test('a prefix weighs less with each run that hits its probe, and nothing after 
   expect(corpus.prefixes(19)).toEqual([{ scenario, length: 5, weight: 64 }]);
   expect(corpus.prefixes(20).map(({ weight }) => weight)).toEqual([16, 16]);
   expect(corpus.prefixes(80)).toEqual([]);
-});
-
-test('a continuation repeats the prefix with its decisions, and then goes another way', () => {
-  const parent = walk(drawing, seeded(2));
-  const { topology, commands, choices } = walkOn(parent, 6, drawing, seeded(3)) ?? expect.unreachable();
-  expect(choices.slice(0, 6).flat()).not.toEqual([]);
-  expect(choices.slice(0, 6)).toEqual(parent.choices.slice(0, 6));
-  expect([topology, commands.slice(0, 6)]).toEqual([parent.topology, parent.commands.slice(0, 6)]);
-  expect(commands.slice(6, 9)).not.toEqual(parent.commands.slice(6, 9));
 });

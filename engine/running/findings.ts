@@ -15,6 +15,8 @@ export interface Found {
   readonly failure: Failure;
   readonly scenario: Scenario;
   readonly run: number;
+  /** The name of the source that has made the scenario; absent for a case of an earlier campaign. */
+  readonly source?: string;
   /** Of all runs with this failure, the one that did the most harm; absent while none did any. */
   readonly worst?: Harmful;
   /** The sound system that fails alike in this scenario. */
@@ -65,6 +67,8 @@ export interface Counterexample {
   readonly foundCommands: number;
   /** In which run, from 1; 0 for a case of an earlier campaign. */
   readonly foundRun: number;
+  /** The name of the source that has made the scenario of that run. */
+  readonly foundSource?: string;
   readonly shrinkExecutions: number;
   /** How often the scenario failed again, on a target whose time passes by itself; absent where every run is the same. */
   readonly repetition?: Repetition;
@@ -149,6 +153,11 @@ export function findingKey({ property, kind }: Finding): string {
   return `${property}: ${kind}`;
 }
 
+/** The scenario in which a failure was met, its run, and its source. */
+export function originOf({ scenario, run, source }: Found): Pick<Found, 'scenario' | 'run' | 'source'> {
+  return { scenario, run, ...(source === undefined ? {} : { source }) };
+}
+
 /** Whether a failure must come again, and has not. */
 export function isInDoubt({ repetition }: Found): boolean {
   return repetition?.failures === 0;
@@ -156,7 +165,7 @@ export function isInDoubt({ repetition }: Found): boolean {
 
 /** A failure as it was met, before it is shrunk. Its steps end at the violation; one in doubt keeps all, as its repetitions do. */
 export function unshrunk(found: Found, properties: readonly Property[]): Counterexample {
-  const { failure, scenario, run, soundSystem, repetition } = found;
+  const { failure, scenario, run, source, soundSystem, repetition } = found;
   return {
     property: failure.property,
     clauses: properties.find((property) => property.id === failure.property)?.clauses ?? [],
@@ -170,6 +179,7 @@ export function unshrunk(found: Found, properties: readonly Property[]): Counter
     },
     foundCommands: scenario.commands.length,
     foundRun: run,
+    ...(source === undefined ? {} : { foundSource: source }),
     shrinkExecutions: 0,
     ...(soundSystem === undefined ? {} : { soundSystem }),
     ...(repetition === undefined ? {} : { repetition }),

@@ -10,6 +10,11 @@ export function oneOf<T>(random: Random, values: readonly [T, ...T[]] | readonly
   return value;
 }
 
+/** The one of `values` whose turn it is, from 0. After the last comes the first again. */
+export function inTurn<T>(values: readonly T[], turn: number): T {
+  return oneOf({ below: (count) => turn % count }, values);
+}
+
 /** True in one of `count` draws. */
 export function oneIn(random: Random, count: number): boolean {
   return random.below(count) === 0;

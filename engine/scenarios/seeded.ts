@@ -32,14 +32,16 @@ function chanceOf(seed: number): fc.Random {
   return random;
 }
 
-/** The source of chance of one run. No two runs of a campaign share one, and none needs the runs before it. */
-export function seededForRun(seed: number, run: number): Random {
-  return sourceOf(chanceOfRun(seed, run));
+/** The chance of the nth scenario of a source, from 0. No two scenarios share it, and none needs those before it. */
+export function seededFor(seed: number, source: string, nth: number): Random {
+  return sourceOf(chanceFor(seed, source, nth));
 }
 
-/** The same, as arbitraries take it. */
-export function chanceOfRun(seed: number, run: number): fc.Random {
-  return chanceOf(scrambled(scrambled(seed) + run));
+/** The same, as arbitraries take it. The opening runs take the seed as it is, so that short campaigns stay as they were released. */
+export function chanceFor(seed: number, source: string, nth: number): fc.Random {
+  const letters = source === 'opening' ? [] : [...source];
+  const own = letters.reduce((sum, letter) => scrambled(sum + letter.charCodeAt(0)), scrambled(seed));
+  return chanceOf(scrambled(own + nth + 1));
 }
 
 /** Maps 32 bits one to one, so that neighbours end far apart; the constants are those of MurmurHash3. */

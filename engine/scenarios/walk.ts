@@ -4,7 +4,6 @@ import { drillOf } from './scripts/drills.ts';
 import { walkSharedData } from './sharedData/walk.ts';
 import { drawPlan } from './tablets/plan.ts';
 import { walkTablets } from './tablets/walk.ts';
-import { just } from './walking/alphabet.ts';
 import type { WalkOptions } from './walking/plan.ts';
 import { drawSuite, isSharedDataSuite } from './walking/suites.ts';
 
@@ -39,17 +38,4 @@ export function walkDrill(options: WalkOptions, random: Random, turn: number): S
   const length = Math.min(options.length, Math.max(opening.length, isAll ? 0 : drawn.length));
   const plan = { ...drawn, topology, opening, length, settles: drawn.settles && !isAll };
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
-}
-
-/** A scenario that begins with the first `length` steps of another, and goes on by a new plan. There is none for shared data. */
-export function walkOn(parent: Scenario, length: number, options: WalkOptions, random: Random): Scenario | undefined {
-  const { topology, commands, choices } = parent;
-  const suite = drawSuite(options.suite, options.capabilities, random);
-  if (topology.sharedData !== undefined || isSharedDataSuite(suite)) return undefined;
-  const opening = commands.slice(0, length).map(just);
-  const plan = { ...drawPlan(suite, options, random), topology, opening, length: options.length };
-  // The opening draws nothing but the model's decisions, which its later commands rely on.
-  const decided = choices.slice(0, length).flat();
-  const repeating: Random = { below: (count) => (decided.shift() ?? random.below(count)) % count };
-  return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, repeating) };
 }

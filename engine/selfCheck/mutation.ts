@@ -4,13 +4,13 @@ import type { Mutant } from '../../adapters/mutants/mutant.ts';
 import { type Profile, profileNamed } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
-import { OPENING_RUNS } from '../campaign/jobs.ts';
 import { coverageFirst } from '../campaign/steering/coverageFirst.ts';
 import { shortestOf } from '../exploring/index.ts';
 import { newJudge } from '../running/checker/judge.ts';
 import { runSync } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { judgeLaw } from '../running/laws.ts';
+import { OPENING_RUNS } from '../scenarios/sources.ts';
 import { minimize } from '../shrinking/minimize.ts';
 
 /** How a planted fault is hunted. */

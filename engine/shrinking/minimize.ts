@@ -3,7 +3,7 @@ import type { Scenario } from '../../model/scenario.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import { runAsync, runSync } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
-import { unshrunk } from '../running/findings.ts';
+import { originOf, unshrunk } from '../running/findings.ts';
 import { isOver, never } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { witness } from '../running/witness.ts';
@@ -37,7 +37,7 @@ export async function witnessed(scenario: Scenario, found: Found, options: Minim
       : await witness(adapter, scenario, judge);
   const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;
   const others = judge.failures.filter((other) => other !== failure);
-  for (const other of others) options.onOther?.({ failure: other, scenario, run: found.run });
+  for (const other of others) options.onOther?.({ ...originOf(found), failure: other, scenario });
   return {
     ...unshrunk({ ...found, failure }, properties),
     evidence: { form: 'scenario', ...seen },
@@ -107,7 +107,7 @@ export async function failsAgain(candidate: Scenario, found: Found, options: Min
     if (!(error instanceof TargetError && mayGoOnAfter(error.fault, options.adapter))) throw error;
   }
   for (const other of judge.failures) {
-    if (!isSame(other, found.failure)) options.onOther?.({ failure: other, scenario: candidate, run: found.run });
+    if (!isSame(other, found.failure)) options.onOther?.({ ...originOf(found), failure: other, scenario: candidate });
   }
   return isSeen() && options.isFalseAlarm?.(candidate) !== true;
 }

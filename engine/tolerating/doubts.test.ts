@@ -137,13 +137,13 @@ test('a known deviation is seen, also where another occurrence of its kind is un
 
 test('a repetition plays the whole scenario, because time brings a failure at another step in each run', async () => {
   const underway = underwayOn((session, command) => (command === (session === 1 ? 1 : 20) ? odd : undefined));
-  await judgeScenario(underway, twentyTables, 1);
+  await judgeScenario(underway, { scenario: twentyTables, run: 1 });
   expect([...underway.gathered.found.values()]).toMatchObject([{ repetition: { runs: 1, failures: 1 } }]);
 });
 
 test('scenarios that run side by side do not confirm each other', async () => {
   const underway = underwayOn((session, command) => (session <= 2 && command === 1 ? odd : undefined));
-  await Promise.all([1, 2].map((run) => judgeScenario(underway, { ...twentyTables }, run)));
+  await Promise.all([1, 2].map((run) => judgeScenario(underway, { scenario: { ...twentyTables }, run })));
   expect([...underway.gathered.found.values()].map(isInDoubt)).toEqual([true]);
 });
 

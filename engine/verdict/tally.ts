@@ -1,6 +1,6 @@
 import type { Failure } from '../running/checker/judge.ts';
 import type { Finding, Found } from '../running/findings.ts';
-import { findingKey, isInDoubt } from '../running/findings.ts';
+import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
 import { Corpus } from '../scenarios/corpus.ts';
 import { worseOf } from '../shrinking/harm.ts';
 import { joined } from '../tolerating/occurrences.ts';
@@ -72,10 +72,10 @@ export function addFound(gathered: Gathered, found: Found): void {
   const known = gathered.found.get(key) ?? found;
   const isBetter = (rankOf(found) - rankOf(known) || found.run - known.run) < 0;
   const [kept, other] = isBetter ? [found, known] : [known, found];
-  const { scenario, run, soundSystem, repetition } = kept;
+  const { soundSystem, repetition } = kept;
   const worst = found.failure.isKnown === known.failure.isKnown ? worseOf(known.worst, found.worst) : kept.worst;
   gathered.found.set(key, {
-    ...{ failure: joined(kept.failure, other.failure), scenario, run },
+    ...{ failure: joined(kept.failure, other.failure), ...originOf(kept) },
     ...(worst === undefined ? {} : { worst }),
     ...(soundSystem === undefined ? {} : { soundSystem }),
     ...(repetition === undefined ? {} : { repetition }),

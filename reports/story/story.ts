@@ -106,11 +106,13 @@ export function originText({
   evidence,
   foundCommands,
   foundRun,
+  foundSource,
   shrinkExecutions,
   repetition,
 }: Counterexample): string {
   if (evidence.form === 'law') return 'Found by asking the target for one decision.';
-  const run = foundRun === 0 ? 'Found again from an earlier run' : `Found in run ${foundRun}`;
+  const source = foundSource === undefined ? '' : ` (source: ${foundSource})`;
+  const run = foundRun === 0 ? 'Found again from an earlier run' : `Found in run ${foundRun}${source}`;
   const shrunk = shrinkExecutions === 0 ? `, ${notShrunk}` : `, shrunk in ${counted(shrinkExecutions, 'execution')}`;
   const origin = `${counted(evidence.scenario.commands.length, 'command')}. ${run} with ${counted(foundCommands, 'command')}${shrunk}.`;
   if (repetition === undefined) return origin;

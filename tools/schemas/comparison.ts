@@ -88,6 +88,7 @@ const example = closed<Example>({
 const symptom = closed<Symptom>({
   kind,
   run: described('In which run it was found; 0 for a law.', count),
+  source: optional('The source that has made the scenario of that run.', words),
   breaks: described('Promises that only the target breaks.', promises),
   fixes: described('Promises that only the base breaks.', promises),
   aspects: described('What differs in its first moment and before.', listOf(words)),

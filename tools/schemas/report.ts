@@ -80,6 +80,8 @@ const propertyResult = definition<PropertyResult>('propertyResult', 'One propert
   ),
 });
 
+const foundSource = optional('The source that has made the scenario of that run.', text(200));
+
 const counterexample = definition<ReportedCounterexample>(
   'counterexample',
   'What broke, with the shortest case that shows it.',
@@ -93,6 +95,7 @@ const counterexample = definition<ReportedCounterexample>(
     basis: optional(basis),
     foundCommands: count,
     foundRun: count,
+    foundSource,
     shrinkExecutions: count,
     repetition: optional(
       'How often it failed again, on a target whose time passes by itself.',
@@ -133,6 +136,7 @@ const unconfirmed = closed<UnconfirmedFailure>({
   kind,
   message,
   foundRun: count,
+  foundSource,
   repetitions: described('How often its scenario was retried; with 0 the verdict is not conforms.', count),
 });
 

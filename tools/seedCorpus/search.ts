@@ -9,7 +9,7 @@ import {
   OPENING_RUNS,
   oneByWeight,
   oneOf,
-  seededForRun,
+  seededFor,
   topicsOf,
   variation,
   walkOptionsOf,
@@ -43,7 +43,7 @@ export async function* search(adapter: Adapter, runs: number): AsyncGenerator<Sa
     ...Array.from({ length: CERTIFYING_RUNS }, (_, nth) => chooser.scenarioOf(OPENING_RUNS + 1 + nth)),
   ].filter((scenario) => isSmall(scenario) && scenario.commands.every((command) => carriesOut(adapter, command)));
   const drawn = (run: number): Scenario => {
-    const random = seededForRun(SEED, -run);
+    const random = seededFor(SEED, 'corpus', run);
     const topic = oneOf(random, topicsOf([]));
     if (run % 2 === 0) return exploringSwarm(topic, { ...options, length: lengths.swarm }, random);
     const prefix = oneByWeight(

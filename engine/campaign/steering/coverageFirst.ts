@@ -3,19 +3,13 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { isRelease, type Property, type Suite, suites } from '../../../properties/questions/index.ts';
 import type { Judge } from '../../running/checker/judge.ts';
-import type { Prefix } from '../../scenarios/corpus.ts';
-import { oneByWeight, oneIn, type Random } from '../../scenarios/random.ts';
-import { scriptedScenario } from '../../scenarios/scripts/goals/episodes.ts';
-import { steppedDrill } from '../../scenarios/scripts/steppedDrills.ts';
-import { chanceOfRun } from '../../scenarios/seeded.ts';
-import { steppedSharedData } from '../../scenarios/sharedData/stepped/stepped.ts';
-import { walkSharedDataDrill } from '../../scenarios/sharedData/walk.ts';
-import { settledSwarm } from '../../scenarios/swarm/settled.ts';
-import { walk, walkDrill, walkOn } from '../../scenarios/walk.ts';
+import type { Random } from '../../scenarios/random.ts';
+import { chanceFor } from '../../scenarios/seeded.ts';
+import { chosenWalk, type Drawing, OPENING_RUNS, sourcesFor, turnOf } from '../../scenarios/sources.ts';
+import { walk } from '../../scenarios/walk.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
-import { drawableSuites, drawSuite } from '../../scenarios/walking/suites.ts';
+import { suitesOf } from '../../scenarios/walking/suites.ts';
 import { ScenarioArbitrary, type ScenarioOptions } from '../../shrinking/arbitrary.ts';
-import { OPENING_RUNS } from '../jobs.ts';
 import { ranked } from './candidates.ts';
 import { type Preview, previewOf } from './preview.ts';
 
@@ -29,40 +23,24 @@ const LONG_CAMPAIGN = 200;
 const patience = { must: 120, should: 20 };
 const worth = { must: 10, should: 1 };
 
-/** After the opening runs, one in so many is a drill. */
-const DRILL_EVERY = 5;
-
-/** Shared data has a single drill, which follows every tenth of the others. */
-const SHARED_DATA_DRILL_EVERY = 10 * DRILL_EVERY;
-
-/** Where the target tells its coverage, one in so many of the other runs continues a prefix. */
-const CONTINUED_ONE_IN = 2;
-
-/** A prefix may take up this share of a scenario: repeating it shows nothing new. */
-const LONGEST_PREFIX = 2 / 3;
-
-/** A scenario with a larger table is not continued, since each step would cost as much as ten others. */
-const MOST_TABLETS = 100;
-
 /** Chooses the scenarios of successive runs. */
 export interface Chooser {
-  /**
-   * The scenario of a run, counted from 1.
-   * @param prefixes of earlier scenarios, which have reached rare code of the target.
-   */
-  scenarioOf(run: number, prefixes?: readonly Prefix[]): Scenario;
+  /** The scenario of a run, counted from 1. */
+  scenarioOf(run: number): Scenario;
+  /** The name of the source that makes it. */
+  sourceOf(run: number): string;
   /** Learns what the latest run has exercised on the target. */
   note(judge: Judge): void;
 }
 
 /**
  * For each of the opening runs, tries some scenarios on the reference and takes the one that exercises most of what the target has
- * not shown yet. Every later scenario follows from the seed, its number and the prefixes alone, so that anybody can run it.
+ * not shown yet. Every later scenario follows from the seed and its number alone, so that anybody can run it.
  *
  * @param properties those that the judges of the runs are made of, in the same order.
  * @param behaviour the profile that the target behaves by. A release waits before it repairs, so other scenarios make its tasks compete.
  * @param runs how many the campaign has.
- * @param choose takes one of several scenarios of a suite, for the later runs that are no drills.
+ * @param choose takes one of several scenarios of a suite, for the later random walks.
  */
 export function coverageFirst(
   options: ScenarioOptions,
@@ -70,75 +48,38 @@ export function coverageFirst(
   seed: number,
   behaviour = options.profile,
   runs = OPENING_RUNS,
-  choose = (draw: () => Scenario): Scenario => draw(),
+  choose?: Drawing['choose'],
 ): Chooser {
   const isLong = runs >= LONG_CAMPAIGN;
   const worthSeeking = isLong ? properties.filter(({ level }) => level === 'must') : properties;
-  const named = suites.filter((suite) => options.suite.split(',').includes(suite));
-  const drawable = drawableSuites(named, options.capabilities);
+  const drawable = suitesOf(options);
   const sought: Sought = new Map(
     worthSeeking.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
   );
   const stock = new Set<Preview>();
   // Whether a release keeps a promise late or never shows only in scenarios that wait as long as it takes.
   const isSlower = isRelease(behaviour) && !isRelease(options.profile) && behaviour.edition === options.profile.edition;
-  const drawing = isSlower ? { ...options, profile: behaviour } : options;
-  const chosen = (random: Random): Scenario => {
-    const suite = drawSuite(drawing.suite, drawing.capabilities, random);
-    return choose(() => walk(drawing, random, suite));
-  };
-  const draw = (run: number, random: Random, prefixes: readonly Prefix[]): Scenario => {
-    const ofSnapshots = steppedSharedData(run, drawing, random);
-    if (ofSnapshots !== undefined) return { ...ofSnapshots, profile: options.profile.name };
-    if (run <= OPENING_RUNS && sought.size > 0)
-      return bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
-    const drawn =
-      run > OPENING_RUNS
-        ? (drillIn(run, drawing, random) ??
-          denseIn(run, drawing, random) ??
-          continued(prefixes, drawing, random) ??
-          chosen(random))
-        : walk(drawing, random);
-    return { ...drawn, profile: options.profile.name };
-  };
+  const paced = isSlower ? { ...options, profile: behaviour } : options;
+  const opening = (random: Random): Scenario =>
+    sought.size === 0
+      ? walk(paced, random)
+      : bestCandidate(options, behaviour, sought, stock, random, isLong ? 1 : candidates.fewest);
+  const drawing = { options: paced, opening, choose };
+  const sources = sourcesFor(drawing);
   return {
-    scenarioOf: (run, prefixes = []) =>
-      new ScenarioArbitrary(options, (random) => draw(run, random, prefixes)).generate(chanceOfRun(seed, run)).value,
+    scenarioOf: (run) => {
+      const { source, nth } = turnOf(sources, run);
+      const draw = (random: Random): Scenario => ({
+        ...(source.draw(nth, random) ?? chosenWalk(drawing, random)),
+        profile: options.profile.name,
+      });
+      return new ScenarioArbitrary(options, draw).generate(chanceFor(seed, source.name, nth)).value;
+    },
+    sourceOf: (run) => turnOf(sources, run).source.name,
     note: (judge) => {
       for (const property of exercisedBy(judge, properties)) sought.delete(property);
     },
   };
-}
-
-function continued(prefixes: readonly Prefix[], options: WalkOptions, random: Random): Scenario | undefined {
-  const short = prefixes.filter(
-    ({ scenario, length }) => length <= LONGEST_PREFIX * options.length && !isHuge(scenario),
-  );
-  if (short.length === 0 || !oneIn(random, CONTINUED_ONE_IN)) return undefined;
-  const { scenario, length } = oneByWeight(random, short);
-  return walkOn(scenario, length, options, random);
-}
-
-function isHuge({ commands }: Scenario): boolean {
-  return commands.some((each) => each.do === 'createTable' && each.buckets * each.partitions.length > MOST_TABLETS);
-}
-
-function drillIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {
-  const turn = (run - OPENING_RUNS - 1) / DRILL_EVERY;
-  if (Number.isInteger(turn)) return walkDrill(options, random, turn);
-  const sharedTurn = (run - OPENING_RUNS - 2) / SHARED_DATA_DRILL_EVERY;
-  const drawn = Number.isInteger(sharedTurn) ? walkSharedDataDrill(options, random, sharedTurn) : undefined;
-  return drawn && { profile: options.profile.name, suite: options.suite, ...drawn };
-}
-
-/** After each drill a stepped target gets two scripted scenarios and a swarm scenario; once all scripts have run, two swarm scenarios. Drills of its own follow the first few. */
-function denseIn(run: number, options: WalkOptions, random: Random): Scenario | undefined {
-  const since = run - OPENING_RUNS - 2;
-  const [turn, place] = [Math.floor(since / DRILL_EVERY), since % DRILL_EVERY];
-  if (options.isDense !== true) return undefined;
-  if (place > 2) return place === 3 ? steppedDrill(turn, options, random) : undefined;
-  const scripted = place < 2 ? scriptedScenario(2 * turn + place, options, random) : undefined;
-  return scripted ?? (place === 1 ? undefined : settledSwarm(options, random, turn + place));
 }
 
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */

@@ -1,9 +1,8 @@
 import { memoryAdapter } from '../../../adapters/memory.ts';
-import { suites } from '../../../properties/questions/index.ts';
 import { seeded } from '../../scenarios/seeded.ts';
 import { walk } from '../../scenarios/walk.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
-import { drawableSuites } from '../../scenarios/walking/suites.ts';
+import { suitesOf } from '../../scenarios/walking/suites.ts';
 import { metBy } from './circumstances.ts';
 import { Steering } from './steering.ts';
 
@@ -17,8 +16,7 @@ const SCENARIOS_OF_A_SUITE = 10;
 function sampled(options: WalkOptions): Steering {
   const [reference, random] = [memoryAdapter(options.profile), seeded(0)];
   const steering = new Steering(reference);
-  const named = suites.filter((suite) => options.suite.split(',').includes(suite));
-  for (const suite of drawableSuites(named, options.capabilities))
+  for (const suite of suitesOf(options))
     for (let nth = 0; nth < SCENARIOS_OF_A_SUITE; nth += 1)
       steering.learn(metBy(reference, walk(options, random, suite)));
   return steering;

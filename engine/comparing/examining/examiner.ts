@@ -19,6 +19,8 @@ import { isTie } from './ties.ts';
 /** A scenario of the search, and what both builds did in it. */
 export interface Run extends Both<Trace> {
   readonly number: number;
+  /** The name of the source that has made the scenario; absent if it was recorded. */
+  readonly source?: string;
   readonly scenario: Scenario;
 }
 
@@ -124,7 +126,12 @@ export class LiveExaminer implements Examiner {
   }
 
   /** @param from the index of the command from which on other schedules may lead the other build to break the same promises */
-  async #told({ number }: Run, scenario: Scenario, found: Divergence | undefined, from: number): Promise<Symptom> {
+  async #told(
+    { number, source }: Run,
+    scenario: Scenario,
+    found: Divergence | undefined,
+    from: number,
+  ): Promise<Symptom> {
     const whole = withEnding(this.#pair, scenario);
     const traces = await this.#pair.both((build) => build.judge(whole));
     await this.expectRepeatable(traces, scenario);
@@ -144,6 +151,7 @@ export class LiveExaminer implements Examiner {
     return {
       ...labelled(found, promises),
       run: number,
+      ...(source === undefined ? {} : { source }),
       example: exampleOf(scenario, whole, traces, found?.ignored ?? []),
     };
   }

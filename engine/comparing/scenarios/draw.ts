@@ -1,55 +1,102 @@
-import { type Adapter, TargetError } from '../../../adapters/adapter.ts';
+import {
+  type Adapter,
+  type ChangedMethod,
+  carriesOut,
+  type SeedCorpus,
+  TargetError,
+} from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { suites as allSuites } from '../../../properties/questions/index.ts';
-import { OPENING_RUNS } from '../../campaign/jobs.ts';
-import { coverageFirst } from '../../campaign/steering/coverageFirst.ts';
 import { sampleFor } from '../../campaign/steering/sample.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
+import type { Prefix } from '../../scenarios/corpus.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
-import { restoresFirst } from '../../scenarios/sharedData/stepped/steppedRestores.ts';
+import { seededFor } from '../../scenarios/seeded.ts';
+import { type Change, type Drawing, sourcesFor, turnOf } from '../../scenarios/sources.ts';
+import { topicsOf } from '../../scenarios/swarm/topics.ts';
+import type { WalkOptions } from '../../scenarios/walking/plan.ts';
 import { drawableSuites } from '../../scenarios/walking/suites.ts';
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
-import { codeOf, type Drawn, type Guide, steppedScenarios } from './steppedDraw.ts';
+import { seedsToward } from './seeds.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
 
+/** What is known of the code in which two builds differ. */
+export interface Guide {
+  readonly changed: readonly ChangedMethod[];
+  /** The source files that differ, and have no probes. */
+  readonly otherFiles: readonly string[];
+  /** The steps of earlier runs that have reached a rare part of it. */
+  prefixes(): readonly Prefix[];
+}
+
+/** The scenario of a run. */
+export interface Drawn {
+  readonly scenario: Scenario;
+  /** The name of its source; absent if it was recorded. */
+  readonly source?: string;
+}
+
 /**
- * Gives the scenario of each run in turn, from 1. Without a guide it depends on the base alone, so that a base can be recorded.
+ * Gives the scenario of each run in turn. Without a guide it depends on the base alone, so that a base can be recorded.
  * @throws TargetError if the base can do nothing of the suites
  */
-export function scenariosFor(
-  { adapter, profile }: Build,
-  options: SearchOptions,
-): (run: number, guide?: Guide) => Drawn {
-  const { seed = campaignDefaults.seed, length = lengthFor(adapter) } = options;
-  const suites = drawableSuites(options.suites ?? allSuites, adapter.capabilities);
+export function scenariosFor({ adapter, profile }: Build, search: SearchOptions): (guide?: Guide) => Drawn {
+  const { seed = campaignDefaults.seed, length = lengthFor(adapter) } = search;
+  const suites = drawableSuites(search.suites ?? allSuites, adapter.capabilities);
   if (suites.length === 0) throw new TargetError('unable', `${adapter.target} can do nothing of these suites`);
-  const drawing = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
-  const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, drawing) : undefined;
-  const chooser = coverageFirst(drawing, [], seed, undefined, undefined, sample && ((draw) => sample.choose(draw)));
-  // Stepped shared data has a sequence of its own.
-  if (adapter.stepping !== undefined && adapter.topology?.sharedData !== undefined)
-    return (nth, guide) => {
-      const run = codeOf(guide).some((name) => /restor|SnapshotConfig/i.test(name)) ? restoresFirst(nth) : nth;
-      return { scenario: { ...chooser.scenarioOf(run), profile: profile.name } };
-    };
-  // The opening runs of a campaign only serve its certificate.
-  const ofCampaign = (nth: number, guide?: Guide): Scenario =>
-    chooser.scenarioOf(OPENING_RUNS + nth, guide?.prefixes());
-  const corpus = adapter.stepping?.seeds?.();
-  if (corpus === undefined) return (run, guide) => ({ scenario: { ...ofCampaign(run, guide), profile: profile.name } });
-  let stepped: Generator<Drawn, never> | undefined;
-  return (_, guide) => {
-    stepped ??= steppedScenarios(drawing, seed, corpus, ofCampaign, guide);
-    const drawn = stepped.next().value;
-    return {
-      ...drawn,
-      scenario: { ...cutAfter(drawn.scenario, length - 1), profile: profile.name, suite: drawing.suite },
-    };
+  const options = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
+  const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, options) : undefined;
+  const drawing = { options, choose: sample && ((draw: () => Scenario) => sample.choose(draw)) };
+  const corpus = adapter.topology?.sharedData === undefined ? adapter.stepping?.seeds?.() : undefined;
+  let scenarios: Generator<Drawn, never> | undefined;
+  return (guide) => {
+    scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
+    const { scenario, ...drawn } = scenarios.next().value;
+    const cut = corpus === undefined ? scenario : cutAfter(scenario, length - 1);
+    return { ...drawn, scenario: { ...cut, profile: profile.name, suite: options.suite } };
   };
+}
+
+/** The scenarios of successive runs. A source that has nothing in its turn is passed over. */
+export function* guidedScenarios(
+  drawing: Drawing,
+  seed: number,
+  corpus?: SeedCorpus,
+  guide?: Guide,
+): Generator<Drawn, never> {
+  const sources = sourcesFor({
+    ...drawing,
+    ...(corpus && { change: changeOf(corpus, drawing.options, guide) }),
+    restoresFirst: codeOf(guide).some((name) => /restor|SnapshotConfig/i.test(name)),
+  });
+  for (let turn = 1; ; turn += 1) {
+    const { source, nth } = turnOf(sources, turn);
+    const scenario = source.draw(nth, seededFor(seed, source.name, nth));
+    if (scenario !== undefined) yield { scenario, source: source.name };
+  }
+}
+
+function changeOf(corpus: SeedCorpus, options: WalkOptions, guide: Guide | undefined): Change {
+  return {
+    corpus: corpus.scenarios.filter((scenario) => fits(scenario, options)),
+    aimed: seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options)),
+    topics: topicsOf(codeOf(guide)),
+    prefixes: () => guide?.prefixes() ?? [],
+  };
+}
+
+/** The names of the changed methods and files, with their packages. */
+function codeOf(guide: Guide | undefined): string[] {
+  const methods = (guide?.changed ?? []).map(({ method }) => method.file.replace(/[^/]*$/, () => method.name));
+  return [...new Set(methods), ...(guide?.otherFiles ?? [])];
+}
+
+function fits({ commands }: Scenario, options: WalkOptions): boolean {
+  return commands.every((command) => carriesOut(options, command));
 }
 
 function lengthFor({ stepping }: Adapter): number {

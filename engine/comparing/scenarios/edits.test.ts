@@ -31,7 +31,7 @@ test('rare lines of the method lead the way until the changed one has run', () =
 
 test('variations leave a line rare, and the shortest of them are varied next', () => {
   const edits = edited();
-  for (let length = 40; length >= 5; length -= 1) edits.add({ scenario, isVariation: true }, new Map([[2, length]]));
+  for (let length = 40; length >= 5; length -= 1) edits.add({ scenario, source: 'variation' }, new Map([[2, length]]));
   expect(lengthsIn(edits)).toEqual([5, 6, 7, 8]);
   for (let run = 0; run < 20; run += 1) edits.add({ scenario }, new Map([[2, 9]]));
   expect(lengthsIn(edits)).toEqual([]);

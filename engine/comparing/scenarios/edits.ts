@@ -6,7 +6,7 @@ import {
   type SourceLine,
 } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../scenarios/corpus.ts';
-import type { Drawn } from './steppedDraw.ts';
+import type { Drawn } from './draw.ts';
 
 /** After fewer runs all code still looks rare. */
 const UNSTEERED_RUNS = 6;
@@ -46,8 +46,8 @@ export class Edits {
   }
 
   /** Notes what a run has hit. */
-  add({ scenario, isVariation }: Drawn, hits: Hits): void {
-    const counted = isVariation ? 0 : 1;
+  add({ scenario, source }: Drawn, hits: Hits): void {
+    const counted = source === 'variation' ? 0 : 1;
     this.#runs += counted;
     for (const probe of this.#probes) {
       const length = hits.get(probe);

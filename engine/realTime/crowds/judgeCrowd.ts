@@ -32,10 +32,10 @@ export async function judgeCrowd(
   const endMs = scenariosEnd(underway);
   await allEnded(members.map(({ follow, ...played }) => play(underway, played, endMs, neverStopping(follow), first)));
   if (underway.gathered.bailed || isOver(shrinkingEnd(underway))) return;
-  const repetitions = members.flatMap(({ scenario, run }) => {
-    const doubts = openDoubts(underway, scenario);
+  const repetitions = members.flatMap(({ follow: _, ...played }) => {
+    const doubts = openDoubts(underway, played.scenario);
     const length = doubts.length === 0 ? 0 : RETRIES;
-    return Array.from({ length }, () => repeat(underway, { scenario, run }, doubts, second));
+    return Array.from({ length }, () => repeat(underway, played, doubts, second));
   });
   await allEnded(repetitions);
 }

@@ -12,6 +12,7 @@ import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { campaignDefaults } from '../defaults.ts';
 import { seeded } from '../seeded.ts';
+import { garbageDuringJob } from '../sharedData/garbage.ts';
 import { walkSharedDataDrill } from '../sharedData/walk.ts';
 import { walkDrill } from '../walk.ts';
 
@@ -124,8 +125,13 @@ test.each([200, 1_000, 3_000])('data that a running job loses is found if its st
   expect(kindsFound('SN-19', 22, { profile: { snapshotStepMs } })).toEqual([]);
 });
 
-test('the drill about shared data needs a restore and virtual time, but only one way to collect garbage', () => {
-  expect(walkSharedDataDrill(without('vacuum'), seeded(1), 0)?.commands).toContainEqual({ do: 'eraseRecycleBin' });
-  expect(walkSharedDataDrill(without('restore'), seeded(1), 0)).toBeUndefined();
-  expect(walkSharedDataDrill(without('virtualTime'), seeded(1), 0)).toBeUndefined();
+test.each([200, 1_000, 3_000])('objects of a forgotten job are found if its steps take %i ms', (snapshotStepMs) => {
+  const snapshotRules = mutantNamed('history-gives-up-undeleted-jobs')?.snapshotRules ?? {};
+  expect(kindsFound('SN-5', 23, { snapshotRules, profile: { snapshotStepMs } })).not.toEqual([]);
+  expect(kindsFound('SN-5', 23, { profile: { snapshotStepMs } })).toEqual([]);
+});
+
+test('the drill about shared data needs a restore, but only one way to collect garbage', () => {
+  expect(walkSharedDataDrill(garbageDuringJob(0), without('vacuum'), seeded(1))?.commands).toContainEqual({ do: 'eraseRecycleBin' });
+  expect(walkSharedDataDrill(garbageDuringJob(0), without('restore'), seeded(1))).toBeUndefined();
 });

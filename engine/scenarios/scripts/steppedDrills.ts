@@ -28,6 +28,9 @@ const watching = times(8, [wait(2_000)]);
 
 const scripts = [spareTooSmall, surplusAmongUneven, nowhereToGo, oneFullerDisk, lagBesideLoss, loadDuringCopy];
 
+/** How many there are. */
+export const steppedDrillCount = scripts.length;
+
 /** The nth of them, from 0. Undefined after the last, and where the target cannot run it. */
 export function steppedDrill(nth: number, options: WalkOptions, random: Random): Scenario | undefined {
   const script = scripts[nth];

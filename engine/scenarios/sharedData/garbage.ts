@@ -1,4 +1,4 @@
-import { createObject, restore, snapshotInterval, wait } from '../../../model/commands/script.ts';
+import { createObject, restore, setting, snapshotInterval, wait } from '../../../model/commands/script.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { ClusterObject } from '../../../model/snapshot/commands.ts';
 
@@ -28,6 +28,31 @@ export function garbageDuringJob(turn: number): readonly Command[] {
     untilFinished,
     restore(),
     { do: 'readTable', table: 't1' },
+  ];
+}
+
+/**
+ * The store breaks in one second of a job after the other, each time for several jobs, while the history keeps only two. What these
+ * jobs leave must be deleted all the same.
+ */
+export function outagesWithShortHistory(): readonly Command[] {
+  const outage = (second: number): readonly Command[] => [
+    jobDue,
+    wait(second * 1000),
+    { do: 'breakStore', on: true },
+    wait(30_000),
+    noMoreJobs,
+    { do: 'breakStore', on: false },
+    untilFinished,
+  ];
+  return [
+    createObject({ kind: 'database', name: 'd1' }),
+    createObject(tableNamed('t1')),
+    setting('max_historical_automated_cluster_snapshot_jobs', 2),
+    { do: 'enableSnapshots', volume: 'v1' },
+    ...Array.from({ length: seconds.running }, (_, nth) => outage(nth + 1)).flat(),
+    wait(600_000),
+    wait(200_000),
   ];
 }
 

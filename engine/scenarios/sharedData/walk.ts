@@ -1,4 +1,4 @@
-import type { CommandKind, Topology } from '../../../model/scenario.ts';
+import type { Command, CommandKind, Scenario, Topology } from '../../../model/scenario.ts';
 import { sharedDataRuns } from '../../../model/snapshot/recall.ts';
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
@@ -8,13 +8,12 @@ import { fitted } from '../tablets/fitting.ts';
 import { onCluster } from '../tablets/realTime.ts';
 import { just } from '../walking/alphabet.ts';
 import { type Course, type Drawn, follow } from '../walking/course.ts';
-import { type Plan, type PlanOptions, planOf } from '../walking/plan.ts';
+import { type Plan, type PlanOptions, planOf, type WalkOptions } from '../walking/plan.ts';
 import type { SharedDataSuite } from '../walking/suites.ts';
 import { isLost } from './draws/places.ts';
 import { withEdition } from './edition.ts';
 import { sharedDataEmphases } from './emphasis.ts';
 import type { Episode } from './episodes.ts';
-import { garbageDuringJob } from './garbage.ts';
 import { inRealTime, shortened } from './realTime.ts';
 import { settling } from './settling.ts';
 import { sharedDataTopology } from './topologies.ts';
@@ -44,14 +43,12 @@ export function walkEpisode(episode: Episode, topology: Topology, options: PlanO
   return followed(plan, options, random, () => undefined);
 }
 
-/** A scenario that is nothing but the drill about shared data; undefined when it is not judged, is too long, or the target cannot play it. */
-export function walkSharedDataDrill(options: PlanOptions, random: Random, turn: number): Drawn | undefined {
-  const { capabilities, suite = '', topology, length } = options;
-  if (!suite.split(',').includes('snapshot') || topology !== undefined || !capabilities.has('virtualTime'))
-    return undefined;
-  const { commands, lacking } = fitted(garbageDuringJob(turn), options, dispensable);
-  if (commands.length > length || lacking.length > 0) return undefined;
-  return walkEpisode(() => commands.map(just), sharedDataTopology(random), options, random);
+/** A scenario that is nothing but a drill about shared data; undefined when it is too long, or the target cannot play it. */
+export function walkSharedDataDrill(script: readonly Command[], options: WalkOptions, random: Random): Scenario | undefined {
+  const { commands, lacking } = fitted(script, options, dispensable);
+  if (commands.length > options.length || lacking.length > 0) return undefined;
+  const drawn = walkEpisode(() => commands.map(just), sharedDataTopology(random), options, random);
+  return { profile: options.profile.name, suite: options.suite, ...drawn };
 }
 
 /** A target that lacks one of these plays the rest. */

@@ -1,6 +1,6 @@
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import type { Random } from '../random.ts';
+import { inTurn, type Random } from '../random.ts';
 import type { WalkOptions } from '../walking/plan.ts';
 import { disturbances, settings, switched } from './disturbances.ts';
 import { Stage } from './stage.ts';
@@ -107,11 +107,12 @@ const scripts: readonly Script[] = [
   overlap('before', 2),
 ];
 
-/** Scenarios that combine values. They take no branch of their own, so coverage does not lead to them. */
-export function combinations(options: WalkOptions, random: Random): Scenario[] {
-  return scripts.map((script) => {
-    const creation = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 4 } as const;
-    const stage = new Stage(plainCluster(4), creation, random);
-    return scenarioOn(stage, [creation, stage.load('load'), ...script(stage)], options);
-  });
+/** How many scenarios combine values. */
+export const combinationCount = scripts.length;
+
+/** The nth scenario that combines values, from 0. These take no branch of their own, so coverage does not lead to them. */
+export function combination(nth: number, options: WalkOptions, random: Random): Scenario {
+  const creation = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 4 } as const;
+  const stage = new Stage(plainCluster(4), creation, random);
+  return scenarioOn(stage, [creation, stage.load('load'), ...inTurn(scripts, nth)(stage)], options);
 }

@@ -1,4 +1,4 @@
-import { faultKinds } from '../../../model/commands/kinds.ts';
+import { faultKinds, isDenseKind } from '../../../model/commands/kinds.ts';
 import { type FaultSwitch, isSwitchKind } from '../../../model/commands/switches.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { oneIn, oneOf } from '../random.ts';
@@ -12,6 +12,9 @@ export function switched(kind: FaultSwitch, backends: readonly string[]): [Comma
   const turned = (on: boolean): Command[] => backends.map((backend) => ({ do: kind, backend, on }));
   return [turned(true), turned(false)];
 }
+
+/** Those that every target may have. The others are left to the source `faults`, so that a new one changes no swarm scenario. */
+const switches = faultKinds.filter(isSwitchKind).filter((kind) => !isDenseKind(kind));
 
 const MOST_BACKENDS = 7;
 
@@ -49,7 +52,7 @@ export const disturbances = {
     const [on, off] = switched('stallPublish', [...new Set([stage.backend(), stage.backend()])]);
     return [[...on, stage.load('load')], off];
   },
-  anySwitch: (stage) => switched(oneOf(stage.random, faultKinds.filter(isSwitchKind)), [stage.backend()]),
+  anySwitch: (stage) => switched(oneOf(stage.random, switches), [stage.backend()]),
   badClones: (stage) => {
     const [on, off] = switched(oneOf(stage.random, ['stallClones', 'failClones'] as const), stage.backends);
     return [on, [stage.wait(3, 12, 25), ...off]];

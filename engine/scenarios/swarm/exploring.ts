@@ -1,5 +1,6 @@
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
-import { oneIn, oneOf, type Random } from '../random.ts';
+import type { Prefix } from '../corpus.ts';
+import { oneByWeight, oneIn, oneOf, type Random } from '../random.ts';
 import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';
 import { Stage } from './stage.ts';
@@ -88,7 +89,7 @@ function underNewLeader(topic: Topic, kind: Disturbance): Disturbance {
  * what came earlier: if they still reach the code, the next ones are cheaper.
  */
 export function variation(
-  { scenario, length }: { readonly scenario: Scenario; readonly length: number },
+  { scenario, length }: Omit<Prefix, 'weight'>,
   topic: Topic,
   options: WalkOptions,
   random: Random,
@@ -106,6 +107,17 @@ export function variation(
   return scenarioOn(stage, [...opening, ...setting, ...lead, stage.wait(3, 8), ...sequelOn(stage, topic)], options);
 }
 
+/** A variation of one of these prefixes, on one of these topics; undefined if none leaves room for more. */
+export function variationAmong(
+  prefixes: readonly Prefix[],
+  among: readonly Topic[],
+  options: WalkOptions,
+  random: Random,
+): Scenario | undefined {
+  const short = prefixes.filter(({ length }) => length < options.length);
+  return short.length === 0 ? undefined : variation(oneByWeight(random, short), oneOf(random, among), options, random);
+}
+
 /** Later commands may need what it has made. */
 function isLasting({ do: kind }: Command): boolean {
   return ['setConfig', 'createTable', 'addBackend', 'alterWriteQuorum'].includes(kind);
@@ -117,7 +129,11 @@ function sequelOn(stage: Stage, topic: Topic): readonly Command[] {
 }
 
 /** The first steps of a scenario, a few more, and an ending. */
-export function excerpt(scenario: Scenario, steps: number, options: WalkOptions, random: Random): Scenario {
+export function excerpt(
+  { scenario, length: steps }: Omit<Prefix, 'weight'>,
+  options: WalkOptions,
+  random: Random,
+): Scenario {
   const stage = Stage.after(scenario, steps + SEQUEL, random);
   return stage === undefined
     ? scenario

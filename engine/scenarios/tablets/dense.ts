@@ -57,15 +57,16 @@ const denseLetters = denseKinds.flatMap((kind) => {
  * The emphasis for a stepped system, which has work to do in every second. Waits are short, and many end where the model has just begun a
  * clone, so that the next commands meet it.
  */
-export function dense(emphasis: Emphasis): Emphasis {
+export function dense(emphasis: Emphasis, drawsDenseCommands: boolean): Emphasis {
   const adapted = (letter: Letter): Letter =>
     letter.kind === 'advance'
       ? advance
       : { ...letter, draw: (state, random, serial) => varied(letter.draw(state, random, serial), random) };
+  const more = drawsDenseCommands ? denseLetters : [];
   return {
     ...emphasis,
-    letters: [...emphasis.letters.map(adapted), ...denseLetters],
-    calmLetters: emphasis.calmLetters.map(adapted),
+    letters: [...emphasis.letters.map(adapted), ...more],
+    calmLetters: [...emphasis.calmLetters.map(adapted), ...more],
   };
 }
 

@@ -42,10 +42,10 @@ function withBalanceViews(emphasis: Emphasis): Emphasis {
 /** Where time costs nothing, scenarios also play rare events, and show their states to the properties of statements. */
 function inVirtualTime(
   suite: TabletSuite,
-  { profile, capabilities, topology, suite: judged, isDense }: PlanOptions,
+  { profile, capabilities, topology, suite: judged, isDense, drawsDenseCommands }: PlanOptions,
 ): Emphasis {
   const isShown = suite !== 'operations' && judged?.split(',').includes('operations') === true;
-  const own = isDense === true ? dense(emphases[suite]) : emphases[suite];
+  const own = isDense === true ? dense(emphases[suite], drawsDenseCommands === true) : emphases[suite];
   const emphasis = isShown ? withShows(own) : own;
   if (topology !== undefined) return emphasis;
   const start = (random: Random): Start =>

@@ -1,6 +1,7 @@
 import type { Capability } from '../../../adapters/adapter.ts';
 import { type Suite, suites } from '../../../properties/questions/index.ts';
 import { oneOf, type Random } from '../random.ts';
+import type { WalkOptions } from './plan.ts';
 
 /** Suites whose scenarios happen on a shared-data cluster. */
 export type SharedDataSuite = 'snapshot' | 'restore';
@@ -27,6 +28,14 @@ export function drawSuite(names: string, capabilities: ReadonlySet<Capability>, 
 /** Those of these suites of which scenarios can happen on a target that can do so much. */
 export function drawableSuites(wanted: readonly Suite[], capabilities: ReadonlySet<Capability>): readonly Suite[] {
   return wanted.filter((suite) => indispensableFor(suite).every((capability) => capabilities.has(capability)));
+}
+
+/** Those of the judged suites of which scenarios can happen on the target, in the order of the catalog. */
+export function suitesOf({ suite, capabilities }: WalkOptions): readonly Suite[] {
+  return drawableSuites(
+    suites.filter((each) => suite.split(',').includes(each)),
+    capabilities,
+  );
 }
 
 /** Without these nothing of the suite can happen. */

@@ -142,6 +142,9 @@ export function episodeOf(
 
 const scriptsForTablets = [...forTablets.flat(), ...lastForTablets.flat(), ...backlogs.map(([author]) => author)];
 
+/** How many scripts about tablets there are. */
+export const scriptCount = scriptsForTablets.length;
+
 /** The nth script about tablets, from 0, on a cluster of its own. Undefined after the last, and where the target cannot run it. */
 export function scriptedScenario(nth: number, options: WalkOptions, random: Random): Scenario | undefined {
   const author = scriptsForTablets[nth];

@@ -29,28 +29,52 @@ const scriptedOnly: readonly Command['do'][] = ['restore', 'damageSnapshot', 'co
 /** Two more snapshots, and the time that the recycle bin then takes. */
 const untilErased = [intoJob(25), intoJob(25), wait(310), wait(1)];
 
-/**
- * The scenario of a run on a stepped frontend with shared data; undefined for any other target. A restore costs as much as several
- * scenarios, so only some runs have any.
- */
-export function steppedSharedData(run: number, options: WalkOptions, random: Random): Scenario | undefined {
-  const { topology, profile, suite, capabilities } = options;
-  if (options.isDense !== true || topology?.sharedData === undefined) return undefined;
-  const restores = capabilities.has('restore') ? restoreEpisode(run, random) : undefined;
-  const usual = walkPlan(
-    { ...topology, sharedData: { ...topology.sharedData, neighbour: run % 4 === 1 } },
-    options,
-    random,
-  );
-  const adapt = adapting(oneOf(random, intervals), Math.floor(run / 2) % 2);
-  const episode = restores?.map(adapt) ?? garbageEpisode(run, random);
-  const plan = episode === undefined ? usual : { ...usual, opening: [], length: 0, settles: true };
+/** The nth scenario with restores for a stepped frontend with shared data, from 0. */
+export function steppedRestore(nth: number, options: WalkOptions, random: Random): Scenario {
+  const episode = restoreEpisode(nth, random).map(adapting(nth, random));
+  return scripted(episode, clusterOf(options, nth % 4 === 3), options, random);
+}
+
+/** The nth scenario about garbage for such a frontend. */
+export function steppedGarbage(nth: number, options: WalkOptions, random: Random): Scenario {
+  return scripted(garbageEpisode(nth, random), clusterOf(options, false), options, random);
+}
+
+/** The nth random walk for such a frontend. It has no restores. */
+export function steppedWalk(nth: number, options: WalkOptions, random: Random): Scenario {
+  const plan = walkPlan(clusterOf(options, nth % 4 === 0), options, random);
+  const adapt = adapting(nth, random);
+  const adapted = { ...plan, opening: plan.opening.map(adapt), letters: plan.letters.map(adapt) };
+  return endingWith([...settling, ...untilErased].map(adapt), adapted, options, random);
+}
+
+/** @param neighbour whether another cluster keeps its snapshots in the same bucket. */
+function clusterOf({ topology }: WalkOptions, neighbour: boolean): Topology {
+  if (topology?.sharedData === undefined) throw new RangeError('the target has no cluster with shared data');
+  return { ...topology, sharedData: { ...topology.sharedData, neighbour } };
+}
+
+function scripted(
+  episode: readonly SharedDataLetter[],
+  topology: Topology,
+  options: WalkOptions,
+  random: Random,
+): Scenario {
+  const empty = { suite: 'snapshot', topology, opening: [], letters: [], length: 0, settles: true } as const;
+  return endingWith(episode, empty, options, random);
+}
+
+function endingWith(
+  letters: readonly SharedDataLetter[],
+  plan: Plan<SharedDataState>,
+  options: WalkOptions,
+  random: Random,
+): Scenario {
   const end = (course: Course<SharedDataState>): void => {
-    for (const letter of episode ?? [...settling, ...untilErased].map(adapt))
+    for (const letter of letters)
       if (letter.isEnabled(course.state)) course.take(letter.draw(course.state, random, course.commands.length + 1));
   };
-  const adapted = { ...plan, opening: plan.opening.map(adapt), letters: plan.letters.map(adapt) };
-  return { profile: profile.name, suite, ...followed(adapted, options, random, end) };
+  return { profile: options.profile.name, suite: options.suite, ...followed(plan, options, random, end) };
 }
 
 function walkPlan(
@@ -86,7 +110,8 @@ function moreLetters(random: Random): readonly SharedDataLetter[] {
 }
 
 /** Gives the letters of one scenario its interval, and drops tables in all ways that a frontend has. Half of the requests that fail time out. */
-function adapting(interval: string, parity: number): (letter: SharedDataLetter) => SharedDataLetter {
+function adapting(nth: number, ofScenario: Random): (letter: SharedDataLetter) => SharedDataLetter {
+  const [interval, parity] = [oneOf(ofScenario, intervals), Math.floor(nth / 2) % 2];
   const gone = new Set<string>();
   const adapted = (command: Command, random: Random): Command => {
     if (command.do === 'recoverTable' && gone.has(command.table)) return { do: 'readTable', table: command.table };

@@ -3,8 +3,6 @@ import { oneIn, oneOf, type Random } from '../../random.ts';
 import { just } from '../../walking/alphabet.ts';
 import type { SharedDataLetter } from '../draws/places.ts';
 
-/** One run in so many is about garbage. */
-const EVERY = 8;
 const tables = ['t1', 't2', 't3', 't4', 't5'];
 const advance = (seconds: number): Command => ({ do: 'advance', seconds });
 const oneJob = advance(610);
@@ -63,11 +61,10 @@ function drops(turn: number): readonly Command[] {
 }
 
 /**
- * The whole scenario of a run about garbage; undefined for the others. At the documented interval a snapshot is replaced before the
+ * The whole of the nth scenario about garbage, from 0. At the documented interval a snapshot is replaced before the
  * recycle bin erases anything. Here jobs fail for longer than that, so that only the snapshot keeps the data. Then it lets go.
  */
-export function garbageEpisode(run: number, random: Random): readonly SharedDataLetter[] | undefined {
-  if (run % EVERY !== 3) return undefined;
+export function garbageEpisode(nth: number, random: Random): readonly SharedDataLetter[] {
   const perhapsRestart = () => (oneIn(random, 3) ? restart : []);
   const commands: readonly Command[] = [
     ...filled,
@@ -75,7 +72,7 @@ export function garbageEpisode(run: number, random: Random): readonly SharedData
     { do: 'enableSnapshots' },
     ...[advance(100), oneJob, ...oneOf(random, [[], [oneJob]]), ...perhapsRestart()],
     { do: 'breakStore', on: true },
-    ...drops(Math.floor(run / EVERY)),
+    ...drops(nth),
     ...[dropVolume, ...perhapsRestart(), oneJob, oneJob, dropVolume],
     { do: 'breakStore', on: false },
     ...[oneJob, dropVolume, oneIn(random, 3) ? ({ do: 'disableSnapshots' } as const) : oneJob],

@@ -1,13 +1,9 @@
 import { type ClusterObject, type Restore, snapshotParts } from '../../../../model/snapshot/commands.ts';
-import { oneIn, oneOf, type Random } from '../../random.ts';
+import { inTurn, oneIn, oneOf, type Random } from '../../random.ts';
 import { just } from '../../walking/alphabet.ts';
 import { objectLetters, openingObjects } from '../draws/objects.ts';
 import type { SharedDataLetter } from '../draws/places.ts';
 import { type Episode, wait } from '../episodes.ts';
-
-/** Each episode has one of these runs, and then one in so many has the next. The longest opens the job of a second JVM. */
-const FIRST_RUNS = [2, 6, 21, 10];
-const EVERY = 50;
 
 const { createTable, writeTable, dropTable, readTable } = objectLetters;
 const objects: readonly ClusterObject[] = [
@@ -101,10 +97,10 @@ const secondGeneration: Episode = (random) => [
 ];
 
 /** Which job has made the snapshot depends on the release, so each is damaged. */
-const damaged = (random: Random, run: number): readonly SharedDataLetter[] => {
+const damaged = (random: Random, isFirst: boolean): readonly SharedDataLetter[] => {
   const drawn = oneOf(random, snapshotParts);
   // Without that image a frontend may come up too broken to be observed, and a certificate needs a verdict from the first run.
-  const part = drawn === 'starmgrImage' && FIRST_RUNS.includes(run) ? 'VERSION' : drawn;
+  const part = drawn === 'starmgrImage' && isFirst ? 'VERSION' : drawn;
   return [
     ...snapshotted(random),
     ...[1, 2, 3, 4].map((job) => just({ do: 'damageSnapshot', job, part, how: 'remove' })),
@@ -112,15 +108,9 @@ const damaged = (random: Random, run: number): readonly SharedDataLetter[] => {
   ];
 };
 
-const episodes = [twice, elsewhere, secondGeneration, damaged];
+const episodes = [twice, elsewhere, damaged, secondGeneration];
 
-/** The whole scenario of a run that has restores; undefined for the others. */
-export function restoreEpisode(run: number, random: Random): readonly SharedDataLetter[] | undefined {
-  return episodes[run % EVERY === 0 ? (run / EVERY) % episodes.length : FIRST_RUNS.indexOf(run)]?.(random, run);
-}
-
-/** The run that comes nth, from 1, if the first of each episode goes before all others. */
-export function restoresFirst(nth: number): number {
-  const others = Array.from({ length: nth }, (_, index) => index + 1).filter((run) => !FIRST_RUNS.includes(run));
-  return [...FIRST_RUNS, ...others][nth - 1] ?? nth;
+/** The whole of the nth scenario with restores, from 0. */
+export function restoreEpisode(nth: number, random: Random): readonly SharedDataLetter[] {
+  return inTurn(episodes, nth)(random, nth < episodes.length);
 }

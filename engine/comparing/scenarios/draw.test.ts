@@ -3,15 +3,13 @@ import type { ChangedMethod } from '../../../adapters/adapter.ts';
 import { readSeedCorpus } from '../../../adapters/frontend/seedCorpus.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
-import type { Scenario } from '../../../model/scenario.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
+import { type Guide, guidedScenarios } from './draw.ts';
 import { seedsToward } from './seeds.ts';
-import { type Guide, steppedScenarios } from './steppedDraw.ts';
 
 const profile = profiles['starrocks-main'];
 const options = walkOptionsOf({ adapter: memoryAdapter(profile), profile, suites: ['replication'], length: 60 });
 const corpus = readSeedCorpus();
-const nthSeed = (nth: number): Scenario => corpus.scenarios[nth] ?? expect.unreachable();
 
 function changedAt(name: string, place: number): ChangedMethod {
   const lines = Array.from({ length: 20 }, (_, nth) => ({
@@ -25,7 +23,7 @@ function changedAt(name: string, place: number): ChangedMethod {
 }
 
 function drawn(count: number, guide?: Guide) {
-  const scenarios = steppedScenarios(options, 1, corpus, nthSeed, guide);
+  const scenarios = guidedScenarios({ options }, 1, corpus, guide);
   return Array.from({ length: count }, () => scenarios.next().value);
 }
 
@@ -49,7 +47,7 @@ test('the first scenario is aimed at the changed method', () => {
 test('variations repeat with the seed, and give no load a name twice', () => {
   const prefixes = drawn(6).map(({ scenario }) => ({ scenario, length: 20, weight: 1 }));
   const variations = () =>
-    drawn(60, { changed: [], otherFiles: [], prefixes: () => prefixes }).filter(({ isVariation }) => isVariation);
+    drawn(60, { changed: [], otherFiles: [], prefixes: () => prefixes }).filter(({ source }) => source === 'variation');
   expect(variations().length).toBeGreaterThan(10);
   expect(variations()).toEqual(variations());
   for (const { scenario } of variations()) {
