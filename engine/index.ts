@@ -11,7 +11,7 @@ export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { type Failure, type Judge, newJudge } from './running/checker/judge.ts';
 export { sharedDataPlan, tabletPlan } from './running/checker/plan.ts';
-export { probed } from './running/coverage.ts';
+export { branchesOf, probed } from './running/coverage.ts';
 export { type Execution, executeScenario, interruption, type OnStep, runAsync, runSync } from './running/execute.ts';
 export type {
   Counterexample,

@@ -127,11 +127,13 @@ test.each([200, 1_000, 3_000])('data that a running job loses is found if its st
 
 test.each([200, 1_000, 3_000])('objects of a forgotten job are found if its steps take %i ms', (snapshotStepMs) => {
   const snapshotRules = mutantNamed('history-gives-up-undeleted-jobs')?.snapshotRules ?? {};
-  expect(kindsFound('SN-5', 23, { snapshotRules, profile: { snapshotStepMs } })).not.toEqual([]);
-  expect(kindsFound('SN-5', 23, { profile: { snapshotStepMs } })).toEqual([]);
+  expect(kindsFound('SN-10', 23, { snapshotRules, profile: { snapshotStepMs } })).not.toEqual([]);
+  expect(kindsFound('SN-10', 23, { profile: { snapshotStepMs } })).toEqual([]);
 });
 
 test('the drill about shared data needs a restore, but only one way to collect garbage', () => {
-  expect(walkSharedDataDrill(garbageDuringJob(0), without('vacuum'), seeded(1))?.commands).toContainEqual({ do: 'eraseRecycleBin' });
+  expect(walkSharedDataDrill(garbageDuringJob(0), without('vacuum'), seeded(1))?.commands).toContainEqual({
+    do: 'eraseRecycleBin',
+  });
   expect(walkSharedDataDrill(garbageDuringJob(0), without('restore'), seeded(1))).toBeUndefined();
 });

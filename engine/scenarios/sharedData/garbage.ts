@@ -32,8 +32,8 @@ export function garbageDuringJob(turn: number): readonly Command[] {
 }
 
 /**
- * The store breaks in one second of a job after the other, each time for several jobs, while the history keeps only two. What these
- * jobs leave must be deleted all the same.
+ * The store breaks ever later in a job, each time for several jobs, while the history keeps only two. What these
+ * jobs leave must be deleted all the same, at the latest after OFF.
  */
 export function outagesWithShortHistory(): readonly Command[] {
   const outage = (second: number): readonly Command[] => [
@@ -50,15 +50,17 @@ export function outagesWithShortHistory(): readonly Command[] {
     createObject(tableNamed('t1')),
     setting('max_historical_automated_cluster_snapshot_jobs', 2),
     { do: 'enableSnapshots', volume: 'v1' },
-    ...Array.from({ length: seconds.running }, (_, nth) => outage(nth + 1)).flat(),
-    wait(600_000),
-    wait(200_000),
+    ...Array.from({ length: seconds.running }, (_, nth) => outage(2 * nth + 1)).flat(),
+    ...untilDeleted,
+    { do: 'disableSnapshots' },
+    ...untilDeleted,
   ];
 }
 
 const jobDue = snapshotInterval(1);
 const noMoreJobs = snapshotInterval(600);
 const untilFinished = wait(60_000);
+const untilDeleted = [wait(70_000), wait(200_000)];
 
 /** A version of t1 and a whole table last for one second, so that no earlier snapshot protects them. */
 function secondOfGarbage(nth: number, full: boolean): readonly Command[] {

@@ -44,7 +44,11 @@ export function walkEpisode(episode: Episode, topology: Topology, options: PlanO
 }
 
 /** A scenario that is nothing but a drill about shared data; undefined when it is too long, or the target cannot play it. */
-export function walkSharedDataDrill(script: readonly Command[], options: WalkOptions, random: Random): Scenario | undefined {
+export function walkSharedDataDrill(
+  script: readonly Command[],
+  options: WalkOptions,
+  random: Random,
+): Scenario | undefined {
   const { commands, lacking } = fitted(script, options, dispensable);
   if (commands.length > options.length || lacking.length > 0) return undefined;
   const drawn = walkEpisode(() => commands.map(just), sharedDataTopology(random), options, random);
