@@ -4,7 +4,17 @@ import { startFrontend } from '../adapters/frontend/frontend.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
 import { execute } from '../engine/comparing/index.ts';
-import { branchesOf, campaignDefaults, newJudge, runSync, type Source, seededFor, sourcesFor, topicsOf, walkOptionsOf } from '../engine/index.ts';
+import {
+  branchesOf,
+  campaignDefaults,
+  newJudge,
+  runSync,
+  type Source,
+  seededFor,
+  sourcesFor,
+  topicsOf,
+  walkOptionsOf,
+} from '../engine/index.ts';
 import { type Profile, profileNamed, profiles } from '../model/profile.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { properties } from '../properties/catalog.ts';
@@ -65,7 +75,10 @@ function catchMutants(): void {
     for (const source of sourcesFor({ options })) {
       const scenarios = scenariosOf(source);
       const caught = group.filter((mutant) => scenarios.some((scenario) => catches(scenario, mutant)));
-      note(source.name, caught.map(({ name }) => name));
+      note(
+        source.name,
+        caught.map(({ name }) => name),
+      );
     }
   }
   process.stdout.write(`${planted.length} mutants\n`);
@@ -82,14 +95,19 @@ async function reachBranches(adapter: Adapter): Promise<void> {
   for (const source of sourcesFor({ options, change }).filter(({ name }) => name !== 'focused'))
     for (const scenario of scenariosOf(source)) {
       const { hits } = await execute(adapter, { scenario, profile, checked: [], isMeasured: true });
-      note(source.name, branchesOf(code).filter((probe) => hits?.has(probe)).map(String));
+      note(
+        source.name,
+        branchesOf(code)
+          .filter((probe) => hits?.has(probe))
+          .map(String),
+      );
     }
   process.stdout.write(`${branchesOf(code).length} branches\n`);
 }
 
 if (values.frontend === undefined) catchMutants();
 else {
-  const adapter = await startFrontend(values.frontend, { clock: 'virtual', frontends: 1, confined: true });
+  const adapter = await startFrontend(values.frontend, { clock: 'virtual', frontends: 1, mustBeConfined: true });
   await reachBranches(adapter).finally(() => adapter.close());
 }
 for (const [name, own] of found) {
