@@ -58,8 +58,12 @@ function progress(draft: Draft, task: Task): void {
 
 function reports(draft: Draft, task: Task): boolean {
   const backend = destinationOf(draft, task);
-  if (backend?.running !== true || task.forgotten) return false;
-  return !suffers(backend, 'clones stall') && !suffers(backend, 'clone answers lost');
+  return (
+    backend?.running === true &&
+    !suffers(backend, 'clones stall') &&
+    !suffers(backend, 'clone answers lost') &&
+    !task.forgotten
+  );
 }
 
 function giveUp(draft: Draft, task: Task): void {
