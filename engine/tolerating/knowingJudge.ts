@@ -48,11 +48,11 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
     unjudged: log.unjudged.counts,
     feed: (command, outcome, before, after) => {
       for (const judge of judges) judge.feed(command, outcome, before, after);
-      log.endStep(causesIn(before, after, command));
+      log.endStep(causesIn(before, after, command, outcome));
     },
     feedBlurred: (command, outcome, before, after) => {
       for (const judge of judges) judge.feedBlurred(command, outcome, before, after);
-      log.endStep(causesIn(before, after, command));
+      log.endStep(causesIn(before, after, command, outcome));
     },
     pass: (before, after) => {
       for (const judge of judges) judge.pass(before, after);

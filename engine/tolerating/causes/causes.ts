@@ -1,5 +1,5 @@
 import type { Observation } from '../../../adapters/adapter.ts';
-import type { Command } from '../../../model/scenario.ts';
+import type { Command, Outcome } from '../../../model/scenario.ts';
 import { Folders, type Subject } from '../../../properties/questions/index.ts';
 import { DisplacedDatabases } from './displaced.ts';
 import { watchHandOvers } from './handOver.ts';
@@ -43,13 +43,18 @@ const wholeCluster: Subject = {};
  *
  * @returns to be told of each step. One without a command is time that has passed by itself.
  */
-export function watchCauses(): (before: Observation, after: Observation, command?: Command) => Causes {
+export function watchCauses(): (
+  before: Observation,
+  after: Observation,
+  command?: Command,
+  outcome?: Outcome,
+) => Causes {
   const [revivedIn, replacedIn, miscountedIn] = [watchRevived(), watchReplaced(), watchMiscounted()];
   const lostIn = watchHandOvers();
   const displaced = new DisplacedDatabases();
   let wasDamaged = false;
   let isAfterDoubtfulRestore = false;
-  return (before, after, command) => {
+  return (before, after, command, outcome) => {
     wasDamaged ||= command !== undefined && mayDamageSnapshots(command);
     isAfterDoubtfulRestore ||= command?.do === 'restore' && (wasDamaged || isDoubtful(command, before));
     displaced.follow(command, before.sharedData, after.sharedData);
@@ -57,7 +62,7 @@ export function watchCauses(): (before: Observation, after: Observation, command
     return {
       revivedReplica: revived.withOne.map(ofTablet),
       onlySourceRevived: revived.withoutSource.map(ofTablet),
-      replacedUnderLoad: replacedIn(before, after, command).map(ofTablet),
+      replacedUnderLoad: replacedIn(before, after, command, outcome).map(ofTablet),
       afterDoubtfulRestore: isAfterDoubtfulRestore ? [wholeCluster] : [],
       databaseDisplaced: displaced.subjects,
       leaderLostInHandOver: lostIn(before, command),

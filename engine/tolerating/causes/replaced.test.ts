@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { withFault } from '../../../adapters/mutants/mutant.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
+import { type Rules, referenceRules } from '../../../model/replication/rules.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { watchReplaced } from './replaced.ts';
 
@@ -12,23 +14,37 @@ const replacement: readonly Command[] = [
   { do: 'advance', seconds: 600 },
 ];
 
-function hasHappenedIn(...commands: readonly Command[]): boolean {
-  const session = memoryAdapter(profiles['starrocks-main']).open(plainCluster(3));
+/** A commit marks no replica as having missed the load. */
+const crediting = withFault({
+  afterPublish: (versions, version) => referenceRules.afterPublish(versions, version, true),
+});
+
+function hasHappenedIn(rules: Rules, ...commands: readonly Command[]): boolean {
+  const session = memoryAdapter(profiles['starrocks-main'], { rules }).open(plainCluster(3));
   session.apply({ do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 }, []);
   const watch = watchReplaced();
   return commands
     .map((command) => {
       const before = session.observe();
-      session.apply(command, []);
-      return watch(before, session.observe(), command).length > 0;
+      const outcome = session.apply(command, []);
+      return watch(before, session.observe(), command, outcome).length > 0;
     })
     .includes(true);
 }
 
-test('only a replacement while a load is open counts', () => {
-  const begin: Command = { do: 'beginLoad', ...load };
-  expect(hasHappenedIn(begin, ...replacement)).toBe(true);
-  expect(hasHappenedIn(begin, { do: 'commitLoad', load: 'l1' }, ...replacement)).toBe(false);
-  expect(hasHappenedIn(begin, { do: 'abortLoad', load: 'l1' }, ...replacement)).toBe(false);
-  expect(hasHappenedIn({ do: 'load', ...load }, ...replacement)).toBe(false);
+const begin: Command = { do: 'beginLoad', ...load };
+const commit: Command = { do: 'commitLoad', load: 'l1' };
+
+test('a successor counts once it is credited with a load that was open when it came', () => {
+  expect(hasHappenedIn(crediting, begin, ...replacement, commit)).toBe(true);
+  expect(hasHappenedIn(referenceRules, begin, ...replacement, commit)).toBe(false);
+  expect(hasHappenedIn(crediting, begin, ...replacement)).toBe(false);
+});
+
+test('a replacement after the end of a load does not count', () => {
+  const failing = ['b2', 'b3'].map((backend): Command => ({ do: 'failWrites', backend, on: true }));
+  expect(hasHappenedIn(crediting, begin, commit, ...replacement)).toBe(false);
+  expect(hasHappenedIn(crediting, begin, { do: 'abortLoad', load: 'l1' }, ...replacement)).toBe(false);
+  expect(hasHappenedIn(crediting, { do: 'load', ...load }, ...replacement)).toBe(false);
+  expect(hasHappenedIn(crediting, ...failing, { do: 'load', ...load }, ...replacement)).toBe(false);
 });
