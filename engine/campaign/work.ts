@@ -9,7 +9,7 @@ import { yielding } from '../running/pacing/yielding.ts';
 import { checked } from '../tolerating/accusations.ts';
 import { releaseOf } from '../tolerating/release.ts';
 import { nothingGathered } from '../verdict/result.ts';
-import { addReach, corpusOf, tallyOf } from '../verdict/tally.ts';
+import { addCoverage, addReach, tallyOf } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
 import { judgedOf, lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
@@ -86,7 +86,7 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     const met = new Set<string>();
     const scenario = chooser.scenarioOf(run);
     const adapter = probed(options.adapter, (hits, code) =>
-      corpusOf(gathered, branchesOf(code).length).add(run, scenario, hits, branchesOf(code)),
+      addCoverage(gathered, branchesOf(code).length, branchesOf(code).filter((probe) => hits.has(probe))),
     );
     const played = { scenario, run, source: chooser.sourceOf(run) };
     chooser.note(await judgeScenario(underway, played, sample && following(met), adapter));

@@ -5,7 +5,7 @@ import {
   otherChangedFiles,
   type SourceLine,
 } from '../../adapters/adapter.ts';
-import type { Prefix } from '../scenarios/corpus.ts';
+import type { Prefix } from '../scenarios/edits.ts';
 import type { Side } from './examining/promises.ts';
 import type { Drawn, Guide } from './scenarios/draw.ts';
 import { Edits } from './scenarios/edits.ts';

@@ -6,15 +6,13 @@ import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { CampaignOptions, Checkpoint } from '../campaign/options.ts';
 import { runCampaign } from '../runCampaign.ts';
-import { Corpus } from '../scenarios/corpus.ts';
-import { seeded } from '../scenarios/seeded.ts';
-import { walk } from '../scenarios/walk.ts';
 import { mergeShards } from '../verdict/merging.ts';
+import { nothingGathered } from '../verdict/result.ts';
+import { tallyOf } from '../verdict/tally.ts';
 
 const profile = profiles['documented-3.4'];
 const reference = memoryAdapter(profile);
 const { capabilities } = reference;
-const drawing = { profile, suite: 'replication', length: 12, capabilities };
 const kinds = [...capabilities];
 const line = { number: 1, digest: 0, targets: [], probe: kinds.length, branches: [...kinds.keys()] };
 const code: Code = { methods: [{ file: 'A.java', name: 'A.a', digest: 0, lines: [line] }], others: {} };
@@ -72,14 +70,12 @@ test('coverage is counted and changes no scenario, and both are the same for any
 test('merged shards have the branches that any of them has reached', async () => {
   const shards = await Promise.all([1, 2].map((index) => campaign(2, { runs: 35, shard: { index, count: 2 } })));
   const { coverage } = mergeShards(shards.flatMap(({ checkpoints }) => checkpoints.at(-1)?.tally ?? []));
-  expect(coverage?.corpus.size).toBe(new Set(shards.flatMap(({ reached }) => [...reached])).size);
+  expect(coverage?.reached.size).toBe(new Set(shards.flatMap(({ reached }) => [...reached])).size);
 });
 
-test('a prefix weighs less with each run that hits its probe, and nothing after eight', () => {
-  const [corpus, scenario] = [new Corpus(), walk(drawing, seeded(1))];
-  for (let run = 100; run > 0; run -= 1)
-    corpus.add(run, scenario, new Map([[run % 10 === 0 ? 1 : 2, run % 10 === 0 ? 5 : 0]]), [1, 2]);
-  expect(corpus.prefixes(19)).toEqual([{ scenario, length: 5, weight: 64 }]);
-  expect(corpus.prefixes(20).map(({ weight }) => weight)).toEqual([16, 16]);
-  expect(corpus.prefixes(80)).toEqual([]);
+test('the branches of a shard of an earlier version count too', () => {
+  const empty = tallyOf(nothingGathered());
+  const earlier = { ...empty, coverage: { branches: 9, corpus: [{ probes: [1, 2] }, { probes: [2, 5] }] } };
+  const { coverage } = mergeShards([earlier, { ...empty, coverage: { branches: 9, reached: [5, 7] } }]);
+  expect(coverage).toEqual({ branches: 9, reached: new Set([1, 2, 5, 7]) });
 });

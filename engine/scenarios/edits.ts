@@ -30,3 +30,12 @@ export function replaced(scenario: Scenario, place: number, command: Command): S
 export function identityOf(scenario: Scenario): string {
   return JSON.stringify([scenario.topology, scenario.commands, scenario.choices]);
 }
+
+/** The first steps of a scenario, which lead to rare code and are worth another continuation. */
+export interface Prefix {
+  readonly scenario: Scenario;
+  readonly length: number;
+  /** A whole number, from 1. The rarer the code, the higher. */
+  readonly weight: number;
+}
+

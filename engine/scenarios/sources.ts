@@ -4,7 +4,7 @@
  */
 
 import type { Scenario } from '../../model/scenario.ts';
-import type { Prefix } from './corpus.ts';
+import type { Prefix } from './edits.ts';
 import type { Random } from './random.ts';
 import { inTurn } from './random.ts';
 import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';

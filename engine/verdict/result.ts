@@ -2,7 +2,6 @@ import type { Capability } from '../../adapters/adapter.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { isSafety, missingFor, type Property, type Verdict } from '../../properties/questions/index.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
-import type { Corpus } from '../scenarios/corpus.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
 import { basisOfFinding, levelIn } from '../tolerating/notes.ts';
@@ -38,7 +37,7 @@ export interface Gathered {
   /** Only of a target that is steered job by job. */
   reach?: Reach;
   /** Only of a target that measures it. */
-  coverage?: { readonly branches: number; readonly corpus: Corpus };
+  coverage?: { readonly branches: number; readonly reached: Set<number> };
 }
 
 /** Nothing gathered yet. */
@@ -76,7 +75,7 @@ export function resultOf(
     ...(gathered.interrupted === undefined ? {} : { interrupted: gathered.interrupted }),
     ...(gathered.bailed ? { bailed: true } : {}),
     ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
-    ...(coverage === undefined ? {} : { branches: { reached: coverage.corpus.size, total: coverage.branches } }),
+    ...(coverage === undefined ? {} : { branches: { reached: coverage.reached.size, total: coverage.branches } }),
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };

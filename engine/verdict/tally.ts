@@ -1,7 +1,6 @@
 import type { Failure } from '../running/checker/judge.ts';
 import type { Finding, Found } from '../running/findings.ts';
 import { findingKey, isInDoubt, originOf } from '../running/findings.ts';
-import { Corpus } from '../scenarios/corpus.ts';
 import { worseOf } from '../shrinking/harm.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import { type Gathered, nothingGathered } from './result.ts';
@@ -22,7 +21,7 @@ export function tallyOf(gathered: Gathered): Tally {
     counterexamples: [...gathered.counterexamples],
     ...(interrupted === undefined ? {} : { interrupted }),
     ...(reach === undefined ? {} : { reach }),
-    ...(coverage === undefined ? {} : { coverage: { ...coverage, corpus: coverage.corpus.entries() } }),
+    ...(coverage === undefined ? {} : { coverage: { ...coverage, reached: [...coverage.reached].sort((one, other) => one - other) } }),
   };
 }
 
@@ -38,18 +37,15 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
   addReach(gathered, tally.reach);
-  addCoverage(gathered, tally);
+  if (tally.coverage === undefined) return;
+  const { branches, reached = [], corpus = [] } = tally.coverage;
+  addCoverage(gathered, branches, [...reached, ...corpus.flatMap(({ probes }) => probes)]);
 }
 
-/** Adds the coverage of a tally. Adding it twice does no harm. */
-export function addCoverage(gathered: Gathered, { coverage }: Tally): void {
-  if (coverage !== undefined) corpusOf(gathered, coverage.branches).merge(coverage.corpus);
-}
-
-/** The corpus that is gathered on a target with so many branches. */
-export function corpusOf(gathered: Gathered, branches: number): Corpus {
-  gathered.coverage ??= { branches, corpus: new Corpus() };
-  return gathered.coverage.corpus;
+/** Notes that these probes were reached, on a target with so many branches. */
+export function addCoverage(gathered: Gathered, branches: number, reached: readonly number[]): void {
+  gathered.coverage ??= { branches, reached: new Set() };
+  for (const probe of reached) gathered.coverage.reached.add(probe);
 }
 
 /** What other scenarios have met is missed no longer. */

@@ -1,7 +1,6 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
-import type { CorpusEntry } from '../scenarios/corpus.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { SessionAccount } from './sessionAccount.ts';
@@ -97,8 +96,15 @@ export interface Tally {
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** Only of a target that is steered. */
   readonly reach?: Reach;
-  /** Only of a target that measures it: how many branches it has, and the runs that were first to reach them. */
-  readonly coverage?: { readonly branches: number; readonly corpus: readonly CorpusEntry[] };
+  /** Only of a target that measures it. */
+  readonly coverage?: {
+    /** How many branches the target has. */
+    readonly branches: number;
+    /** The probes of those that were reached. */
+    readonly reached?: readonly number[];
+    /** The same in the files of earlier versions, by the runs that were first to reach them. */
+    readonly corpus?: readonly { readonly probes: readonly number[] }[];
+  };
 }
 
 /** What became of one situation of the plan. */

@@ -117,12 +117,6 @@ const found = open<Found>({
   soundSystem: optional(words),
   repetition: optional(repetition),
 });
-const corpusEntry = open<NonNullable<Tally['coverage']>['corpus'][number]>({
-  run: natural,
-  scenario,
-  probes: listOf(natural),
-  steps: listOf(natural),
-});
 const capabilities = listOf(oneOf(storedCapabilities));
 const knownDeviation = open<KnownDeviation>({
   property: words,
@@ -180,7 +174,7 @@ const tally = named(
     unjudged: optional(mapOf(natural)),
     interrupted: optional(open({ fault: words, message: words })),
     reach: optional(open({ known: natural, missed: texts })),
-    coverage: optional(open({ branches: natural, corpus: listOf(corpusEntry) })),
+    coverage: optional(open({ branches: natural, reached: optional(listOf(natural)), corpus: optional(listOf(open({ probes: listOf(natural) }))) })),
   }),
 );
 

@@ -9,7 +9,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { suites as allSuites } from '../../../properties/questions/index.ts';
 import { sampleFor } from '../../campaign/steering/sample.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
-import type { Prefix } from '../../scenarios/corpus.ts';
+import type { Prefix } from '../../scenarios/edits.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
 import { seededFor } from '../../scenarios/seeded.ts';

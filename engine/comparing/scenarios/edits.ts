@@ -5,7 +5,7 @@ import {
   type Hits,
   type SourceLine,
 } from '../../../adapters/adapter.ts';
-import type { Prefix } from '../../scenarios/corpus.ts';
+import type { Prefix } from '../../scenarios/edits.ts';
 import type { Drawn } from './draw.ts';
 
 /** After fewer runs all code still looks rare. */

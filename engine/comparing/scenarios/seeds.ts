@@ -1,5 +1,5 @@
 import type { ChangedMethod, SeedCorpus, Way } from '../../../adapters/adapter.ts';
-import type { Prefix } from '../../scenarios/corpus.ts';
+import type { Prefix } from '../../scenarios/edits.ts';
 
 /** The first way to a branch that is so many lines from the change is worth as much as the second to the change itself. */
 const LINES_OF_A_RANK = 3;

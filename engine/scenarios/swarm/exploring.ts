@@ -1,5 +1,5 @@
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
-import type { Prefix } from '../corpus.ts';
+import type { Prefix } from '../edits.ts';
 import { oneByWeight, oneIn, oneOf, type Random } from '../random.ts';
 import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';

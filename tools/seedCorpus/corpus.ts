@@ -1,25 +1,9 @@
 import type { Hits } from '../../adapters/adapter.ts';
+import type { Prefix } from '../../engine/index.ts';
 import type { Scenario } from '../../model/scenario.ts';
 
 /** For each probe so many runs are kept: the first that have hit it. A probe with fewer is rare. */
 const RUNS_OF_A_PROBE = 8;
-
-/** A run that is among the first to hit some probes. */
-export interface CorpusEntry {
-  readonly run: number;
-  readonly scenario: Scenario;
-  readonly probes: readonly number[];
-  /** The step that first hit each of them. */
-  readonly steps: readonly number[];
-}
-
-/** The first steps of a scenario, which lead to rare code and are worth another continuation. */
-export interface Prefix {
-  readonly scenario: Scenario;
-  readonly length: number;
-  /** A whole number, from 1. The rarer the code, the higher. */
-  readonly weight: number;
-}
 
 interface Hit {
   readonly run: number;
@@ -35,33 +19,9 @@ export class Corpus {
   /** By probe, and in the order of the runs. */
   readonly #hits = new Map<number, readonly Hit[]>();
 
-  /** How many probes were hit. */
-  get size(): number {
-    return this.#hits.size;
-  }
-
   /** Adds what a run has hit of these probes. */
   add(run: number, scenario: Scenario, hits: Hits, probes: Iterable<number>): void {
     for (const probe of probes) this.#keep(probe, run, scenario, hits.get(probe));
-  }
-
-  /** Adds the entries of another corpus. */
-  merge(entries: readonly CorpusEntry[]): void {
-    for (const { run, scenario, probes, steps } of entries)
-      for (const [nth, probe] of probes.entries()) this.#keep(probe, run, scenario, steps[nth]);
-  }
-
-  /** All of it as plain data. */
-  entries(): readonly CorpusEntry[] {
-    const entries = new Map<number, CorpusEntry & { probes: number[]; steps: number[] }>();
-    for (const [probe, hits] of this.#inOrder())
-      for (const { run, scenario, step } of hits) {
-        const entry = entries.get(run) ?? { run, scenario, probes: [], steps: [] };
-        entries.set(run, entry);
-        entry.probes.push(probe);
-        entry.steps.push(step);
-      }
-    return [...entries.values()];
   }
 
   /** The ways to the probes that are rare in the runs up to `lastRun`. */

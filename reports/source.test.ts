@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { memoryAdapter } from '../adapters/memory.ts';
+import { mutantNamed } from '../adapters/mutants/catalog.ts';
+import { judgedOf, runCampaign, runJob, unshrunk } from '../engine/index.ts';
+import { profiles } from '../model/profile.ts';
+import { propertiesOf } from '../properties/catalog.ts';
+import { originText } from './story/story.ts';
+
+const profile = profiles['documented-3.4'];
+const campaign = {
+  adapter: memoryAdapter(profile, mutantNamed('history-gives-up-undeleted-jobs')),
+  properties: propertiesOf(['snapshot']).filter(({ id }) => id === 'SN-10'),
+  ...{ profile, suites: ['snapshot'], seed: 1, runs: 22, length: 100, coverageFirst: false },
+  ...{ timeLimitMs: undefined, shrinkExecutions: 5 },
+} as const;
+
+test('a finding says which source has made its scenario, also after shrinking', async () => {
+  const { counterexamples } = await runCampaign(campaign);
+  expect(counterexamples.map(originText)).toContainEqual(expect.stringContaining('in run 22 (source: outage-drill)'));
+});
+
+test('the tally of a job has the source', async () => {
+  const { found } = await runJob(campaign, { do: 'scenarios', first: 22, last: 22 });
+  expect(found.map((each) => unshrunk(each, judgedOf(campaign)).foundSource)).toEqual(['outage-drill']);
+});
