@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
-import { judgedOf, runCampaign, runJob, unshrunk } from '../engine/index.ts';
+import { type CampaignOptions, judgedOf, runCampaign, runJob, unshrunk } from '../engine/index.ts';
 import { profiles } from '../model/profile.ts';
 import { propertiesOf } from '../properties/catalog.ts';
 import { originText } from './story/story.ts';
 
 const profile = profiles['documented-3.4'];
-const campaign = {
+const campaign: CampaignOptions = {
   adapter: memoryAdapter(profile, mutantNamed('history-gives-up-undeleted-jobs')),
   properties: propertiesOf(['snapshot']).filter(({ id }) => id === 'SN-10'),
-  ...{ profile, suites: ['snapshot'], seed: 1, runs: 22, length: 100, coverageFirst: false },
-  ...{ timeLimitMs: undefined, shrinkExecutions: 5 },
-} as const;
+  suites: ['snapshot'],
+  ...{ profile, seed: 1, runs: 22, length: 100, coverageFirst: false },
+  ...{ timeLimitMs: undefined, shrinkExecutions: 5, conventions: true },
+};
 
 test('a finding says which source has made its scenario, also after shrinking', async () => {
   const { counterexamples } = await runCampaign(campaign);

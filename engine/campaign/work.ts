@@ -86,7 +86,11 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     const met = new Set<string>();
     const scenario = chooser.scenarioOf(run);
     const adapter = probed(options.adapter, (hits, code) =>
-      addCoverage(gathered, branchesOf(code).length, branchesOf(code).filter((probe) => hits.has(probe))),
+      addCoverage(
+        gathered,
+        branchesOf(code).length,
+        branchesOf(code).filter((probe) => hits.has(probe)),
+      ),
     );
     const played = { scenario, run, source: chooser.sourceOf(run) };
     chooser.note(await judgeScenario(underway, played, sample && following(met), adapter));

@@ -38,4 +38,3 @@ export interface Prefix {
   /** A whole number, from 1. The rarer the code, the higher. */
   readonly weight: number;
 }
-

@@ -21,7 +21,9 @@ export function tallyOf(gathered: Gathered): Tally {
     counterexamples: [...gathered.counterexamples],
     ...(interrupted === undefined ? {} : { interrupted }),
     ...(reach === undefined ? {} : { reach }),
-    ...(coverage === undefined ? {} : { coverage: { ...coverage, reached: [...coverage.reached].sort((one, other) => one - other) } }),
+    ...(coverage === undefined
+      ? {}
+      : { coverage: { ...coverage, reached: [...coverage.reached].sort((one, other) => one - other) } }),
   };
 }
 

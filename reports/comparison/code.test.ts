@@ -56,13 +56,16 @@ test('"no change" says which changed lines have not run, also against a recorded
   }
 });
 
-test('a scenario that has reached rare code is continued only if that code has changed', { tags: 'long' }, async () => {
-  const continuations = async (code: Code): Promise<number> => {
+test('a scenario that has reached rare code is varied only if that code has changed', { tags: 'long' }, async () => {
+  const variations = async (code: Code): Promise<number> => {
     const played: (readonly Command[])[] = [];
     await compareBuilds({ base: build(codeOf(1, 2)), target: build(code, played), ...search, runs: 30 });
-    const [first, ...others] = played.map((commands) => JSON.stringify(commands.slice(0, 4)));
+    // A variation keeps all up to the table.
+    const openingOf = (commands: readonly Command[]) =>
+      commands.slice(0, 1 + commands.findIndex((command) => command.do === 'createTable'));
+    const [first, ...others] = played.map((commands) => JSON.stringify(openingOf(commands)));
     return others.filter((start) => start === first).length;
   };
-  expect(await continuations(codeOf(1, 2))).toBe(0);
-  expect(await continuations(codeOf(1, 7))).toBeGreaterThan(0);
+  expect(await variations(codeOf(1, 2))).toBe(0);
+  expect(await variations(codeOf(1, 7))).toBeGreaterThan(0);
 });

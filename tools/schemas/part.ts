@@ -174,7 +174,13 @@ const tally = named(
     unjudged: optional(mapOf(natural)),
     interrupted: optional(open({ fault: words, message: words })),
     reach: optional(open({ known: natural, missed: texts })),
-    coverage: optional(open({ branches: natural, reached: optional(listOf(natural)), corpus: optional(listOf(open({ probes: listOf(natural) }))) })),
+    coverage: optional(
+      open({
+        branches: natural,
+        reached: optional(listOf(natural)),
+        corpus: optional(listOf(open({ probes: listOf(natural) }))),
+      }),
+    ),
   }),
 );
 

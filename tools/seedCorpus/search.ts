@@ -2,11 +2,21 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Adapter, carriesOut, type Hits } from '../../adapters/adapter.ts';
 import { execute } from '../../engine/comparing/index.ts';
-import { Corpus } from './corpus.ts';
-import { coverageFirst, exploringSwarm, OPENING_RUNS, oneByWeight, oneOf, seededFor, topicsOf, variation, walkOptionsOf } from '../../engine/index.ts';
+import {
+  coverageFirst,
+  exploringSwarm,
+  OPENING_RUNS,
+  oneByWeight,
+  oneOf,
+  seededFor,
+  topicsOf,
+  variation,
+  walkOptionsOf,
+} from '../../engine/index.ts';
 import { readFixture } from '../../fixtures/read.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import { Corpus } from './corpus.ts';
 
 /** A scenario, and the code that it has run. */
 export interface Sample {

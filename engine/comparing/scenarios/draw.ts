@@ -9,14 +9,14 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { suites as allSuites } from '../../../properties/questions/index.ts';
 import { sampleFor } from '../../campaign/steering/sample.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
-import type { Prefix } from '../../scenarios/edits.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
+import type { Prefix } from '../../scenarios/edits.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
 import { type Change, type Drawing, sourcesFor, turnOf } from '../../scenarios/sources.ts';
 import { topicsOf } from '../../scenarios/swarm/topics.ts';
 import type { WalkOptions } from '../../scenarios/walking/plan.ts';
-import { drawableSuites } from '../../scenarios/walking/suites.ts';
+import { drawableSuites, isSharedDataSuite } from '../../scenarios/walking/suites.ts';
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
 import { seedsToward } from './seeds.ts';
@@ -51,7 +51,8 @@ export function scenariosFor({ adapter, profile }: Build, search: SearchOptions)
   const options = walkOptionsOf({ adapter, profile: adapter.behaviour ?? profile, suites, length });
   const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, options) : undefined;
   const drawing = { options, choose: sample && ((draw: () => Scenario) => sample.choose(draw)) };
-  const corpus = adapter.topology?.sharedData === undefined ? adapter.stepping?.seeds?.() : undefined;
+  const hasTablets = adapter.topology?.sharedData === undefined && !suites.every(isSharedDataSuite);
+  const corpus = adapter.stepping && hasTablets ? (adapter.stepping.seeds?.() ?? { scenarios: [], ways: {} }) : undefined;
   let scenarios: Generator<Drawn, never> | undefined;
   return (guide) => {
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
