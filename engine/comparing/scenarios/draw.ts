@@ -52,7 +52,8 @@ export function scenariosFor({ adapter, profile }: Build, search: SearchOptions)
   const sample = adapter.mode === 'async' && adapter.stepping === undefined ? sampleFor(adapter, options) : undefined;
   const drawing = { options, choose: sample && ((draw: () => Scenario) => sample.choose(draw)) };
   const hasTablets = adapter.topology?.sharedData === undefined && !suites.every(isSharedDataSuite);
-  const corpus = adapter.stepping && hasTablets ? (adapter.stepping.seeds?.() ?? { scenarios: [], ways: {} }) : undefined;
+  const corpus =
+    adapter.stepping && hasTablets ? (adapter.stepping.seeds?.() ?? { scenarios: [], ways: {} }) : undefined;
   let scenarios: Generator<Drawn, never> | undefined;
   return (guide) => {
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
