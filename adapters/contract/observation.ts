@@ -100,6 +100,13 @@ export interface Observation {
    * kit's own.
    */
   readonly witnessed?: readonly Sighting[];
+  /**
+   * Where a stepped system was also observed within a wait: what was seen at the end of each part of it, each since the part before. The
+   * last one shows the same moment as this observation.
+   */
+  readonly parts?: readonly Observation[];
+  /** It ends a part of a wait that goes on. */
+  readonly isInterim?: true;
   /** What is seen of a shared-data cluster; everything above but the time is empty then. */
   readonly sharedData?: SharedDataView;
 }

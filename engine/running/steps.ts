@@ -46,16 +46,26 @@ export const stepInVirtualTime: TakeStep = async (session, command, choices, bef
   const outcome = await session.apply(command, choices);
   if (isUnknowable(command, outcome)) return undefined;
   const after = await session.observe();
-  judge.feed(command, outcome, before, after);
+  feedParts(judge, command, outcome, before, after);
   return { outcome, before, after };
 };
+
+/** Has a step judged. A wait that was observed in parts counts as so many shorter waits. */
+function feedParts(judge: Judge, command: Command, outcome: Outcome, before: Observation, after: Observation): void {
+  const { parts = [after] } = after;
+  for (const [nth, end] of parts.entries()) {
+    const start = parts[nth - 1] ?? before;
+    const isPart = command.do === 'advance' && end !== after;
+    judge.feed(isPart ? { ...command, seconds: (end.nowMs - start.nowMs) / 1000 } : command, outcome, start, end);
+  }
+}
 
 /** On a stepped system a load may wait for seconds. If a round of a daemon has changed something meanwhile, how it ended is not judged. */
 export const stepInSimulation: TakeStep = async (session, command, choices, before, judge) => {
   const outcome = await session.apply(command, choices);
   if (command.do !== 'beginLoad' && isUnknowable(command, outcome)) return undefined;
   const after = await session.observe();
-  if (command.do === 'advance' || after.nowMs === before.nowMs) judge.feed(command, outcome, before, after);
+  if (command.do === 'advance' || after.nowMs === before.nowMs) feedParts(judge, command, outcome, before, after);
   else if (hasIntervened(command, before, after)) judge.feedBlurred(command, outcome, before, after);
   else judge.feed(command, outcome, before, atOnce(before, after));
   return { outcome, before, after };

@@ -47,8 +47,8 @@ function notes({ commands }: Scenario): { trace: TraceStep[]; samples: Sample[];
     const step = trace.push({ command, outcome, nowMs: after.nowMs, changes: changesBetween(before, after) });
     if (step <= commands.length - STEPS_KEPT) return undefined;
     // Where time passes by itself, the target is looked at once more before each command.
-    if (samples.at(-1)?.seen !== before) samples.push({ step: step - 1, seen: before });
-    samples.push({ step, seen: after });
+    if (samples.at(-1)?.seen !== (before.parts?.at(-1) ?? before)) samples.push({ step: step - 1, seen: before });
+    for (const seen of after.parts ?? [after]) samples.push({ step, seen });
     return undefined;
   };
   return { trace, samples, onStep };

@@ -31,12 +31,20 @@ export function birthMs({ before, isRunning }: Step, { TabletId, Create }: TaskR
 }
 
 /**
+ * Whether a new repair is old enough to have been a move, which turns into a repair only in a later round of the scheduler. One that
+ * is seen in the second of its birth, as at the end of a part of a wait, is not.
+ */
+export function mayHaveTurned({ isReal, isRunning, after }: Step, { Create }: TaskRow): boolean {
+  return isReal === true && (isRunning === true || Create === null || Create < after.nowMs);
+}
+
+/**
  * Whether a new repair was created together with moves. It may then have been one of them, which turned into a repair before anybody
  * looked, and no checker has queued it (scheduler.md#outdated-tasks).
  */
-export function wasBornWithMoves({ isReal, before, after }: Step, task: TaskRow): boolean {
-  if (isReal !== true || Tasks.isOpenIn(before, task)) return false;
-  return Tasks.allIn(after).some(({ Type, Create }) => Type === 'BALANCE' && Create === task.Create);
+export function wasBornWithMoves(step: Step, task: TaskRow): boolean {
+  if (!mayHaveTurned(step, task) || Tasks.isOpenIn(step.before, task)) return false;
+  return Tasks.allIn(step.after).some(({ Type, Create }) => Type === 'BALANCE' && Create === task.Create);
 }
 
 /** Why a new repair may be VERY_HIGH without a hint. A removal is, and a task that had to wait may have been born as one. */

@@ -17,7 +17,7 @@ import {
   type Watcher,
 } from '../questions/index.ts';
 import { holdsUnseen, isUnlisted, mayHaveEnded, partitionOf, wasHintedBefore } from './hinted.ts';
-import { birthMs, newTasks, wasBornWithMoves } from './newTasks.ts';
+import { birthMs, mayHaveTurned, newTasks, wasBornWithMoves } from './newTasks.ts';
 
 const described = { level: 'must', suite: 'operations', needs: ['advance', 'repairTable'] } as const;
 
@@ -123,7 +123,7 @@ const mayHaveBeenPutOff = excuses<[Step, TaskRow]>({
 /** A move that turns into a repair takes the priority of its status, whatever is hinted. Only healthy tablets are picked for one. */
 const mayHaveBeenMove = excuses<[Step, TaskRow, TabletView]>({
   'the task may have been born as a move': (step, task, tablet) =>
-    step.isReal === true &&
+    mayHaveTurned(step, task) &&
     task.DynmPrio !== 'VERY_HIGH' &&
     !Limits.isBalancingOff(step.ledger) &&
     (seemedHealthy(step.before, tablet) || (wasBornWithMoves(step, task) && wasRepairedBefore(step, task))),

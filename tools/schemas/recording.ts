@@ -173,6 +173,10 @@ const seen = open<Omit<Format.Seen, 'inHand'>>({
   load: optional(open({ HDD: rowsOf(loadView), SSD: rowsOf(loadView) })),
   witnessed: optional(listOf(sighting)),
   sharedData: optional(sharedData),
+  interim: optional(
+    'What was seen within a wait, each since the one before. The members beside this list are then since the last of them.',
+    listOf(ref<Format.Seen>('#/$defs/seen/properties/seen')),
+  ),
 });
 
 const cells = listOf(listOf(orNull(words)));

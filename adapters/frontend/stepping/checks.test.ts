@@ -4,6 +4,7 @@ import type { AsyncSession } from '../../adapter.ts';
 import { newMemory } from '../../observing/remember.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 import { Repeats } from './repeats.ts';
+import { viewsOfBackends } from './shortcuts.ts';
 import { Views } from './views.ts';
 
 function sessionAt(nowMs: number): AsyncSession {
@@ -41,4 +42,19 @@ test('a view that has not changed is kept, and one that SQL shows otherwise is r
   expect(await views.ask('SHOW X')).toBe(first);
   await views.expectSameBy(showing(null));
   await expect(views.expectSameBy(showing('NULL'))).rejects.toThrow('SHOW X gives another answer');
+});
+
+test('views that are said to be unchanged are not fetched, until that is no longer said', async () => {
+  const fetched: string[] = [];
+  const order = async (_: string, statements: string | number = ''): Promise<string> => {
+    fetched.push(String(statements));
+    return '\x1e\x1fA\x1d'.repeat(2);
+  };
+  const views = new Views({ order });
+  const statements = ["SHOW PROC '/backends/1'", "SHOW PROC '/dbs'"];
+  for (const unchanged of [undefined, viewsOfBackends, undefined]) {
+    await views.refresh(unchanged);
+    for (const sql of statements) await views.ask(sql);
+  }
+  expect(fetched.slice(2)).toEqual([statements[1], statements.join('\n')]);
 });

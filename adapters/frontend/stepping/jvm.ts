@@ -48,6 +48,8 @@ export interface Jvm {
   readonly simulation: Simulation;
   /** Statements on it step the simulation. */
   readonly wire: Wire;
+  /** The same connection for statements that read views. They leave the daemons' timers alone, as reading inside the JVM does. */
+  readonly readingWire: Wire;
   readonly access: Target;
 }
 
@@ -112,9 +114,10 @@ export async function bootJvm(
     boot.hasSharedData === true ? LOGIN_MS : bootStep.realMs,
   );
   const wire: Wire = { ...real, ask: (sql, widths) => simulation.statement(real.ask(sql, widths)) };
+  const readingWire: Wire = { ...real, ask: (sql, widths) => simulation.statement(real.ask(sql, widths), false) };
   if (!isProtected) await protect(wire, password);
   for (const setting of sessionSettings) await mustDo(wire, setting);
-  return { simulation, wire, access };
+  return { simulation, wire, readingWire, access };
 }
 
 async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {

@@ -66,7 +66,8 @@ export class Repeats {
 }
 
 /** The images in a snapshot hold the ports of their JVM, so only the names of its files are compared. */
-function comparable({ sharedData, ...rest }: Observation): object {
+function comparable({ sharedData, parts, ...rest }: Observation): object {
+  if (parts !== undefined) return { ...rest, parts: parts.map(({ indices: _, ...part }) => part) };
   const folders = sharedData?.bucket.folders.map((folder) => ({
     ...folder,
     files: folder.files.map(({ path }) => path),

@@ -4,6 +4,7 @@ import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, DiskSpec, Outcome, Recycle, Topology } from '../../../model/scenario.ts';
 import { type Details, mayStayOpen, type Observation, type Order, startsFromImage } from '../../adapter.ts';
+import { wholeOf } from '../../observing/parts.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
@@ -20,6 +21,7 @@ import { Refusal } from '../backends/refusal.ts';
 import { vouchBy } from '../owner.ts';
 import { detailedViews } from './details.ts';
 import { type Jvm, START_MS } from './jvm.ts';
+import { sparesBackends, viewsOfBackends } from './shortcuts.ts';
 import { carryOutUnmodelled } from './unmodelled.ts';
 import { Views } from './views.ts';
 
@@ -31,6 +33,8 @@ const realPace = { ...pace, inventoryMs: 60_000 };
 const SETUP_MS = 22_000;
 /** Within this time a new leader has sent its first heartbeats. */
 const FIRST_HEARTBEAT_MS = 1_000;
+/** A wait is observed so often at most. A long one may have hundreds of rounds that order a clone, and each observation slows the run. */
+const MOST_PARTS = 5;
 const done: Outcome = { kind: 'done' };
 
 /** What a scenario is run with. */
@@ -64,14 +68,20 @@ export class SteppedSession {
   readonly #names: Names;
   readonly #owned: OwnedCommands;
   readonly #orders: Order[];
+  /** What was seen within waits since the last observation. */
+  readonly #interim: Observation[] = [];
   #memory = newMemory();
+  #observed = this.#memory.observation;
+  /** The backends' latest news, as their owner has handed it over. */
+  #news: Observation['witnessed'];
   #look: SqlLook;
+  #ticksAtLook: number | undefined;
   /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
   #nowMs = 0;
 
   /** Resets the frontend, and gives it these backends. */
   static async open(setting: Setting, topology: Topology): Promise<SteppedSession> {
-    const { simulation, wire } = setting.jvm;
+    const { simulation, wire, readingWire } = setting.jvm;
     const { notOffered } = setting;
     const onNotOffered = (what: string): void => void notOffered.set(what, (notOffered.get(what) ?? 0) + 1);
     const { clock } = simulation;
@@ -86,7 +96,7 @@ export class SteppedSession {
     await simulation.advanceTo(START_MS);
     const views = setting.readsBySql ? undefined : new Views(simulation);
     const reader = new Reader(SCENARIO_DATABASE, async () => 0, inOrderOfPaths);
-    const look = await reader.look(views ?? wire);
+    const look = await reader.look(views ?? readingWire);
     return new SteppedSession(setting, backends, { views, reader, look, orders }, topology);
   }
 
@@ -121,7 +131,7 @@ export class SteppedSession {
     const { simulation } = this.#jvm;
     const { turns } = simulation;
     this.#commands.push(command);
-    const outcome = await this.#act(command);
+    const outcome = await (command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
     const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
     // No two changes happen in the same millisecond.
     await simulation.advanceTo(simulation.clock.nowMs + Number(isChange));
@@ -134,18 +144,15 @@ export class SteppedSession {
 
   /** What the views showed after the last command, and what the backends have seen. */
   async observe(): Promise<Observation> {
-    const named = namedLook(this.#look, (id) => this.#names.nameOf(id), this.#memory.observation.backends);
-    this.#memory = remember(this.#memory, { ...named, nowMs: this.#nowMs });
-    return {
-      ...this.#memory.observation,
-      witnessed: await this.#owned.witnessed(new Set(this.#memory.indices.keys())),
-    };
+    const last = await this.#seen();
+    this.#observed = wholeOf(this.#observed, this.#interim.splice(0), last);
+    return this.#observed;
   }
 
   /** The whole views of the last observation, and what the backends have been told since the last time. */
   async details(): Promise<Details> {
     const tables = this.#look.tables.map(({ name }) => name);
-    return { views: await detailedViews(this.#views ?? this.#jvm.wire, tables), orders: this.#orders.splice(0) };
+    return { views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables), orders: this.#orders.splice(0) };
   }
 
   /** @throws UnreliableError if the backends have refused something that real ones know */
@@ -158,13 +165,53 @@ export class SteppedSession {
     await this.#views?.expectSameBy(this.#jvm.wire);
   }
 
+  /** The last look as an observation. Without news from the backends it has the same list as the one before. */
+  async #seen(): Promise<Observation> {
+    const named = namedLook(this.#look, (id) => this.#names.nameOf(id), this.#memory.observation.backends);
+    this.#memory = remember(this.#memory, { ...named, nowMs: this.#nowMs });
+    const news = await this.#owned.witnessed(new Set(this.#memory.indices.keys()));
+    const { witnessed = news } = news === this.#news ? (this.#interim.at(-1) ?? this.#observed) : {};
+    this.#news = news;
+    return { ...this.#memory.observation, witnessed };
+  }
+
+  /** Waits, and observes at the end of the first few seconds in which the scheduler has ordered a clone. */
+  async #waitInParts(wait: Extract<Command, { do: 'advance' }>): Promise<Outcome> {
+    const { simulation } = this.#jvm;
+    const endMs = this.#nowMs + Math.round(1000 * wait.seconds);
+    for (let parts = 1; parts < MOST_PARTS; parts += 1) {
+      const known = this.#orders.length;
+      const hasClone = (): boolean => this.#orders.slice(known).some(({ verb }) => verb === 'clone');
+      const untilMs = (): number => (hasClone() ? Math.min(endMs, this.#endOfSecond()) : endMs);
+      await simulation.advanceUntil(() => START_MS + untilMs());
+      if (untilMs() === endMs) break;
+      this.#nowMs = untilMs();
+      await this.#read(wait);
+      this.#interim.push({ ...(await this.#seen()), isInterim: true });
+    }
+    return this.#advanceTo(endMs);
+  }
+
+  /** In the scenario's time. Views show whole seconds, so a part ends at one. */
+  #endOfSecond(): number {
+    return 1000 * Math.ceil((this.#jvm.simulation.clock.nowMs - START_MS) / 1000);
+  }
+
+  async #advanceTo(nowMs: number): Promise<Outcome> {
+    this.#nowMs = nowMs;
+    await this.#jvm.simulation.advanceTo(START_MS + nowMs);
+    return done;
+  }
+
   async #read({ do: kind }: Command): Promise<void> {
     if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader', 'recycle', 'unmodelled'].includes(kind))
       this.#reader.forgetProperties();
     if (kind === 'dropTable' || kind === 'unmodelled') this.#reader.forgetDatabase();
     this.#reader.forgetDisks();
-    await this.#views?.refresh();
-    this.#look = await this.#reader.look(this.#views ?? this.#jvm.wire);
+    const { ticks } = this.#jvm.simulation.clock;
+    await this.#views?.refresh(sparesBackends.has(kind) && ticks === this.#ticksAtLook ? viewsOfBackends : undefined);
+    this.#ticksAtLook = ticks;
+    this.#look = await this.#reader.look(this.#views ?? this.#jvm.readingWire);
     this.#names.update(this.#look);
   }
 
@@ -172,8 +219,7 @@ export class SteppedSession {
     if (isFault(command)) return this.#inject(command);
     switch (command.do) {
       case 'advance':
-        this.#nowMs += Math.round(1000 * command.seconds);
-        return this.#jvm.simulation.advanceTo(START_MS + this.#nowMs).then(() => done);
+        return this.#advanceTo(this.#nowMs + Math.round(1000 * command.seconds));
       case 'recycle':
         return this.#recycle(command);
       case 'unmodelled':

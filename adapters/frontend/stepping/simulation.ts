@@ -49,12 +49,15 @@ export class Simulation {
     return (await this.until(this.#request('order', Buffer.from(`${name}\n${argument}`)), false)).toString();
   }
 
-  /** Runs a statement that has just been sent to the MySQL port, and gives its answer. */
-  statement<T>(answer: Promise<T>): Promise<T> {
+  /**
+   * Runs a statement that has just been sent to the MySQL port, and gives its answer.
+   * @param needsDaemons false for one that only reads views, so that it wakes no daemon that oversleeps
+   */
+  statement<T>(answer: Promise<T>, needsDaemons = true): Promise<T> {
     const arrived = Promise.allSettled([answer]);
     // The answer takes real time to come, during which no virtual time may pass.
     const ended = new Promise((resolve) => this.#post('statement', empty, () => arrived.then(resolve)));
-    return this.until(ended).then(() => answer);
+    return this.until(ended, needsDaemons).then(() => answer);
   }
 
   /** Lets in a statement of another client, if one waits. */
@@ -65,6 +68,11 @@ export class Simulation {
   /** Lets time pass up to a moment, and everything happen that is due then. */
   advanceTo(ms: number): Promise<void> {
     return this.#run(() => ms, false);
+  }
+
+  /** The same up to a moment that may come closer with each call of the frontend to a backend. */
+  advanceUntil(ms: () => number): Promise<void> {
+    return this.#run(ms, false);
   }
 
   /** Lets just so much time pass as some work of the backends needs. */

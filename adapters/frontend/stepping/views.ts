@@ -20,11 +20,14 @@ export class Views implements Wire {
     this.#simulation = simulation;
   }
 
-  /** Must come before each observation. */
-  async refresh(): Promise<void> {
-    const likely = [...this.#asked];
+  /**
+   * Must come before each observation.
+   * @param unchanged matches the statements whose last answers still hold
+   */
+  async refresh(unchanged?: RegExp): Promise<void> {
+    for (const sql of this.#current) if (unchanged?.test(sql) !== true) this.#current.delete(sql);
+    const likely = [...this.#asked].filter((sql) => !this.#current.has(sql));
     this.#asked.clear();
-    this.#current.clear();
     if (likely.length > 0) await this.#fetch(likely);
   }
 

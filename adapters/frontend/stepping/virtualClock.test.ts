@@ -10,3 +10,14 @@ test.each([
   clock.after(ms, () => {});
   expect(clock.nextMs).toBe(dueMs);
 });
+
+test('the clock ticks with a timer and at a half second, and at no other time', () => {
+  const clock = new VirtualClock();
+  clock.after(100, () => {});
+  const ticks = [99, 100, 499, 500].map((nowMs) => {
+    clock.nowMs = nowMs;
+    clock.fire();
+    return clock.ticks;
+  });
+  expect(ticks).toEqual([0, 1, 1, 2]);
+});

@@ -8,6 +8,7 @@ export class VirtualClock implements Clock {
   nowMs = 0;
   /** The earliest first, and equal ones in the order in which they were set. */
   #timers: { readonly dueMs: number; readonly act: () => void }[] = [];
+  #fired = 0;
 
   now(): number {
     return this.nowMs;
@@ -26,9 +27,14 @@ export class VirtualClock implements Clock {
     return this.#timers[0]?.dueMs ?? Number.POSITIVE_INFINITY;
   }
 
+  /** Rises whenever a timer fires, and at each half second, which is when the frontend's daemons have their rounds. */
+  get ticks(): number {
+    return this.#fired + Math.floor(this.nowMs / GRID_MS);
+  }
+
   /** Fires the timers that are due. */
   fire(): void {
-    while (this.nextMs <= this.nowMs) this.#timers.shift()?.act();
+    for (; this.nextMs <= this.nowMs; this.#fired += 1) this.#timers.shift()?.act();
   }
 
   /** Cancels all timers. */

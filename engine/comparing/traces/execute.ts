@@ -53,7 +53,8 @@ export async function execute(adapter: Adapter | RemoteAdapter, order: Execution
   const options = { adapter, profile, properties: propertiesWith(new Set(order.checked)) };
   const judge = newJudge(judgedOf(options), profile);
   const looks: Look[] = [];
-  const onStep: OnStep = (command, outcome, before, seen) => {
+  // Builds are compared at the ends of commands.
+  const onStep: OnStep = (command, outcome, before, { parts: _, ...seen }) => {
     looks.push(...(looks.length === 0 ? [{ seen: before }] : []), { seen, after: { command, outcome } });
     return undefined;
   };

@@ -140,7 +140,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     skipped,
     skip,
     feed: (command, outcome, before, after) => {
-      index += 1;
+      // The parts of a wait are one command.
+      if (before.isInterim !== true) index += 1;
       take('judge', command, outcome, before, after);
     },
     feedBlurred: (command, outcome, before, after) => {

@@ -51,7 +51,7 @@ export interface Timeline {
   /** The first one holds all rows. Of a very long scenario only the end is kept. */
   readonly moments: readonly Moment[];
   readonly aliases: readonly Alias[];
-  /** Whether it also has moments within commands that wait. */
+  /** Whether it has a moment for each change within commands that wait. */
   readonly isFine: boolean;
   /** Time passed by itself, so that the same steps on the reference are nothing to compare it with. */
   readonly isRealTime?: true;
