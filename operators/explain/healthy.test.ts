@@ -48,6 +48,13 @@ const partition = (version: number): string =>
 const tasks = (row: string): string =>
   answer("SHOW PROC '/cluster_balance/history_tablets'", 'TabletId,Type,State,Finished,ErrMsg', row);
 const setting = (row: string): string => answer("ADMIN SHOW FRONTEND CONFIG LIKE '%a%'", 'Key,Value', row);
+const volumes = (name: string): string => answer('SHOW STORAGE VOLUMES', 'Storage Volume', name);
+const withRows = (cells: string): string =>
+  answer(
+    'SHOW PARTITIONS FROM shop.orders',
+    'PartitionName,State,VisibleVersion,ReplicationNum,RowCount',
+    `p,NORMAL,9,${cells}`,
+  );
 const verdictOf = (text: string) => explainedText(text).verdict;
 
 describe('a cluster is healthy', () => {
@@ -55,6 +62,8 @@ describe('a cluster is healthy', () => {
     ['by its tablets', tablets],
     ['by its snapshots', snapshots],
     ['with a failed job before the newest one', snapshots.replace('DELETED', 'ERROR')],
+    ['with the volume of its snapshot', `${snapshots}\n${volumes('backup')}`],
+    ['with a partition that has the rows of its tablets', tablets + alike + withRows('3,1400')],
     ['with its frontends', tablets + frontends('fe2,FOLLOWER,7,true,true,89998,')],
     ['with sound replicas', tablets + replicas('50,10013,9,-1,NORMAL,3')],
     ['with replicas that fit each other and their partition', tablets + alike + partition(9)],
@@ -142,6 +151,8 @@ describe('a cluster is not called healthy', () => {
     ['no leader', frontends().replace('LEADER', 'FOLLOWER')],
     ['a replica in an unknown state', replicas('50,10013,9,-1,RECOVER,3')],
     ['a replica with many versions', replicas('50,10013,9,-1,NORMAL,990')],
+    ['a partition with fewer rows than a tablet', alike + withRows('3,0')],
+    ['a partition with another number of replicas', alike + withRows('2,1400')],
     ['replicas behind a partition that is shown later', alike + partition(12)],
     [
       'replicas behind the versions of partitions',
@@ -240,6 +251,9 @@ describe('a cluster is not called healthy', () => {
     ['a remark before a statement', tablets, 'mysql> SHOW B', 'Before the outage: SHOW B'],
     ['a remark before a prompt', tablets, 'mysql> SHOW B', 'before the outage mysql> SHOW B'],
     ['a filter of the backends', tablets, 'BACKENDS;', "BACKENDS LIKE 'be1%';"],
+    ['an older snapshot in the list', snapshots, /1772618100000 \| AUTOMATED/, '1772617500000 | AUTOMATED'],
+    ['a snapshot on no listed volume', snapshots, /$/, `\n${volumes('other')}`],
+    ['far more replicas than the statistic has', tablets, /false +\| 40 /g, 'false | 900 '],
     ['jobs in an unknown state', snapshots, 'DELETED', 'PAUSED '],
     ['a job with a complaint', snapshots, /FINISHED +\| +\|/, 'FINISHED | partial |'],
     ['jobs with a limit', snapshots, '_jobs;', '_jobs LIMIT 2;'],

@@ -9,6 +9,7 @@ import {
   has,
   intervalName,
   isOpen,
+  lastWith,
   latestIn,
   mayBeSame,
   placed,
@@ -48,7 +49,7 @@ const ofNodes: Tests = {
 
 const ofReplicas: Tests = {
   'BackendId|Version|LstSuccessVersion|CommittedVersion': isWellReplica,
-  'BackendId|Version': ifCopied(fitsPartitions),
+  'BackendId|Version|RowCount': ifCopied(fitsPartitions),
   'BackendId|DataSize|RowCount|Checksum': isLikeTwins,
 };
 
@@ -71,7 +72,10 @@ const views: readonly View[] = [
     { Number: (row) => row.id('Number') === 0 || !/pending|running|repair/.test(`${row.text('Item')}`) },
   ],
   [['SNAPSHOT_NAME|JOB_ID', 'STATE'], { CREATED_TIME: isHarmlessJob }, /^(?:STATE|ERROR_MESSAGE|DETAIL_INFO)$/i],
-  [['SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME']],
+  [
+    ['SNAPSHOT_NAME', 'SNAPSHOT_TYPE|STORAGE_PATH|STORAGE_VOLUME'],
+    { SNAPSHOT_NAME: ifCopied(isOfNewestJob), STORAGE_VOLUME: isOnListedVolume },
+  ],
   [['now()|current_timestamp()'], { 'now()': fitsHeartbeats }],
 ];
 
@@ -164,7 +168,12 @@ function addsUp(row: Row, known: Known): boolean {
     row.id(name),
   );
   const held = backends.reduce((sum, each) => sum + (each.replicas ?? replicas), 0);
-  return tablets <= replicas && replicas <= Math.min(held, tablets * hostsLeft(known)) && cloning <= tasks.size;
+  // Backends also count what lies in the recycle bin, which is seldom as much as the rest.
+  const isMost =
+    row.text('DbId') !== 'Total' || backends.some((each) => each.replicas === undefined) || held <= 2 * replicas;
+  return (
+    isMost && tablets <= replicas && replicas <= Math.min(held, tablets * hostsLeft(known)) && cloning <= tasks.size
+  );
 }
 
 function fitsHeartbeats(row: Row, { sheets }: Known): boolean {
@@ -194,25 +203,34 @@ function isWellReplica(row: Row, { well }: Known): boolean {
   return well.has(tabletIdOf(row)) && (row.id('Version') ?? -1) >= Math.max(...known);
 }
 
-const visibleVersionsIn = memoized(({ sheets }: Known) => {
+const partitionsIn = memoized(({ sheets }: Known) => {
   const partitions = rowsWith(sheets, 'VisibleVersion|VISIBLE_VERSION').map(placed);
-  return memoized((home: Home) => {
-    const own = partitions.filter((each) => mayBeSame(each.home, home));
-    return new Set(own.map(versionOf));
-  });
+  return memoized((home: Home) =>
+    grouped(
+      partitions.filter((each) => mayBeSame(each.home, home)),
+      versionOf,
+    ),
+  );
 });
 
-/** Loads between two statements look the same as replicas that have all missed them. */
+/** Loads between two statements look the same as replicas that have all missed them, and an old count of rows as rows that are lost. */
 function fitsPartitions(row: Row, known: Known): boolean {
-  const versions = visibleVersionsIn(known)(known.tablets.get(tabletIdOf(row))?.home ?? {});
-  return versions.size === 0 || versions.has(row.id('Version'));
+  const byVersion = partitionsIn(known)(known.tablets.get(tabletIdOf(row))?.home ?? {});
+  const mayHold = (partition: Row): boolean =>
+    (partition.id('RowCount', 'ROW_COUNT') ?? Infinity) >= (row.id('RowCount') ?? 0) &&
+    (partition.id('ReplicationNum', 'REPLICATION_NUM') ?? twinsOf(row).length) === twinsOf(row).length;
+  return byVersion.size === 0 || (byVersion.get(row.id('Version')) ?? []).some((each) => mayHold(each.row));
 }
 
 const twinsIn = memoized(({ rows }: Sheet) => grouped(rows, (row) => `${tabletIdOf(row)} ${row.id('Version')}`));
 
+function twinsOf(row: Row): readonly Row[] {
+  return twinsIn(row.sheet).get(`${tabletIdOf(row)} ${row.id('Version')}`) ?? [];
+}
+
 /** Rows may differ until compaction has merged their keys, or the next statistic has come. But so they do when some are lost. */
 function isLikeTwins(row: Row): boolean {
-  const [first = row] = twinsIn(row.sheet).get(`${tabletIdOf(row)} ${row.id('Version')}`) ?? [];
+  const [first = row] = twinsOf(row);
   return (
     areAlike([row, first], 'RowCount', 'Checksum') &&
     !(row.id('RowCount') && /^0[.0]* ?B?$/.test(`${row.text('DataSize')}`))
@@ -251,4 +269,15 @@ function isHarmlessJob(row: Row): boolean {
   if (byAge(row, newest) < 0) return /^(?:FINISHED|EXPIRED|DELETED|ERROR)$/.test(row.text('STATE') ?? '');
   const isSilent = row.text('ERROR_MESSAGE', 'DETAIL_INFO') === undefined && row.moment('CREATED_TIME') !== undefined;
   return isSilent && (row.text('STATE') === 'FINISHED' || isUnfinished(row));
+}
+
+/** The snapshot that is listed is that of the newest job that has finished. */
+function isOfNewestJob(row: Row, { sheets }: Known): boolean {
+  const jobs = lastWith(sheets, 'SNAPSHOT_NAME', 'STATE');
+  return jobs === undefined || newestFinishedIn(jobs)?.text('SNAPSHOT_NAME') === row.text('SNAPSHOT_NAME');
+}
+
+function isOnListedVolume(row: Row, { sheets }: Known): boolean {
+  const [name, volumes] = [row.text('STORAGE_VOLUME'), lastWith(sheets, 'Storage Volume')?.rows];
+  return name === undefined || volumes?.some((each) => each.text('Storage Volume') === name) !== false;
 }
