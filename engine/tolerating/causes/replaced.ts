@@ -3,6 +3,12 @@ import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts';
 
+/** The tablets of a load, with the replicas that it was written to and the versions that were visible before its commit. */
+interface Written {
+  readonly tablets: readonly TabletView[];
+  readonly isOpen: boolean;
+}
+
 /**
  * Follows the replicas that loads were written to until these are visible. A commit knows a replica only by its backend, and so takes a
  * successor on that backend for the one that has the rows (loads.md#commit).
@@ -15,8 +21,7 @@ export function watchReplaced(): (
   command?: Command,
   outcome?: Outcome,
 ) => readonly string[] {
-  /** By label, the tablets as each load found them. */
-  const written = new Map<string, { readonly tablets: readonly TabletView[]; isOpen: boolean }>();
+  const written = new Map<string, Written>();
   const tabletIds = new Set<string>();
   return (before, after, command, outcome) => {
     const isRefused = outcome?.kind === 'refused';
@@ -24,16 +29,25 @@ export function watchReplaced(): (
       const tablets = Cluster.tabletsIn(before, command.table, command.partitions) ?? [];
       written.set(command.load, { tablets, isOpen: command.do === 'beginLoad' });
     }
-    const hasFailed = command?.do === 'abortLoad' || (command?.do === 'commitLoad' && isRefused);
-    if (hasFailed && written.get(command.load)?.isOpen === true) written.delete(command.load);
+    if (command?.do === 'abortLoad' || command?.do === 'commitLoad') {
+      const load = written.get(command.load);
+      const isCommitted = command.do === 'commitLoad' && !isRefused;
+      if (load?.isOpen === true && isCommitted) written.set(command.load, committed(load, before));
+      else if (load?.isOpen === true) written.delete(command.load);
+    }
     for (const [label, load] of written) {
-      if (command?.do === 'commitLoad' && command.load === label) load.isOpen = false;
       if (load.isOpen) continue;
       for (const was of load.tablets) if (hasCreditedSuccessor(was, after)) tabletIds.add(was.tabletId);
       if (!isUnpublished(load.tablets, after)) written.delete(label);
     }
     return [...tabletIds].filter((id) => Cluster.tabletWithId(before, id) !== undefined);
   };
+}
+
+/** Other loads may have become visible while this one was open. */
+function committed({ tablets }: Written, before: Observation): Written {
+  const versionOf = (was: TabletView): number => (Cluster.tabletWithId(before, was.tabletId) ?? was).visibleVersion;
+  return { tablets: tablets.map((was) => ({ ...was, visibleVersion: versionOf(was) })), isOpen: false };
 }
 
 /** Whether a replica that has taken the place of another is not marked as lacking the load, although no clone has brought that. */
