@@ -13,8 +13,11 @@ const at = (name: string): string => join(folder, name);
 const reportIn = (name: string): string => readFileSync(at(`${name}/report.json`), 'utf8');
 /** Each property that fails is cross-checked and shrunk in every run of this file. */
 const only = isWhole ? '' : ' --property DU-1,WQ-1,SC-13';
+/** With this seed some run does more harm than the shortest case. */
 const faulty =
-  `--target memory:lagging-replica-read --suite replication --runs 50 --length 40 --shrink 60${only}`.split(' ');
+  `--target memory:lagging-replica-read --suite replication --seed 2 --runs 50 --length 40 --shrink 60${only}`.split(
+    ' ',
+  );
 const certify = (name: string, ...more: string[]) => tabletproof(['certify', ...faulty, '--out', at(name), ...more]);
 const merge = (...names: string[]) => tabletproof(['merge', ...names.map(at), '--out', at('merged')]);
 
@@ -83,7 +86,7 @@ test('a run that was killed is resumed, and writes the report of one that was no
   const checkpoint = at('killed.checkpoint.json');
   const hasRuns = () => existsSync(checkpoint) && JSON.parse(readFileSync(checkpoint, 'utf8')).tally.runs > 0;
   await vi.waitUntil(hasRuns, { timeout: 120_000 }).finally(killed.kill);
-  expect((await certify('killed', ...longer, '--resume', '--seed', '2')).err).toContain('it has seed 1, not 2');
+  expect((await certify('killed', ...longer, '--resume', '--seed', '3')).err).toContain('it has seed 2, not 3');
   expect((await certify('killed', ...longer, '--resume')).err).toContain('resuming after');
   await certify('whole', ...longer);
   expect(reportIn('killed')).toBe(reportIn('whole'));
