@@ -219,7 +219,9 @@ function fitsPartitions(row: Row, known: Known): boolean {
   const mayHold = (partition: Row): boolean =>
     (partition.id('RowCount', 'ROW_COUNT') ?? Infinity) >= (row.id('RowCount') ?? 0) &&
     (partition.id('ReplicationNum', 'REPLICATION_NUM') ?? twinsOf(row).length) === twinsOf(row).length;
-  return byVersion.size === 0 || (byVersion.get(row.id('Version')) ?? []).some((each) => mayHold(each.row));
+  return (
+    byVersion.size === 0 || (byVersion.get(row.id('Version') ?? Number.NaN) ?? []).some((each) => mayHold(each.row))
+  );
 }
 
 const twinsIn = memoized(({ rows }: Sheet) => grouped(rows, (row) => `${tabletIdOf(row)} ${row.id('Version')}`));
