@@ -3,37 +3,45 @@ import { readdirSync } from 'node:fs';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 
-/** The folders in which a campaign spends its time. No file there may ask where it lies (`import.meta`). */
-const linked = ['model', 'properties', 'engine'];
+/**
+ * The folders in which a campaign spends its time, by the module that they become. The adapters stand between the two. No file there may
+ * ask where it lies (`import.meta`).
+ */
+const linked = { 'model/linked': ['model'], 'engine/linked': ['properties', 'engine'] };
 
 /**
- * Links each of these folders into one module, `linked.js`, and replaces its compiled files by ones that only export from there.
+ * Links these folders into two modules, and replaces their compiled files by ones that only export from there.
  * Calls within a module are cheaper than calls between modules, and every thread starts sooner.
  *
  * @param {string} root where the sources are.
  * @param {string} dist where the compiler has put its output.
  */
 export async function link(root, dist) {
-  await Promise.all(linked.map((folder) => linkFolder(join(root, folder), join(dist, folder))));
+  await Promise.all(Object.entries(linked).map(([name, folders]) => linkFolders(root, dist, name, folders)));
 }
 
 /**
- * @param {string} sources
- * @param {string} dir
+ * @param {string} root
+ * @param {string} dist
+ * @param {string} name
+ * @param {string[]} folders
  */
-function linkFolder(sources, dir) {
+function linkFolders(root, dist, name, folders) {
+  const modules = folders.flatMap((folder) => modulesIn(join(dist, folder)).map((each) => `${folder}/${each}`));
+  /** @param {string} id */
+  const isInside = (id) => folders.some((folder) => id.startsWith(join(root, folder) + sep));
   return build({
-    input: Object.fromEntries(modulesIn(dir).map((name) => [name, join(sources, `${name}.ts`)])),
+    input: Object.fromEntries(modules.map((each) => [each, join(root, `${each}.ts`)])),
     platform: 'node',
     preserveEntrySignatures: 'strict',
-    external: (id, _importer, isResolved) => (isResolved ? !id.startsWith(sources + sep) : isPackage(id)),
+    external: (id, _importer, isResolved) => (isResolved ? !isInside(id) : isPackage(id)),
     output: {
-      dir,
+      dir: dist,
       sourcemap: true,
       minifyInternalExports: false,
       chunkFileNames: '[name].js',
-      codeSplitting: { groups: [{ name: 'linked' }] },
-      paths: (id) => (isPackage(id) ? id : relative(sources, id).replaceAll(sep, '/').replace(/\.ts$/, '.js')),
+      codeSplitting: { groups: [{ name }] },
+      paths: (id) => (isPackage(id) ? id : `./${relative(root, id).replaceAll(sep, '/').replace(/\.ts$/, '.js')}`),
     },
   });
 }
