@@ -36,12 +36,13 @@ test('a clone always runs what its sources say now', { tags: 'long' }, () => {
     'tsconfig.json',
     '{ "compilerOptions": { "module": "nodenext", "rewriteRelativeImportExtensions": true, "types": [], "rootDir": "." } }',
   );
-  write('tsconfig.build.json', '{ "extends": "./tsconfig.json", "include": ["cli", "model", "properties"] }');
+  write('tsconfig.build.json', '{ "extends": "./tsconfig.json", "include": ["cli", "model", "properties", "engine"] }');
   write(
     'properties/deep/told.ts',
     "import { version } from '../../model/version.ts';\nexport const told = () => version;",
   );
-  write('cli/main.ts', "import { told } from '../properties/deep/told.ts';\nconsole.log(told());");
+  write('engine/index.ts', "export { told } from '../properties/deep/told.ts';");
+  write('cli/main.ts', "import { told } from '../engine/index.ts';\nconsole.log(told());");
   for (const version of ['first', 'second']) {
     write('model/version.ts', `export const version: string = '${version}';\n`);
     expect(start()).toEqual({ code: 0, out: `${version}\n`, err: '' });

@@ -129,8 +129,6 @@ async function shrinkOne(
   const isTried = isWorthShrinking(options, found);
   const counts = { done, of: all.length, commands: gathered.commands, failures: all.length };
   options.onProgress?.({ phase: 'shrinking', ...counts, ...(isTried ? { finding: { property, kind } } : {}) });
-  const met = unshrunk(found, judged);
-  if (!accuses(options, met)) return { counterexamples: [met], found: [] };
   if (!isTried) return { counterexamples: [await asMet(options, judged, found)], found: [] };
   const waiting = all.slice(done).filter((other) => isWorthShrinking(options, other));
   // Shared among several, the little time after a search that was cut short would not do to run any of them again.
@@ -142,13 +140,10 @@ async function shrinkOne(
 }
 
 /** A failure that is not shrunk. Where running it again costs nothing, it is told step by step all the same. */
-async function asMet(
-  { adapter, profile, known }: CampaignOptions,
-  properties: readonly Property[],
-  found: Found,
-): Promise<Counterexample> {
+async function asMet(options: CampaignOptions, properties: readonly Property[], found: Found): Promise<Counterexample> {
+  const { adapter, profile, known } = options;
   let told = unshrunk(found, properties);
-  if (adapter.mode === 'async') return told;
+  if (adapter.mode === 'async' || !accuses(options, told)) return told;
   await interruption(async () => {
     told = await witnessed(cutAfter(found.scenario, found.failure.index), found, {
       adapter,
@@ -178,6 +173,8 @@ export async function shrunk(
   found: Found,
   endMs: EndMs,
 ): Promise<Counterexample> {
+  // A queue makes a job of every failure.
+  if (!isWorthShrinking(options, found)) return asMet(options, judged, found);
   if (options.adapter.stepping !== undefined) return upheld(options, judged, gathered, found, endMs);
   const counterexample = await upheld(options, judged, gathered, found, fairEnd(endMs, 1 / SHRINKING_SHARE));
   return gathered.interrupted === undefined && !isOver(endMs) ? withHarm(options, counterexample) : counterexample;
@@ -195,7 +192,6 @@ async function upheld(
   endMs: EndMs,
 ): Promise<Counterexample> {
   const met = unshrunk(found, judged);
-  if (met.soundSystem !== undefined) return met;
   const guardedBy = (failsAlike: typeof failsOnReference): Promise<Counterexample> =>
     shortestOf(options, judged, gathered, found, endMs, (candidate) => failsAlike(options, found.failure, candidate));
   const shortest = await guardedBy(failsOnReference);

@@ -82,7 +82,7 @@ describe('search of a mutant', () => {
       const judge = newJudge(properties, profile);
       runSync(memoryAdapter(profile, mutant), violation.scenario, judge);
       const { property, kind, message } = violation;
-      expect(judge.failures).toContainEqual({ property, kind, message, index: commands - 1 });
+      expect(judge.failures).toContainEqual(expect.objectContaining({ property, kind, message, index: commands - 1 }));
     },
   );
 

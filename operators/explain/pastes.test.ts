@@ -120,7 +120,7 @@ const snapshots = (...days: readonly string[]): Exchange =>
   answer(
     'SELECT * FROM information_schema.cluster_snapshots',
     'SNAPSHOT_NAME,SNAPSHOT_TYPE,CREATED_TIME',
-    ...days.map((day) => `s,AUTOMATED,2026-05-${day}`),
+    ...days.map((day) => `s1,AUTOMATED,2026-05-${day}`),
   );
 const groups = (isStable: boolean): Exchange =>
   answer("SHOW PROC '/colocation_group'", 'GroupId,TableIds,IsStable', `7.8,8,${isStable}`);
