@@ -2,8 +2,11 @@ import type { Sighting } from '../../adapters/adapter.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import { about, Cluster, Faults, type Say, type Step, Tablets, type Watcher, witnessing } from '../questions/index.ts';
 
-/** In real time played backends report every second, and the rest is for a busy machine. A stepped leader asks each in turn, after 5 s. */
-const reportedMs = { running: 5_000, stepped: 6_000 };
+/**
+ * In real time played backends report every second, and the rest is for a busy machine. A stepped leader asks each in turn, after 5 s;
+ * one of 3.4 does not ask, and is told every 10 s.
+ */
+const reportedMs = { running: 5_000, stepped: 11_000 };
 
 type Recovery = Extract<Sighting, { version: number }>;
 
