@@ -73,7 +73,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   const hasSnapshots = suites.includes('snapshot');
   const isStepped = hasTablets && options.isDense === true;
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
-  // biome-ignore format: a table
+  // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
     ['opening',        opening !== undefined,       share(1, 1, OPENING_RUNS),      (_, random) => opening?.(random)],
     ['drill',          ownsCluster && hasTablets,   share(1, 5),                    (nth, random) => walkDrill(options, random, nth)],
@@ -90,7 +90,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
 /** A restore costs as much as several scenarios. The longest of the first ones opens the job of a second JVM. */
 function ofSteppedSharedData({ options, restoresFirst = false }: Drawing): readonly Source[] {
   const restoring = atRuns(restoresFirst ? [1, 2, 3, 4] : [2, 6, 10, 21], 50);
-  // biome-ignore format: a table
+  // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
     ['restore',       options.capabilities.has('restore'), restoring,   (nth, random) => steppedRestore(nth, options, random)],
     ['garbage',       true,                                share(1, 8), (nth, random) => steppedGarbage(nth, options, random)],
@@ -102,7 +102,7 @@ function ofSteppedSharedData({ options, restoresFirst = false }: Drawing): reado
 function ofComparison({ options, change }: Drawing): readonly Source[] {
   if (change === undefined) return [];
   const { aimed, corpus, topics } = change;
-  // biome-ignore format: a table
+  // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
     ['aimed',       true, share(1, 7, aimed.length),     (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
     ['variation',   true, share(1, 2),                   (_, random) => variationAmong(change.prefixes(), topics, options, random)],
