@@ -3,6 +3,7 @@ import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts'
 import type { Capability } from './contract/capabilities.ts';
 import type { Code, Hits, SeedCorpus } from './contract/coverage.ts';
 import type { Details } from './contract/details.ts';
+import type { Inspection } from './contract/inspection.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 
@@ -11,6 +12,7 @@ export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
 export * from './contract/details.ts';
 export * from './contract/errors.ts';
+export * from './contract/inspection.ts';
 export * from './contract/laws.ts';
 export * from './contract/observation.ts';
 
@@ -36,6 +38,13 @@ export interface AsyncSession {
   foresee?(scenario: Scenario): void;
   /** What else there is to compare, where the kit plays the backends. Asked after each observation, or never. */
   details?(): Promise<Details>;
+  /**
+   * What the checks inside the target have found, where it has the capability `inspection`. Asked after the observation of each command,
+   * or never; the scenario goes the same way in both cases.
+   *
+   * @param isLast no command follows, so the checks that cost too much for every command are due.
+   */
+  inspect?(isLast: boolean): Promise<Inspection>;
   /** A stepped system takes its free choices in another way from now on: one for each number from 1. */
   reschedule?(schedule: number): Promise<void>;
   /**

@@ -1,0 +1,31 @@
+/** What a system that is watched from inside is checked for. None of it needs a model, so it holds whatever the commands were. */
+export const checks = ['exception', 'leak', 'upgrade', 'deadlock', 'cycle', 'follower', 'image', 'restore'] as const;
+export type Check = (typeof checks)[number];
+
+/** Where a thread was. */
+export interface Stack {
+  /** Who it is and what it does, such as `TabletScheduler holds CatalogRecycleBin and wants the database`. */
+  readonly title: string;
+  /** The innermost first, as Java prints them. */
+  readonly frames: readonly string[];
+}
+
+/** Something that a check has found. Its texts are untrusted. */
+export interface Incident {
+  readonly check: Check;
+  /** The same for every instance of one bug, also after a rebuild: no ids and no line numbers. */
+  readonly kind: string;
+  readonly message: string;
+  readonly stacks?: readonly Stack[];
+  /** What tells the causes of this kind apart. A known deviation can ask for them. */
+  readonly facts?: Readonly<Record<string, string | boolean>>;
+  /** Sound builds show it too. It fails no property, and counts only where one of two builds lacks it. */
+  readonly isHarmless?: true;
+}
+
+/** What the checks have found since they were last asked. It is plain JSON. */
+export interface Inspection {
+  /** Those that had something to check. */
+  readonly checked: readonly Check[];
+  readonly incidents: readonly Incident[];
+}
