@@ -4,7 +4,7 @@ import { type Measured, measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
-import { properties } from '../properties/catalog.ts';
+import { allProperties } from '../properties/catalog.ts';
 import { needsDefaultTimings, wasFoundInRealTime } from '../reports/counterexample.ts';
 import { PERMISSION_VARIABLE } from '../reports/regression.ts';
 import { naming } from '../reports/story/names.ts';
@@ -105,7 +105,7 @@ export async function replayNamed(
     evidence = seen;
   };
   try {
-    const judging = { properties: [...properties, ...custom], profile: adapter.inForce ?? profile };
+    const judging = { properties: [...allProperties, ...custom], profile: adapter.inForce ?? profile };
     const { verdict, failures, notes, reason } = await replayAny(
       options.conventions ? byConventions(replayable) : replayable,
       adapter,

@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
+import type { Adapter } from '../adapters/adapter.ts';
 import type { Profile } from '../model/profile.ts';
 import { inSuites, propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
-import type { Property, Suite } from '../properties/questions/index.ts';
+import { incidentProperties, isListedFor } from '../properties/incidents.ts';
+import { missingFor, type Property, type Suite } from '../properties/questions/index.ts';
 import { selectedAmong, suitesOf } from '../properties/selection.ts';
 import type { Custom } from './customProperties.ts';
 import { UsageError } from './errors.ts';
@@ -34,11 +36,12 @@ export function narrowed<Options extends SelectOptions & Custom & { readonly sui
   if (properties === undefined && clauses === undefined) return options;
   try {
     const chosen = selectedAmong(
-      [...propertiesOf(suite), ...inSuites(custom, suite)],
+      [...propertiesOf(suite), ...incidentProperties, ...inSuites(custom, suite)],
       { properties, clauses },
       profile,
     );
-    return { ...options, suite: suitesOf(chosen), only: chosen.map(({ id }) => id) };
+    const only = chosen.map(({ id }) => id);
+    return { ...options, suite: takesAnySuite({ only }) ? suite : suitesOf(chosen), only };
   } catch (error) {
     throw error instanceof RangeError ? new UsageError(error.message) : error;
   }
@@ -47,4 +50,17 @@ export function narrowed<Options extends SelectOptions & Custom & { readonly sui
 /** What a campaign on these suites is judged by. */
 export function judgedIn(suites: readonly Suite[], { only, custom = [] }: Only & Custom): readonly Property[] {
   return [...propertiesWithSafety(suites), ...inSuites(custom, suites)].filter(({ id }) => only?.includes(id) ?? true);
+}
+
+/** Whether the selection leaves the suites open: a check inside the target can fail in any scenario. */
+export function takesAnySuite({ only }: Only): boolean {
+  return only === undefined || incidentProperties.some(({ id }) => only.includes(id));
+}
+
+/** @throws UsageError when a selected property needs a look inside this target, which it does not allow. */
+export function expectInspectable({ only }: Only, adapter: Adapter): void {
+  const lacking = incidentProperties.find((each) => only?.includes(each.id) && !isListedFor(adapter, each));
+  if (lacking === undefined) return;
+  const needs = missingFor(lacking, adapter).join(', ');
+  throw new UsageError(`${lacking.id} is checked inside a stepped frontend; this target lacks: ${needs}`);
 }

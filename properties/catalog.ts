@@ -1,9 +1,10 @@
+import { incidentProperties } from './incidents.ts';
 import { operationsProperties, type SessionCheck, tabletSessionChecks } from './operations/index.ts';
 import { isAboutSharedData, isSafety, type Property, type Suite } from './questions/index.ts';
 import { snapshotSessionChecks } from './snapshots/sessionChecks.ts';
 import { balancingProperties, replicationProperties, restoreProperties, snapshotProperties } from './suites.ts';
 
-/** Every property of the kit, suite by suite. */
+/** Every property that judges by the model, suite by suite. */
 export const properties: readonly Property[] = [
   ...replicationProperties,
   ...operationsProperties,
@@ -11,6 +12,9 @@ export const properties: readonly Property[] = [
   ...snapshotProperties,
   ...restoreProperties,
 ];
+
+/** Those, and the ones that need a target which is watched from inside. */
+export const allProperties: readonly Property[] = [...properties, ...incidentProperties];
 
 /** The properties of some suites. */
 export function propertiesOf(wanted: readonly Suite[]): readonly Property[] {
@@ -24,13 +28,14 @@ export function inSuites(among: readonly Property[], wanted: readonly Suite[]): 
 
 /**
  * What a campaign on some suites is judged by: their properties, and what keeps data safe in any scenario of that kind of cluster.
- * Of the latter a result lists only those that have failed.
+ * Of the latter a result lists only those that have failed. The checks inside a target go with every suite.
  */
 export function propertiesWithSafety(wanted: readonly Suite[]): readonly Property[] {
   const kinds = new Set(propertiesOf(wanted).filter(isAboutScenarios).map(isAboutSharedData));
-  return properties.filter(
+  const modelled = properties.filter(
     (property) => wanted.includes(property.suite) || (isSafety(property) && kinds.has(isAboutSharedData(property))),
   );
+  return [...modelled, ...incidentProperties];
 }
 
 function isAboutScenarios({ form }: Property): boolean {

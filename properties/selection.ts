@@ -1,7 +1,7 @@
 import { holdsIn } from '../model/editions.ts';
 import type { Profile } from '../model/profile.ts';
 import { didYouMean } from '../model/util/closest.ts';
-import { properties } from './catalog.ts';
+import { allProperties } from './catalog.ts';
 import { clauses } from './clauses.ts';
 import { isCustomId } from './custom/index.ts';
 import type { Property } from './questions/index.ts';
@@ -12,7 +12,7 @@ export interface Selection {
   readonly clauses?: readonly string[] | undefined;
 }
 
-const ids = { property: properties.map(({ id }) => id), clause: clauses.map(({ id }) => id) };
+const ids = { property: allProperties.map(({ id }) => id), clause: clauses.map(({ id }) => id) };
 
 /**
  * An id as the kit writes it, whatever its case.

@@ -16,7 +16,7 @@ import { type ReportedSubject, reportedSubject, type ToleratedFailure, tolerated
 const MESSAGE_LENGTH = 20_000;
 
 /** One counterexample as the report lists it. */
-export interface ReportedCounterexample {
+export interface ReportedCounterexample extends Pick<Counterexample, 'stacks' | 'facts'> {
   readonly property: string;
   readonly clauses: readonly string[];
   readonly kind: string;
@@ -169,7 +169,14 @@ function reportedProperty(property: PropertyResult): PropertyResult {
     ...(skipped === undefined ? {} : { skipped }),
     ...(notes === undefined
       ? {}
-      : { notes: notes.map(({ kind, message, basis }) => ({ kind, message: clip(message, MESSAGE_LENGTH), basis })) }),
+      : {
+          notes: notes.map(({ kind, message, basis, stacks }) => ({
+            kind,
+            message: clip(message, MESSAGE_LENGTH),
+            basis,
+            ...(stacks && { stacks }),
+          })),
+        }),
     ...(unable === undefined ? {} : { unable }),
     ...(tolerated === undefined ? {} : { tolerated }),
   };
@@ -200,7 +207,7 @@ function reportedDeviations({ known, notJudged, outdated }: JudgedDeviations): J
 
 function reportedCounterexample(counterexample: Counterexample, folder: string): ReportedCounterexample {
   const { property, clauses, kind, message, evidence, foundCommands, foundRun, shrinkExecutions } = counterexample;
-  const { foundSource, repetition, basis, exceptions, harm, withDefaultTimings } = counterexample;
+  const { foundSource, repetition, basis, exceptions, harm, withDefaultTimings, stacks, facts } = counterexample;
   return {
     property,
     clauses,
@@ -208,6 +215,8 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     message: clip(message, MESSAGE_LENGTH),
     ...reportedSubject(counterexample),
     ...(basis === undefined ? {} : { basis }),
+    ...(stacks && { stacks }),
+    ...(facts && { facts }),
     commands: evidence.form === 'law' ? 0 : evidence.scenario.commands.length,
     foundCommands,
     foundRun,

@@ -1,4 +1,5 @@
 import { properties } from '../properties/catalog.ts';
+import { incidentProperties } from '../properties/incidents.ts';
 import { type Basis, type Property, suites } from '../properties/questions/index.ts';
 import { unchecked } from '../properties/unchecked.ts';
 import { citationsOf } from '../reports/story/citations.ts';
@@ -33,6 +34,12 @@ export function renderProperties(): string {
       `## The suite ${suite}`,
       markdownTable(head, properties.filter((each) => each.suite === suite).map(row)),
     ]),
+    '## Inside a stepped frontend',
+    'These need no model. They are checked with every suite, and listed only for a stepped frontend.',
+    markdownTable(
+      head.slice(0, -1),
+      incidentProperties.map((each) => row(each).slice(0, -1)),
+    ),
     ...coverageSection(),
     '## Not checked',
     'What systems could get wrong, too, but what cannot be checked on any target.',

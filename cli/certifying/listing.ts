@@ -1,7 +1,8 @@
 import type { Adapter } from '../../adapters/adapter.ts';
 import { drawableSuites } from '../../engine/index.ts';
 import { holdsIn } from '../../model/editions.ts';
-import { canJudgeSessions, properties, propertiesWithSafety } from '../../properties/catalog.ts';
+import { allProperties, canJudgeSessions, propertiesWithSafety } from '../../properties/catalog.ts';
+import { isListedFor } from '../../properties/incidents.ts';
 import { missingFor, type Property, type Suite } from '../../properties/questions/index.ts';
 import { plain } from '../../reports/text.ts';
 import { wrapped } from '../../reports/wrapping.ts';
@@ -20,8 +21,8 @@ export function printListing(
   format: Format,
   io: Io,
 ): void {
-  const all = [...properties, ...custom]
-    .filter((property) => holdsIn(profile, property))
+  const all = [...allProperties, ...custom]
+    .filter((property) => holdsIn(profile, property) && isListedFor(target.adapter, property))
     .map((property) => {
       const { id, title, suite, level, clauses } = property;
       return {
@@ -49,7 +50,7 @@ export function printListing(
 
 function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: readonly Suite[]): string | undefined {
   const lack = recording?.form === 'session' ? lackOfSession(property) : lackOf(adapter, property);
-  if (suites.includes(property.suite)) return lack;
+  if (property.form === 'incident' || suites.includes(property.suite)) return lack;
   if (lack === undefined && propertiesWithSafety(suites).includes(property))
     return `the suite ${property.suite} was not chosen, but this is watched, and a failure counts`;
   const isPossible = drawableSuites([property.suite], adapter.capabilities).length > 0;

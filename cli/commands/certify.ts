@@ -28,7 +28,7 @@ import { exits } from '../exits.ts';
 import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { termsOf } from '../fleet/terms.ts';
 import { UNLIMITED_RUNS, withDrawing, withProfile, withTarget, withTime } from '../options.ts';
-import { narrowed, type SelectOptions, withSelection } from '../selecting.ts';
+import { expectInspectable, narrowed, type SelectOptions, takesAnySuite, withSelection } from '../selecting.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
@@ -90,7 +90,8 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
     try {
       // What a stepped target has shown can be had again.
       const recorder = target.adapter.stepping === undefined ? listener : undefined;
-      const isChosen = isGiven('suite') || given.only !== undefined;
+      expectInspectable(given, target.adapter);
+      const isChosen = isGiven('suite') || !takesAnySuite(given);
       const suite = isChosen ? given.suite : possibleSuites(given.suite, target);
       const left = leftOutOf(given.suite, suite, target);
       const options = {

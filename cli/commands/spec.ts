@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { type ClauseCoverage, coverage } from '../../fixtures/coverage.ts';
-import { properties } from '../../properties/catalog.ts';
+import { allProperties, properties } from '../../properties/catalog.ts';
+import { incidentProperties } from '../../properties/incidents.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { basisText } from '../../reports/basis.ts';
 import { type Context, print } from '../context.ts';
@@ -23,7 +24,7 @@ export function defineSpec(command: Command, context: Context): void {
     if (options.coverage === true) return tellCoverage(clauses, options, context);
     if (named.length === 0) return tellClauses(clauses, options, context);
     return tellAll(
-      properties.filter(({ id }) => named.some((name) => name.toUpperCase() === id)),
+      allProperties.filter(({ id }) => named.some((name) => name.toUpperCase() === id)),
       clauses,
       options,
       context,
@@ -34,19 +35,20 @@ export function defineSpec(command: Command, context: Context): void {
 /** The clause of that name, or those of the property. */
 function clausesOf(name: string): readonly ClauseCoverage[] {
   const { clauses } = coverage();
-  const property = properties.find(({ id }) => id === name.toUpperCase());
+  const property = allProperties.find(({ id }) => id === name.toUpperCase());
   const wanted = property?.clauses ?? [name.toUpperCase()];
   const found = clauses.filter(({ id }) => wanted.includes(id));
   if (property !== undefined || found.length > 0) return found;
-  const ids = [...clauses, ...properties].map(({ id }) => id);
+  const ids = [...clauses, ...allProperties].map(({ id }) => id);
   throw unknownName('clause or property', name, ids);
 }
 
 function tellClauses(clauses: readonly ClauseCoverage[], { format }: SpecOptions, context: Context): void {
   const listed = clauses.map(({ id }) => ({ id, properties: properties.filter(speaksFor(id)).map(shown) }));
-  print(context, format, { clauses: listed }, () => {
+  print(context, format, { clauses: listed, inspection: incidentProperties.map(shown) }, () => {
     const rows = listed.flatMap(({ id, properties: own }) => own.map((each) => [id, each.id, each.level, each.title]));
-    return alignedTable(['clause', 'property', 'level', 'promise'], rows);
+    const inside = incidentProperties.map(({ id, level, title }) => ['-', id, level, title]);
+    return alignedTable(['clause', 'property', 'level', 'promise'], [...rows, ...inside]);
   });
 }
 
@@ -71,6 +73,7 @@ const looksAt: Readonly<Record<Property['form'], string>> = {
   always: 'each observation of the target',
   step: 'two consecutive observations',
   eventually: 'a whole run: something must have happened within a certain time',
+  incident: 'what happens inside a stepped frontend, whichever suites were chosen',
 };
 
 function propertyText({ id, level, suite, title, form, needs, basis, basisOfKinds = {} }: Property): string {

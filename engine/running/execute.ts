@@ -6,7 +6,7 @@ import { changesBetween } from './changes/changes.ts';
 import { type Failure, type Judge, newJudge } from './checker/judge.ts';
 import type { TraceStep } from './findings.ts';
 import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
-import { stepInSimulation, stepInVirtualTime, stepsInRealTime } from './steps.ts';
+import { inspected, stepInSimulation, stepInVirtualTime, stepsInRealTime } from './steps.ts';
 import { crashesOn } from './wallClock/crashes.ts';
 import { withTasksInHand } from './wallClock/inHand.ts';
 
@@ -77,13 +77,17 @@ export async function runAsync(
   const crashes = isStill ? undefined : crashesOn(adapter);
   const stillStep = adapter.stepping === undefined ? stepInVirtualTime : stepInSimulation;
   const take = crashes === undefined ? stillStep : stepsInRealTime(crashes);
+  const isInspected = judge.inspect !== undefined && adapter.capabilities.has('inspection');
   if (isStill && isForeseen) session.foresee?.(scenario);
   try {
     let before = await session.observe();
     for (const [nth, given] of scenario.commands.entries()) {
       if (isOver(!isStill && given.do === 'changeLeader' ? endMs - ELECTION_MS : endMs)) break;
       const command = isStill ? given : waitingUntil(endMs, given);
-      const step = await take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
+      const taking = take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
+      const step = await (isInspected
+        ? inspected(taking, session, judge, nth, nth === scenario.commands.length - 1)
+        : taking);
       if (step === undefined || onStep?.(command, step.outcome, step.before, step.after) === 'stop') break;
       before = step.after;
     }

@@ -39,7 +39,7 @@ export interface Repetition {
 }
 
 /** What broke, with the shortest scenario that shows it. */
-export interface Counterexample {
+export interface Counterexample extends Pick<Failure, 'stacks' | 'facts'> {
   readonly property: string;
   readonly clauses: readonly string[];
   /** The kind of divergence; shrinking never leaves it. */
@@ -172,6 +172,8 @@ export function unshrunk(found: Found, properties: readonly Property[]): Counter
     kind: failure.kind,
     message: failure.message,
     ...(failure.subject === undefined ? {} : { subject: failure.subject }),
+    ...(failure.stacks && { stacks: failure.stacks }),
+    ...(failure.facts && { facts: failure.facts }),
     evidence: {
       form: 'scenario',
       scenario: isInDoubt(found) ? scenario : cutAfter(scenario, failure.index),

@@ -1,6 +1,14 @@
-import { type AsyncSession, mayStayOpen, type Observation } from '../../adapters/adapter.ts';
+import {
+  type AsyncSession,
+  mayStayOpen,
+  type Observation,
+  TargetError,
+  UnreliableError,
+} from '../../adapters/adapter.ts';
 import type { Command, CommandKind, Outcome } from '../../model/scenario.ts';
+import { checkOf } from '../../properties/incidents.ts';
 import { Faults } from '../../properties/questions/index.ts';
+import { blocksForGood } from './checker/incidents.ts';
 import type { Judge } from './checker/judge.ts';
 import type { Crashes } from './wallClock/crashes.ts';
 import { atOnce, hasIntervened, openIfLeft } from './wallClock/interventions.ts';
@@ -111,4 +119,38 @@ export function stepsInRealTime(crashes: Crashes): TakeStep {
     crashes.enter(command, outcome, seen);
     return { outcome, before, after };
   };
+}
+
+/**
+ * Waits for a step, and has the judge hear the checks inside the target. A target that fails to answer because of what they report has
+ * not broken the conversation: only the scenario ends.
+ */
+export async function inspected(
+  taking: ReturnType<TakeStep>,
+  session: AsyncSession,
+  judge: Judge,
+  index: number,
+  isLast: boolean,
+): ReturnType<TakeStep> {
+  const inspect = async (isEnd: boolean): Promise<void> => {
+    if (session.inspect !== undefined) judge.inspect?.(await session.inspect(isEnd), index);
+  };
+  let step: TakenStep | undefined;
+  try {
+    step = await taking;
+  } catch (error) {
+    if (!(error instanceof TargetError) || error instanceof UnreliableError) throw error;
+    await inspect(false).catch(() => Promise.reject(error));
+    if (explainsSilence(judge, index)) return undefined;
+    throw error;
+  }
+  await inspect(isLast || step === undefined);
+  return step;
+}
+
+function explainsSilence({ incidents, failures }: Judge, index: number): boolean {
+  return (
+    incidents.some(blocksForGood) ||
+    failures.some((each) => each.index === index && checkOf(each) === 'exception' && each.isKnown !== true)
+  );
 }

@@ -54,6 +54,12 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
       for (const judge of judges) judge.feedBlurred(command, outcome, before, after);
       log.endStep(causesIn(before, after, command, outcome));
     },
+    ...(first.inspect && {
+      inspect: (inspection, index) => {
+        first.inspect?.(inspection, index);
+        log.endInspection();
+      },
+    }),
     pass: (before, after) => {
       for (const judge of judges) judge.pass(before, after);
       log.endStep(causesIn(before, after));

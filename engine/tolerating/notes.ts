@@ -1,3 +1,4 @@
+import { isCycle } from '../../properties/incidents.ts';
 import {
   type Basis,
   basisOf,
@@ -25,8 +26,9 @@ function bind(campaign: Weighing): boolean {
   return conventionsBind(campaign) || campaign.known?.some(({ habit }) => habit !== undefined) === true;
 }
 
-/** Whether a failure only shows that the target differs from StarRocks. What a list names is judged as the list says. */
+/** Whether a failure only shows that the target differs from StarRocks, or is a cycle that has not hung. What a list names is judged as the list says. */
 export function isNote(campaign: Weighing, finding: Finding): boolean {
+  if (isCycle(finding)) return true;
   if (basisOfFinding(campaign, finding)?.is !== 'convention' || bind(campaign)) return false;
   return !campaign.known?.some((known) => known.property === finding.property && names(known, finding.kind));
 }

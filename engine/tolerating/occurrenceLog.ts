@@ -70,6 +70,11 @@ export class OccurrenceLog {
     }
   }
 
+  /** Takes in incidents. No model has a part in them, so only their own kinds and facts can excuse them. */
+  endInspection(): void {
+    for (const each of this.byPromise.splice(0)) this.#note(each);
+  }
+
   /** Only what an entry asks for is noted, so that a failure has few circumstances. */
   #withCauses({ failure, facts }: Occurrence, causes: Causes): Occurrence {
     const entries = this.#known.filter(({ property }) => property === failure.property);

@@ -1,5 +1,6 @@
 import type { Capability } from '../../adapters/adapter.ts';
 import { holdsIn } from '../../model/editions.ts';
+import { isListedFor } from '../../properties/incidents.ts';
 import { isSafety, missingFor, type Property, type Verdict } from '../../properties/questions/index.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
@@ -100,11 +101,11 @@ function withAllOccurrences(counterexample: Counterexample, { found }: Gathered)
 
 /** The properties that a result lists. Safety beyond the chosen suites is only watched: it is not certified, and told of when it fails. */
 export function listedOf(
-  { properties, suites, profile }: Pick<Campaign, 'properties' | 'suites' | 'profile'>,
+  { adapter, properties, suites, profile }: Pick<Campaign, 'adapter' | 'properties' | 'suites' | 'profile'>,
   counterexamples: readonly Counterexample[],
 ): readonly Property[] {
   return properties
-    .filter((each) => holdsIn(profile, each))
+    .filter((each) => holdsIn(profile, each) && isListedFor(adapter, each))
     .filter(
       (each) =>
         suites.includes(each.suite) || !isSafety(each) || counterexamples.some(({ property }) => property === each.id),
@@ -122,7 +123,9 @@ function propertyResult(
   const own = setAside.filter((each) => each.property === id);
   const notes = own
     .filter(({ toleratedBy }) => toleratedBy?.rule === 'convention')
-    .flatMap(({ kind, message, basis }) => (basis === undefined ? [] : [{ kind, message, basis }]));
+    .flatMap(({ kind, message, basis, stacks }) =>
+      basis === undefined ? [] : [{ kind, message, basis, ...(stacks && { stacks }) }],
+    );
   const open = own.find((each) => isUntried(each) || each.toleratedBy?.rule === 'false alarm');
   const [unconfirmed] = unconfirmedIn({ setAside: own });
   const skipped = mostFrequentFirst(gathered, id);

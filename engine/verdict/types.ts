@@ -1,4 +1,4 @@
-import type { Capability } from '../../adapters/adapter.ts';
+import type { Capability, Stack } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
@@ -63,11 +63,13 @@ export interface PropertyResult {
   readonly tolerated?: true;
 }
 
-/** One way in which a target differs from StarRocks, as it was first seen. */
+/** One way in which a target differs from StarRocks, or a cycle in the order of its locks, as it was first seen. */
 export interface Note {
   readonly kind: string;
   readonly message: string;
   readonly basis: Basis;
+  /** Only of a cycle: where each of its locks was taken. */
+  readonly stacks?: readonly Stack[];
   /** The run before did not have it. */
   readonly isNew?: true;
 }

@@ -35,6 +35,7 @@ export { isRelease } from './profiles.ts';
 export {
   essenceOf,
   type Facts,
+  type IncidentProperty,
   isAboutSharedData,
   isConclusive,
   type LawProperty,

@@ -1,5 +1,5 @@
 import type * as fc from 'fast-check';
-import type { Capability, LawCall, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { Capability, Check, LawCall, Observation, TabletView } from '../../adapters/adapter.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
 import type { Story } from '../../model/history/story.ts';
 import type { Edition, Profile } from '../../model/profile.ts';
@@ -183,8 +183,15 @@ export type SharedDataProperty = Described & { readonly of: 'sharedData' } & (
     | AboutRuns<SharedDataStep>
   );
 
+/** Fails when a check inside the target reports an incident. It holds on either kind of cluster, whatever the commands were. */
+export interface IncidentProperty extends Described {
+  readonly form: 'incident';
+  readonly of?: undefined;
+  readonly check: Check;
+}
+
 /** Something that a system must do or never do, with the clauses that promise it. */
-export type Property = TabletProperty | SharedDataProperty;
+export type Property = TabletProperty | SharedDataProperty | IncidentProperty;
 
 /** Whether the property judges shared-data clusters. */
 export function isAboutSharedData(property: Property): property is SharedDataProperty {

@@ -44,6 +44,7 @@ import {
 import type { Subject } from '../../properties/questions/index.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
+import { incidentDetails } from './incidents.ts';
 import { subjectMembers, tabletsOfSubject } from './subject.ts';
 import { scenario } from './words.ts';
 
@@ -77,6 +78,7 @@ const subject = named('subject', open<Subject>({ ...subjectMembers, tablets: tab
 const repetition = open<Repetition>({ runs: natural, failures: natural });
 const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated' | 'toleratedBy'>>({
   ...finding,
+  ...incidentDetails,
   clauses: texts,
   message: words,
   subject: optional(subject),
@@ -106,6 +108,7 @@ const found = open<Found>({
     ...finding,
     message: words,
     subject: optional(subject),
+    ...incidentDetails,
     index: integer(),
     circumstances: optional(circumstances),
     isKnown: optional(exactly(true)),

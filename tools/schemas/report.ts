@@ -30,6 +30,7 @@ import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../r
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
 import { conditions } from './deviations.ts';
 import { schemaFile } from './file.ts';
+import { incidentDetails, stacks } from './incidents.ts';
 import { subjectMembers } from './subject.ts';
 import { clause, property, schemaLink } from './words.ts';
 
@@ -56,6 +57,7 @@ const note = closed<Omit<Note, 'isNew'>>({
   kind: described('The kind of divergence.', text(1_000)),
   message: described('What was seen first.', text(20_001)),
   basis,
+  stacks,
 });
 
 const propertyResult = definition<PropertyResult>('propertyResult', 'One property and its verdict.', {
@@ -93,6 +95,7 @@ const counterexample = definition<ReportedCounterexample>(
     commands: described('Length of the shrunk scenario; 0 for a law.', count),
     subject: optional(subject),
     basis: optional(basis),
+    ...incidentDetails,
     foundCommands: count,
     foundRun: count,
     foundSource,

@@ -54,7 +54,9 @@ export function coverageFirst(
   const worthSeeking = isLong ? properties.filter(({ level }) => level === 'must') : properties;
   const drawable = suitesOf(options);
   const sought: Sought = new Map(
-    worthSeeking.filter((each) => drawable.includes(each.suite)).map((each) => [each, patience[each.level]]),
+    worthSeeking
+      .filter((each) => each.form !== 'incident' && drawable.includes(each.suite))
+      .map((each) => [each, patience[each.level]]),
   );
   const stock = new Set<Preview>();
   // Whether a release keeps a promise late or never shows only in scenarios that wait as long as it takes.

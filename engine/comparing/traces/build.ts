@@ -44,8 +44,8 @@ export class Build {
   }
 
   async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
-    const { looks, broken, hits } = await execute(this.adapter, { ...order, profile: this.profile });
+    const { looks, broken, incidents, hits } = await execute(this.adapter, { ...order, profile: this.profile });
     if (hits !== undefined) onHits?.(hits);
-    return traceOf(looks, broken);
+    return traceOf(looks, broken, incidents);
   }
 }

@@ -2,8 +2,10 @@ import { type Adapter, type AsyncAdapter, type Details, type Hits, TargetError }
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { propertiesWithSafety } from '../../../properties/catalog.ts';
+import { checkOf } from '../../../properties/incidents.ts';
 import { type Property, suites } from '../../../properties/questions/index.ts';
 import { judgedOf } from '../../campaign/jobs.ts';
+import type { StepIncident } from '../../running/checker/incidents.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { probed } from '../../running/coverage.ts';
 import { type OnStep, runAsync, runSync } from '../../running/execute.ts';
@@ -36,7 +38,9 @@ export interface ExecutionOrder {
 /** What it has shown, as plain data. */
 export interface Execution {
   readonly looks: readonly Look[];
+  /** Without incidents, which are compared by rules of their own. */
   readonly broken: readonly Broken[];
+  readonly incidents: readonly StepIncident[];
   /** What has run of the code, if that was asked for and the build has probes. */
   readonly hits?: Hits | undefined;
 }
@@ -68,9 +72,15 @@ export async function execute(adapter: Adapter | RemoteAdapter, order: Execution
     await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
   }
   const broken = judge.failures
+    .filter((failure) => checkOf(failure) === undefined)
     .filter((failure) => tolerate(options, failure) === undefined && isUnderProfile(looks.slice(0, failure.index + 1)))
     .map(({ property, kind, message, index }) => ({ property, kind, message, index }));
-  return { looks: looks.map((look, step) => ({ ...look, details: details[step] })), broken, hits: measured[0] };
+  return {
+    looks: looks.map((look, step) => ({ ...look, details: details[step] })),
+    broken,
+    incidents: judge.incidents,
+    hits: measured[0],
+  };
 }
 
 function propertiesWith(ids: ReadonlySet<string>): readonly Property[] {

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Details, Observation } from '../../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
+import type { StepIncident } from '../../running/checker/incidents.ts';
 import { Aliases } from '../../running/timeline/aliases.ts';
 import type { Both, Broken, Delta, RecordedRun, State } from '../types.ts';
 import { answerRows } from './answers.ts';
@@ -19,6 +20,8 @@ export interface Trace {
   /** How many commands it has answered. */
   readonly steps: number;
   readonly broken: readonly Broken[];
+  /** All that the checks inside the build have reported; none unless the run was judged. */
+  readonly incidents: readonly StepIncident[];
   /** As the build gave them; a recording has none. */
   readonly looks: readonly Look[];
   /** After so many commands; empty beyond the last one. */
@@ -26,7 +29,11 @@ export interface Trace {
 }
 
 /** Most steps of two builds are identical, ids included, so a state is made only when it is asked for. */
-export function traceOf(looks: readonly Look[], broken: readonly Broken[]): Trace {
+export function traceOf(
+  looks: readonly Look[],
+  broken: readonly Broken[],
+  incidents: readonly StepIncident[] = [],
+): Trace {
   const [names, states] = [new Aliases(), new Map<number, State>()];
   const observations = looks.map(({ seen }) => seen);
   let learnt = 0;
@@ -46,13 +53,13 @@ export function traceOf(looks: readonly Look[], broken: readonly Broken[]): Trac
     states.set(step, state);
     return state;
   };
-  return { steps: Math.max(0, looks.length - 1), broken, looks, at };
+  return { steps: Math.max(0, looks.length - 1), broken, incidents, looks, at };
 }
 
 /** The trace that was recorded. */
 export function recordedTrace({ timeline, broken }: RecordedRun): Trace {
   const states = statesOf(timeline);
-  return { steps: states.length - 1, broken, looks: [], at: (step) => states[step] ?? new Map() };
+  return { steps: states.length - 1, broken, incidents: [], looks: [], at: (step) => states[step] ?? new Map() };
 }
 
 /** The start and the first steps of a trace, as plain JSON. */

@@ -1,4 +1,4 @@
-import type { Observation } from '../../../adapters/adapter.ts';
+import type { Incident, Inspection, Observation } from '../../../adapters/adapter.ts';
 import { generalized } from '../../../model/commands/definitions.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
@@ -14,10 +14,11 @@ import {
   type Subject,
   subjectOfCommand,
 } from '../../../properties/questions/index.ts';
+import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 
 /** One divergence of one property, where it was first seen in a run. */
-export interface Failure {
+export interface Failure extends Pick<Incident, 'stacks' | 'facts'> {
   readonly property: string;
   readonly kind: string;
   readonly message: string;
@@ -55,6 +56,10 @@ export interface Judge {
   feedBlurred(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
   /** Judges what happened by itself after a command, on a target whose time nobody holds. */
   pass(before: Observation, after: Observation): void;
+  /** All that the checks inside the target have reported, whether or not it fails a property. */
+  readonly incidents: readonly StepIncident[];
+  /** Judges what they have found after the command with this index. Absent if none of its properties is about that. */
+  inspect?(inspection: Inspection, index: number): void;
 }
 
 /** A judge for one run. */
@@ -72,13 +77,15 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     const reasons = skipped.get(id) ?? new Map<string, number>();
     skipped.set(id, reasons.set(reason, (reasons.get(reason) ?? 0) + 1));
   };
+  const isFirstOf = (id: string, kind: string): boolean =>
+    !failures.some((failure) => failure.property === id && failure.kind === kind);
   const sayOf = (property: Property, nth: number): Say => ({
     exercised: () => {
       exercised[nth] = (exercised[nth] ?? 0) + 1;
     },
     skipped: (reason) => skip(property.id, reason),
     violated: (kind, message, facts, named) => {
-      const isFirst = !failures.some((failure) => failure.property === property.id && failure.kind === kind);
+      const isFirst = isFirstOf(property.id, kind);
       if (!isFirst && listener === undefined) return;
       const subject = named ?? (property.form === 'outcome' && current ? subjectOfCommand(current) : undefined);
       const failure = { property: property.id, kind, message, ...(subject && { subject }), index };
@@ -134,7 +141,22 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     sharedData[how](isRunning ? { ...step, isRunning } : step);
     enterStory(story, step);
   };
+  const incidents: StepIncident[] = [];
+  const places = placesOfChecks(properties);
+  const inspect: Judge['inspect'] = (inspection, at) => {
+    for (const [check, nth] of places)
+      if (inspection.checked.includes(check)) exercised[nth] = (exercised[nth] ?? 0) + 1;
+    for (const incident of inspection.incidents.map((each) => ({ ...each, index: at }))) {
+      incidents.push(incident);
+      if (incident.isHarmless === true || !places.has(incident.check)) continue;
+      const failure = failureOf(incident);
+      listener?.hear(failure, incident.facts ?? {});
+      if (isFirstOf(failure.property, failure.kind)) failures.push(failure);
+    }
+  };
   return {
+    incidents,
+    ...(places.size > 0 && { inspect }),
     failures,
     exercised,
     skipped,

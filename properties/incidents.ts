@@ -1,0 +1,68 @@
+import type { Adapter, Check } from '../adapters/adapter.ts';
+import { convention, type IncidentProperty, missingFor, type Property } from './questions/index.ts';
+
+/** They are checked with every suite. Reports list them under this one. */
+const common = { form: 'incident', suite: 'operations', level: 'should', clauses: [], needs: ['inspection'] } as const;
+
+/** The property that each check inside a target speaks for. */
+export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { readonly check: Name } } = {
+  exception: {
+    ...common,
+    id: 'EX-1',
+    check: 'exception',
+    title: 'no round, report or call ends with a programming error, such as a null pointer',
+  },
+  leak: { ...common, id: 'LK-1', check: 'leak', title: 'a task releases every lock that it has taken' },
+  upgrade: {
+    ...common,
+    id: 'LK-2',
+    check: 'upgrade',
+    title: 'a thread that holds a read lock does not ask for its write lock',
+  },
+  deadlock: { ...common, id: 'LK-3', check: 'deadlock', title: "threads never wait for each other's locks for good" },
+  cycle: {
+    ...common,
+    id: 'LK-4',
+    check: 'cycle',
+    title: 'threads take locks in one order; a cycle is only a note',
+    basis: convention('LockManager', 'threads take locks in one order'),
+  },
+  follower: {
+    ...common,
+    id: 'JR-1',
+    check: 'follower',
+    title: 'a follower that replays the journal has the metadata of the leader',
+  },
+  image: {
+    ...common,
+    id: 'JR-2',
+    check: 'image',
+    title: 'the image of a checkpoint has the metadata of the leader and its followers',
+  },
+  restore: {
+    ...common,
+    id: 'JR-3',
+    check: 'restore',
+    suite: 'restore',
+    needs: ['inspection', 'restore'],
+    title: 'a restored cluster has the metadata that the cluster had at the snapshot',
+  },
+};
+
+/** The properties that need no model, but a target that is watched from inside. */
+export const incidentProperties: readonly IncidentProperty[] = Object.values(propertyOfCheck);
+
+/** The check that has reported a failure; undefined if its property judges by the model. */
+export function checkOf({ property }: { readonly property: string }): Check | undefined {
+  return incidentProperties.find(({ id }) => id === property)?.check;
+}
+
+/** A cycle in the order of locks may never hang, so it is only a note. One that has hung is a deadlock. */
+export function isCycle(failure: { readonly property: string }): boolean {
+  return checkOf(failure) === 'cycle';
+}
+
+/** Whether reports name the property for this target. No system has to let itself be watched from inside. */
+export function isListedFor(adapter: Pick<Adapter, 'capabilities'>, property: Property): boolean {
+  return property.form !== 'incident' || missingFor(property, adapter).length === 0;
+}
