@@ -3,6 +3,7 @@
  * symbolic names (`b1`, `t1`, `p1`, `l1`), so that a scenario replays from a file, on any target, without a seed.
  */
 
+import type { Pause } from './commands/pause.ts';
 import type { FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
 import type { SharedDataSpec, SnapshotCommand } from './snapshot/commands.ts';
@@ -284,7 +285,7 @@ export type DenseCommand =
   | Recycle;
 
 /** One thing that a client, an operator or misfortune does to the system. */
-export type Command = TabletCommand | ShowBalance | DenseCommand | Unmodelled | SnapshotCommand;
+export type Command = TabletCommand | ShowBalance | DenseCommand | Unmodelled | Pause | SnapshotCommand;
 
 export type CommandKind = Command['do'];
 

@@ -1,4 +1,4 @@
-import { commandKinds, denseKinds } from '../../model/commands/kinds.ts';
+import { commandKinds, denseKinds, unmodelledKinds } from '../../model/commands/kinds.ts';
 import { laterKinds } from '../../model/editions.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 
@@ -34,4 +34,4 @@ export const allCapabilities: readonly Capability[] = [
 ];
 
 /** All that a stored run may name: a stepped frontend can do more than the reference. */
-export const storedCapabilities: readonly Capability[] = [...allCapabilities, 'unmodelled'];
+export const storedCapabilities: readonly Capability[] = [...allCapabilities, ...unmodelledKinds, 'inspection'];

@@ -6,6 +6,7 @@ import { clusterCommands } from './definitions/cluster.ts';
 import { damageCommands } from './definitions/damage.ts';
 import { loadCommands } from './definitions/loads.ts';
 import { objectCommands } from './definitions/objects.ts';
+import { pauseCommands } from './definitions/pause.ts';
 import { repairCommands } from './definitions/repairs.ts';
 import { restoreCommands } from './definitions/restore.ts';
 import { showCommands } from './definitions/shows.ts';
@@ -23,6 +24,7 @@ const withBackends: Definitions<Exclude<CommandKind, FaultSwitch | SnapshotComma
   ...repairCommands,
   ...showCommands,
   ...clusterCommands,
+  ...pauseCommands,
 };
 
 const withSharedData: Definitions<SnapshotCommand['do']> = {

@@ -92,8 +92,11 @@ export function isDenseKind(name: string): name is DenseKind {
   return denseKinds.some((kind) => kind === name);
 }
 
+/** The kinds that only a stepped frontend carries out. The reference refuses them. */
+export const unmodelledKinds: readonly CommandKind[] = ['unmodelled', 'pause'];
+
 /** Every kind, in the order in which messages list them. */
-export const allKinds: readonly CommandKind[] = [...commandKinds, ...laterKinds, ...denseKinds, 'unmodelled'];
+export const allKinds: readonly CommandKind[] = [...commandKinds, ...laterKinds, ...denseKinds, ...unmodelledKinds];
 
 /** All faults of backends. */
 export const faultKinds: readonly FaultKind[] = allKinds.filter(

@@ -191,6 +191,8 @@ function apply(draft: Draft, command: Command): Outcome {
       return done;
     case 'heal':
       return heal(draft);
+    case 'pause':
+      return refused('the reference has no threads');
     case 'unmodelled':
       return refused(`the reference does not model ${command.action}`);
     default:

@@ -35,6 +35,8 @@ final class Actor extends Timer {
     boolean isOver;
     /** What it waits for now is the agent's business, and real. */
     boolean isInAgent;
+    /** It works on a copy of the catalog, so its exceptions and locks are not the leader's. */
+    boolean isUnwatched;
 
     Actor(String name, Thread thread) {
         super(name);

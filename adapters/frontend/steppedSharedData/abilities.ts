@@ -7,7 +7,14 @@ import { BUILTIN_LOCATION } from './store.ts';
 
 /** What a stepped frontend with shared data takes. */
 export const sharedDataAbilities = {
-  capabilities: new Set<Capability>([...RealTime.capabilities, 'recoverTable', 'holdPublish', 'virtualTime']),
+  capabilities: new Set<Capability>([
+    ...RealTime.capabilities,
+    'recoverTable',
+    'holdPublish',
+    'virtualTime',
+    'inspection',
+    'pause',
+  ]),
   topology: { backends: [], sharedData: RealTime.usualSpec },
   refusalOf,
 } as const;

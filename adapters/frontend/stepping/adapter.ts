@@ -1,4 +1,4 @@
-import { denseKinds, faultKinds } from '../../../model/commands/kinds.ts';
+import { denseKinds, faultKinds, unmodelledKinds } from '../../../model/commands/kinds.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import {
@@ -35,7 +35,8 @@ const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...ownerKinds,
   ...faultKinds,
   ...denseKinds,
-  ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'unmodelled', 'exclusive', 'virtualTime'] as const),
+  ...unmodelledKinds,
+  ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'inspection', 'exclusive', 'virtualTime'] as const),
 ]);
 
 /** How frontends are stepped. */

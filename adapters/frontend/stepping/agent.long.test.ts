@@ -1,78 +1,17 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Duplex } from 'node:stream';
-import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { changedMethods, otherChangedFiles } from '../../adapter.ts';
-import { agentExports, agentSources, asmJars, buildAgent, LINE_DESCRIPTOR, SYSTEM_LIBRARIES } from '../keeper/agent.ts';
+import { agentExports, agentSources, buildAgent } from '../keeper/agent.ts';
 import { javaHome } from '../keeper/java.ts';
-import { agentOptions } from './jvm.ts';
-import { greeted, Line } from './line.ts';
+import { play, START_MS, sourceOf, tool, toyBench } from '../testing/toy.ts';
 import { Listing } from './listing.ts';
-import { Simulation } from './simulation.ts';
 
-const START_MS = 1_000_000_000;
-const root = mkdtempSync(join(tmpdir(), 'agent-'));
-const folder = (): string => mkdtempSync(join(root, 'f'));
-const tool = (name: string): string => join(javaHome(process.env), 'bin', name);
-const sourceOf = (name: string): string => fileURLToPath(new URL(`../testing/${name}.java`, import.meta.url));
-const cache = join(root, 'cache');
-const asm = asmJars([SYSTEM_LIBRARIES]);
-let jar = '';
+const { root, cache, asm, folder, start } = toyBench(['Toy', 'Daemon', 'Waiter', 'Limits', 'Quorum', 'GlobalStateMgr']);
 
-beforeAll(() => {
-  jar = buildAgent(javaHome(process.env), root, cache, asm);
-  execFileSync(tool('javac'), [
-    '-g',
-    '-d',
-    root,
-    ...['Toy', 'Daemon', 'Waiter', 'Limits', 'Quorum', 'GlobalStateMgr'].map(sourceOf),
-  ]);
-});
-afterAll(() => rmSync(root, { recursive: true }));
-
-async function startToy(
-  bootMs = 0,
-  hangSeconds = 100,
-  classPath = root,
-  ways: readonly string[] = [],
-): Promise<Simulation> {
-  const options = [...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath];
-  const java = spawn(tool('java'), [...options, 'com.starrocks.toy.Toy', ...ways], {
-    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
-  });
-  onTestFinished(() => void java.kill('SIGKILL'));
-  const socket = java.stdio[LINE_DESCRIPTOR];
-  const line = new Line(await greeted(socket instanceof Duplex ? socket : expect.unreachable()), 200_000);
-  const simulation = new Simulation(line, (await line.opened).nowMs);
-  await simulation.order('save', START_MS / 2);
-  return simulation;
-}
-
-/** Resets the toy, and gives what it answers to these wishes. */
-async function play(
-  simulation: Simulation,
-  wishes: readonly string[],
-  seconds = 10,
-  schedule = 0,
-): Promise<readonly string[]> {
-  const [left, answers] = [[...wishes], [] as string[]];
-  await simulation.newNetwork().listen(
-    { host: '127.0.0.2', port: 7 },
-    (connection) =>
-      connection.on('data', (said: Buffer) => {
-        if (String(said) !== '?') answers.push(String(said));
-        connection.write((String(said) === '?' && left.shift()) || ' ');
-      }),
-    new AbortController().signal,
-  );
-  await simulation.order('reset', START_MS);
-  if (schedule > 0) await simulation.order('schedule', schedule);
-  await simulation.advanceTo(START_MS + 1000 * seconds);
-  return answers;
-}
+const startToy = (bootMs = 0, hangSeconds = 100, classPath = root, words: readonly string[] = []) =>
+  start('Toy', { bootMs, hangSeconds, classPath, words });
 
 test('waits take their virtual time, rounded up to milliseconds', async () => {
   const toy = await startToy();

@@ -6,6 +6,7 @@ import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import type { Leader } from '../steppedSharedData/leader.ts';
 import { SharedDataSession } from '../steppedSharedData/session.ts';
+import { type Inspector, inspectAll } from './inspectors.ts';
 import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
 import { type Setting, SteppedSession } from './session.ts';
@@ -61,10 +62,13 @@ export class Instance {
       hasDefaultTimings: this.#boot.hasDefaultTimings === true,
     };
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
+    const inspectors: readonly Inspector[] = [];
     return {
       apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
       details: () => explained(keeper, session.details()).catch(withCure),
+      inspect: (isLast) =>
+        explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
       reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();

@@ -1,5 +1,4 @@
 import { isSwitch } from '../../../model/commands/faults.ts';
-import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import type { AnyTabletCommand } from '../../../model/editions.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, OnReplica, TabletRef } from '../../../model/scenario.ts';
@@ -48,7 +47,7 @@ export function scriptOf(command: Command, places: Places): Script {
 }
 
 /** The SQL of a command that every kind of cluster takes; undefined for those that only one with backends takes. */
-export function sharedPlainStatement(command: AnyTabletCommand | Unmodelled): string | undefined {
+export function sharedPlainStatement(command: Command): string | undefined {
   switch (command.do) {
     case 'setConfig':
     case 'advance':
@@ -172,6 +171,8 @@ function statementOf(command: Command, places: Places): string {
     case 'heal':
     case 'changeLeader':
       return plainStatement(command);
+    case 'pause':
+      throw new TargetError('unable', 'only a stepped frontend can hold a thread');
     case 'unmodelled':
       throw new TargetError('unable', `only a stepped frontend can ${command.action}`);
     default:
