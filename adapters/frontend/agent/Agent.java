@@ -19,6 +19,7 @@ public final class Agent implements ClassFileTransformer {
             Class.forName(part.getName());
         }
         Frontend.caller();
+        CodecPath.narrow();
         Driver.connect(Integer.parseInt(descriptor));
         Watchdog.start();
         instrumentation.addTransformer(new Agent(), true);

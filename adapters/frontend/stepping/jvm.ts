@@ -63,6 +63,8 @@ export function agentOptions(jar: string, bootMs: number, hangSeconds: number): 
     ...['-XX:ActiveProcessorCount=2', '-Djava.util.concurrent.ForkJoinPool.common.parallelism=2'],
     ...['-Duser.timezone=Asia/Shanghai', '-XX:-OmitStackTraceInFastThrow'],
     ...['-XX:-UseG1GC', '-XX:+UseSerialGC', '-Xms500m', '-Xmn200m', '-XX:ReservedCodeCacheSize=200m'],
+    // Each time that the classes outgrow their space, the whole heap is collected.
+    '-XX:MetaspaceSize=400m',
     // Time is spread over thousands of methods, and probes make some of them huge.
     ...['-XX:CompileThresholdScaling=0.3', '-XX:-DontCompileHugeMethods'],
     ...(process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : []),
