@@ -9,7 +9,7 @@ export { walkOptionsOf } from './campaign/underway.ts';
 export { runJob, wireLawSamples } from './campaign/work.ts';
 export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
-export type { StepIncident } from './running/checker/incidents.ts';
+export { failureOf, type StepIncident } from './running/checker/incidents.ts';
 export { type Failure, type Judge, newJudge } from './running/checker/judge.ts';
 export { sharedDataPlan, tabletPlan } from './running/checker/plan.ts';
 export { branchesOf, probed } from './running/coverage.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Adapter, checks, TargetError } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { after, inspectedAdapter, lockCycle, nullPointer } from '../adapters/testing/inspected.ts';
+import { inspectedAdapter, lockCycle, nullPointer, upon } from '../adapters/testing/inspected.ts';
 import { type CampaignOptions, executeScenario, runCampaign } from '../engine/index.ts';
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
@@ -24,7 +24,7 @@ function execute(adapter: Adapter, ...commands: Command[]) {
 
 test.each(checks)('an incident of the check %s fails its property at its step', async (check) => {
   const { failures } = await execute(
-    inspectedAdapter(after('changeLeader', { ...nullPointer, check })),
+    inspectedAdapter(upon('changeLeader', { ...nullPointer, check })),
     wait,
     election,
     wait,
@@ -34,7 +34,7 @@ test.each(checks)('an incident of the check %s fails its property at its step', 
 
 test.each(['replication', 'snapshot'] as const)('in the suite %s it is shrunk and keeps its stacks', async (suite) => {
   const { kind, stacks, facts } = nullPointer;
-  expect(await campaign(inspectedAdapter(after('advance', nullPointer)), { suites: [suite] })).toMatchObject({
+  expect(await campaign(inspectedAdapter(upon('advance', nullPointer)), { suites: [suite] })).toMatchObject({
     verdict: 'violates',
     counterexamples: [
       { property: 'EX-1', kind, stacks, facts, evidence: { scenario: { commands: [{ do: 'advance' }] } } },
@@ -43,7 +43,7 @@ test.each(['replication', 'snapshot'] as const)('in the suite %s it is shrunk an
 });
 
 test('a harmless incident fails nothing, and a cycle is a note even where conventions bind', async () => {
-  const adapter = inspectedAdapter(after('advance', { ...nullPointer, isHarmless: true }, lockCycle));
+  const adapter = inspectedAdapter(upon('advance', { ...nullPointer, isHarmless: true }, lockCycle));
   const result = await campaign(adapter, { conventions: true });
   expect(result).toMatchObject({ verdict: 'conforms', setAside: [{ property: 'LK-4', shrinkExecutions: 0 }] });
   expect(result.properties.flatMap(({ notes = [] }) => notes)).toMatchObject([{ stacks: lockCycle.stacks }]);
@@ -54,7 +54,7 @@ test.each([
   ['TabletChecker', true],
 ])('a known deviation goes by the facts: %s', async (thread, isShrunk) => {
   const known = [{ property: 'EX-1', kinds: [nullPointer.kind], when: { thread }, reason: 'known' }];
-  const { counterexamples } = await campaign(inspectedAdapter(after('advance', nullPointer)), { known });
+  const { counterexamples } = await campaign(inspectedAdapter(upon('advance', nullPointer)), { known });
   expect(counterexamples.map(({ shrinkExecutions }) => shrinkExecutions > 0)).toEqual([isShrunk]);
 });
 
@@ -74,7 +74,7 @@ test.each([
   ['deadlock', undefined],
   ['follower', 'no answer'],
 ] as const)('whether a target that fails to answer has broken off, after an incident of %s', async (check, message) => {
-  const adapter = inspectedAdapter(after('advance', { ...nullPointer, check }), () => {
+  const adapter = inspectedAdapter(upon('advance', { ...nullPointer, check }), () => {
     throw new TargetError('nonsense', 'no answer');
   });
   const { failures, interrupted } = await execute(adapter, wait);

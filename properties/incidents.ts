@@ -66,3 +66,8 @@ export function isCycle(failure: { readonly property: string }): boolean {
 export function isListedFor(adapter: Pick<Adapter, 'capabilities'>, property: Property): boolean {
   return property.form !== 'incident' || missingFor(property, adapter).length === 0;
 }
+
+/** Whether the check compares the leader's metadata with a copy, so that the leader itself does not suffer from what it finds. */
+export function isAboutReplay(check: Check | undefined): boolean {
+  return check === 'follower' || check === 'image' || check === 'restore';
+}

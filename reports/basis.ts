@@ -1,4 +1,5 @@
 import type { CampaignResult, Note, PropertyResult } from '../engine/index.ts';
+import { isCycle } from '../properties/incidents.ts';
 import type { Basis } from '../properties/questions/index.ts';
 import { counted, plain } from './text.ts';
 
@@ -31,7 +32,9 @@ function notesOf({ properties }: Pick<CampaignResult, 'properties'>): readonly O
 export function noteLines(result: Pick<CampaignResult, 'properties'>): readonly string[] {
   return notesOf(result).map((note) => {
     const { id, kind, basis, isNew } = note;
-    const differs = `${isNew ? 'new: ' : ''}${id} (${kind}) differs from StarRocks, where ${basis.text}`;
+    const named = `${isNew ? 'new: ' : ''}${id} (${kind})`;
+    if (isCycle({ property: id })) return `${plain(named)} is a cycle in the order of locks`;
+    const differs = `${named} differs from StarRocks, where ${basis.text}`;
     return [differs, `seen: ${seenOf(note)}`, ...declarableLines(basis)].join('; ');
   });
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { CampaignResult, Counterexample } from '../engine/index.ts';
 import { type Profile, profileNamed } from '../model/profile.ts';
 import { isCustomId } from '../properties/custom/index.ts';
+import { checkOf } from '../properties/incidents.ts';
 import { type NamedTarget, needsPermission, replayCommand } from './namedTarget.ts';
 import type { Session } from './recorded/sessions.ts';
 import { foldersOf, replayFileOf } from './report.ts';
@@ -107,10 +108,14 @@ function commandsFor(
     ...(slow === undefined
       ? []
       : [{ purpose: "See it with StarRocks' default timings", line: replayCommand(slow, target) }]),
-    {
-      purpose: 'Run it on the reference',
-      line: `${replayCommand(path, { target: 'memory', profile, customProperties })} --trace`,
-    },
+    ...(checkOf({ property }) !== undefined
+      ? []
+      : [
+          {
+            purpose: 'Run it on the reference',
+            line: `${replayCommand(path, { target: 'memory', profile, customProperties })} --trace`,
+          },
+        ]),
     { purpose: 'Keep it as a regression test', line: `npx tabletproof promote ${shellWord(path)}` },
   ];
 }

@@ -1,5 +1,6 @@
 import type { CampaignResult, PropertyResult } from '../engine/index.ts';
 import { noteLines, skippedText } from './basis.ts';
+import { cycleBlocks, cyclesIn } from './cycles.ts';
 import { deviationsMarkdown } from './deviations.ts';
 import { extentLines, remarkLines } from './extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from './findings.ts';
@@ -35,6 +36,7 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...newCauses(findings).flatMap(causeBlocks),
     ...listBlocks('Unconfirmed', unconfirmedLines(result)),
     ...listBlocks('Notes', noteLines(result)),
+    ...cycleBlocks(cyclesIn(result)),
     ...listBlocks('Remarks', remarkLines(result)),
     ...situationsMarkdown(result),
     '## Properties',

@@ -1,4 +1,5 @@
 import { type CampaignResult, type PropertyResult, situationsLacking, unconfirmedIn } from '../engine/index.ts';
+import { isCycle } from '../properties/incidents.ts';
 import { verdicts } from '../properties/questions/index.ts';
 import type { Findings } from './findings.ts';
 import { counted } from './text.ts';
@@ -27,11 +28,11 @@ export function verdictLine(
 
 /**
  * A verdict as it is told: a tolerated failure is `known`, what cannot be judged by its nature is `not checked`, a pass with a failure that
- * did not come again is `unconfirmed`, and one with notes `differs`.
+ * did not come again is `unconfirmed`, and one that departs from conventions `differs`.
  */
-export function toldVerdict({ verdict, tolerated, notes, unconfirmed }: PropertyResult): string {
+export function toldVerdict({ id, verdict, tolerated, notes, unconfirmed }: PropertyResult): string {
   if (verdict === 'pass' && unconfirmed === true) return 'unconfirmed';
-  if (verdict === 'pass' && notes !== undefined) return 'differs';
+  if (verdict === 'pass' && notes !== undefined && !isCycle({ property: id })) return 'differs';
   if (tolerated !== true) return verdict;
   return verdict === 'fail' ? 'known' : 'not checked';
 }

@@ -5,6 +5,7 @@ import { readFixture } from '../fixtures/read.ts';
 import { createRecordingFile } from '../fixtures/runs/file.ts';
 import { recordedAdapter } from '../fixtures/runs/record.ts';
 import { profiles } from '../model/profile.ts';
+import { incidentProperties } from '../properties/incidents.ts';
 import { version } from '../reports/version.ts';
 
 /*
@@ -33,7 +34,7 @@ async function record(fixture: string, recording: string): Promise<void> {
     startedAt: new Date().toISOString(),
   });
   write({ capabilities: [...adapter.capabilities], inForce: { ...profile } });
-  await runAsync(recordedAdapter(adapter, write), readFixture(fixture).scenario, newJudge([], profile));
+  await runAsync(recordedAdapter(adapter, write), readFixture(fixture).scenario, newJudge(incidentProperties, profile));
   end();
 }
 

@@ -42,7 +42,7 @@ export const lockCycle: Incident = {
 };
 
 /** Reports these after each command of a kind. */
-export function after(kind: Command['do'], ...incidents: readonly Incident[]): Reporting {
+export function upon(kind: Command['do'], ...incidents: readonly Incident[]): Reporting {
   return ({ command }) => (command.do === kind ? incidents : []);
 }
 

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
 import { newNoteLines, noteLines } from '../../reports/basis.ts';
+import { cyclesIn } from '../../reports/cycles.ts';
 import { sightOf } from '../../reports/deviations.ts';
 import { earlierFolder } from '../../reports/earlier.ts';
 import { extentPhrases, remarkLines } from '../../reports/extent.ts';
@@ -8,6 +9,7 @@ import { type FiledStory, type Findings, newCauses } from '../../reports/finding
 import { remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
+import { stackLines } from '../../reports/stacks.ts';
 import { type Cause, causeHeading, causeText, representativeOf } from '../../reports/story/causes.ts';
 import { harmNote } from '../../reports/story/harm.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
@@ -76,6 +78,7 @@ function detailsOf({ result, out }: Findings, { earlier }: Printing): readonly (
   return [
     situationLines(result),
     noteLines(result),
+    ...cyclesIn(result).map(({ stacks }) => stackLines(stacks, 'brief')),
     openLines(result, result.properties, true),
     knownLines(result),
     remarkLines(result),

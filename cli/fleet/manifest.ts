@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Adapter } from '../../adapters/adapter.ts';
+import { type Adapter, allCapabilities } from '../../adapters/adapter.ts';
 import type { Campaign, CampaignOptions } from '../../engine/index.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
@@ -127,10 +127,10 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
   }
 }
 
-/** No campaign draws unmodelled commands, those of a later edition under other profiles, or dense ones for other systems. Earlier kits did not list them. */
+/** Earlier kits did not list what only a stepped frontend can do, commands of a later edition under other profiles, or dense ones for other systems. */
 function usedCapabilities({ capabilities, profile, target }: Manifest): Manifest['capabilities'] {
   const used = capabilities.filter(
-    (each) => each !== 'unmodelled' && (target.startsWith('frontend:') || !isDenseKind(each)),
+    (each) => allCapabilities.includes(each) && (target.startsWith('frontend:') || !isDenseKind(each)),
   );
   if (profileValue(profile).edition !== undefined) return used;
   return used.filter((each) => !laterKinds.some((kind) => kind === each));

@@ -9,6 +9,7 @@ import { campaignDefaults } from '../scenarios/defaults.ts';
 import { shrinking } from '../shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
 import type { ChangeCoverage } from './changeCoverage.ts';
+import { distinct } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
 import { type BrokenLaw, brokenLaws } from './laws.ts';
 import { runNumbers, scenariosFor } from './scenarios/draw.ts';
@@ -113,7 +114,13 @@ export async function recordBase(adapter: Adapter, options: SearchOptions = {}):
     const { scenario } = nextScenario();
     const trace = await build.judge(scenario);
     if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
-    runs.push({ scenario, timeline: timelineOf(trace), broken: trace.broken });
+    const incidents = distinct(trace.incidents);
+    runs.push({
+      scenario,
+      timeline: timelineOf(trace),
+      broken: trace.broken,
+      ...(incidents.length > 0 && { incidents }),
+    });
     await yieldNowAndThen();
   }
   return {

@@ -63,6 +63,7 @@ class Comparison {
   result(error?: TargetError): ComparisonResult {
     const { base, target, accepted = [] } = this.#options;
     const { counts } = this.#findings;
+    const { cycles } = this.#findings.incidents;
     const changes = error instanceof UnreliableError ? [] : changesOf(this.#symptoms());
     const reason = error?.message ?? (counts.commands === 0 ? 'no command was run' : undefined);
     const lapsed = accepted.filter((each) => !this.#holding.includes(each));
@@ -74,8 +75,10 @@ class Comparison {
       changes,
       accepted: this.#holding,
       ...(this.#coverage && { code: this.#coverage.summary() }),
+      ...(cycles.length > 0 && { cycles }),
       remarks: [
         ...this.#sides.remarks,
+        ...cycles.map(({ kind }) => `only the target has shown this cycle in the order of locks: ${kind}`),
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],
     };

@@ -2,6 +2,7 @@ import type { Adapter, Code } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Suite } from '../../properties/questions/index.ts';
+import type { StepIncident } from '../running/checker/incidents.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import type { Counterexample } from '../running/findings.ts';
 import type { Row, Subject } from '../running/timeline/types.ts';
@@ -30,7 +31,7 @@ export interface Difference extends Pick<CanonicalRow, 'subject' | 'name'> {
 }
 
 /** A promise that a build has broken. */
-export type Broken = Pick<Failure, 'property' | 'kind' | 'message' | 'index'>;
+export type Broken = Pick<Failure, 'property' | 'kind' | 'message' | 'index' | 'stacks' | 'facts'>;
 
 /** One of a kind for each build. */
 export interface Both<T> {
@@ -65,6 +66,10 @@ export interface Symptom {
   readonly run: number;
   /** The name of the source that has made the scenario of that run; absent for a law, and against a recorded base. */
   readonly source?: string;
+  /** What a check inside only one build has reported, where that is the symptom. It is of the target, unless there are `fixes`. */
+  readonly incident?: Broken;
+  /** The incident needs a pause at a point which the base does not have. */
+  readonly baseLacksPoint?: true;
   /** Promises that only the target breaks. */
   readonly breaks: readonly Broken[];
   /** Promises that only the base breaks. */
@@ -98,6 +103,8 @@ export interface RecordedRun {
   readonly scenario: Scenario;
   readonly timeline: readonly Delta[];
   readonly broken: readonly Broken[];
+  /** The first of each kind. */
+  readonly incidents?: readonly StepIncident[];
 }
 
 /** What a base did, so that it need not run again. */
@@ -178,6 +185,8 @@ export interface ComparisonResult extends Both<string> {
   readonly accepted: readonly Acceptance[];
   /** Only where both builds tell their code, as frontends do. */
   readonly code?: CodeChange;
+  /** Cycles in the order of locks that only the target has shown. They are no changes. */
+  readonly cycles?: readonly Broken[];
   /** What else a reader must know, one sentence each. */
   readonly remarks: readonly string[];
 }

@@ -11,7 +11,7 @@ import {
   type Symptom,
   statesOf,
 } from '../../engine/comparing/index.ts';
-import { properties } from '../../properties/catalog.ts';
+import { allProperties } from '../../properties/catalog.ts';
 import type { ShellCommand } from '../findings.ts';
 import { namedByAdapter, replayCommand } from '../namedTarget.ts';
 import { narrate } from '../narrate.ts';
@@ -29,7 +29,7 @@ export interface Told {
   readonly sentence: string;
   readonly promises: readonly string[];
   readonly steps: readonly string[];
-  /** What differs, side by side. The first row has the heads. Empty for a law. */
+  /** What differs, side by side. The first row has the heads. Empty for a law, and for an incident that no view shows. */
   readonly table: readonly (readonly [what: string, base: string, target: string])[];
   /** What replays it, within the report. A law of a recorded base has none. */
   readonly file: string | undefined;
@@ -70,10 +70,12 @@ export function entriesOf(result: ComparisonResult, out: string | undefined): En
   });
 }
 
-function wordsFor({ example, breaks, fixes }: Symptom): Pick<Told, 'sentence' | 'promises' | 'steps' | 'table'> {
+function wordsFor(symptom: Symptom): Pick<Told, 'sentence' | 'promises' | 'steps' | 'table'> {
+  const { example, breaks, fixes, incident } = symptom;
   const promises = [
     ...breaks.map((each) => promiseText('target', each)),
     ...fixes.map((each) => promiseText('base', each)),
+    ...doubtfulIncident(symptom),
   ];
   const [promise] = [...breaks, ...fixes];
   const byPromise = `only the ${breaks.length > 0 ? 'target' : 'base'} breaks ${promise?.property} (${promise?.kind})`;
@@ -85,8 +87,24 @@ function wordsFor({ example, breaks, fixes }: Symptom): Pick<Told, 'sentence' | 
   } = example;
   const at = (side: 'base' | 'target'): State => statesOf(example[side].timeline)[step] ?? new Map();
   const states = { base: at('base'), target: at('target') };
+  if (incident !== undefined) {
+    const isSeen = first !== undefined || example.base.ending.join() !== example.target.ending.join();
+    const sentence = `${incident.kind} (${incident.property}), only on the ${fixes.length > 0 ? 'base' : 'target'}`;
+    return { sentence, promises, steps: stepsOf(example), table: isSeen ? tableOf(example, states) : [] };
+  }
   const sentence = first === undefined ? byPromise : sentenceOf(first, states, scenario.commands[step - 1]);
   return { sentence, promises, steps: stepsOf(example), table: tableOf(example, states) };
+}
+
+/** An incident that is no violation, and why. */
+function doubtfulIncident({ incident, breaks, fixes, baseLacksPoint }: Symptom): string[] {
+  if (incident === undefined || breaks.length + fixes.length > 0) return [];
+  return [
+    `Only the target shows this at step ${incident.index + 1}: ${incident.message}`,
+    baseLacksPoint
+      ? 'The base has no such point to hold a thread at, so it may have the same bug in another place.'
+      : 'Sound builds show this kind in other scenarios, so it need not be a bug.',
+  ];
 }
 
 function stepsOf({ scenario: { commands, topology } }: Example): string[] {
@@ -96,7 +114,7 @@ function stepsOf({ scenario: { commands, topology } }: Example): string[] {
 }
 
 function promiseText(side: string, { property, kind, message, index }: Broken): string {
-  const title = properties.find(({ id }) => id === property)?.title ?? kind;
+  const title = allProperties.find(({ id }) => id === property)?.title ?? kind;
   return `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${title}"): ${message}`;
 }
 

@@ -4,7 +4,7 @@ import { acceptedText } from '../../fixtures/comparison/accepted.ts';
 import type { Fixture } from '../../fixtures/documents.ts';
 import { expectReplaceable, replaceFolder } from '../../fixtures/files.ts';
 import { jsonText } from '../../fixtures/write.ts';
-import { properties } from '../../properties/catalog.ts';
+import { allProperties as properties } from '../../properties/catalog.ts';
 import { caseOf } from '../counterexample.ts';
 import { namedByAdapter, targetFile } from '../namedTarget.ts';
 import { slug } from '../report.ts';
@@ -83,7 +83,8 @@ function fixtureOf(
   { scenario, step, differences }: Example,
   { base, target }: ComparisonResult,
 ): Fixture {
-  const keeps = (symptom.breaks.length > 0 ? symptom.breaks : symptom.fixes).map(({ property, kind }) => ({
+  const broken = symptom.breaks.length > 0 ? symptom.breaks : symptom.fixes;
+  const keeps = (symptom.incident === undefined ? broken : [symptom.incident]).map(({ property, kind }) => ({
     property,
     kind,
   }));

@@ -21,6 +21,6 @@ export function comparisonJunit(result: ComparisonResult, entries: readonly Entr
   for (const entry of entries)
     testCase(entry.heading)
       .failure(plain(entry.sentence), entry.severity)
-      .stacktrace(forCdata(entryText(entry)));
+      .stacktrace(forCdata(entryText(entry, 'full')));
   return junitText(builder);
 }

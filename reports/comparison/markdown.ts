@@ -1,4 +1,5 @@
 import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { stackBlocks } from '../stacks.ts';
 import { codeBlock, counted, markdown, markdownTable } from '../text.ts';
 import { type Entry, OTHERS, otherLines } from './entries.ts';
 import { scopeLines, verdictLine } from './words.ts';
@@ -23,6 +24,7 @@ function entryMarkdown(entry: Entry): string {
     steps.map((step, nth) => `${nth + 1}. ${markdown(step)}`).join('\n'),
     heads && markdownTable(heads, rows),
     ...promises.map(markdown),
+    ...stackBlocks(entry.symptom.incident?.stacks),
     others.length > 0 && `${OTHERS}:\n\n${list(otherLines(entry))}`,
     commands.length > 0 &&
       codeBlock(

@@ -1,7 +1,9 @@
 import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { cycleMarkup } from '../cycles.ts';
 import { command } from '../html/finding.ts';
 import { folded, html, type Markup, table } from '../html/markup.ts';
 import { pageOf } from '../html/page.ts';
+import { stackMarkup } from '../stacks.ts';
 import { plain } from '../text.ts';
 import { type Entry, OTHERS, otherLine, type Told } from './entries.ts';
 import { timelines } from './timelines.ts';
@@ -14,7 +16,7 @@ export function comparisonPage(result: ComparisonResult, entries: readonly Entry
   return pageOf(
     `${result.verdict}: ${plain(result.target)}`,
     html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1>${scopeLines(result).map((line) => html`<p>${line}</p>`)}</header>
-    <main>${entries.map(section)}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
+    <main>${entries.map(section)}${cycleMarkup(result.cycles)}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
   );
 }
 
@@ -27,6 +29,6 @@ function section(entry: Entry): Markup {
 function body({ symptom, steps, table: [heads, ...rows], promises, commands }: Told): Markup {
   return html`${steps.length > 0 && html`<ol class="steps">${steps.map((step) => html`<li>${step}</li>`)}</ol>`}
     ${heads && html`<div class="compared">${table('Differences', heads, rows)}</div>`}
-    ${promises.map((promise, nth) => html`<p class="claim ${nth < symptom.breaks.length ? 'bad' : 'good'}">${promise}</p>`)}
-    ${symptom.example && timelines(symptom.example)}${commands.map(command)}`;
+    ${promises.map((promise, nth) => html`<p class="claim ${nth < symptom.breaks.length ? 'bad' : symptom.fixes.length > 0 ? 'good' : 'warn'}">${promise}</p>`)}
+    ${stackMarkup(symptom.incident?.stacks)}${symptom.example && timelines(symptom.example)}${commands.map(command)}`;
 }

@@ -1,4 +1,5 @@
 import wrapAnsi from 'wrap-ansi';
+import { type StackForm, stackLines } from '../stacks.ts';
 import { plain } from '../text.ts';
 import { type Entry, OTHERS, otherLines } from './entries.ts';
 
@@ -6,7 +7,7 @@ const COLUMNS = 80;
 const CELL = 24;
 
 /** A change as plain text in 80 columns, without its commands. */
-export function entryText(entry: Entry): string {
+export function entryText(entry: Entry, form: StackForm = 'brief'): string {
   const { heading, promises, steps, table } = entry;
   const others = otherLines(entry).map((line) => hanging('  - ', line));
   const [heads, ...rows] = table.map(sideBySide);
@@ -15,6 +16,9 @@ export function entryText(entry: Entry): string {
     steps.map((step, nth) => hanging(`${String(nth + 1).padStart(3)}. `, step)),
     heads === undefined ? [] : [heads, `  ${'-'.repeat(CELL)}`.repeat(3), ...rows],
     promises.map((promise) => hanging('  ', promise)),
+    stackLines(entry.symptom.incident?.stacks, form).map((line) =>
+      line.startsWith(' ') ? `  ${line}` : hanging('  ', line),
+    ),
     others.length === 0 ? [] : [`  ${OTHERS}:`, ...others],
   ];
   return blocks

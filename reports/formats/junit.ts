@@ -3,6 +3,7 @@ import type { Builder, TestCase } from 'junit-report-builder';
 import type { PropertyResult } from '../../engine/index.ts';
 import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
+import { stackLines } from '../stacks.ts';
 import { storyText } from '../story/plainText.ts';
 import { toldVerdict, warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
@@ -59,8 +60,14 @@ export function junitText(builder: Builder): string {
 function conclude(testCase: TestCase, property: PropertyResult, { stories }: Findings): void {
   const verdict = toldVerdict(property);
   const reason = plain(property.reason ?? '');
-  if (verdict === 'differs') testCase.standardOutput(forCdata(noteLines({ properties: [property] }).join('\n')));
-  if (verdict === 'pass' || verdict === 'differs') return;
+  if (verdict === 'pass' || verdict === 'differs') {
+    const notes = [
+      ...noteLines({ properties: [property] }),
+      ...(property.notes ?? []).flatMap(({ stacks }) => stackLines(stacks)),
+    ];
+    if (notes.length > 0) testCase.standardOutput(forCdata(notes.join('\n')));
+    return;
+  }
   if (verdict === 'fail') {
     const own = stories.filter(
       ({ counterexample }) => counterexample.property === property.id && counterexample.tolerated !== true,

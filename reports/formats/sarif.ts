@@ -2,6 +2,7 @@ import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } from 'node-sarif-builder';
 import { jsonText } from '../../fixtures/write.ts';
+import { checkOf } from '../../properties/incidents.ts';
 import type { FiledStory, Findings } from '../findings.ts';
 import { type Citation, citationsOf } from '../story/citations.ts';
 import { headingOf } from '../story/markdown.ts';
@@ -31,6 +32,8 @@ export function sarifJson(findings: Findings, root: string, version: string): st
   const cited = stories.flatMap(({ citations }) => citations.map(({ clause }) => clause));
   for (const citation of citationsOf([...new Set([...properties.flatMap(({ clauses }) => clauses), ...cited])].sort()))
     run.addRule(ruleOf(citation));
+  for (const { id, title } of properties.filter((each) => checkOf({ property: each.id }) !== undefined))
+    run.addRule(new SarifRuleBuilder().initSimple({ ruleId: id, shortDescriptionText: title }));
   for (const story of stories.filter((each) => !known.includes(each))) run.addResult(resultOf(story, findings, root));
   const log = new SarifBuilder();
   log.addRun(run);

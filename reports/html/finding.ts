@@ -1,5 +1,6 @@
 import { basisSentence } from '../basis.ts';
 import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
+import { stackMarkup } from '../stacks.ts';
 import type { Citation } from '../story/citations.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { measuredOf } from '../story/harm.ts';
@@ -26,7 +27,7 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
   const topic = topicOf(story);
   const isAboutScores = topic.proving.some(([subject]) => subject === 'score');
   return html`<div class="pair"><p class="claim good"><b>Expected</b>${story.expected}</p><p class="claim bad"><b>Seen</b>${story.seen}</p></div>
-    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${measured(story)}${logged(story)}${questionTables(story.questions)}
+    ${counterexample.basis && html`<p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}${measured(story)}${stackMarkup(counterexample.stacks)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
     ${evidence.form === 'scenario' && html`<h4>Steps</h4>${stepList(evidence, course, topic, anchorOf(story))}`}

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { newNoteLines, noteLines } from '../basis.ts';
+import { cycleMarkup, cyclesIn } from '../cycles.ts';
 import { extentLines, remarkLines } from '../extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
 import { sessionLines } from '../session.ts';
@@ -42,7 +43,7 @@ export function reportPage(findings: Findings): string {
     html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1><p>${scopeLine(result)}</p><p>${issueLine(findings)}${logLink(result.log)}</p>
     ${[...sessionLines(result), ...extentLines(result), ...newNoteLines(result), ...warningsOf(result)].map((line) => html`<p>${line}</p>`)}</header>
     <main>${findingList('Findings', newCauses(findings), findings)}${clauseOverview(findings)}
-    ${listOverview('Notes', noteLines(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
+    ${listOverview('Notes', noteLines(result))}${cycleMarkup(cyclesIn(result))}${listOverview('Remarks', remarkLines(result))}${listOverview('Coverage goals', situationLines(result))}
     ${toleratedOverview(result)}${deviationOverview(result)}${findingList('Known findings', knownCauses(findings), findings)}${propertyOverview(result)}</main>
     <footer class="soft"><p>Made by tabletproof. The promises are told in its own words, and link to the documentation of StarRocks.</p></footer>`,
   );

@@ -1,4 +1,5 @@
 import { type Counterexample, findingKey, harmRank } from '../../engine/index.ts';
+import { checkOf } from '../../properties/incidents.ts';
 import { counted } from '../text.ts';
 import { differenceText } from './comparison.ts';
 import { firstDifferences, occasionOf } from './parting.ts';
@@ -52,12 +53,18 @@ function guess(story: Story): string {
   return `${occasionOf(course, course.parting)}, ${differenceText(first)}`;
 }
 
-/** A wrong answer to one question is clearest; then the shortest scenario, the smallest, and the quickest to fail. */
+/** A stack is clearest, or a wrong answer to one question; then the shortest scenario, the smallest, and the quickest to fail. */
 function byClarity(left: Story, right: Story): number {
   const delay = ({ course }: Story): number =>
     course?.parting ? course.frames.length - course.frames.indexOf(course.parting) : 0;
   const size = ({ course }: Story): number => course?.frames.at(-1)?.rows.size ?? 0;
-  return lengthOf(left) - lengthOf(right) || size(left) - size(right) || delay(left) - delay(right);
+  const stack = ({ counterexample }: Story): number => Number(counterexample.stacks !== undefined);
+  return (
+    stack(right) - stack(left) ||
+    lengthOf(left) - lengthOf(right) ||
+    size(left) - size(right) ||
+    delay(left) - delay(right)
+  );
 }
 
 /** The groups of findings that are linked by common clues, in the order of their first members. */
@@ -84,6 +91,7 @@ function cluesOf(story: Story, all: readonly Story[]): string[] {
   const { questions, proof } = story;
   return [
     ...companyClues(story, all),
+    ...incidentClues(story, all),
     ...decisionClues(story, all),
     ...questions.map(({ law }) => `asks ${law}`),
     ...partingClues(story),
@@ -110,6 +118,17 @@ function companyClues(story: Story, all: readonly Story[]): string[] {
   return shown.flatMap((each) =>
     subjects.map((subject) => `shows ${subject === 'answer' ? findingKey(each) : each.property} by ${subject}`),
   );
+}
+
+/** An incident in the short scenario of another finding is likely to be its cause. */
+function incidentClues(story: Story, all: readonly Story[]): string[] {
+  const { counterexample } = story;
+  const incidents = all
+    .map((each) => each.counterexample)
+    .filter((each) => checkOf(each) !== undefined)
+    .map(findingKey);
+  const shown = [counterexample, ...(lengthOf(story) <= SHORT ? (counterexample.alsoShows ?? []) : [])];
+  return shown.map(findingKey).filter((key) => incidents.includes(key));
 }
 
 /** A decision that is wrong when it is asked for is wrong in scenarios too. */

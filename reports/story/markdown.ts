@@ -1,6 +1,7 @@
 import type { Witness } from '../../engine/index.ts';
 import { basisSentence } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
+import { stackBlocks } from '../stacks.ts';
 import { markdownStyle } from '../style.ts';
 import { capitalized, codeBlock, counted, markdown, markdownTable } from '../text.ts';
 import { traceBlocks } from '../trace.ts';
@@ -71,10 +72,13 @@ export function citationMarkdown({ clause, promise, heading, url }: Citation): s
   return `${clause}: ${markdown(promise)} ([${heading}](${url}))`;
 }
 
-/** What the system has logged shortly before a finding. */
-export function exceptionBlocks({ counterexample: { exceptions = [] } }: Story): string[] {
+/** The stacks of a finding, and what the system has logged shortly before it. */
+export function exceptionBlocks({ counterexample: { stacks, exceptions = [] } }: Story): string[] {
   const blocks = exceptions.map((exception) => codeBlock('text', exception.split('\n')));
-  return blocks.length === 0 ? [] : ['Logged by the system when it first showed:', ...blocks];
+  return [
+    ...stackBlocks(stacks),
+    ...(blocks.length === 0 ? [] : ['Logged by the system when it first showed:', ...blocks]),
+  ];
 }
 
 /** The commands of a finding as a block for a shell. */

@@ -1,6 +1,7 @@
 import { basisText, declarableLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
+import { type StackForm, stackLines } from '../stacks.ts';
 import { counted, plain, showable } from '../text.ts';
 import { cellsText, differenceText, differs } from './comparison.ts';
 import { measuredOf } from './harm.ts';
@@ -18,13 +19,14 @@ const LOG_LINES_SHOWN = 3;
 export type Labelled = readonly [label: string, text: string];
 
 /** A finding in a few lines that can be printed anywhere. */
-export function storyLines(story: Story): Labelled[] {
+export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] {
   const { course, counterexample, citations, questions } = story;
   const { worst, repetition, basis, exceptions = [] } = counterexample;
   const cited = citations.slice(0, basis?.sentences?.length ?? 1);
   const parts: Record<string, readonly string[]> = {
     expected: [story.expected],
     seen: [story.seen],
+    stack: stackLines(counterexample.stacks, form),
     ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],
     docs: [...cited.map(({ clause, promise }) => `${clause}: ${promise}`), ...new Set(cited.map(({ url }) => url))],
@@ -46,7 +48,7 @@ export function storyLines(story: Story): Labelled[] {
 
 /** The same as one text, with the command that shows it again. */
 export function storyText(story: FiledStory): string {
-  const lines = storyLines(story).map(([label, text]) => label.padEnd(10) + text);
+  const lines = storyLines(story, 'full').map(([label, text]) => label.padEnd(10) + text);
   return [...lines, ...story.commands.slice(0, 1).map(({ purpose, line }) => `${purpose}: ${showable(line)}`)].join(
     '\n',
   );

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Counterexample, Harm, Witness } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
+import { checkOf } from '../../properties/incidents.ts';
 import { narrate } from '../narrate.ts';
 import { counted } from '../text.ts';
 import { type Citation, citationsFor } from './citations.ts';
@@ -55,6 +56,9 @@ export function storyOf(counterexample: Counterexample, expected: string, profil
     };
   }
   const seen = naming(evidence.timeline?.aliases ?? [])(withNarrated(message, evidence.scenario.commands.at(-1)));
+  // No row proves an incident, and the reference knows nothing of its cause.
+  if (checkOf(counterexample) !== undefined)
+    return { ...told, seen, proof: [], questions: [], course: undefined, worst: undefined };
   const topic = topicOf({ counterexample, seen });
   const compared = (witness: Witness | undefined): Course | undefined =>
     witness?.timeline && profile && witness.trace.length > 0 ? courseOf(witness, profile, topic) : undefined;

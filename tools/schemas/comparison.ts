@@ -16,6 +16,7 @@ import {
   type Symptom,
   severities,
 } from '../../engine/comparing/index.ts';
+import type { StepIncident } from '../../engine/index.ts';
 import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
 import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
 import { profileNames } from '../../model/profile.ts';
@@ -31,6 +32,7 @@ import {
   matching,
   named,
   oneOf,
+  open,
   optional,
   someOf,
   words,
@@ -38,6 +40,7 @@ import {
 import { suites } from '../../properties/questions/index.ts';
 import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
 import { schemaFile } from './file.ts';
+import { incident, incidentDetails, type Stored } from './incidents.ts';
 import { scenario } from './words.ts';
 
 const digest = described('Of the state after the last step.', matching('^[0-9a-f]{12}$'));
@@ -52,17 +55,18 @@ const timeline = named(
   listOf(closed<Delta>({ changed: listOf(row), gone: listOf(words) }), undefined, 1),
 );
 
-const promises = named(
-  'promises',
-  listOf(
-    closed<Broken>({
-      property: words,
-      kind: words,
-      message: words,
-      index: described('Of the command, from 0; -1 for a law.', integer({ minimum: -1 })),
-    }),
-  ),
+const broken = named(
+  'broken',
+  closed<Broken>({
+    property: words,
+    kind: words,
+    message: words,
+    index: described('Of the command, from 0; -1 for a law.', integer({ minimum: -1 })),
+    ...incidentDetails,
+  }),
 );
+const promises = named('promises', listOf(broken));
+const incidents = optional(listOf(open<Pick<StepIncident, Stored | 'index'>>({ ...incident, index: count })));
 
 const conduct = named(
   'conduct',
@@ -89,6 +93,8 @@ const symptom = closed<Symptom>({
   kind,
   run: described('In which run it was found; 0 for a law.', count),
   source: optional('The source that has made the scenario of that run.', words),
+  incident: optional('What a check inside only one build has reported, where that is the symptom.', broken),
+  baseLacksPoint: optional('The incident needs a pause at a point which the base does not have.', exactly(true)),
   breaks: described('Promises that only the target breaks.', promises),
   fixes: described('Promises that only the base breaks.', promises),
   aspects: described('What differs in its first moment and before.', listOf(words)),
@@ -144,6 +150,7 @@ const comparison = closed<ComparisonDocument>({
   changes: described('The worst first.', listOf(change)),
   accepted: described('The accepted changes that hold.', acceptances),
   code: optional('Where the code of two frontends differs.', codeChange),
+  cycles: optional('Cycles in the order of locks that only the target has shown.', promises),
   remarks: listOf(words),
 });
 
@@ -165,7 +172,7 @@ const base = closed<BaseDocument>({
     suites: listOf(oneOf(suites)),
     brokenLaws: optional(promises),
     code: optional('Digests of the methods and lines of a frontend.', code),
-    runs: listOf(closed<RecordedRun>({ scenario, timeline, broken: promises }), undefined, 1),
+    runs: listOf(closed<RecordedRun>({ scenario, timeline, broken: promises, incidents }), undefined, 1),
   }),
 });
 

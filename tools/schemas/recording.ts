@@ -1,5 +1,15 @@
-import type { BackendView, DiskView, PartitionView, Sighting, TabletView, TableView } from '../../adapters/adapter.ts';
-import { lawNames, storedCapabilities } from '../../adapters/adapter.ts';
+import {
+  type BackendView,
+  checks,
+  type DiskView,
+  type Incident,
+  lawNames,
+  type PartitionView,
+  type Sighting,
+  storedCapabilities,
+  type TabletView,
+  type TableView,
+} from '../../adapters/adapter.ts';
 import type * as Format from '../../fixtures/runs/format.ts';
 import { medium } from '../../model/commands/members.ts';
 import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
@@ -38,6 +48,7 @@ import { clusterSnapshotJobsView, clusterSnapshotsView } from '../../model/views
 import type { View } from '../../model/views/view.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { schemaFile } from './file.ts';
+import { incident, type Stored } from './incidents.ts';
 import { command, topology } from './words.ts';
 
 const index = between(0, 10_000_000);
@@ -237,6 +248,13 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
     'What a client saw: what has changed since the last observation.',
     open<Format.SeenLine>({ seen, run }),
   ),
+  inspected: described(
+    'What the checks inside a stepped frontend have found after a command.',
+    open<Format.InspectedLine>({
+      inspected: open({ checked: listOf(oneOf(checks)), incidents: listOf(open<Pick<Incident, Stored>>(incident)) }),
+      run,
+    }),
+  ),
   broke: described('The conversation broke off.', open<Format.BrokenLine>({ broke, run })),
   sql: described(
     'A statement and its answer. Sessions that were recorded by hand consist of these lines only.',
@@ -272,6 +290,6 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
 export const recordingSchema = schemaFile(
   'recording',
   'Recording',
-  'One line of a recorded run. A line is of the kind that its own key names: kind, capabilities, law, topology, command, seen, broke, sql, ctl, phase or end.',
+  'One line of a recorded run. A line is of the kind that its own key names: kind, capabilities, law, topology, command, seen, inspected, broke, sql, ctl, phase or end.',
   either(...Object.entries(lines).map(([key, line]) => named(key, line))),
 );

@@ -25,9 +25,9 @@ function severityOf({ breaks, fixes }: Symptom): Change['severity'] {
   return fixes.length > 0 ? 'fix' : 'change';
 }
 
-/** A promise says more about a cause than a mere difference does. */
+/** A promise says more about a cause than a mere difference does, and an incident names it. */
 function clarityOf(symptom: Symptom): number {
-  return ['violation', 'fix', 'change'].indexOf(severityOf(symptom));
+  return 2 * ['violation', 'fix', 'change'].indexOf(severityOf(symptom)) + Number(symptom.incident === undefined);
 }
 
 function stepsOf({ example }: Symptom): number {
@@ -35,7 +35,8 @@ function stepsOf({ example }: Symptom): number {
 }
 
 /** How far from a client the change lies. */
-function depthOf({ symptoms: [{ example }] }: Change): number {
+function depthOf({ symptoms: [{ example, incident }] }: Change): number {
+  if (incident !== undefined) return -1;
   return comparedSubjects.indexOf(example?.differences[0]?.subject ?? 'listing');
 }
 

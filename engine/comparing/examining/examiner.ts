@@ -11,6 +11,7 @@ import type { Trace } from '../traces/trace.ts';
 import { endingWith, followedBy, lastWait } from '../traces/waits.ts';
 import type { Both, Broken, Symptom } from '../types.ts';
 import { exampleOf, withEnding } from './example.ts';
+import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
 import { breaking, brokenOnlyBy, brokenUnder, isAmong, opposite, type Side } from './promises.ts';
 import { isWithinBase, schedulesFor } from './schedules.ts';
 import { type Budget, shrunk, usesOnly } from './shrink.ts';
@@ -44,6 +45,8 @@ export interface Examiner {
   symptomOf(run: Run, found: Divergence): Promise<Symptom | undefined>;
   /** Undefined if the other build can break it too. */
   accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined>;
+  /** Undefined if the other build may have the same bug. */
+  incidentOf(suspicion: Suspicion): Promise<Upheld | undefined>;
 }
 
 /** How many schedules are tried before shrinking, after it, and for a promise. */
@@ -100,6 +103,10 @@ export class LiveExaminer implements Examiner {
     const symptom = await this.#told(run, scenario, found, isChange ? found.step - 1 : 0);
     if (!isAmong(side === 'target' ? symptom.breaks : symptom.fixes, promise)) return undefined;
     return { symptom, after: isChange ? 'change' : found === undefined ? 'nothing' : 'choice' };
+  }
+
+  incidentOf(suspicion: Suspicion): Promise<Upheld | undefined> {
+    return examined(this.#pair, this.#budget, suspicion);
   }
 
   /** Without some of its commands, a scenario may need longer to come to the same point. */
@@ -173,6 +180,7 @@ export function recordedExaminer(target: Build): Examiner {
     narrowed: async (found) => found,
     isTie: (found) => isTie(found, false),
     covers: () => true,
+    incidentOf: async (suspicion) => asRecorded(suspicion),
     symptomOf: async (run, found) => told(run, found.scenario, found),
     accusationOf: async (run, _, promise) => {
       const scenario = cutAfter(run.scenario, promise.index);

@@ -1,9 +1,10 @@
 import { findingKey } from '../../running/findings.ts';
 import { aspectOf, isGauge } from '../traces/differences.ts';
-import { type Divergence, divergenceOf } from '../traces/divergence.ts';
+import { type Divergence, divergenceOf, stepsBeforePause } from '../traces/divergence.ts';
 import { identicalLooks } from '../traces/trace.ts';
 import type { Acceptance, Broken, Symptom } from '../types.ts';
 import type { Accusation, Examiner, Run } from './examiner.ts';
+import { IncidentFindings } from './incidentFindings.ts';
 import { brokenOnlyBy, opposite, type Side } from './promises.ts';
 
 /** So often a promise is followed up in vain, before it counts as one that both builds can break. */
@@ -14,6 +15,7 @@ const promisesOf = { base: 'fixes', target: 'breaks' } as const;
 /** What the runs of a comparison have shown so far. */
 export class Findings {
   readonly counts = { runs: 0, commands: 0, compared: 0, cosmetic: 0, freeChoices: 0 };
+  readonly incidents: IncidentFindings;
   readonly #examiner: Examiner;
   readonly #accepted: readonly Acceptance[];
   readonly #symptoms: Symptom[] = [];
@@ -26,18 +28,24 @@ export class Findings {
   constructor(examiner: Examiner, accepted: readonly Acceptance[]) {
     this.#examiner = examiner;
     this.#accepted = accepted;
+    this.incidents = new IncidentFindings(examiner);
   }
 
   /** All that stand and are not accepted. */
   get symptoms(): readonly Symptom[] {
     const upheld = this.#accusations.filter(({ after, side, property }) => this.#mayCount(after, side, property));
-    return [...this.#symptoms, ...upheld.map(({ symptom }) => symptom)];
+    return [...this.incidents.symptoms, ...this.#symptoms, ...upheld.map(({ symptom }) => symptom)];
   }
 
   /** Looks into all that differs in a run. */
   async add(run: Run): Promise<void> {
     const first = divergenceOf(run.scenario, run);
     this.#count(run, first);
+    await this.incidents.add(run);
+    if (first !== undefined && this.incidents.explains(run, first.step)) {
+      this.counts.compared += first.step;
+      return;
+    }
     if (first !== undefined) await this.#examiner.expectRepeatable(run, first.scenario);
     const kinds = await this.#followDifferences(run, first);
     const after = kinds.length > 0 ? 'change' : first === undefined ? 'nothing' : 'choice';
@@ -49,7 +57,11 @@ export class Findings {
   #count(run: Run, first: Divergence | undefined): void {
     this.counts.runs += 1;
     this.counts.commands += run.target.steps;
-    if (first === undefined && identicalLooks(run) < run.base.looks.length) this.counts.cosmetic += 1;
+    if (
+      first === undefined &&
+      identicalLooks(run) < Math.min(run.base.looks.length, stepsBeforePause(run.scenario) + 1)
+    )
+      this.counts.cosmetic += 1;
     for (const side of ['base', 'target'] as const)
       for (const { property } of run[side].broken) this.#failed[side].add(property);
   }
@@ -65,7 +77,7 @@ export class Findings {
       !isGauge(found.differences[0]) ||
       (kinds.length === 0 && found.differences[0].subject !== 'listing')
     ) {
-      this.counts.compared += Math.min(run.target.steps, coarse?.step ?? run.target.steps);
+      this.counts.compared += Math.min(run.target.steps, coarse?.step ?? stepsBeforePause(run.scenario));
       return kinds;
     }
     const next = divergenceOf(run.scenario, run, [...found.ignored, aspectOf(found.differences[0])]);

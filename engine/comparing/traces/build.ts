@@ -1,6 +1,7 @@
 import { type Adapter, type Hits, TargetError } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { incidentProperties } from '../../../properties/incidents.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import { type ExecutionOrder, execute, type Schedule } from './execute.ts';
 import { type Trace, traceOf } from './trace.ts';
@@ -36,6 +37,11 @@ export class Build {
   /** Runs a scenario, and notes the promises that it breaks. */
   judge(scenario: Scenario, schedule?: Schedule): Promise<Trace> {
     return this.#trace({ scenario, checked: this.#checked, schedule });
+  }
+
+  /** Runs a scenario, and notes only its incidents. */
+  inspect(scenario: Scenario, schedule?: Schedule): Promise<Trace> {
+    return this.#trace({ scenario, checked: incidentProperties.map(({ id }) => id), schedule });
   }
 
   /** The same as `judge`, and tells what has run of its code if it has probes. */

@@ -25,7 +25,7 @@ export function divergenceOf(
   ignored: readonly string[] = [],
 ): Divergence | undefined {
   const passed = new Set<string>();
-  const steps = Math.min(scenario.commands.length, Math.max(traces.base.steps, traces.target.steps));
+  const steps = Math.min(stepsBeforePause(scenario), Math.max(traces.base.steps, traces.target.steps));
   for (let step = identicalLooks(traces); step <= steps; step += 1) {
     const states = statesAt(traces, step);
     const all = differencesOf(states);
@@ -45,4 +45,10 @@ export function divergenceOf(
 /** The states of both builds after so many commands. */
 export function statesAt({ base, target }: Both<Trace>, step: number): Both<State> {
   return { base: base.at(step), target: target.at(step) };
+}
+
+/** From a pause on, the threads of two builds may interleave differently, so only their incidents are compared. */
+export function stepsBeforePause({ commands }: Scenario): number {
+  const index = commands.findIndex((command) => command.do === 'pause');
+  return index < 0 ? commands.length : index;
 }

@@ -13,6 +13,7 @@ import { seeded } from '../../scenarios/seeded.ts';
 import { isUnfollowedSetting } from '../../scenarios/swarm/settled.ts';
 import { tolerate } from '../../tolerating/tolerate.ts';
 import type { Broken } from '../types.ts';
+import { stepsBeforePause } from './divergence.ts';
 import type { Look } from './trace.ts';
 
 /** Another way to take the free choices, from the command with this index on. */
@@ -62,17 +63,18 @@ export async function execute(adapter: Adapter | RemoteAdapter, order: Execution
     looks.push(...(looks.length === 0 ? [{ seen: before }] : []), { seen, after: { command, outcome } });
     return undefined;
   };
+  const compared = stepsBeforePause(order.scenario);
   const measured: Hits[] = [];
   const details: Details[] = [];
   const used = order.isMeasured === true ? probed(adapter, (hits) => measured.push(hits)) : adapter;
   const scenario = schedule === undefined ? order.scenario : withOtherChoices(order.scenario, schedule);
   if (used.mode === 'sync') runSync(used, scenario, judge, onStep);
   else {
-    const watched = detailed(rescheduled(used, schedule), (each) => details.push(each));
+    const watched = detailed(rescheduled(used, schedule), compared, details);
     await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
   }
   const broken = judge.failures
-    .filter((failure) => checkOf(failure) === undefined)
+    .filter((failure) => checkOf(failure) === undefined && failure.index < compared)
     .filter((failure) => tolerate(options, failure) === undefined && isUnderProfile(looks.slice(0, failure.index + 1)))
     .map(({ property, kind, message, index }) => ({ property, kind, message, index }));
   return {
@@ -126,14 +128,14 @@ function rescheduled(adapter: AsyncAdapter, schedule: Schedule | undefined): Asy
   return { ...adapter, open };
 }
 
-/** Reads the details with each observation, where there are any. */
-function detailed(adapter: AsyncAdapter, onDetails: (details: Details) => void): AsyncAdapter {
+/** Adds the details of the start and of so many steps to a list, where there are any. */
+function detailed(adapter: AsyncAdapter, steps: number, details: Details[]): AsyncAdapter {
   if (adapter.stepping === undefined) return adapter;
   const open: AsyncAdapter['open'] = async (...given) => {
     const session = await adapter.open(...given);
     const observe = async () => {
       const seen = await session.observe();
-      if (session.details !== undefined) onDetails(await session.details());
+      if (session.details !== undefined && details.length <= steps) details.push(await session.details());
       return seen;
     };
     return { ...session, observe };

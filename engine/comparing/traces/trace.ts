@@ -57,9 +57,9 @@ export function traceOf(
 }
 
 /** The trace that was recorded. */
-export function recordedTrace({ timeline, broken }: RecordedRun): Trace {
+export function recordedTrace({ timeline, broken, incidents = [] }: RecordedRun): Trace {
   const states = statesOf(timeline);
-  return { steps: states.length - 1, broken, incidents: [], looks: [], at: (step) => states[step] ?? new Map() };
+  return { steps: states.length - 1, broken, incidents, looks: [], at: (step) => states[step] ?? new Map() };
 }
 
 /** The start and the first steps of a trace, as plain JSON. */

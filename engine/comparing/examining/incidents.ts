@@ -1,0 +1,142 @@
+import type { Scenario } from '../../../model/scenario.ts';
+import { blocksForGood, failureOf, type StepIncident } from '../../running/checker/incidents.ts';
+import { findingKey } from '../../running/findings.ts';
+import { cutAfter } from '../../scenarios/edits.ts';
+import { aspectOf } from '../traces/differences.ts';
+import { stepsBeforePause } from '../traces/divergence.ts';
+import { holdingEach, likelyMethods, movedPauses, refusedPauses } from '../traces/otherPauses.ts';
+import type { Pair } from '../traces/pair.ts';
+import type { Trace } from '../traces/trace.ts';
+import { followedBy } from '../traces/waits.ts';
+import type { Both, Example, Symptom } from '../types.ts';
+import { covers, distinct, hasCounterpart, shownOnlyBy, stepsAlike } from './counterparts.ts';
+import { exampleOf, withEnding } from './example.ts';
+import { opposite, type Side } from './promises.ts';
+import { schedulesFor } from './schedules.ts';
+import { type Budget, shrunk } from './shrink.ts';
+
+/** How many other schedules are tried before shrinking, after it, and after it under a pause. */
+const schedules = { first: 2, last: 20, paused: 7 };
+
+/** If both builds have a bug, less than one in a hundred examinations sees it so often on one of them and never on the other. */
+const RECURRENCES = 7;
+
+/** An incident that only one build shows in a scenario. */
+export interface Suspicion {
+  readonly side: Side;
+  readonly incident: StepIncident;
+  readonly scenario: Scenario;
+  readonly traces: Both<Trace>;
+}
+
+/** One that has stood its examination. */
+export interface Upheld {
+  readonly symptom: Omit<Symptom, 'run'>;
+  /** All that only this build shows in the example. */
+  readonly incidents: readonly StepIncident[];
+  /** It is more than luck, so it counts even if the other build shows the same kind in other scenarios. */
+  readonly isUsual: boolean;
+}
+
+/** Shrinks the scenario of an incident, and tries to make the other build show it. Undefined if that may have the same bug. */
+export async function examined(pair: Pair, budget: Budget, given: Suspicion): Promise<Upheld | undefined> {
+  const show = (candidate: Scenario) => shownIn(pair, given, candidate);
+  const met = await show(cutAfter(given.scenario, given.incident.index));
+  if (met === undefined || (await recurrences(pair, met, schedules.first)) === undefined) return undefined;
+  const best = await show((await shrunk(met, show, budget)).scenario);
+  if (best === undefined) return undefined;
+  const { scenario, incident, traces } = best;
+  const chances = await otherChances(pair, best);
+  if (chances.some((trace) => isSharedBy(trace, best))) return undefined;
+  const times = await recurrences(pair, best, isPaused(scenario) ? schedules.paused : schedules.last);
+  if (times === undefined) return undefined;
+  // A race needs its schedule. Anything else that seldom recurs may follow from a free choice at which the builds have parted.
+  const isFair = isPaused(scenario) || stepsAlike(scenario, traces) >= incident.index;
+  if (times < RECURRENCES && (incident.isHarmless === true || !isFair)) return undefined;
+  const isUnmatched = chances.every((trace) => refusedPauses(trace).length > 0);
+  if (isUnmatched && best.side === 'base') return undefined;
+  return { ...told(best, await exampleFor(pair, best), isUnmatched), isUsual: times >= RECURRENCES };
+}
+
+/** The same where the base cannot be run again. */
+export function asRecorded(suspicion: Suspicion): Upheld {
+  const { incident, traces } = suspicion;
+  const scenario = cutAfter(suspicion.scenario, incident.index);
+  return {
+    ...told({ ...suspicion, scenario }, exampleOf(scenario, scenario, traces, []), false),
+    isUsual: stepsAlike(scenario, traces) > incident.index,
+  };
+}
+
+async function shownIn(pair: Pair, { side, incident }: Suspicion, scenario: Scenario): Promise<Suspicion | undefined> {
+  const traces = await pair.both((build) => build.inspect(scenario));
+  const again = shownOnlyBy(side, scenario, traces).find((each) => covers(each, incident));
+  return again && { side, incident: again, scenario: cutAfter(scenario, again.index), traces };
+}
+
+/** Under how many other schedules it shows again, up to enough of them; undefined if the other build shows it under any. */
+async function recurrences(pair: Pair, suspicion: Suspicion, most: number): Promise<number | undefined> {
+  const { side, incident, scenario } = suspicion;
+  let times = 0;
+  for (const schedule of pair.base.hasSchedulesFor(scenario) ? schedulesFor(0, most) : []) {
+    const traces = await pair.both((build) => build.inspect(scenario, schedule));
+    if (isSharedBy(traces[opposite[side]], suspicion, traces[side])) return undefined;
+    if (traces[side].incidents.some((each) => covers(each, incident))) times += 1;
+    if (times === RECURRENCES) break;
+  }
+  return times;
+}
+
+/** What the other build does with a little more time, and with pauses that may suit it better. */
+async function otherChances(pair: Pair, { side, incident, scenario, traces }: Suspicion): Promise<readonly Trace[]> {
+  const other = pair[opposite[side]];
+  const patient = followedBy(scenario, [{ do: 'advance', seconds: pair.settlingSeconds }]);
+  const refused = refusedPauses(traces[opposite[side]]);
+  const moved =
+    refused.length === 0 ? [] : movedPauses(patient, refused, await likelyMethods(incident, pair[side], other));
+  const chances: Trace[] = [];
+  for (const each of [patient, ...(isPaused(scenario) ? [holdingEach(patient)] : []), ...moved])
+    chances.push(await other.inspect(each));
+  return chances;
+}
+
+/** @param beside what the suspected build has done under the same schedule. */
+function isSharedBy(other: Trace, { side, incident, traces }: Suspicion, beside?: Trace): boolean {
+  return hasCounterpart(incident, [...traces[side].incidents, ...(beside?.incidents ?? [])], distinct(other.incidents));
+}
+
+function isPaused(scenario: Scenario): boolean {
+  return stepsBeforePause(scenario) < scenario.commands.length;
+}
+
+/** The kit frees a lock that would stay taken, so what follows on such an incident is not what a cluster would do. */
+async function exampleFor(pair: Pair, { scenario, incident, traces }: Suspicion): Promise<Example> {
+  if (blocksForGood(incident) || Math.min(traces.base.steps, traces.target.steps) < scenario.commands.length)
+    return exampleOf(scenario, scenario, traces, []);
+  const whole = withEnding(pair, scenario);
+  return exampleOf(scenario, whole, await pair.both((build) => build.inspect(whole)), []);
+}
+
+/** @param isUnmatched the base could not be held anywhere, so nobody knows whether it keeps the promise. */
+function told(
+  { side, incident, scenario, traces }: Suspicion,
+  example: Example,
+  isUnmatched: boolean,
+): Omit<Upheld, 'isUsual'> {
+  const others = shownOnlyBy(side, scenario, traces).filter(
+    (each) => each.index <= incident.index && !covers(each, incident),
+  );
+  const incidents = [incident, ...others];
+  const broken = isUnmatched ? [] : incidents.filter(({ isHarmless }) => !isHarmless).map(failureOf);
+  const kind = findingKey(failureOf(incident));
+  const symptom = {
+    kind,
+    incident: failureOf(incident),
+    ...(isUnmatched && { baseLacksPoint: true as const }),
+    breaks: side === 'target' ? broken : [],
+    fixes: side === 'base' ? broken : [],
+    aspects: [...new Set([kind, ...example.differences.map(aspectOf)])],
+    example,
+  };
+  return { symptom, incidents };
+}

@@ -1,0 +1,107 @@
+import { describe, expect, test } from 'vitest';
+import type { Adapter, Incident } from '../../adapters/adapter.ts';
+import { inspectedAdapter, lockCycle, nullPointer, type Reporting, upon } from '../../adapters/testing/inspected.ts';
+import { plainCluster } from '../../model/plainCluster.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
+import { incidentProperties } from '../../properties/incidents.ts';
+import { shrinkingInSteps } from '../shrinking/candidates/stepped.ts';
+import { changesOf } from './examining/causes.ts';
+import { LiveExaminer } from './examining/examiner.ts';
+import { Findings } from './examining/findings.ts';
+import { Build, compareBuilds, recordBase } from './index.ts';
+import { Pair } from './traces/pair.ts';
+
+const profile = profiles['documented-3.4'];
+const wait: Command = { do: 'advance', seconds: 1 };
+const election: Command = { do: 'changeLeader' };
+const heal: Command = { do: 'heal' };
+const sound: Reporting = () => [];
+const throwing = upon('changeLeader', nullPointer);
+const renamed = { ...nullPointer, kind: 'NullPointerException in Reports.compare' };
+const harmless: Incident = { check: 'follower', kind: 'Replica.size differs', message: 'sizes', isHarmless: true };
+const under =
+  (wanted: number, report: Reporting): Reporting =>
+  (moment) =>
+    moment.schedule === wanted ? report(moment) : [];
+
+/** The severities of what these scenarios show. */
+async function severities(base: Adapter, target: Adapter, ...scenarios: Command[][]): Promise<string[]> {
+  const pair = new Pair(new Build(base, profile, incidentProperties), new Build(target, profile, incidentProperties));
+  const budget = { strategy: shrinkingInSteps, executions: 20, endMs: Number.POSITIVE_INFINITY };
+  const findings = new Findings(new LiveExaminer(pair, budget), []);
+  for (const commands of scenarios) {
+    const scenario = { profile: profile.name, suite: 'replication', topology: plainCluster(3), commands, choices: [] };
+    await findings.add({ number: 1, scenario, ...(await pair.both((build) => build.judge(scenario))) });
+  }
+  return changesOf(findings.symptoms).map(({ severity }) => severity);
+}
+
+test.each<[string, Reporting, Reporting, string[]]>([
+  ['only the target', sound, throwing, ['violation']],
+  ['only the base', throwing, sound, ['fix']],
+  ['both', throwing, throwing, []],
+  ['both, in a renamed method', upon('changeLeader', renamed), throwing, []],
+  [
+    'the target, beside one that both have',
+    upon('changeLeader', renamed),
+    upon('changeLeader', renamed, nullPointer),
+    ['violation'],
+  ],
+  ['the base under another schedule', under(5, throwing), throwing, []],
+  ['the base a moment later', (now) => (now.earlier.includes(election) ? [nullPointer] : []), throwing, []],
+  ['the target, and the base in another scenario', upon('heal', nullPointer), throwing, ['violation']],
+  ['the target by luck', sound, under(0, throwing), ['violation']],
+  ['the target by luck, and the base in another scenario', upon('heal', nullPointer), under(0, throwing), []],
+  ['the target, if it is harmless', upon('heal', harmless), upon('changeLeader', harmless), ['change']],
+  ['the target by luck, if it is harmless', sound, under(0, upon('changeLeader', harmless)), []],
+])('an incident of %s', async (_, base, target, expected) => {
+  expect(await severities(inspectedAdapter(base), inspectedAdapter(target), [wait, election], [heal])).toEqual(
+    expected,
+  );
+});
+
+describe('under a pause', () => {
+  const pause: Command = { do: 'pause', method: 'Reports.compare', before: 'List.get', seconds: 1 };
+
+  /** A build that can be held in one method, and may then show an incident, under its usual schedule only. */
+  function heldIn(method: string, ...incidents: Incident[]): Adapter {
+    const holds = (command: Command): boolean => command.do === 'pause' && command.method === method;
+    return inspectedAdapter(
+      under(0, ({ earlier }) => (earlier.some(holds) ? incidents : [])),
+      ({ command }) =>
+        command.do === 'pause' && !holds(command) ? { kind: 'refused', message: 'no point' } : undefined,
+    );
+  }
+
+  test.each<[string, Adapter, Incident, string[]]>([
+    ['a race need not recur', heldIn('Reports.compare'), renamed, ['violation']],
+    ['a race that has moved is not new', heldIn('ReportHandler.sync', nullPointer), renamed, []],
+    ['the base is held where the code was before', heldIn('ReportHandler.sync'), renamed, ['violation']],
+    ['a base that cannot be held proves no violation', heldIn('Other.method'), renamed, ['change']],
+    ['neither answers nor harmless incidents are compared', heldIn('Other.method'), harmless, []],
+  ])('%s', async (_, base, incident, expected) => {
+    expect(await severities(base, heldIn('Reports.compare', incident), [pause, wait])).toEqual(expected);
+  });
+});
+
+describe.each(['running', 'recorded'])('against a %s base', (how) => {
+  async function compare(ofBase: Reporting, ofTarget: Reporting) {
+    const [options, adapter] = [{ suites: ['replication'], runs: 2, length: 12 } as const, inspectedAdapter(ofBase)];
+    const base = how === 'running' ? adapter : await recordBase(adapter, options);
+    return compareBuilds({ ...options, base, target: inspectedAdapter(ofTarget) });
+  }
+
+  test('a new incident is one violation, with its stacks', async () => {
+    expect(await compare(sound, upon('advance', nullPointer))).toMatchObject({
+      verdict: 'violates',
+      changes: [{ symptoms: [{ incident: { property: 'EX-1', stacks: nullPointer.stacks } }] }],
+    });
+  });
+
+  test('an old one is none, and a new cycle is a remark', async () => {
+    const result = await compare(upon('advance', nullPointer), upon('advance', nullPointer, lockCycle));
+    expect(result).toMatchObject({ verdict: 'unchanged', cycles: [{ stacks: lockCycle.stacks }] });
+    expect(result.remarks.join()).toContain(lockCycle.kind);
+  });
+});
