@@ -26,6 +26,8 @@ export interface SourceLine {
   readonly digest: number;
   /** The indices, in its method, of the lines that it jumps to. */
   readonly targets: readonly number[];
+  /** What a pause calls it: by the last call that it makes. Absent if it makes none. */
+  readonly call?: string;
   /** Is hit when it begins. */
   readonly probe: number;
   /** A probe for each outcome of each of its conditional jumps. */

@@ -1,3 +1,5 @@
+import type { Point } from '../../model/commands/pause.ts';
+
 /** What a system that is watched from inside is checked for. None of it needs a model, so it holds whatever the commands were. */
 export const checks = ['exception', 'leak', 'upgrade', 'deadlock', 'cycle', 'follower', 'image', 'restore'] as const;
 export type Check = (typeof checks)[number];
@@ -10,6 +12,12 @@ export interface Stack {
   readonly frames: readonly string[];
 }
 
+/** A point of the code, and the step in which a scenario has reached it: from 1, or 0 for the setup. */
+export interface Aim {
+  readonly point: Point;
+  readonly step: number;
+}
+
 /** Something that a check has found. Its texts are untrusted. */
 export interface Incident {
   readonly check: Check;
@@ -19,6 +27,8 @@ export interface Incident {
   readonly stacks?: readonly Stack[];
   /** What tells the causes of this kind apart. A known deviation can ask for them. */
   readonly facts?: Readonly<Record<string, string | boolean>>;
+  /** For a cycle: where each of its threads would have to be held, to make it hang. */
+  readonly aims?: readonly Aim[];
   /** Sound builds show it too. It fails no property, and counts only where one of two builds lacks it. */
   readonly isHarmless?: true;
 }

@@ -105,6 +105,8 @@ export interface Observation {
    * last one shows the same moment as this observation.
    */
   readonly parts?: readonly Observation[];
+  /** The views could not be read, since a thread is held or hangs with its locks. They are those of an earlier moment. */
+  readonly isStale?: true;
   /** It ends a part of a wait that goes on. */
   readonly isInterim?: true;
   /** What is seen of a shared-data cluster; everything above but the time is empty then. */

@@ -127,6 +127,7 @@ const sourceLine = closed<SourceLine>({
   number: count,
   digest: count,
   targets: listOf(count),
+  call: optional(words),
   probe: count,
   branches: listOf(count),
 });

@@ -184,6 +184,7 @@ const seen = open<Omit<Format.Seen, 'inHand'>>({
   load: optional(open({ HDD: rowsOf(loadView), SSD: rowsOf(loadView) })),
   witnessed: optional(listOf(sighting)),
   sharedData: optional(sharedData),
+  isStale: optional('The views could not be read, since a thread was held with its locks.', exactly(true)),
   interim: optional(
     'What was seen within a wait, each since the one before. The members beside this list are then since the last of them.',
     listOf(ref<Format.Seen>('#/$defs/seen/properties/seen')),

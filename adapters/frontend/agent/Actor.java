@@ -37,11 +37,34 @@ final class Actor extends Timer {
     boolean isInAgent;
     /** It works on a copy of the catalog, so its exceptions and locks are not the leader's. */
     boolean isUnwatched;
+    /** It reads views for an observation. */
+    boolean isObserver;
+    /** Its locks, in the order in which it took them. */
+    final List<Claim> held = new ArrayList<>(0);
+    /** The lock that it is about to get, or waits for. */
+    Claim wanted;
 
     Actor(String name, Thread thread) {
         super(name);
         this.thread = thread;
         state = thread;
+    }
+
+    boolean isStatement() {
+        return task == null && name.equals("statement");
+    }
+
+    /** It has a thread of its own, so there is only one of it. */
+    boolean isDaemon() {
+        return task == null && !isStatement();
+    }
+
+    /** Its piece of work, as reports say it. */
+    String title() {
+        if (isDaemon()) {
+            return "a round of " + Frames.simpleName(thread.getClass().getName());
+        }
+        return isStatement() ? "a statement" : "a task or call";
     }
 
     @Override

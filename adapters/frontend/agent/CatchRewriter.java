@@ -6,20 +6,27 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 
-/** Begins each `catch` with {@link Unwinding#check}. Otherwise a loop would go on at a reset, or end the JVM. */
+/**
+ * Begins each `catch` with {@link Unwinding#check}. Otherwise a loop would go on at a reset, or end the JVM.
+ * One that takes whatever comes also shows that to {@link Exceptions}.
+ */
 final class CatchRewriter extends MethodVisitor implements Opcodes {
     private final MethodVisitor next;
+    private final String owner;
     /** Only the code of a method with handlers is collected. They come before its instructions. */
     private MethodNode code;
 
-    CatchRewriter(MethodVisitor next) {
+    CatchRewriter(MethodVisitor next, String owner) {
         super(ASM9, next);
         this.next = next;
+        this.owner = owner;
     }
 
     @Override
@@ -54,10 +61,22 @@ final class CatchRewriter extends MethodVisitor implements Opcodes {
                 while (first.getOpcode() < 0) {
                     first = first.getNext();
                 }
-                MethodInsnNode check = new MethodInsnNode(INVOKESTATIC, "tabletproof/Unwinding", "check", "()V", false);
-                code.instructions.insertBefore(first, check);
+                code.instructions.insertBefore(first, checksFor(block.type));
             }
         }
+    }
+
+    private InsnList checksFor(String caught) {
+        InsnList checks = new InsnList();
+        if (Hooks.mayCatchReset(owner)) {
+            checks.add(new MethodInsnNode(INVOKESTATIC, "tabletproof/Unwinding", "check", "()V", false));
+        }
+        if (Exceptions.isCatchAll(caught)) {
+            checks.add(new InsnNode(DUP));
+            String descriptor = "(Ljava/lang/Throwable;)V";
+            checks.add(new MethodInsnNode(INVOKESTATIC, "tabletproof/Exceptions", "caught", descriptor, false));
+        }
+        return checks;
     }
 
     /** Compilers make a `catch` of a try with resources, which closes them or throws at once. It is meant as a `finally`. */

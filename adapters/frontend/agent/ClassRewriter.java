@@ -41,7 +41,8 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
         int kept = isOwn ? access & ~ACC_SYNCHRONIZED : access;
         MethodVisitor next = super.visitMethod(kept, name, descriptor, signature, thrown);
         MethodVisitor rewriter = new CallRewriter(new MethodRewriter(next, type, access, name, descriptor), type);
-        return Hooks.mayCatchReset(type) ? new CatchRewriter(rewriter) : rewriter;
+        rewriter = isOwn ? new LockRewriter(rewriter, type, name) : rewriter;
+        return Hooks.mayCatchReset(type) || Hooks.swallows(type) ? new CatchRewriter(rewriter, type) : rewriter;
     }
 
     @Override

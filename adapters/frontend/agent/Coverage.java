@@ -14,6 +14,8 @@ public final class Coverage {
 
     private static int reserved;
     private static long turn;
+    /** The probe of a pause. It stays on the slow path, so that a pause costs the others nothing. */
+    private static int watched = -1;
 
     private static final class Range {
         final String type;
@@ -69,9 +71,29 @@ public final class Coverage {
     /** A static initialiser runs in whichever scenario comes first, and a frontend that is cut off is dead. */
     private static void note(int id) {
         if (Scheduler.isMyTurn() && Heap.classInInitialiser() == null && !Network.isCut()) {
-            IS_HIT[id] = true;
-            FIRST_TURN[id] = turn;
+            IS_HIT[id] = id != watched;
+            FIRST_TURN[id] = FIRST_TURN[id] > 0 ? FIRST_TURN[id] : turn;
+            if (id == watched) {
+                Pauses.arrive(Scheduler.running());
+            }
         }
+    }
+
+    /** Each hit of this probe goes to {@link Pauses}; of none with -1. */
+    static void watch(int id) {
+        watched = id;
+        if (id >= 0) {
+            IS_HIT[id] = false;
+        }
+    }
+
+    /** The first probe of a class that is loaded. */
+    static synchronized int firstOf(String type) {
+        return RANGES.stream().filter(range -> range.type.equals(type)).findFirst().get().first;
+    }
+
+    static long turn() {
+        return turn;
     }
 
     /** The kit counts the frontend's turns too, and knows to which step each belongs. */
@@ -81,6 +103,7 @@ public final class Coverage {
 
     static void forget() {
         Arrays.fill(IS_HIT, false);
+        Arrays.fill(FIRST_TURN, 0, reserved, 0);
     }
 
     /** A line for each class: its name, then for each hit the probe's number in the class and the turn. */
@@ -89,7 +112,7 @@ public final class Coverage {
         for (Range range : RANGES) {
             text.append(range.type);
             for (int nth = 0; nth < range.count; nth++) {
-                if (IS_HIT[range.first + nth]) {
+                if (FIRST_TURN[range.first + nth] > 0) {
                     text.append('\t').append(nth).append('\t').append(FIRST_TURN[range.first + nth]);
                 }
             }

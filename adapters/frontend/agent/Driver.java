@@ -14,7 +14,7 @@ import sun.nio.ch.IOUtil;
 /** The line to the kit. The two sides speak in turn; stepping/frames.ts describes the frames. */
 final class Driver {
     /** By their numbers on the line. */
-    enum Kind { TURN, CALL, REPLY, REFUSAL, ORDER, STATEMENT, FAILURE }
+    enum Kind { TURN, CALL, REPLY, REFUSAL, ORDER, STATEMENT, FAILURE, NOTICE }
 
     private static final Kind[] KINDS = Kind.values();
     private static final int HEAD_BYTES = 9;
@@ -61,6 +61,7 @@ final class Driver {
         final boolean wasInterrupted = Thread.interrupted();
         Watchdog.pause();
         try {
+            Notices.flush();
             send(Kind.TURN, 0, ByteBuffer.allocate(Long.BYTES).putLong(Clock.millis()).array());
             flush();
             for (Kind kind = null; kind != Kind.TURN; ) {

@@ -64,6 +64,9 @@ final class Hooks {
         on(BRPC, "doTransport(", Brpc.class, "transport");
         on(OWN + "qe/ConnectProcessor", "processOnce(", Statements.class, "arrive").atExit =
                 handler(Statements.class, "leave");
+        on(ManagedLocks.MANAGER, "lock(J", ManagedLocks.class, "requesting").atExit =
+                handler(ManagedLocks.class, "requested");
+        on(ManagedLocks.MANAGER, "release(J", ManagedLocks.class, "releasing");
         if (Frontend.HAS_SHARED_DATA) {
             hookSharedData();
         } else {
@@ -99,6 +102,12 @@ final class Hooks {
         return isOwn(type) || type.equals("com/google/common/util/concurrent/Uninterruptibles");
     }
 
+    /** These catch what a task or a call of the frontend throws, and may keep it to themselves. */
+    static boolean swallows(String type) {
+        return type.equals(CONCURRENT + "FutureTask") || type.startsWith(CONCURRENT + "CompletableFuture")
+                || type.equals("org/apache/thrift/ProcessFunction");
+    }
+
     private static Hook on(String type, String signature, Class<?> owner, String name) {
         Hook hook = new Hook();
         hook.signature = signature;
@@ -117,7 +126,7 @@ final class Hooks {
     }
 
     static boolean concern(String type) {
-        return mayCatchReset(type) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
+        return mayCatchReset(type) || swallows(type) || BY_CLASS.containsKey(type) || CallRewriter.concerns(type);
     }
 
     /** The hook of a method that is being rewritten, or null. */

@@ -24,18 +24,26 @@ final class Listing {
 
     private Listing() {}
 
-    /** A row for each class. That of a subject is followed by rows for its methods and lines, in the order of the probes. */
-    static String text() throws IOException {
+    private static Listing ofClassPath() throws IOException {
         Listing listing = new Listing();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             listing.addFolder(Path.of(entry));
             listing.addJar(new File(entry));
         }
+        return listing;
+    }
+
+    static Iterable<String> types() throws IOException {
+        return ofClassPath().checksums.keySet();
+    }
+
+    /** A row for each class. That of a subject is followed by rows for its methods and lines, in the order of the probes. */
+    static String text() throws IOException {
         StringBuilder text = new StringBuilder();
-        for (Map.Entry<String, Long> type : listing.checksums.entrySet()) {
+        for (Map.Entry<String, Long> type : ofClassPath().checksums.entrySet()) {
             if (Subjects.include(type.getKey())) {
                 appendSubject(text, type.getKey());
-            } else {
+            } else if (type.getKey().startsWith(Hooks.OWN)) {
                 appendRow(text, "other", type.getKey(), type.getValue());
             }
         }
@@ -67,7 +75,7 @@ final class Listing {
     }
 
     private void add(String path, long checksum) {
-        if (path.startsWith(Hooks.OWN) && path.endsWith(SUFFIX)) {
+        if (Hooks.isOwn(path) && path.endsWith(SUFFIX)) {
             checksums.putIfAbsent(path.substring(0, path.length() - SUFFIX.length()), checksum);
         }
     }
@@ -76,11 +84,13 @@ final class Listing {
         appendRow(text, "class", type);
         ClassNode parsed = ClassFiles.parse(type);
         appendRow(text, "method", Digests.unnumbered(type) + ".<declaration>", Declaration.digestOf(parsed));
+        Points points = new Points();
         for (MethodNode method : parsed.methods) {
             Digests digests = new Digests(method);
             appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
             for (SourceLine line : digests.lines) {
-                appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line));
+                appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line),
+                        points.nameOf(Frames.nameOf(type, method.name), line));
             }
         }
     }

@@ -48,11 +48,13 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
 
     private void beginOwn() {
         if (name.equals("<clinit>")) {
-            callWithOwner(INITIALISING);
+            pushOwner();
+            call(INITIALISING);
             atExit.push(INITIALISED);
         }
         if ((access & ACC_SYNCHRONIZED) != 0) {
-            callWithOwner(ENTER);
+            pushOwner();
+            enterMonitor();
             atExit.push(EXIT);
         }
     }
@@ -60,7 +62,7 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
     @Override
     public void visitInsn(int opcode) {
         if (opcode == MONITORENTER && Hooks.isOwn(type)) {
-            call(ENTER);
+            enterMonitor();
         } else if (opcode == MONITOREXIT && Hooks.isOwn(type)) {
             mv.visitInsn(POP);
             call(EXIT);
@@ -132,13 +134,18 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
         mv.visitInsn(POP);
     }
 
-    private void callWithOwner(Method handler) {
+    private void pushOwner() {
         if (isStatic()) {
             mv.visitLdcInsn(Type.getObjectType(type));
         } else {
             mv.visitVarInsn(ALOAD, 0);
         }
-        call(handler);
+    }
+
+    /** The monitors inside the lock manager are a part of the locks that it grants. */
+    private void enterMonitor() {
+        mv.visitLdcInsn(type.startsWith(ManagedLocks.PACKAGE) ? "" : Frames.simpleName(type));
+        call(ENTER);
     }
 
     private void call(Method handler) {

@@ -11,6 +11,14 @@ public final class Monitors {
     private static final List<Hold> HOLDS = new ArrayList<>();
     private static final List<Waiter> WAITERS = new ArrayList<>();
 
+    /** A monitor is named after its class if that is the frontend's, and otherwise after the class that takes it. */
+    private static final ClassValue<String> NAMES = new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> type) {
+            return Hooks.isOwn(type.getName().replace('.', '/')) ? Frames.simpleName(type.getName()).intern() : "";
+        }
+    };
+
     private static final class Hold {
         final Thread thread = Thread.currentThread();
         Object monitor;
@@ -27,8 +35,24 @@ public final class Monitors {
 
     private Monitors() {}
 
-    /** Begins a synchronized block or method. */
-    public static void enter(Object monitor) {
+    /** Begins a synchronized block or method of the class with this name. Without one it is not watched. */
+    public static void enter(Object monitor, String site) {
+        if (site.isEmpty() || !Scheduler.isMyTurn()) {
+            take(monitor);
+            return;
+        }
+        String name = NAMES.get(monitor instanceof Class ? (Class<?>) monitor : monitor.getClass());
+        Claim claim = new Claim(monitor, name.isEmpty() ? site : name, Claim.Mode.WRITE);
+        Locks.request(claim);
+        try {
+            take(monitor);
+            Locks.grant(claim);
+        } finally {
+            Locks.endRequest();
+        }
+    }
+
+    private static void take(Object monitor) {
         Hold hold = new Hold();
         hold.monitor = java.util.Objects.requireNonNull(monitor);
         for (;;) {
@@ -42,17 +66,27 @@ public final class Monitors {
                 waiter = enlist(monitor, Scheduler.FOREVER, ENTERING);
             }
             rest(waiter, 0);
+            Deadlocks.throwIfVictim();
         }
     }
 
     /** Ends the innermost one of this thread. */
     public static void exit() {
+        Object monitor = leave();
+        if (Scheduler.isMyTurn()) {
+            Locks.release(monitor, Claim.Mode.WRITE);
+        }
+    }
+
+    private static Object leave() {
         synchronized (Scheduler.LOCK) {
             int last = HOLDS.size() - 1;
             while (HOLDS.get(last).thread != Thread.currentThread()) {
                 last--;
             }
-            wake(HOLDS.remove(last).monitor, true, Integer.MAX_VALUE);
+            Object monitor = HOLDS.remove(last).monitor;
+            wake(monitor, true, Integer.MAX_VALUE);
+            return monitor;
         }
     }
 
@@ -82,9 +116,9 @@ public final class Monitors {
             waiter = enlist(monitor, ms == 0 ? Scheduler.FOREVER : ms, site);
         }
         rest(waiter, ms);
-        enter(monitor);
+        take(monitor);
         setReleased(monitor, false);
-        exit();
+        leave();
         Waits.throwIfInterrupted();
     }
 

@@ -14,7 +14,10 @@ final class Orders {
                 return String.join(", ", missing());
             case "missingForViews":
                 return String.join(", ", Member.missing(Member.Use.VIEWS));
+            case "pause":
+                return Pauses.arm(parts[1]);
             case "show":
+                Scheduler.me().isObserver = true;
                 return Views.show(parts[1].split("\n"));
             case "listing":
                 return Listing.text();
@@ -96,6 +99,9 @@ final class Orders {
         Schedule.change(Schedule.USUAL);
         Baseline.restore(nowMs);
         beginJournal();
+        Pauses.forget();
+        LockOrder.forget();
+        Notices.forget();
         Coverage.forget();
         Dice.forget();
         Views.forget();

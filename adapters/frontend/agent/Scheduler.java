@@ -76,6 +76,7 @@ final class Scheduler {
                 actor.site = null;
                 actor.isParked = false;
                 Timers.cancel(actor);
+                Deadlocks.noteWoken(actor);
                 READY.add(actor);
             }
         }
@@ -87,6 +88,8 @@ final class Scheduler {
             actor.site = site;
             if (ms != FOREVER) {
                 Timers.arm(actor, ms, isBetweenRounds(site));
+            } else if (actor.wanted != null) {
+                Deadlocks.noteBlocked(actor);
             }
         }
     }

@@ -21,11 +21,13 @@ public final class Statements {
             ARRIVED.notifyAll();
         }
         Scheduler.awaitTurn(actor);
+        actor.isObserver = !Timers.isClientWaiting();
         Views.noteSession();
     }
 
     /** Its answer is written. */
     public static void leave() {
+        Locks.endWork(Scheduler.me());
         Driver.send(Driver.Kind.REPLY, IDS.remove(Scheduler.me()), new byte[0]);
         Scheduler.leave();
     }

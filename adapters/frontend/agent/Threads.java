@@ -76,9 +76,11 @@ public final class Threads {
             code.run();
         } catch (Throwable e) {
             if (!Unwinding.concernsMe()) {
+                Exceptions.caught(e);
                 actor.thread.getUncaughtExceptionHandler().uncaughtException(actor.thread, e);
             }
         }
+        Locks.endWork(actor);
         // What runs on this thread next must not depend on earlier scenarios.
         References.put(actor.thread, LOCALS, null);
         synchronized (Scheduler.LOCK) {

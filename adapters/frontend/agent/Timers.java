@@ -43,6 +43,10 @@ final class Timers {
         }
     }
 
+    static boolean isClientWaiting() {
+        return isClientWaiting;
+    }
+
     static void cancel(Timer timer) {
         ARMED.remove(timer);
     }

@@ -28,6 +28,9 @@ public final class Waits {
             Thread.sleep(ms);
             return;
         }
+        if (Scheduler.isBetweenRounds(site)) {
+            Locks.endWork(me);
+        }
         throwIfInterrupted();
         Scheduler.block(me, ms, site);
         throwIfInterrupted();

@@ -2,7 +2,6 @@ import type { Command, Topology } from '../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
 import { type Capability, TargetError } from '../../adapter.ts';
 import * as RealTime from '../sharedData/abilities.ts';
-import { BUILTIN_VOLUME } from '../sharedData/cluster.ts';
 import { BUILTIN_LOCATION } from './store.ts';
 
 /** What a stepped frontend with shared data takes. */
@@ -22,9 +21,6 @@ export const sharedDataAbilities = {
 function refusalOf(command: Command): string | undefined {
   if (command.do === 'restore' && command.computeNodes?.length === 0)
     return 'holds a restore without compute nodes, after which no table can be read';
-  // Main of December 2025 then leaks a lock (found.md), and no reset frees the threads that wait for it.
-  if (command.do === 'dropVolume' && command.volume === BUILTIN_VOLUME)
-    return 'drops the built-in volume, which needs ?clock=real';
   return RealTime.refusalOf(command);
 }
 

@@ -9,6 +9,7 @@ import { vouchBy } from '../owner.ts';
 import { expectAble } from '../sharedData/abilities.ts';
 import { BUILTIN_VOLUME } from '../sharedData/cluster.ts';
 import { copy, damage, restoreFile } from '../sharedData/operator.ts';
+import { carryOutPause } from '../stepping/pause.ts';
 import type { Setting } from '../stepping/session.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
 import { Leader, type Processes } from './leader.ts';
@@ -65,7 +66,7 @@ export class SharedDataSession {
     this.#parts.observer.note(command);
     try {
       const outcome = await this.#act(command);
-      this.#look = await read(this.#parts);
+      if (!this.leader.jvm.simulation.notices.blocksViews) this.#look = await read(this.#parts);
       return outcome;
     } catch (error) {
       if (!this.#isSpoiled || !(error instanceof TargetError)) throw error;
@@ -113,6 +114,8 @@ export class SharedDataSession {
     switch (command.do) {
       case 'crashFrontend':
         return this.leader.crash().then(() => done);
+      case 'pause':
+        return carryOutPause(command, this.leader.jvm.simulation).finally(() => this.leader.tick());
       case 'failStore':
         faults.arm(command.request, command.nth, command.timesOut);
         return done;

@@ -15,6 +15,8 @@ const kinds = [
   'statement',
   /** The simulation cannot go on. */
   'failure',
+  /** Rows of `Notices.java`. */
+  'notice',
 ] as const;
 
 /** One message between the kit and the agent. */

@@ -11,6 +11,7 @@ import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
 import { type Setting, SteppedSession } from './session.ts';
 import { Views } from './views.ts';
+import { watched } from './watched.ts';
 
 /** So long after the line to the agent has closed, the keeper has told how the frontend ended. */
 const NEWS_MS = 500;
@@ -39,7 +40,8 @@ export class Instance {
    */
   static async start(keeper: Keeper, boot: Boot, isLogged: boolean): Promise<Instance> {
     const configuration = [...(isLogged ? [] : ['sys_log_level = ERROR']), ...boot.configuration];
-    const jvm = await explained(keeper, startJvm(keeper, { ...boot, configuration }));
+    const javaOptions = [...(boot.javaOptions ?? []), `-Dtabletproof.tracesLocks=${isLogged}`];
+    const jvm = await explained(keeper, startJvm(keeper, { ...boot, configuration, javaOptions }));
     return new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, { ...boot, configuration });
   }
 
@@ -63,7 +65,7 @@ export class Instance {
     };
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     const inspectors: readonly Inspector[] = [];
-    return {
+    const opened: AsyncSession = {
       apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
       details: () => explained(keeper, session.details()).catch(withCure),
@@ -72,10 +74,11 @@ export class Instance {
       reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
-        if (reading === 'compared') await session.expectSameBySql();
+        if (reading === 'compared' && !this.#leading().notices.blocksViews) await session.expectSameBySql();
       },
       close: async () => this.#leader?.close(),
     };
+    return watched(opened, () => this.#leading());
   }
 
   /** What has run in the processes that the latest scenario has started. */

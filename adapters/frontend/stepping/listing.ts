@@ -56,12 +56,12 @@ export class Listing {
     this.#methods.push({ file: fileOf(path), name, digest, lines: ONCE_IN_A_JVM.test(name) ? [] : this.#lines });
   }
 
-  #addLine(number: number, [probes, digest, jumps]: readonly string[]): void {
+  #addLine(number: number, [probes, digest, jumps, call]: readonly string[]): void {
     const probe = this.#probes;
     const branches = Array.from({ length: Number(probes) - 1 }, (_, nth) => probe + 1 + nth);
     const targets = jumps ? jumps.split(' ').map(Number) : [];
     this.#probes += Number(probes);
-    this.#lines.push({ number, digest: Number(digest), targets, probe, branches });
+    this.#lines.push({ number, digest: Number(digest), targets, probe, branches, ...(call && { call }) });
   }
 }
 
@@ -73,7 +73,8 @@ function fileOf(path: string): string {
   return `${path.replace(/[$.].*/, '')}.java`;
 }
 
-function stepAt(turn: number, ends: readonly number[]): number {
+/** The step to which a turn belongs, by the last turn of the setup and of each step. */
+export function stepAt(turn: number, ends: readonly number[]): number {
   const step = ends.findIndex((end) => end >= turn);
   return step < 0 ? ends.length - 1 : step;
 }

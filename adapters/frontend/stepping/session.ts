@@ -21,6 +21,7 @@ import { Refusal } from '../backends/refusal.ts';
 import { vouchBy } from '../owner.ts';
 import { detailedViews } from './details.ts';
 import { type Jvm, START_MS } from './jvm.ts';
+import { carryOutPause } from './pause.ts';
 import { sparesBackends, viewsOfBackends } from './shortcuts.ts';
 import { carryOutUnmodelled } from './unmodelled.ts';
 import { Views } from './views.ts';
@@ -75,6 +76,8 @@ export class SteppedSession {
   /** The backends' latest news, as their owner has handed it over. */
   #news: Observation['witnessed'];
   #look: SqlLook;
+  /** The scenario has had a pause, so a daemon may go on in the middle of any command. */
+  #isPaused = false;
   #ticksAtLook: number | undefined;
   /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
   #nowMs = 0;
@@ -131,6 +134,7 @@ export class SteppedSession {
     const { simulation } = this.#jvm;
     const { turns } = simulation;
     this.#commands.push(command);
+    this.#isPaused ||= command.do === 'pause';
     const outcome = await (command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
     const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
     // No two changes happen in the same millisecond.
@@ -151,6 +155,7 @@ export class SteppedSession {
 
   /** The whole views of the last observation, and what the backends have been told since the last time. */
   async details(): Promise<Details> {
+    if (this.#isPaused) return { views: [], orders: [] };
     const tables = this.#look.tables.map(({ name }) => name);
     return { views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables), orders: this.#orders.splice(0) };
   }
@@ -179,7 +184,7 @@ export class SteppedSession {
   async #waitInParts(wait: Extract<Command, { do: 'advance' }>): Promise<Outcome> {
     const { simulation } = this.#jvm;
     const endMs = this.#nowMs + Math.round(1000 * wait.seconds);
-    for (let parts = 1; parts < MOST_PARTS; parts += 1) {
+    for (let parts = 1; parts < MOST_PARTS && !this.#isPaused; parts += 1) {
       const known = this.#orders.length;
       const hasClone = (): boolean => this.#orders.slice(known).some(({ verb }) => verb === 'clone');
       const untilMs = (): number => (hasClone() ? Math.min(endMs, this.#endOfSecond()) : endMs);
@@ -209,6 +214,8 @@ export class SteppedSession {
     if (kind === 'dropTable' || kind === 'unmodelled') this.#reader.forgetDatabase();
     this.#reader.forgetDisks();
     const { ticks } = this.#jvm.simulation.clock;
+    if (this.#isPaused) this.#ticksAtLook = undefined;
+    if (this.#jvm.simulation.notices.blocksViews) return;
     await this.#views?.refresh(sparesBackends.has(kind) && ticks === this.#ticksAtLook ? viewsOfBackends : undefined);
     this.#ticksAtLook = ticks;
     this.#look = await this.#reader.look(this.#views ?? this.#jvm.readingWire);
@@ -224,6 +231,8 @@ export class SteppedSession {
         return this.#recycle(command);
       case 'unmodelled':
         return this.#unmodelled(command);
+      case 'pause':
+        return carryOutPause(command, this.#jvm.simulation);
       case 'heal':
         return this.#backends.heal().then(() => done);
       case 'changeLeader':

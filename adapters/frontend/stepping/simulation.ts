@@ -1,6 +1,7 @@
 import { setImmediate as otherWork } from 'node:timers/promises';
 import type { Frame } from './frames.ts';
 import { type Line, SteppingError } from './line.ts';
+import { Notices } from './notices.ts';
 import { VirtualClock } from './virtualClock.ts';
 import { VirtualNetwork } from './virtualNetwork.ts';
 
@@ -13,6 +14,7 @@ const empty = Buffer.alloc(0);
 /** Steps a frontend and its backends in turn. Nothing happens, and no time passes, but during its methods. */
 export class Simulation {
   readonly clock = new VirtualClock();
+  readonly notices = new Notices();
   /** How many turns the frontend has had. */
   turns = 0;
   readonly #line: Line;
@@ -112,6 +114,7 @@ export class Simulation {
 
   #take(frame: Frame): unknown {
     if (frame.kind === 'call') return this.#deliver(frame);
+    if (frame.kind === 'notice') return this.notices.hear(frame.payload.toString());
     const take = this.#open.get(frame.id);
     this.#open.delete(frame.id);
     return take?.(frame);

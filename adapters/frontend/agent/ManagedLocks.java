@@ -1,0 +1,64 @@
+package tabletproof;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** The locks on databases and tables, which the frontend's lock manager grants by their ids. */
+public final class ManagedLocks {
+    static final String PACKAGE = Hooks.OWN + "common/util/concurrent/lock/";
+    static final String MANAGER = PACKAGE + "LockManager";
+    static final String DATABASE = "database";
+    static final String TABLE = "table";
+
+    /** The first claim on each id stands for its lock. */
+    private static final Map<Long, Claim> FIRST = new HashMap<>();
+
+    private ManagedLocks() {}
+
+    /** LockManager.lock begins. */
+    public static void requesting(Object manager, long id, Object locker, Object type) {
+        if (isWatched()) {
+            Claim.Mode mode = Claim.Mode.valueOf(type.toString());
+            Claim first = FIRST.computeIfAbsent(id, each -> new Claim(new Object(), nameBy(mode), mode));
+            Claim claim = new Claim(first.lock, first.name, mode);
+            claim.release = () -> manager.getClass().getMethod("release", long.class, locker.getClass(), type.getClass())
+                    .invoke(manager, id, locker, type);
+            Locks.request(claim);
+        }
+    }
+
+    /** It returns. */
+    public static void granted() {
+        if (isWatched() && Scheduler.running().wanted != null) {
+            Locks.grant(Scheduler.running().wanted);
+        }
+    }
+
+    /** It ends in any way. */
+    public static void requested() {
+        if (isWatched()) {
+            Locks.endRequest();
+        }
+    }
+
+    /** For LockManager.release. */
+    public static void releasing(Object manager, long id, Object locker, Object type) {
+        if (isWatched() && FIRST.containsKey(id)) {
+            Locks.release(FIRST.get(id).lock, Claim.Mode.valueOf(type.toString()));
+        }
+    }
+
+    /** A copy of the catalog has a manager of its own, and the same ids. */
+    private static boolean isWatched() {
+        return Scheduler.isMyTurn() && !Scheduler.running().isUnwatched;
+    }
+
+    private static String nameBy(Claim.Mode mode) {
+        boolean isForTable = Frames.methods(Frames.here()).stream().anyMatch(each -> each.matches("Locker\\..*Table.*"));
+        return isForTable && !mode.isIntention() ? TABLE : DATABASE;
+    }
+
+    static void forget() {
+        FIRST.clear();
+    }
+}

@@ -1,0 +1,84 @@
+package tabletproof;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Names the lines of a class by the calls that they make, and looks up in a build what a pause names. */
+final class Points {
+    private static final Set<String> UNNAMED_LOCKS = Set.of(ManagedLocks.DATABASE, ManagedLocks.TABLE, "ReentrantLock",
+            "ReadLock", "WriteLock");
+    /** By their simple names. */
+    private static final Map<String, List<String>> TYPES = new HashMap<>();
+    private static final Map<String, List<ClassNode>> PARSED = new HashMap<>();
+
+    /** How many lines of each method have made each call so far. */
+    private final Map<String, Integer> counts = new HashMap<>();
+
+    /** The name of the next line of a class; empty if it calls nothing but what boxes, logs or joins texts. */
+    String nameOf(String method, SourceLine line) {
+        String call = "";
+        for (AbstractInsnNode node : line.instructions) {
+            if (node instanceof MethodInsnNode && isTelling(((MethodInsnNode) node).owner)) {
+                call = Frames.nameOf(((MethodInsnNode) node).owner, ((MethodInsnNode) node).name);
+            }
+        }
+        int nth = counts.merge(method + " " + call, 1, Integer::sum);
+        return nth == 1 || call.isEmpty() ? call : call + "#" + nth;
+    }
+
+    private static boolean isTelling(String owner) {
+        return !owner.startsWith("java/lang/") && !owner.startsWith("[") && !owner.endsWith("Logger");
+    }
+
+    /** The probe at the start of a line; -1 if there is none. */
+    static int probeOf(String method, String call) throws IOException, ClassNotFoundException {
+        for (ClassNode type : classesOf(method)) {
+            Points points = new Points();
+            int nth = 0;
+            for (MethodNode each : Subjects.include(type.name) ? type.methods : List.<MethodNode>of()) {
+                boolean isMeant = Frames.nameOf(type.name, each.name).equals(method);
+                for (SourceLine line : SourceLine.allOf(each)) {
+                    if (isMeant && points.nameOf(method, line).equals(call)) {
+                        Frontend.type(type.name.replace('/', '.'));
+                        return Coverage.firstOf(type.name) + nth;
+                    }
+                    nth += line.probes();
+                }
+            }
+        }
+        return -1;
+    }
+
+    static boolean hasMethod(String method) throws IOException {
+        return classesOf(method).stream().anyMatch(
+                type -> type.methods.stream().anyMatch(each -> Frames.nameOf(type.name, each.name).equals(method)));
+    }
+
+    /** A lock is named after a class, or a field. */
+    static boolean hasLock(String name) throws IOException {
+        String field = name.substring(name.indexOf('.') + 1);
+        return UNNAMED_LOCKS.contains(name) || classesOf(name).stream()
+                .anyMatch(type -> field.equals(name) || type.fields.stream().anyMatch(each -> each.name.equals(field)));
+    }
+
+    private static List<ClassNode> classesOf(String member) throws IOException {
+        if (TYPES.isEmpty()) {
+            for (String type : Listing.types()) {
+                TYPES.computeIfAbsent(Frames.simpleName(type), each -> new ArrayList<>()).add(type);
+            }
+        }
+        return PARSED.computeIfAbsent(member.split("\\.", -1)[0], name -> {
+            List<ClassNode> parsed = new ArrayList<>();
+            TYPES.getOrDefault(name, List.of()).forEach(type -> parsed.add(ClassFiles.parse(type)));
+            return parsed;
+        });
+    }
+}

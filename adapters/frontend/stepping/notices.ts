@@ -1,0 +1,91 @@
+import type { Point } from '../../../model/commands/pause.ts';
+import { type Check, checks, type Incident, type Inspection } from '../../adapter.ts';
+
+/** So many incidents are kept between two questions. Nobody asks in a run that is not judged. */
+const MOST_INCIDENTS = 200;
+const LONGEST_TEXT = 1_000;
+
+interface Draft extends Pick<Incident, 'check' | 'kind' | 'message'> {
+  readonly stacks: { readonly title: string; readonly frames: string[] }[];
+  readonly facts: [name: string, value: string][];
+  readonly aims: { readonly point: Point; readonly turn: number }[];
+}
+
+/** What the watchers of exceptions, locks and pauses have said since the last reset, from the rows of `Notices.java`. */
+export class Notices {
+  /** Threads have waited for each other for good. What the frontend does after that means nothing. */
+  hasHung = false;
+  /** How many locks the thread has that a pause holds; undefined while it holds none. */
+  #heldLocks: number | undefined;
+  readonly #checked = new Set<string>();
+  /** By their messages. */
+  readonly #drafts = new Map<string, Draft>();
+  #latest: Draft | undefined;
+
+  /** A pause holds a thread now. */
+  get isHolding(): boolean {
+    return this.#heldLocks !== undefined;
+  }
+
+  /** A view could wait for a lock, so that reading it would sit out the pause. */
+  get blocksViews(): boolean {
+    return this.hasHung || (this.#heldLocks ?? 0) > 0;
+  }
+
+  /** Takes the rows of one frame. */
+  hear(text: string): void {
+    for (const row of text.split('\n')) this.#add(row.split('\t').map((cell) => cell.slice(0, LONGEST_TEXT)));
+  }
+
+  /**
+   * What has come since the last call.
+   * @param stepOf the step, from 1, to which a turn of the frontend belongs
+   */
+  take(stepOf: (turn: number) => number): Inspection {
+    const checked = checks.filter((check) => this.#checked.has(check));
+    const incidents = [...this.#drafts.values()].map(({ facts, aims, ...incident }) => ({
+      ...incident,
+      ...(facts.length > 0 && { facts: Object.fromEntries(facts) }),
+      ...(aims.length > 0 && { aims: aims.map(({ point, turn }) => ({ point, step: stepOf(turn) })) }),
+    }));
+    this.#clear();
+    return { checked, incidents };
+  }
+
+  #add([kind, ...cells]: readonly string[]): void {
+    const [first = '', second = '', third = ''] = cells;
+    const check = kind === 'incident' ? checks.find((each) => each === first) : undefined;
+    if (check !== undefined) this.#begin(check, second, third);
+    else if (kind === 'checked') for (const each of cells) this.#checked.add(each);
+    else if (kind === 'held') this.#heldLocks = Number(first);
+    else if (kind === 'released') this.#heldLocks = undefined;
+    else if (kind === 'reset') this.#reset();
+    else if (this.#latest !== undefined) addDetail(this.#latest, kind, cells);
+  }
+
+  #begin(check: Check, kind: string, message: string): void {
+    this.hasHung ||= check === 'deadlock';
+    this.#latest = { check, kind, message, stacks: [], facts: [], aims: [] };
+    const hasRoom =
+      this.#drafts.size < MOST_INCIDENTS || [...this.#drafts.values()].every((each) => each.kind !== kind);
+    if (hasRoom && !this.#drafts.has(message)) this.#drafts.set(message, this.#latest);
+  }
+
+  #reset(): void {
+    this.hasHung = false;
+    this.#clear();
+  }
+
+  #clear(): void {
+    this.#checked.clear();
+    this.#drafts.clear();
+  }
+}
+
+function addDetail({ stacks, facts, aims }: Draft, kind: string | undefined, cells: readonly string[]): void {
+  const [first = '', second = '', holding = '', turn] = cells;
+  if (kind === 'stack') stacks.push({ title: first, frames: [] });
+  else if (kind === 'frame') stacks.at(-1)?.frames.push(first);
+  else if (kind === 'fact') facts.push([first, second]);
+  else if (kind === 'aim') aims.push({ point: { method: first, lock: second, holding }, turn: Number(turn) });
+}
