@@ -3,6 +3,7 @@
  * symbolic names (`b1`, `t1`, `p1`, `l1`), so that a scenario replays from a file, on any target, without a seed.
  */
 
+import type { Monitor, Statement } from './commands/inspected.ts';
 import type { Pause } from './commands/pause.ts';
 import type { FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
@@ -201,6 +202,8 @@ export interface SetConfig {
   readonly do: 'setConfig';
   readonly name: string;
   readonly value: string;
+  /** The model does not follow this item, so only the checks that need no model go on. */
+  readonly isUnmodelled?: true;
 }
 
 /** Lets time pass. */
@@ -285,7 +288,15 @@ export type DenseCommand =
   | Recycle;
 
 /** One thing that a client, an operator or misfortune does to the system. */
-export type Command = TabletCommand | ShowBalance | DenseCommand | Unmodelled | Pause | SnapshotCommand;
+export type Command =
+  | TabletCommand
+  | ShowBalance
+  | DenseCommand
+  | Unmodelled
+  | Monitor
+  | Statement
+  | Pause
+  | SnapshotCommand;
 
 export type CommandKind = Command['do'];
 

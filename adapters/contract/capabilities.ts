@@ -34,4 +34,9 @@ export const allCapabilities: readonly Capability[] = [
 ];
 
 /** All that a stored run may name: a stepped frontend can do more than the reference. */
-export const storedCapabilities: readonly Capability[] = [...allCapabilities, ...unmodelledKinds, 'inspection'];
+export const storedCapabilities: readonly Capability[] = [
+  ...allCapabilities,
+  ...unmodelledKinds,
+  'monitor',
+  'inspection',
+];

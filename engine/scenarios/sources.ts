@@ -3,7 +3,7 @@
  * seed of its own, so its nth scenario is the same whatever the other sources draw, and whatever the shares are.
  */
 
-import type { Scenario } from '../../model/scenario.ts';
+import type { CommandKind, Scenario } from '../../model/scenario.ts';
 import type { Prefix } from './edits.ts';
 import type { Random } from './random.ts';
 import { inTurn } from './random.ts';
@@ -14,6 +14,9 @@ import { steppedGarbage, steppedRestore, steppedWalk } from './sharedData/steppe
 import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { combination, combinationCount } from './swarm/combinations.ts';
 import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
+import { monitoredScenario } from './swarm/inspected/monitored.ts';
+import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
+import { dataLoss, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
 import { settledSwarm } from './swarm/settled.ts';
 import { type Topic, topicsOf } from './swarm/topics.ts';
 import { walk, walkDrill } from './walk.ts';
@@ -79,6 +82,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
     ['drill',          ownsCluster && hasTablets,   share(1, 5),                    (nth, random) => walkDrill(options, random, nth)],
     ['snapshot-drill', ownsCluster && hasSnapshots, share(1, 40),                   (nth, random) => walkSharedDataDrill(garbageDuringJob(nth), options, random)],
     ['outage-drill',   ownsCluster && hasSnapshots, share(1, 80),                   (_, random) => walkSharedDataDrill(outagesWithShortHistory(), options, random)],
+    ...(isStepped && drawing.change === undefined ? forInspection(drawing) : []),
     ['script',         isStepped,                   share(1, 2, scriptCount),       (nth, random) => scriptedScenario(nth, options, random)],
     ['stepped-drill',  isStepped,                   share(1, 2, steppedDrillCount), (nth, random) => steppedDrill(nth, options, random)],
     ['swarm',          isStepped,                   share(1, 2),                    (nth, random) => settledSwarm(options, random, nth)],
@@ -87,14 +91,29 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   ]);
 }
 
+/** They make code run for the checks that need no model. A comparison has unmodelled swarms of its own. */
+function forInspection({ options, change }: Drawing): readonly Row[] {
+  const can = (kind: CommandKind): boolean => options.capabilities.has('inspection') && options.capabilities.has(kind);
+  // biome-ignore format: each source keeps one line, so that the shares can be read down a column
+  return [
+    ['monitored',  can('monitor'),                         share(1, 16), (_, random) => monitoredScenario(options, random)],
+    ['data-loss',  can('monitor'),                         share(1, 24), (nth, random) => dataLoss(nth, options, random)],
+    ['statements', can('statement'),                       share(1, 10), (nth, random) => statementsWithLeaders(nth, options, random)],
+    ['unmodelled', can('monitor') && change === undefined, share(1, 8),  (nth, random) => unmodelledSwarm(nth, options, random)],
+  ];
+}
+
 /** A restore costs as much as several scenarios. The longest of the first ones opens the job of a second JVM. */
 function ofSteppedSharedData({ options, restoresFirst = false }: Drawing): readonly Source[] {
   const restoring = atRuns(restoresFirst ? [1, 2, 3, 4] : [2, 6, 10, 21], 50);
+  const [canRestore, hasGrammar] = [options.capabilities.has('restore'), options.capabilities.has('statement')];
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
-    ['restore',       options.capabilities.has('restore'), restoring,   (nth, random) => steppedRestore(nth, options, random)],
-    ['garbage',       true,                                share(1, 8), (nth, random) => steppedGarbage(nth, options, random)],
-    ['snapshot-walk', true,                                share(1, 1), (nth, random) => steppedWalk(nth, options, random)],
+    ['restore',            canRestore,               restoring,       (nth, random) => steppedRestore(nth, options, random)],
+    ['garbage',            true,                     share(1, 8),     (nth, random) => steppedGarbage(nth, options, random)],
+    ['statements-restore', canRestore && hasGrammar, atRuns([5], 60), (_, random) => statementsWithRestore(options, random)],
+    ['statements',         hasGrammar,               share(1, 7),     (nth, random) => statementsWithRestart(nth, options, random)],
+    ['snapshot-walk',      true,                     share(1, 1),     (nth, random) => steppedWalk(nth, options, random)],
   ]);
 }
 
@@ -106,6 +125,7 @@ function ofComparison({ options, change }: Drawing): readonly Source[] {
   return table([
     ['aimed',       true, share(1, 7, aimed.length),     (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
     ['variation',   true, share(1, 2),                   (_, random) => variationAmong(change.prefixes(), topics, options, random)],
+    ...forInspection({ options, change }),
     ['focused',     true, share(2, 3),                   (nth, random) => exploringSwarm(inTurn(topics, nth), options, random)],
     ['combination', true, share(1, 3, combinationCount), (nth, random) => combination(nth, options, random)],
     ['corpus',      true, share(1, 2, corpus.length),    (nth) => corpus[nth]],

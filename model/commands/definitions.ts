@@ -4,6 +4,7 @@ import type { Definition, Definitions } from './definition.ts';
 import { backendCommands } from './definitions/backends.ts';
 import { clusterCommands } from './definitions/cluster.ts';
 import { damageCommands } from './definitions/damage.ts';
+import { inspectedCommands } from './definitions/inspected.ts';
 import { loadCommands } from './definitions/loads.ts';
 import { objectCommands } from './definitions/objects.ts';
 import { pauseCommands } from './definitions/pause.ts';
@@ -24,6 +25,7 @@ const withBackends: Definitions<Exclude<CommandKind, FaultSwitch | SnapshotComma
   ...repairCommands,
   ...showCommands,
   ...clusterCommands,
+  ...inspectedCommands,
   ...pauseCommands,
 };
 

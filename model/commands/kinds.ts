@@ -93,10 +93,21 @@ export function isDenseKind(name: string): name is DenseKind {
 }
 
 /** The kinds that only a stepped frontend carries out. The reference refuses them. */
-export const unmodelledKinds: readonly CommandKind[] = ['unmodelled', 'pause'];
+export const unmodelledKinds: readonly CommandKind[] = ['unmodelled', 'pause', 'statement'];
+
+/** Whether the model no longer knows what the cluster should hold after this command. A pause changes only when things happen. */
+export function isUnmodelled(command: Command): boolean {
+  return command.do === 'setConfig' ? command.isUnmodelled === true : ['unmodelled', 'statement'].includes(command.do);
+}
 
 /** Every kind, in the order in which messages list them. */
-export const allKinds: readonly CommandKind[] = [...commandKinds, ...laterKinds, ...denseKinds, ...unmodelledKinds];
+export const allKinds: readonly CommandKind[] = [
+  ...commandKinds,
+  ...laterKinds,
+  ...denseKinds,
+  ...unmodelledKinds,
+  'monitor',
+];
 
 /** All faults of backends. */
 export const faultKinds: readonly FaultKind[] = allKinds.filter(

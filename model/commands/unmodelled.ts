@@ -18,6 +18,7 @@ export const backendActions = [
   'forgetLoads',
   'failPublications',
   'resumePublications',
+  'loseHeartbeat',
   'removeDisk',
   'rejoin',
 ] as const;

@@ -193,6 +193,10 @@ function apply(draft: Draft, command: Command): Outcome {
       return heal(draft);
     case 'pause':
       return refused('the reference has no threads');
+    case 'monitor':
+      return done;
+    case 'statement':
+      return refused('the reference does not model statements of the grammar');
     case 'unmodelled':
       return refused(`the reference does not model ${command.action}`);
     default:

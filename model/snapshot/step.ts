@@ -117,6 +117,8 @@ function apply(draft: SharedDataDraft, command: Command): Outcome {
     case 'advance':
       advance(draft, command.seconds * 1000);
       return done;
+    case 'monitor':
+      return done;
     case 'heal':
       return heal(draft);
     case 'setConfig':

@@ -1,6 +1,7 @@
 package tabletproof;
 
 import static tabletproof.Member.Use.ALWAYS;
+import static tabletproof.Member.Use.MONITORING;
 import static tabletproof.Member.Use.SHARED_DATA;
 import static tabletproof.Member.Use.SHARED_NOTHING;
 import static tabletproof.Member.Use.VIEWS;
@@ -53,6 +54,16 @@ enum Member {
     SHOWN_COLUMNS(VIEWS, SHOWN_HEAD, "getColumns()"),
     COLUMN_NAME(VIEWS, SHOWN_COLUMNS, "getName()"),
 
+    PROC_FOLDER(MONITORING, "~common.proc.ProcDirInterface", "lookup(String)"),
+    METRICS(MONITORING, "~metric.MetricRepo", "getMetric(MetricVisitor,RequestParams)"),
+    METRIC_OPTIONS(MONITORING, "~http.rest.MetricsAction$RequestParams", "collectTableMetrics"),
+    NEW_METRIC_VISITOR(MONITORING, "~metric.PrometheusMetricVisitor", "new(String)"),
+    NEW_CLIENT(MONITORING, "~thrift.FrontendService$Client", "new(TProtocol)"),
+    NEW_IDENTITY(MONITORING, "~thrift.TUserIdentity", "new()"),
+    SET_USER(MONITORING, NEW_IDENTITY, "setUsername(String)"),
+    SET_HOST(MONITORING, NEW_IDENTITY, "setHost(String)"),
+    SET_IS_DOMAIN(MONITORING, NEW_IDENTITY, "setIs_domain(boolean)"),
+
     JOURNAL(SHARED_DATA, STATE, "getJournal()"),
     IDS(SHARED_DATA, STATE, "idGenerator"),
     LAST_RESERVED_ID(SHARED_DATA, IDS, "getBatchEndId()"),
@@ -90,7 +101,7 @@ enum Member {
     NEW_ALREADY_EXISTS(SHARED_DATA, "org.apache.hadoop.fs.FileAlreadyExistsException", "new(String)");
 
     /** What needs a member. Without those of the views, the kit reads by SQL. */
-    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, VIEWS }
+    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, VIEWS, MONITORING }
 
     private final Use use;
     private final String className;

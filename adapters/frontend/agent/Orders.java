@@ -19,6 +19,8 @@ final class Orders {
             case "show":
                 Scheduler.me().isObserver = true;
                 return Views.show(parts[1].split("\n"));
+            case "monitor":
+                return Monitoring.read(parts[1].split("\n"));
             case "listing":
                 return Listing.text();
             case "hits":

@@ -31,6 +31,10 @@ final class Views {
         }
     }
 
+    static Object session() {
+        return session;
+    }
+
     static void forget() {
         SHOWN.clear();
         PARSED.clear();

@@ -53,6 +53,7 @@ export class Backend implements Machine {
   #process: Process | undefined;
   #leader: Messages.Leader | undefined;
   #bootSeconds = 0;
+  #losesHeartbeat = false;
   #starletPort: number | undefined;
 
   /** @param worker makes it a compute node */
@@ -124,6 +125,11 @@ export class Backend implements Machine {
     this.#surroundings.witness.note(this, tabletId, { saw: 'lostVersion', version, reported });
   }
 
+  /** The connection of the next heartbeat breaks. */
+  loseHeartbeat(): void {
+    this.#losesHeartbeat = true;
+  }
+
   get #identity() {
     return { host: this.host, agentPort: this.ports.agent, httpPort: this.ports.http };
   }
@@ -185,6 +191,10 @@ export class Backend implements Machine {
 
   /** agent/heartbeat_server.cpp. A backend makes its first reports as soon as it knows to whom. */
   #heartbeat(leader: Messages.Leader) {
+    if (this.#losesHeartbeat) {
+      this.#losesHeartbeat = false;
+      return Promise.reject(new Error('the heartbeat is lost'));
+    }
     if (this.#leader === undefined) this.#surroundings.clock.after(FIRST_REPORT_MS, () => this.report(true));
     this.#leader = leader;
     this.leader = leader.address;

@@ -53,16 +53,18 @@ export async function injectInto(backend: Backend, command: Command, { tabletId,
 }
 
 /**
- * Makes a fault that only comparisons know.
+ * Makes a fault that the model does not know.
  * @throws Refusal when that cannot be done there
  */
-export function disturb({ storage, switches }: Backend, action: UnmodelledFault): void {
+export function disturb(backend: Backend, action: UnmodelledFault): void {
+  const { storage, switches } = backend;
   const tablets = [...storage.tablets.values()];
   const effects: Record<UnmodelledFault, () => unknown> = {
     expireLoads: () => tablets.map((tablet) => tablet.expirePending()),
     forgetLoads: () => tablets.map(({ pending }) => pending.clear()),
     failPublications: () => switches.turn('failPublications', true),
     resumePublications: () => switches.turn('failPublications', false),
+    loseHeartbeat: () => backend.loseHeartbeat(),
     removeDisk: () => storage.removeDisk(),
   };
   effects[action]();

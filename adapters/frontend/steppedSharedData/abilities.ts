@@ -2,6 +2,7 @@ import type { Command, Topology } from '../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../model/snapshot/commands.ts';
 import { type Capability, TargetError } from '../../adapter.ts';
 import * as RealTime from '../sharedData/abilities.ts';
+import { statementRefusal } from '../stepping/statements.ts';
 import { BUILTIN_LOCATION } from './store.ts';
 
 /** What a stepped frontend with shared data takes. */
@@ -13,12 +14,15 @@ export const sharedDataAbilities = {
     'virtualTime',
     'inspection',
     'pause',
+    'monitor',
+    'statement',
   ]),
   topology: { backends: [], sharedData: RealTime.usualSpec },
   refusalOf,
 } as const;
 
 function refusalOf(command: Command): string | undefined {
+  if (command.do === 'statement') return statementRefusal(command);
   if (command.do === 'restore' && command.computeNodes?.length === 0)
     return 'holds a restore without compute nodes, after which no table can be read';
   return RealTime.refusalOf(command);

@@ -8,6 +8,7 @@ import { computeNodesOf } from '../../starrocks/live/sharedData/computeNodes.ts'
 import { createBucketReader } from '../../starrocks/sharedData/bucket.ts';
 import { type CatalogLook, lookAtCatalog } from '../../starrocks/sharedData/catalog.ts';
 import { type SharedLook, SharedReader } from '../../starrocks/sharedData/look.ts';
+import { withoutGrammarObjects } from '../stepping/statements.ts';
 import type { Leader } from './leader.ts';
 import type { Outside } from './outside.ts';
 import { Shortcut } from './shortcut.ts';
@@ -35,7 +36,7 @@ export class Observer {
       clockMs: async () => leader.jvm.simulation.clock.nowMs - EPOCH_MS,
       restoreState: async () => leader.restoreState,
       catalog: async (wire) => {
-        this.#catalog ??= await lookAtCatalog(wire, locations, true);
+        this.#catalog ??= await lookAtCatalog(withoutGrammarObjects(wire), locations, true);
         return this.#catalog;
       },
       computeNodes: async (wire) => (await computeNodesOf(wire)).map(({ host }) => outside.nameOf(host)),
@@ -93,5 +94,5 @@ export class Observer {
 function leavesCatalog(command: Command): boolean {
   return command.do === 'advance'
     ? command.seconds < CATALOG_SECONDS
-    : ['failStore', 'breakStore', 'heal'].includes(command.do);
+    : ['failStore', 'breakStore', 'heal', 'monitor'].includes(command.do);
 }

@@ -10,7 +10,9 @@ import { expectAble } from '../sharedData/abilities.ts';
 import { BUILTIN_VOLUME } from '../sharedData/cluster.ts';
 import { copy, damage, restoreFile } from '../sharedData/operator.ts';
 import { carryOutPause } from '../stepping/pause.ts';
+import { monitor } from '../stepping/monitoring.ts';
 import type { Setting } from '../stepping/session.ts';
+import { runStatement } from '../stepping/statements.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
 import { Leader, type Processes } from './leader.ts';
 import { Observer } from './observer.ts';
@@ -116,6 +118,10 @@ export class SharedDataSession {
         return this.leader.crash().then(() => done);
       case 'pause':
         return carryOutPause(command, this.leader.jvm.simulation).finally(() => this.leader.tick());
+      case 'monitor':
+        return monitor(command, this.leader.jvm);
+      case 'statement':
+        return runStatement(command, this.leader.jvm.wire).then((outcome) => this.leader.tick().then(() => outcome));
       case 'failStore':
         faults.arm(command.request, command.nth, command.timesOut);
         return done;

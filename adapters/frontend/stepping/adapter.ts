@@ -36,6 +36,7 @@ const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...faultKinds,
   ...denseKinds,
   ...unmodelledKinds,
+  'monitor',
   ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'inspection', 'exclusive', 'virtualTime'] as const),
 ]);
 

@@ -33,7 +33,7 @@ const bootStep = { realMs: 20, virtualMs: 100 };
 const LOGIN_MS = 20_000;
 /** Daemons that have nothing to do with replicas, and would cost a tenth of the time. */
 const UNCONCERNED =
-  '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load|backup|export|ConnectScheduler|materialized|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
+  '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load.?scheduler|backup|export|ConnectScheduler|materialized|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
 
 /** With shared data, also those of replicas, statistics and loads, and of compaction, which the nodes do not do. */
 const BESIDE_SNAPSHOTS =

@@ -22,7 +22,9 @@ import { vouchBy } from '../owner.ts';
 import { detailedViews } from './details.ts';
 import { type Jvm, START_MS } from './jvm.ts';
 import { carryOutPause } from './pause.ts';
+import { monitor } from './monitoring.ts';
 import { sparesBackends, viewsOfBackends } from './shortcuts.ts';
+import { runStatement } from './statements.ts';
 import { carryOutUnmodelled } from './unmodelled.ts';
 import { Views } from './views.ts';
 
@@ -233,6 +235,10 @@ export class SteppedSession {
         return this.#unmodelled(command);
       case 'pause':
         return carryOutPause(command, this.#jvm.simulation);
+      case 'monitor':
+        return monitor(command, this.#jvm);
+      case 'statement':
+        return runStatement(command, this.#jvm.wire);
       case 'heal':
         return this.#backends.heal().then(() => done);
       case 'changeLeader':

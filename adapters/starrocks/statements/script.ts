@@ -171,6 +171,9 @@ function statementOf(command: Command, places: Places): string {
     case 'heal':
     case 'changeLeader':
       return plainStatement(command);
+    case 'monitor':
+    case 'statement':
+      throw new TargetError('unable', `only a stepped frontend takes the command ${command.do}`);
     case 'pause':
       throw new TargetError('unable', 'only a stepped frontend can hold a thread');
     case 'unmodelled':

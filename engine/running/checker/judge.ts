@@ -1,5 +1,6 @@
 import type { Incident, Inspection, Observation } from '../../../adapters/adapter.ts';
 import { generalized } from '../../../model/commands/definitions.ts';
+import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Facts, Property, Say, SharedDataStep, Step } from '../../../properties/questions/index.ts';
@@ -103,7 +104,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     before: Observation,
     after: Observation,
   ): void => {
-    isModelled &&= command.do !== 'unmodelled';
+    isModelled &&= !isUnmodelled(command);
     if (!isModelled) return;
     if (before.sharedData === undefined || after.sharedData === undefined) {
       const isReal = isRunning || after.witnessed !== undefined;

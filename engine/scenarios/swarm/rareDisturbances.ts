@@ -168,6 +168,7 @@ const ofBackends = {
   },
   unreliableBackends: (stage) =>
     switched(oneOf(stage.random, ['delayReports', 'loseAnswers', 'repeatReports'] as const), stage.backends),
+  lostHeartbeat: (stage) => [[onBackend('loseHeartbeat', stage.backend()), stage.wait(3, 7)]],
   cautiousDrop: (stage) => [[{ do: 'dropBackendWithoutForce', backend: stage.backend() }, stage.wait(2, 5)]],
   rejoin: (stage) => [[onBackend('rejoin', stage.backend()), stage.wait(4, 11)]],
   removedDisk: (stage) => [[onBackend('removeDisk', stage.backend()), stage.wait(11)]],
@@ -213,7 +214,7 @@ const ofTables = {
   },
 } satisfies Record<string, Disturbance>;
 
-/** What swarm scenarios do only when builds are compared. */
+/** What swarm scenarios do only where the model does not judge them. */
 export const rareDisturbances = {
   ...ofLoads,
   ...ofReplicas,

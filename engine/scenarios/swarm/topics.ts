@@ -133,7 +133,7 @@ export const topics = {
       ...['decommission', 'decommission', 'decommission', 'crash', 'crash', 'cautiousDrop', 'newBackend'],
       ...['replacedBackend', 'rejoin', 'restarts', 'unevenDisks', 'failedDisk', 'removedDisk', 'newTable'],
       ...['secondTable', 'newPartition', 'truncation', 'partitionReplicas', 'inRecycleBin', 'openLoad'],
-      ...['otherMedium', 'replicationNum', 'badMark', 'missedLoad'],
+      ...['otherMedium', 'replicationNum', 'badMark', 'missedLoad', 'lostHeartbeat'],
     ],
     settings: [
       ...among(/tolerate/),
@@ -152,7 +152,7 @@ export const topics = {
     disturbances: [
       ...['lag', 'stuckLoad', 'openLoad', 'badMark', 'badMark', 'lostReplica', 'lostVersion', 'surplus'],
       ...['decommission', 'crash', 'missedLoad', 'quorum', 'replicationNum', 'failedDisk', 'loadAmidClone'],
-      ...['replacedBackend', 'inRecycleBin', 'truncation', 'unreliableBackends', 'otherMedium'],
+      ...['replacedBackend', 'inRecycleBin', 'truncation', 'unreliableBackends', 'otherMedium', 'lostHeartbeat'],
     ],
     settings: among(/slot|tolerate/),
   },

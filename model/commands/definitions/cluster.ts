@@ -1,6 +1,6 @@
 import { inForce } from '../../history/faults.ts';
 import type { Command, OwnCommand, SetConfig } from '../../scenario.ts';
-import { between, oneOf, open, optional, text } from '../../util/schema.ts';
+import { between, exactly, oneOf, open, optional, text } from '../../util/schema.ts';
 import { quoted } from '../../util/words.ts';
 import { type Definitions, none } from '../definition.ts';
 import { name, tableName, word } from '../members.ts';
@@ -29,7 +29,11 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
   },
   setConfig: {
     description: 'Changes a configuration item of the FE (R30).',
-    members: { name: word, value: word },
+    members: {
+      name: word,
+      value: word,
+      isUnmodelled: optional('Only the checks that need no model go on after it.', exactly(true)),
+    },
     traits: ['wholeCluster'],
     weight: [2, 3, 9],
     words: (command) => `set ${command.name} to ${quoted(command.value)}`,
@@ -115,6 +119,7 @@ function unmodelledWords({ action, table, backend }: Unmodelled): string {
     forgetLoads: `lose the unpublished rows on ${backend}`,
     failPublications: `let publications fail on ${backend}`,
     resumePublications: `let publications succeed again on ${backend}`,
+    loseHeartbeat: `lose the next heartbeat to ${backend}`,
     removeDisk: `take the last disk out of ${backend}`,
     rejoin: `drop backend ${backend}, and add it again with its data`,
     cleanQueue: "empty the scheduler's queue",
