@@ -57,7 +57,7 @@ export const tasks: Subject = {
 
 /** All lie in the store that a stepped frontend has in memory. */
 export const volumes: Subject = {
-  needsSharedData: true,
+  onlyWith: 'sharedData',
   opening: ['CREATE STORAGE VOLUME g_hot <inStore>', 'SET g_hot AS DEFAULT STORAGE VOLUME'],
   statements: [
     'CREATE STORAGE VOLUME <volume> <inStore>',

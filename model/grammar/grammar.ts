@@ -4,13 +4,13 @@ import { catalogs, loadJobs, tasks, volumes } from './external.ts';
 import { names, values } from './names.ts';
 import { derives, type Pattern, parsed, type Rules } from './patterns.ts';
 import type { Subject } from './subject.ts';
-import { columns, databases, partitions, properties, tables } from './tables.ts';
+import { columns, databases, partitions, properties, schemaChanges, tables } from './tables.ts';
 import { materializedViews, views } from './views.ts';
 
 /** What statements are about. */
 export const subjects = {
   ...{ volumes, materializedViews, properties, loadJobs, partitions, users, columns },
-  ...{ resourceGroups, tables, privileges, views, databases, catalogs, tasks },
+  ...{ resourceGroups, tables, privileges, views, databases, catalogs, tasks, schemaChanges },
 } satisfies Record<string, Subject>;
 
 /** It comes before the openings of subjects, which need a database and a table. */

@@ -10,5 +10,6 @@ export interface Subject {
   readonly statements: readonly string[];
   /** The patterns of all subjects may use them. */
   readonly rules?: Rules;
-  readonly needsSharedData?: true;
+  /** It is drawn for this kind of cluster alone. */
+  readonly onlyWith?: 'sharedData' | 'backends';
 }

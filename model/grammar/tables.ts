@@ -108,12 +108,20 @@ export const partitions: Subject = {
 };
 
 export const columns: Subject = {
+  opening: ['CREATE TABLE g_db.b (<columns>) <partitioning> <hashed>'],
+  statements: [
+    'ALTER TABLE <table> RENAME COLUMN {k|d|d|c|v|e} TO {e|z}',
+    'ALTER TABLE <table> MODIFY COLUMN {k|d|v|w} COMMENT <comment>',
+  ],
+};
+
+/** With shared data they are jobs, whose tasks the simulated nodes do not know. */
+export const schemaChanges: Subject = {
+  onlyWith: 'backends',
   opening: ['CREATE TABLE g_db.b <definition>'],
   statements: [
     'ALTER TABLE <table> ADD COLUMN {w|y} INT[ DEFAULT "1"]',
     'ALTER TABLE <table> DROP COLUMN {w|y}',
-    'ALTER TABLE <table> RENAME COLUMN {k|d|d|c|v|e} TO {e|z}',
-    'ALTER TABLE <table> MODIFY COLUMN {k|d|v|w} COMMENT <comment>',
     'ALTER TABLE <table> MODIFY COLUMN x {ADD FIELD h INT|DROP FIELD g}',
   ],
 };

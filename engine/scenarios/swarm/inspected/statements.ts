@@ -11,6 +11,8 @@ import { monitors, withMonitors } from './monitored.ts';
 
 const { changeLeader, crashFrontend, restartFrontend, times, wait } = Script;
 const all: readonly Subject[] = Object.values(subjects);
+const withBackends = all.filter(({ onlyWith }) => onlyWith !== 'sharedData');
+const withSharedData = all.filter(({ onlyWith }) => onlyWith !== 'backends');
 /** Longer than the interval of snapshots with a job, and than the least time for which the recycle bin keeps anything. */
 const longWait = wait(700_000);
 /** A frontend takes routine loads only when it has counted its nodes. */
@@ -59,8 +61,7 @@ function writerFor(nth: number, among: readonly Subject[], random: Random): Writ
 
 /** The nth scenario of statements on a cluster with backends. They go on under new leaders, which start from a journal or an image. */
 export function statementsWithLeaders(nth: number, options: WalkOptions, random: Random): Scenario {
-  const among = all.filter(({ needsSharedData }) => needsSharedData !== true);
-  const writer = writerFor(nth, among, random);
+  const writer = writerFor(nth, withBackends, random);
   const term = (count: number) => [...writer.some(count), wait(1000 * oneOf(random, [1, 2, 11, 22]))];
   const election = [changeLeader, wait(4_000)];
   const terms = [...term(14), ...term(10), ...election, ...term(10), ...election, ...term(4)];
@@ -70,7 +71,7 @@ export function statementsWithLeaders(nth: number, options: WalkOptions, random:
 
 /** The same with shared data, through a snapshot, a restart, and the erasure of what was dropped. */
 export function statementsWithRestart(nth: number, options: WalkOptions, random: Random): Scenario {
-  const writer = writerFor(nth, all, random);
+  const writer = writerFor(nth, withSharedData, random);
   if (nth % 4 === 1) return scenarioOf(withoutBuiltinVolume(writer), options);
   const first = [
     untilCounted,
@@ -82,14 +83,15 @@ export function statementsWithRestart(nth: number, options: WalkOptions, random:
     ...monitors,
   ];
   const dropped = writer.each(['DROP DATABASE g_db']);
-  const later = [crashFrontend, restartFrontend, ...writer.some(10), ...dropped, Script.snapshotsOff, longWait];
-  return scenarioOf([...first, ...withMonitors(later, 8, random)], options);
+  const later = [...writer.some(10), ...dropped, Script.snapshotsOff, longWait];
+  return scenarioOf([...first, crashFrontend, restartFrontend, ...withMonitors(later, 8, random)], options);
 }
 
 /** The volume is dropped shortly before the recycle bin erases a database, and while another one is in use. */
 function withoutBuiltinVolume(writer: Writer): Command[] {
   const erased = [...subjects.databases.opening, 'DROP DATABASE g_other'];
   return [
+    untilCounted,
     ...writer.each([...subjects.volumes.opening, ...erased]),
     ...writer.opening(),
     wait(598_000),
@@ -102,7 +104,7 @@ function withoutBuiltinVolume(writer: Writer): Command[] {
 
 /** Statements, a snapshot, its restore, and more statements. A restore boots a JVM, so one scenario has all subjects. */
 export function statementsWithRestore(options: WalkOptions, random: Random): Scenario {
-  const writer = new Writer(all, random);
+  const writer = new Writer(withSharedData, random);
   // What chance has dropped is created again, so that the snapshot has objects of every kind.
   const before = [untilCounted, ...writer.opening(), ...writer.some(50), ...writer.opening(), snapshotsOn, longWait];
   return scenarioOf([...before, ...writer.some(5), Script.restore(), ...writer.some(10)], options);
