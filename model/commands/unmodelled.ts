@@ -29,8 +29,7 @@ export const clusterActions = ['cleanQueue', 'recycleDatabase'] as const;
 export type ClusterAction = (typeof clusterActions)[number];
 
 /**
- * What only a comparison does, and only to stepped frontends. Two builds need no model to differ, so the reference refuses it, and no
- * property is checked after it.
+ * What is done only to stepped frontends. The reference refuses it, and only the checks that need no model go on after it.
  */
 export interface Unmodelled {
   readonly do: 'unmodelled';

@@ -10,6 +10,8 @@ import java.util.List;
 final class Monitoring {
     /** The entries of a folder that have ids run the same code, so only the last few are opened. */
     private static final int MOST_IDS = 3;
+    /** A row of sums leads nowhere. */
+    private static final String ENTRY = "(?!Total)\\w+";
 
     private Monitoring() {}
 
@@ -47,7 +49,7 @@ final class Monitoring {
         }
         List<String> names = new ArrayList<>();
         List<String> ids = new ArrayList<>();
-        rows.stream().map(row -> String.valueOf(((List<?>) row).get(0))).filter(cell -> cell.matches("\\w+")).distinct()
+        rows.stream().map(row -> String.valueOf(((List<?>) row).get(0))).filter(cell -> cell.matches(ENTRY)).distinct()
                 .forEach(cell -> (cell.matches("\\d+") ? ids : names).add(cell));
         ids.sort(Comparator.comparing(String::length).thenComparing(String::compareTo));
         return ids.isEmpty() ? names : ids.subList(Math.max(0, ids.size() - MOST_IDS), ids.size());

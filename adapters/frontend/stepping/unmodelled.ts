@@ -20,7 +20,7 @@ export interface Scene {
 }
 
 /**
- * Carries out what only comparisons do.
+ * Carries out what the reference does not model.
  * @throws Refusal when a backend cannot do it
  */
 export async function carryOutUnmodelled(command: Unmodelled, scene: Scene): Promise<Outcome> {

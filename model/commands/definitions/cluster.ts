@@ -103,7 +103,7 @@ function simplerConfig(command: SetConfig): Command[] {
   return Number.isNaN(value) ? [] : lower([0, 1, 2], value).map((number) => ({ ...command, value: String(number) }));
 }
 
-/** In words, what only comparisons do. */
+/** In words, what the reference does not model. */
 function unmodelledWords({ action, table, backend }: Unmodelled): string {
   const words: Record<Unmodelled['action'], string> = {
     truncate: `truncate ${table}`,
