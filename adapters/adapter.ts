@@ -73,6 +73,8 @@ export interface Stepping {
   readonly jobs: number;
   /** How long a fresh process takes to start. */
   readonly startMs: number;
+  /** A campaign also holds its threads at random points. */
+  readonly drawsPauses?: boolean;
   /** How many scenarios it has run a second time so far, with the same result. */
   repeated(): number;
   /** Its code, where it measures coverage. */

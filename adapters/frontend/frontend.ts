@@ -27,6 +27,8 @@ export async function startFrontend(
     );
   if (options.hasDefaultTimings === true && options.clock !== 'virtual')
     throw new TargetError('unable', "only a frontend on the virtual clock can have StarRocks' default timings");
+  if (options.drawsPauses === true && options.clock !== 'virtual')
+    throw new TargetError('unable', 'only a frontend on the virtual clock can have its threads held');
   const { clock = 'real' } = options;
   const isSteppable = !('url' in from) && (options.hasSharedData !== true || options.store === undefined);
   if (clock === 'virtual' && !isSteppable)

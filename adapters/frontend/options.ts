@@ -28,6 +28,8 @@ export interface FrontendOptions extends ConfinementOptions {
   readonly clock?: 'auto' | 'virtual' | 'real';
   /** A stepped frontend and its backends keep the intervals and timeouts of StarRocks, in place of the kit's shorter ones. */
   readonly hasDefaultTimings?: boolean;
+  /** A campaign on a stepped frontend also holds its threads at random points, to find races. */
+  readonly drawsPauses?: boolean;
   /** A stepped frontend logs all that it does. Otherwise it does so only while a finding is confirmed. */
   readonly isLogged?: boolean;
   /** Lines that are added to its `fe.conf`. */

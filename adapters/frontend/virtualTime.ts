@@ -65,6 +65,7 @@ export async function onVirtualClock(
     };
     return {
       ...adapter,
+      ...(adapter.stepping && { stepping: { ...adapter.stepping, drawsPauses: options.drawsPauses === true } }),
       access: latest().jvm.access,
       // Its log has virtual times. A finding gets its exceptions when it is confirmed.
       logs: { exceptionsBetween: () => [] },

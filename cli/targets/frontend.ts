@@ -18,7 +18,7 @@ import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
-const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep', 'release', 'timings'];
+const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep', 'pauses', 'release', 'timings'];
 const clocks = ['virtual', 'real'] as const;
 
 /** A real StarRocks frontend, whose backends the kit plays. */
@@ -80,6 +80,7 @@ function parametersIn(parameters: URLSearchParams) {
   const [debug, frontends] = [parameters.get('debug'), parameters.get('frontends')];
   return {
     ...timingsIn(parameters.get('timings')),
+    ...pausesIn(parameters.get('pauses')),
     ...clockIn(parameters.get('clock')),
     ...releaseIn(parameters.get('release')),
     conf: parameters.get('conf'),
@@ -101,6 +102,12 @@ function timingsIn(named: string | null): Pick<FrontendOptions, 'hasDefaultTimin
   if (named === null) return {};
   if (named !== 'default') throw unknownName('value of timings', named, ['default']);
   return { hasDefaultTimings: true, clock: 'virtual' };
+}
+
+function pausesIn(named: string | null): Pick<FrontendOptions, 'drawsPauses' | 'clock'> {
+  if (named === null) return {};
+  if (named !== 'random') throw unknownName('value of pauses', named, ['random']);
+  return { drawsPauses: true, clock: 'virtual' };
 }
 
 function releaseIn(named: string | null): Pick<FrontendOptions, 'release'> {

@@ -98,6 +98,8 @@ export type Played = Pick<Found, 'scenario' | 'run' | 'source'>;
 interface Place {
   readonly adapter?: Adapter;
   readonly crowd?: Crowd;
+  /** It belongs to a run that has been counted. */
+  readonly isFurther?: boolean;
 }
 
 /**
@@ -198,7 +200,7 @@ export async function play(
   played: Played,
   endMs: EndMs,
   follow: (...step: Parameters<Follow>) => 'stop' | undefined,
-  { adapter = underway.options.adapter, crowd }: Place = {},
+  { adapter = underway.options.adapter, crowd, isFurther = false }: Place = {},
 ): Promise<Judge> {
   const { scenario } = played;
   underway.options.onScenario?.();
@@ -212,14 +214,18 @@ export async function play(
     note(command, outcome, before, after);
     return watch?.() ?? wish;
   };
+  const end = (): void => {
+    underway.gathered.runs += isFurther ? 0 : 1;
+    gather(underway, played, judge, steps, weigh);
+  };
   try {
     if (adapter.mode === 'sync') runSync(adapter, scenario, judge, onStep);
     else await runAsync(adapter, scenario, judge, onStep, endMs, true, crowd);
   } catch (error) {
-    if (!(error instanceof UnreliableError)) gather(underway, played, judge, steps, weigh);
+    if (!(error instanceof UnreliableError)) end();
     throw error;
   }
-  gather(underway, played, judge, steps, weigh);
+  end();
   return judge;
 }
 
@@ -243,7 +249,6 @@ function watching({ options, gathered }: Underway, judge: Judge, played: Played,
 function gather(underway: Underway, played: Played, judge: Judge, steps: readonly Answered[], weigh: Weigh): void {
   const { options, judged, gathered } = underway;
   const isStill = options.adapter.capabilities.has('virtualTime');
-  gathered.runs += 1;
   gathered.commands +=
     isStill && options.adapter.stepping === undefined ? played.scenario.commands.length : steps.length;
   for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);

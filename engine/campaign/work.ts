@@ -1,3 +1,4 @@
+import type { Incident } from '../../adapters/adapter.ts';
 import { profileNamed } from '../../model/profile.ts';
 import { essenceOf } from '../../properties/questions/index.ts';
 import { branchesOf, probed } from '../running/coverage.ts';
@@ -16,8 +17,9 @@ import type { CampaignOptions, Job } from './options.ts';
 import { shrunk } from './shrinkFindings.ts';
 import { naming } from './steering/circumstances.ts';
 import { coverageFirst } from './steering/coverageFirst.ts';
+import { type Ended, pausing } from './steering/pauses.ts';
 import { sampleFor } from './steering/sample.ts';
-import { judgeScenario, scenariosEnd, type Underway, walkOptionsOf } from './underway.ts';
+import { judgeScenario, type Played, play, scenariosEnd, type Underway, walkOptionsOf } from './underway.ts';
 
 /** As many questions are asked about a law as scenarios are run, within these bounds: whoever wants a short look gets one. */
 const lawSamples = { fewest: 20, most: 300 };
@@ -82,21 +84,34 @@ async function judgeRuns(underway: Underway, { first, last }: Extract<Job, { do:
     options.runs,
     sample && ((draw) => sample.choose(draw)),
   );
+  const pauseAfter = pausing(options.adapter, options.seed);
   for (let run = first; run <= last && !isOver(scenariosEnd(underway)); run += 1) {
     const met = new Set<string>();
     const scenario = chooser.scenarioOf(run);
-    const adapter = probed(options.adapter, (hits, code) =>
+    let reached: Ended['reached'];
+    const adapter = probed(options.adapter, (hits, code) => {
+      reached = { hits, code };
       addCoverage(
         gathered,
         branchesOf(code).length,
         branchesOf(code).filter((probe) => hits.has(probe)),
-      ),
-    );
+      );
+    });
     const played = { scenario, run, source: chooser.sourceOf(run) };
-    chooser.note(await judgeScenario(underway, played, sample && following(met), adapter));
+    const judge = await judgeScenario(underway, played, sample && following(met), adapter);
+    chooser.note(judge);
     addReach(gathered, sample?.reachOf(met));
+    await pauseAfter({ ...played, incidents: judge.incidents, reached }, (paused, source) =>
+      incidentsOf(underway, { scenario: paused, run, source }),
+    );
     await yieldNowAndThen();
   }
+}
+
+/** Plays a further scenario of a run, while there is time. */
+async function incidentsOf(underway: Underway, played: Played): Promise<readonly Incident[]> {
+  const endMs = scenariosEnd(underway);
+  return isOver(endMs) ? [] : (await play(underway, played, endMs, () => undefined, { isFurther: true })).incidents;
 }
 
 function following(met: Set<string>): Follow {

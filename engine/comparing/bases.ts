@@ -1,4 +1,4 @@
-import { type Adapter, carriesOut, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, carriesOut, type Hits, TargetError } from '../../adapters/adapter.ts';
 import { profileNamed, profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { propertiesWithSafety } from '../../properties/catalog.ts';
@@ -12,7 +12,8 @@ import type { ChangeCoverage } from './changeCoverage.ts';
 import { distinct } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
 import { type BrokenLaw, brokenLaws } from './laws.ts';
-import { runNumbers, scenariosFor } from './scenarios/draw.ts';
+import { type Drawn, runNumbers, scenariosFor } from './scenarios/draw.ts';
+import { Pauses } from './scenarios/pauses.ts';
 import { Build } from './traces/build.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
 import { recordedTrace, timelineOf } from './traces/trace.ts';
@@ -49,19 +50,30 @@ export function sidesOf(options: ComparisonOptions, endMs: number): Sides {
 function running(adapter: Adapter, options: ComparisonOptions, endMs: number): Sides {
   const { profile = profiles[adapter.profile], seed = campaignDefaults.seed } = options;
   const [base, target] = [buildOf(adapter, options), buildOf(options.target, { ...options, profile })];
-  const [pair, nextScenario] = [new Pair(base, target), scenariosFor(base, options)];
+  const pair = new Pair(base, target);
   const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
   const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
   return {
     ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),
-    run: async (number, coverage) => {
-      const drawn = nextScenario(coverage);
-      const scenario = expectAble(target, drawn.scenario);
-      const judge = (build: Build) =>
-        build.measure(scenario, (hits) => coverage?.add(build === base ? 'base' : 'target', drawn, hits));
-      return { ...drawn, number, scenario, ...(await pair.both(judge)) };
-    },
+    run: runsOn(pair, scenariosFor(base, options), new Pauses(target.adapter, seed)),
+  };
+}
+
+function runsOn(pair: Pair, nextScenario: ReturnType<typeof scenariosFor>, pauses: Pauses): Sides['run'] {
+  let paused: Drawn | undefined;
+  return async (number, coverage) => {
+    const drawn = paused ?? nextScenario(coverage);
+    const scenario = expectAble(pair.target, drawn.scenario);
+    let hits: Hits = new Map();
+    const traces = await pair.both((build) =>
+      build.measure(scenario, (own) => {
+        if (build === pair.target) hits = own;
+        coverage?.add(build === pair.base ? 'base' : 'target', drawn, own);
+      }),
+    );
+    paused = pauses.after({ scenario, ...traces, changed: coverage?.ofTarget ?? [], hits });
+    return { ...drawn, number, scenario, ...traces };
   };
 }
 

@@ -28,6 +28,11 @@ export class ChangeCoverage implements Guide {
     this.#edits[side].add(drawn, hits);
   }
 
+  /** The methods that the target has otherwise, or alone. */
+  get ofTarget(): readonly ChangedMethod[] {
+    return this.#edits.target.changed;
+  }
+
   /** What the next run may vary. */
   prefixes(): readonly Prefix[] {
     return [...this.#edits.base.prefixes(), ...this.#edits.target.prefixes()];

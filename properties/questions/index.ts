@@ -31,6 +31,7 @@ export * as Loads from './loads.ts';
 export { isOverlapped } from './loads.ts';
 export { kindsOfLostRows } from './lostRows.ts';
 export { missingFor } from './needs.ts';
+export { validUnderPauses } from './pauses.ts';
 export { isRelease } from './profiles.ts';
 export {
   essenceOf,

@@ -1,12 +1,14 @@
 package tabletproof;
 
 import java.util.Set;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /** Leads the frontend's use of locks to {@link JdkLocks} and {@link ManagedLocks}. */
 final class LockRewriter extends MethodVisitor implements Opcodes {
     private static final String LOCKS = Hooks.CONCURRENT + "locks/";
+    private static final String LOCK_FIRST = "(L" + LOCKS + "Lock;";
     private static final String HANDLER = "tabletproof/JdkLocks";
     private static final Set<String> CALLS = Set.of("lock()V", "lockInterruptibly()V", "unlock()V", "tryLock()Z",
             "tryLock(JLjava/util/concurrent/TimeUnit;)Z");
@@ -42,7 +44,7 @@ final class LockRewriter extends MethodVisitor implements Opcodes {
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         boolean constructs = name.equals("<init>");
         if (opcode != INVOKESPECIAL && isLockCall(owner, name, descriptor)) {
-            mv.visitMethodInsn(INVOKESTATIC, HANDLER, name, "(L" + LOCKS + "Lock;" + descriptor.substring(1), false);
+            mv.visitMethodInsn(INVOKESTATIC, HANDLER, name, LOCK_FIRST + descriptor.substring(1), false);
         } else {
             mv.visitMethodInsn(opcode, constructs ? ordered(owner) : owner, name, descriptor, isInterface);
         }
@@ -51,6 +53,19 @@ final class LockRewriter extends MethodVisitor implements Opcodes {
             unconstructed--;
             nameLock(Frames.simpleName(type));
         }
+    }
+
+    /** A lock may be given back through a method reference. What that captures must have the handler's very type. */
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        Handle method = bootstrap.getName().equals("metafactory") ? (Handle) arguments[1] : null;
+        String captures = descriptor;
+        if (method != null && isLockCall(method.getOwner(), method.getName(), method.getDesc())) {
+            String taken = LOCK_FIRST + method.getDesc().substring(1);
+            arguments[1] = new Handle(H_INVOKESTATIC, HANDLER, method.getName(), taken, false);
+            captures = descriptor.startsWith("()") ? descriptor : LOCK_FIRST + descriptor.substring(descriptor.indexOf(')'));
+        }
+        mv.visitInvokeDynamicInsn(name, captures, bootstrap, arguments);
     }
 
     private static boolean isLockCall(String owner, String name, String descriptor) {

@@ -54,12 +54,13 @@ test('a reset brings back fields, lists, and classes that were loaded later', as
   expect(await play(toy, ['count'])).toEqual(['[true, [1], 1]']);
 });
 
-test('a reset ends work that is under way, and names the threads of a deadlock', async () => {
+test('a reset ends work that is under way, also after a deadlock', async () => {
   const toy = await startToy();
   expect(await play(toy, ['monitor'], 1)).toEqual([]);
   expect(await play(toy, ['monitor', 'block'])).toEqual(['[30, 40]']);
   expect(await play(toy, ['monitor', 'deadlock'])).toEqual(['[30, 40]']);
-  await expect(play(toy, [])).rejects.toThrow('nobody releases: toy in synchronized, toy in synchronized');
+  expect(toy.notices.hasHung).toBe(true);
+  expect(await play(toy, ['monitor'])).toEqual(['[30, 40]']);
 });
 
 test('a thread that gets its lock during a reset goes on without an interrupt', async () => {

@@ -45,8 +45,9 @@ export class Edits {
     return this.#reached.has(probe);
   }
 
-  /** Notes what a run has hit. */
+  /** Notes what a run has hit. Views are not compared after a pause, so a run with one does not count. */
   add({ scenario, source }: Drawn, hits: Hits): void {
+    if (scenario.commands.some((command) => command.do === 'pause')) return;
     const counted = source === 'variation' ? 0 : 1;
     this.#runs += counted;
     for (const probe of this.#probes) {

@@ -14,6 +14,7 @@ import {
   openIfLost,
   type Subject,
   subjectOfCommand,
+  validUnderPauses,
 } from '../../../properties/questions/index.ts';
 import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
@@ -74,6 +75,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
   let current: Step | undefined;
   let isRunning = false;
   let isModelled = true;
+  let isPaused = false;
+  const isSuspended = ({ id }: Property): boolean => isPaused && !validUnderPauses.has(id);
   const skip: Judge['skip'] = (id, reason) => {
     const reasons = skipped.get(id) ?? new Map<string, number>();
     skipped.set(id, reasons.set(reason, (reasons.get(reason) ?? 0) + 1));
@@ -82,10 +85,12 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     !failures.some((failure) => failure.property === id && failure.kind === kind);
   const sayOf = (property: Property, nth: number): Say => ({
     exercised: () => {
-      exercised[nth] = (exercised[nth] ?? 0) + 1;
+      if (isSuspended(property)) skip(property.id, 'a thread was held');
+      else exercised[nth] = (exercised[nth] ?? 0) + 1;
     },
     skipped: (reason) => skip(property.id, reason),
     violated: (kind, message, facts, named) => {
+      if (isSuspended(property)) return;
       const isFirst = isFirstOf(property.id, kind);
       if (!isFirst && listener === undefined) return;
       const subject = named ?? (property.form === 'outcome' && current ? subjectOfCommand(current) : undefined);
@@ -105,6 +110,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     after: Observation,
   ): void => {
     isModelled &&= !isUnmodelled(command);
+    isModelled &&= after.isStale !== true;
+    isPaused ||= command.do === 'pause';
     if (!isModelled) return;
     if (before.sharedData === undefined || after.sharedData === undefined) {
       const isReal = isRunning || after.witnessed !== undefined;

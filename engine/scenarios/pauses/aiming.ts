@@ -4,7 +4,6 @@ import { type Abilities, type Aim, carriesOut, type Incident } from '../../../ad
 import type { Pause } from '../../../model/commands/pause.ts';
 import { heal, wait } from '../../../model/commands/script.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
-import { grouped } from '../../../model/util/lists.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 import { rivalsAfter } from './rivals.ts';
 
@@ -13,14 +12,6 @@ const HELD_SECONDS = [3, 11];
 /** Some locks are tried for 3 s before the wait for them has no end. */
 const AFTERMATH_MS = 8_000;
 const MOST_HOLDS = 20;
-
-/** The cycles among some incidents, by their kinds: for each way in which one has shown, the places of its threads. */
-export function cyclesIn(incidents: readonly Incident[]): ReadonlyMap<string, readonly Incident[]> {
-  return grouped(
-    incidents.filter(({ aims }) => aims !== undefined),
-    ({ kind }) => kind,
-  );
-}
 
 /** An attempt to make a cycle hang: one of its threads is held between its two locks, while the others get their chance. */
 export function aimedAtCycle(scenario: Scenario, { aims = [] }: Incident, target: Abilities, random: Random): Scenario {
