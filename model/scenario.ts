@@ -100,6 +100,12 @@ export interface BeginLoad {
   readonly partitions: readonly string[];
 }
 
+/** The first phase of a commit in two: the quorum is checked now, and the load outlasts its leader until it is committed or aborted. */
+export interface PrepareLoad {
+  readonly do: 'prepareLoad';
+  readonly load: string;
+}
+
 export interface CommitLoad {
   readonly do: 'commitLoad';
   readonly load: string;
@@ -285,6 +291,7 @@ export type DenseCommand =
   | Exclude<SwitchCommand, TabletCommand>
   | OnReplica<'loseVersion'>
   | OnBackend<'dropBackendWithoutForce'>
+  | PrepareLoad
   | Recycle;
 
 /** One thing that a client, an operator or misfortune does to the system. */

@@ -15,7 +15,9 @@ export interface LoadInFlight {
   readonly unreachable: ReadonlySet<string>;
   /** Whether anything but time happened to the system since then. */
   disturbed: boolean;
-  /** Whether another FE has become the leader since then, so that it may have ended with the former one. */
+  /** Whether its quorum has been checked ahead of the commit. */
+  isPrepared?: true;
+  /** Whether another FE has become the leader before it was prepared, so that it may have ended with the former one. */
   sawLeaderChange?: true;
   /** Whether a clone has ended on one of the unreachable backends since then, which may have brought its data there. */
   mayBeCloned?: true;

@@ -7,7 +7,7 @@ import type { Command, Outcome, Topology } from '../scenario.ts';
 import type { SnapshotCommand } from '../snapshot/commands.ts';
 import { noOrdinals } from '../util/ordinals.ts';
 import { emptyVector } from '../util/vector.ts';
-import { abortLoad, beginLoad, commitLoad, load } from '../writeQuorum/loads.ts';
+import { abortLoad, beginLoad, commitLoad, load, prepareLoad } from '../writeQuorum/loads.ts';
 import {
   addBackend,
   cancelDecommission,
@@ -126,6 +126,8 @@ function apply(draft: Draft, command: Command): Outcome {
       return load(draft, command);
     case 'beginLoad':
       return beginLoad(draft, command);
+    case 'prepareLoad':
+      return prepareLoad(draft, command.load);
     case 'commitLoad':
       return commitLoad(draft, command.load);
     case 'abortLoad':

@@ -110,22 +110,35 @@ function takesWrites(backend: Backend): boolean {
   return backend.running && !suffers(backend, 'writes fail');
 }
 
+/** Checks the quorum ahead of the commit. Unlike a release, the reference checks it again then (loads.md#prepared-loads). */
+export function prepareLoad(draft: Draft, label: string): Outcome {
+  const checked = checkQuorum(draft, label);
+  return typeof checked === 'string' ? refused(checked) : done;
+}
+
 /** Commits a load, and tries at once to publish it. The answer is VISIBLE if that succeeds, and COMMITTED if it has to wait. */
 export function commitLoad(draft: Draft, label: string): Outcome {
+  const checked = checkQuorum(draft, label);
+  if (typeof checked === 'string') return refused(checked);
+  const committed = giveVersions(draft, checked.table, checked.begun);
+  for (const count of checked.counts) markOthersAsLagging(draft, committed, count);
+  return { kind: 'loaded', status: publish(draft, committed) ? 'VISIBLE' : 'COMMITTED' };
+}
+
+/** An open load with its acknowledgements, or why it is refused. One that lacks its quorum is aborted. */
+function checkQuorum(draft: Draft, label: string): { begun: LoadTransaction; table: Table; counts: Count[] } | string {
   const begun = labelled(draft, label);
   const table = begun && tableById(draft.state, begun.tableId);
   if (begun === undefined || table === undefined || isCommitted(begun)) {
-    return refused(`There is no load '${label}' that can be committed`);
+    return `There is no load '${label}' that can be committed`;
   }
   const counts = acknowledgementsOf(draft, table, begun);
   if (!draft.rules.loadSucceeds(counts)) {
     forgetLoad(draft, begun);
     draft.planted.afterFailedCommit?.(draft, table, begun);
-    return refused(quorumFailure(draft.state, table, begun, counts));
+    return quorumFailure(draft.state, table, begun, counts);
   }
-  const committed = giveVersions(draft, table, begun);
-  for (const count of counts) markOthersAsLagging(draft, committed, count);
-  return { kind: 'loaded', status: publish(draft, committed) ? 'VISIBLE' : 'COMMITTED' };
+  return { begun, table, counts };
 }
 
 /** A replica that has missed an earlier load does not count, although it has stored this one. */

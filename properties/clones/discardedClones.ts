@@ -4,7 +4,16 @@ import { about, Cluster, Faults, type Step, Tablets, Tasks, type Watcher, witnes
 
 /** After any other command the report of a clone may be lost, or belong to another task, or its replica may be gone. */
 const harmless: readonly CommandKind[] = [
-  ...(['load', 'beginLoad', 'commitLoad', 'abortLoad', 'createTable', 'alterReplicationNum', 'setConfig'] as const),
+  ...([
+    'load',
+    'beginLoad',
+    'prepareLoad',
+    'commitLoad',
+    'abortLoad',
+    'createTable',
+    'alterReplicationNum',
+    'setConfig',
+  ] as const),
   ...(['addBackend', 'setReplicaStatus', 'repairTable', 'stallClones', 'stallPublish', 'failWrites', 'heal'] as const),
 ];
 

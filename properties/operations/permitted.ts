@@ -85,6 +85,7 @@ const statements: readonly CommandKind[] = [
   'alterReplicationNum',
   'load',
   'beginLoad',
+  'prepareLoad',
   'commitLoad',
   'abortLoad',
   'query',

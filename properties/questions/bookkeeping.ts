@@ -17,7 +17,7 @@ import { isFinishedClone } from './tasks.ts';
  */
 export function enter(ledger: Ledger, issued: Command, outcome: Outcome, after: Observation, profile: Profile): void {
   const command = generalized(issued, outcome);
-  if (ledger.inFlight.size > 0 && !Faults.isQuiet(command))
+  if (ledger.inFlight.size > 0 && !Faults.isQuiet(command) && command.do !== 'prepareLoad')
     for (const load of ledger.inFlight.values()) load.disturbed = true;
   enterClones(ledger, after);
   const definition = definitionOf(command.do);

@@ -26,7 +26,7 @@ function subjectOf(named: Named): Subject {
 export function subjectOfCommand({ command, before: seen, ledger }: Step): Subject | undefined {
   if (command.do === 'load' || command.do === 'beginLoad')
     return subjectOfLoad(seen, command.load, command.table, command.partitions);
-  if (command.do === 'commitLoad') {
+  if (command.do === 'prepareLoad' || command.do === 'commitLoad') {
     const { table = '', partitions } = ledger.inFlight.get(command.load) ?? {};
     return subjectOfLoad(seen, command.load, table, partitions);
   }

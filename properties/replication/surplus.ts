@@ -64,7 +64,9 @@ function watchSurplus(): Watcher {
 }
 
 function isLoadOrQuiet(command: Command): boolean {
-  return Faults.isQuiet(command) || ['load', 'beginLoad', 'commitLoad', 'abortLoad'].includes(command.do);
+  return (
+    Faults.isQuiet(command) || ['load', 'beginLoad', 'prepareLoad', 'commitLoad', 'abortLoad'].includes(command.do)
+  );
 }
 
 const mayPutOffRemovals = excuses<[step: Step, begunMs: ReadonlyMap<string, number>]>({

@@ -46,7 +46,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
     },
     conclusive: ['failed load is read'],
     form: 'outcome',
-    on: ['load', 'commitLoad', 'query', 'readReplica'],
+    on: ['load', 'prepareLoad', 'commitLoad', 'query', 'readReplica'],
     judge: (step, say) => {
       if (step.outcome.kind === 'answered') judgeGhosts(step, say, step.outcome.contents);
       else if (step.outcome.kind === 'refused') judgeFailedLoad(step, say);

@@ -1,5 +1,5 @@
 import type { BackendView, TabletView } from '../../adapters/adapter.ts';
-import type { Outcome } from '../../model/scenario.ts';
+import type { Command, CommitLoad, Outcome, PrepareLoad } from '../../model/scenario.ts';
 import { countOf } from '../../model/util/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
@@ -73,13 +73,24 @@ function once<T>(find: () => T): () => T {
   };
 }
 
+/** Whether the command takes a load further that an earlier one has written. */
+export function continuesLoad(command: Command): command is PrepareLoad | CommitLoad {
+  return command.do === 'prepareLoad' || command.do === 'commitLoad';
+}
+
+/** Whether a load has passed the check of its quorum in this step. One that was prepared need not be checked again. */
+export function passesQuorumCheck({ command, outcome, ledger }: Step): boolean {
+  if (continuesLoad(command) && ledger.inFlight.get(command.load)?.isPrepared === true) return false;
+  return outcome.kind === (command.do === 'prepareLoad' ? 'done' : 'loaded');
+}
+
 /** What the step's command loads, and into what. */
 export function targetOf(step: Step): { label: string; table: string; partitions: readonly string[] } | undefined {
   const { command, ledger } = step;
   if (command.do === 'load') {
     return { label: command.load, table: command.table, partitions: command.partitions };
   }
-  if (command.do !== 'commitLoad') return undefined;
+  if (!continuesLoad(command)) return undefined;
   const load = ledger.inFlight.get(command.load);
   return load === undefined ? undefined : { label: command.load, table: load.table, partitions: load.partitions };
 }
@@ -91,13 +102,13 @@ export function isVisible(outcome: Outcome): boolean {
 
 /** Whether the backend took writes when this load was written. What it has stored stays on its disk if it crashes before the commit. */
 export function mayHaveWritten({ command, ledger }: Step, backend: string): boolean {
-  if (command.do !== 'commitLoad') return Faults.takesWrites(ledger, backend);
+  if (!continuesLoad(command)) return Faults.takesWrites(ledger, backend);
   return ledger.inFlight.get(command.load)?.unreachable.has(backend) !== true && !ledger.dropped.has(backend);
 }
 
 /** Whether a clone may have brought the load to a backend that could not store it. */
 export function mayBeCloned({ command, ledger }: Step): boolean {
-  return command.do === 'commitLoad' && ledger.inFlight.get(command.load)?.mayBeCloned === true;
+  return continuesLoad(command) && ledger.inFlight.get(command.load)?.mayBeCloned === true;
 }
 
 /** Whether the kit had left the backend able to store this load and make it visible. */
@@ -117,9 +128,7 @@ function mayFailWithPrimary(step: Step, { before }: Loading): boolean {
 
 /** Whether the replica was there when the load was written. */
 function wasThere(step: Step, replicaId: string): boolean {
-  return (
-    step.command.do !== 'commitLoad' || step.ledger.inFlight.get(step.command.load)?.replicas.has(replicaId) === true
-  );
+  return !continuesLoad(step.command) || step.ledger.inFlight.get(step.command.load)?.replicas.has(replicaId) === true;
 }
 
 /** Of each tablet the replicas that must succeed: complete, believed alive, and untouched by any fault of the kit. */
@@ -162,7 +171,7 @@ export const mayFail = excuses<[step: Step, loading: Loading, needed: (tablet: T
   'the label was used before': ({ command, ledger }, { label }) => command.do === 'load' && ledger.labels.has(label),
   'the load names no partition': (_, { partitions }) => partitions.length === 0,
   'the cluster has changed since the load was written': ({ command, ledger }, { label }) =>
-    command.do === 'commitLoad' && ledger.inFlight.get(label)?.disturbed !== false,
+    continuesLoad(command) && ledger.inFlight.get(label)?.disturbed !== false,
   'a disk is so full that it may refuse loads; free some space': meetsFullDisk,
   'too few replicas are certain to store the load': (_, loading, needed) => lacksSure(loading, needed),
   'the primary replica may have failed': mayFailWithPrimary,
@@ -233,7 +242,7 @@ export function writableReplicas(step: Step, tablet: TabletView): number {
  * taken as they would be without the mark, even if they came too late for the load. WQ-11 objects to that in unmarked replicas only.
  */
 export function markedSinceWritten(step: Step, tablet: TabletView | undefined): readonly ReplicaStatusRow[] {
-  if (step.command.do !== 'commitLoad' || tablet === undefined) return [];
+  if (!continuesLoad(step.command) || tablet === undefined) return [];
   return tablet.replicas.filter(
     (row) =>
       Tablets.isBad(row) &&

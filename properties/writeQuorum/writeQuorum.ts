@@ -16,6 +16,7 @@ import {
   Tasks,
 } from '../questions/index.ts';
 import {
+  continuesLoad,
   couldStore,
   factsOfRefusal,
   type Loading,
@@ -23,6 +24,7 @@ import {
   markedSinceWritten,
   mayFail,
   mayHaveStored,
+  passesQuorumCheck,
   visibleLoadOf,
   withoutGap,
   writableReplicas,
@@ -33,7 +35,7 @@ import { visibleVersions } from './witnesses.ts';
 import { writeQuorumLaws } from './writeQuorumLaws.ts';
 
 const described = { level: 'must', suite: 'replication', needs: [] } as const;
-const loadKinds = ['load', 'commitLoad'] as const;
+const loadKinds = ['load', 'prepareLoad', 'commitLoad'] as const;
 const publishedByQuorum = convention(
   'DatabaseTransactionMgr',
   'a load becomes visible only when a quorum of replicas is complete with it',
@@ -147,10 +149,10 @@ function judgeGaps(step: Step, say: Say): void {
 
 /** A load that counted a gap may never become visible. So this goes by the commit, and by the tablets that nothing has repaired meanwhile. */
 function judgeCommit(step: Step, say: Say): void {
-  const loading = step.outcome.kind === 'loaded' ? loadingOf(step) : undefined;
+  const loading = passesQuorumCheck(step) ? loadingOf(step) : undefined;
   // A load in two steps was written under other faults than those of its commit.
   const mayHaveWritten = ({ BackendId }: ReplicaStatusRow): boolean =>
-    step.command.do === 'commitLoad' || couldStore(step, Cluster.backendName(step.before, BackendId));
+    continuesLoad(step.command) || couldStore(step, Cluster.backendName(step.before, BackendId));
   for (const tablet of loading?.before.filter((each) => isUnrepaired(step, each)) ?? []) {
     const whole = tablet.replicas.filter((row) => row.LastFailedVersion < 0 && mayHaveWritten(row));
     const needed = loading?.quorumOf(tablet) ?? 0;
@@ -158,7 +160,7 @@ function judgeCommit(step: Step, say: Say): void {
     if (whole.length < needed)
       about(say, tablet).violated(
         'gap counted',
-        `the load was committed, but only ${whole.length} of ${needed} replicas of ${Tablets.describe(tablet)} could store it and had missed no version`,
+        `the load was ${step.command.do === 'prepareLoad' ? 'prepared' : 'committed'}, but only ${whole.length} of ${needed} replicas of ${Tablets.describe(tablet)} could store it and had missed no version`,
       );
   }
 }

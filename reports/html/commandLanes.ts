@@ -37,6 +37,7 @@ function clientEffect({ command, outcome }: TraceStep): Effect | undefined {
     const lane = `load ${command.load}`;
     if (outcome.kind === 'loaded') return client(lane, outcome.status);
     if (outcome.kind !== 'done') return client(lane, outcome.kind);
+    if (command.do === 'prepareLoad') return client(lane, 'prepared', true);
     return command.do === 'beginLoad'
       ? client(lane, 'writing', true)
       : client(lane, command.do === 'abortLoad' ? 'aborted' : 'done');

@@ -2,7 +2,13 @@ import type { Outcome } from '../../../model/scenario.ts';
 import { turns } from '../../starrocks/connection/inTurn.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import { type Status, statusCodes } from '../messages/common.ts';
-import { loadTxnBegin, loadTxnCommit, loadTxnRollback, streamLoadPut } from '../messages/frontendService.ts';
+import {
+  loadTxnBegin,
+  loadTxnCommit,
+  loadTxnPrepare,
+  loadTxnRollback,
+  streamLoadPut,
+} from '../messages/frontendService.ts';
 import type { Life, Surroundings } from './machine.ts';
 import { given } from './refusal.ts';
 import { type Written, write } from './sink.ts';
@@ -73,10 +79,25 @@ export class StreamLoads {
     return { kind: 'done' };
   }
 
+  /**
+   * The first phase of a commit in two (`prepare_txn`). The second comes from a client that knows only the label, so the frontend is
+   * not told again which replicas have the rows (loads.md#prepared-loads).
+   */
+  async prepare(database: string, label: string): Promise<Outcome> {
+    const key = `${database}.${label}`;
+    const transaction = this.#open.get(key);
+    if (transaction === undefined) return notBegun(label);
+    this.#open.delete(key);
+    const { status } = await this.#call(loadTxnPrepare, { ...transaction, waits: true, timeoutMs: COMMIT_MS });
+    if (status.code !== statusCodes.ok) return this.#giveUp(transaction, refused(status));
+    this.#open.set(key, { ...transaction, stored: [], failed: [] });
+    return { kind: 'done' };
+  }
+
   /** Commits or aborts a load that was begun. */
   async end(database: string, label: string, how: 'commitLoad' | 'abortLoad'): Promise<Outcome> {
     const transaction = this.#open.get(`${database}.${label}`);
-    if (transaction === undefined) return { kind: 'refused', message: `no load '${label}' was begun` };
+    if (transaction === undefined) return notBegun(label);
     this.#open.delete(`${database}.${label}`);
     if (how === 'commitLoad') return this.#commit(transaction);
     const { status } = await this.#call(loadTxnRollback, { ...transaction, reason: 'the client aborts it' });
@@ -94,6 +115,10 @@ export class StreamLoads {
     await this.#call(loadTxnRollback, { ...transaction, reason: refusal.message });
     return refusal;
   }
+}
+
+function notBegun(label: string): Outcome {
+  return { kind: 'refused', message: `no load '${label}' was begun` };
 }
 
 function refused({ code, messages = [] }: Status): Extract<Outcome, { kind: 'refused' }> {

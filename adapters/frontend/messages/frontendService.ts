@@ -37,20 +37,21 @@ export const streamLoadPut = method(
 /** What a backend tells of a stream load when it ends it. */
 const attachmentType = struct({ loadType: needed(1, i32), byHand: needed(10, struct({ loadedRows: needed(1, i64) })) });
 
+const commitType = struct({
+  ...loader,
+  transactionId: needed(7, i64),
+  waits: needed(8, bool),
+  stored: needed(9, replicasType),
+  attachment: optional(11, attachmentType),
+  timeoutMs: needed(12, i64),
+  failed: needed(13, replicasType),
+});
+
+/** Checks the quorum of a stream load, and journals it as prepared. */
+export const loadTxnPrepare = method('loadTxnPrepare', commitType, outcomeType);
+
 /** Commits a stream load, and waits for its publication. */
-export const loadTxnCommit = method(
-  'loadTxnCommit',
-  struct({
-    ...loader,
-    transactionId: needed(7, i64),
-    waits: needed(8, bool),
-    stored: needed(9, replicasType),
-    attachment: optional(11, attachmentType),
-    timeoutMs: needed(12, i64),
-    failed: needed(13, replicasType),
-  }),
-  outcomeType,
-);
+export const loadTxnCommit = method('loadTxnCommit', commitType, outcomeType);
 
 /** Aborts a stream load. */
 export const loadTxnRollback = method(

@@ -229,6 +229,8 @@ export class SteppedSession {
     switch (command.do) {
       case 'advance':
         return this.#advanceTo(this.#nowMs + Math.round(1000 * command.seconds));
+      case 'prepareLoad':
+        return this.#jvm.simulation.until(this.#backends.loads.prepare(SCENARIO_DATABASE, command.load));
       case 'recycle':
         return this.#recycle(command);
       case 'unmodelled':

@@ -6,7 +6,7 @@ export const viewsOfBackends = /^SHOW PROC '\/(backends|cluster_balance\/cluster
 
 /** Commands that change none of those views by themselves. Heartbeats, reports and rounds of the scheduler do. */
 export const sparesBackends: ReadonlySet<CommandKind> = new Set<CommandKind>([
-  ...(['load', 'beginLoad', 'commitLoad', 'abortLoad', 'query', 'readReplica'] as const),
+  ...(['load', 'beginLoad', 'prepareLoad', 'commitLoad', 'abortLoad', 'query', 'readReplica'] as const),
   ...(['setReplicaStatus', 'repairTable', 'cancelRepair', 'alterWriteQuorum', 'alterReplicationNum'] as const),
   ...showKinds,
 ]);

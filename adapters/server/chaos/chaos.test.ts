@@ -102,8 +102,8 @@ describe('procedures', () => {
   test('tell what they can do', async () => {
     const { columns, rows } = await client.query('CALL chaos.capabilities()');
     expect(columns).toEqual(['Capability']);
-    const withoutForce = ['dropBackendWithoutForce', 'recycle'];
-    expect(rows.map((row) => row[0])).toEqual(allCapabilities.filter((name) => !withoutForce.includes(name)));
+    const lacking = ['dropBackendWithoutForce', 'recycle', 'prepareLoad'];
+    expect(rows.map((row) => row[0])).toEqual(allCapabilities.filter((name) => !lacking.includes(name)));
   });
 
   test('decide what is left open, for the next statement alone', async () => {

@@ -15,8 +15,10 @@ import { faults } from './faults.ts';
 
 type Call = Extract<SessionStatement, { kind: 'call' }>;
 
-/** Without FORCE, the server's statements follow recordings of a release, and not the model. */
-const capabilities = allCapabilities.filter((name) => name !== 'recycle' && name !== 'dropBackendWithoutForce');
+/** Without FORCE, the server's statements follow recordings of a release, and not the model. No statement prepares a load. */
+const capabilities = allCapabilities.filter(
+  (name) => !['recycle', 'dropBackendWithoutForce', 'prepareLoad'].includes(name),
+);
 
 /** The stored procedures of the schema `chaos`: faults, virtual time and private clusters. */
 const procedures: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([

@@ -111,6 +111,8 @@ function statementOf(command: Command, places: Places): string {
     case 'load':
     case 'beginLoad':
       return insertStatement(command, places.keys(command.table, command.partitions), places.home);
+    case 'prepareLoad':
+      return '-- No statement does this. Load by /api/transaction/begin, load, prepare and commit';
     case 'commitLoad':
       return 'COMMIT';
     case 'abortLoad':

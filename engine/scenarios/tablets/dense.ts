@@ -9,6 +9,7 @@ import type { Command } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 import type { Emphasis, Letter } from '../walking/alphabet.ts';
 import { faultSwitch, onBackend } from './draws/backends.ts';
+import { prepareLoad } from './draws/loads.ts';
 import { always, drawTablet, hasTable, stoppedReplicas } from './draws/places.ts';
 
 /** In seconds. The longest outlasts the timeout of a clone, and the time between two load statistics. */
@@ -46,6 +47,7 @@ const recycle: Letter = {
 const draws: Readonly<Record<Exclude<DenseKind, FaultSwitch>, Letter>> = {
   loseVersion,
   dropBackendWithoutForce: onBackend('dropBackendWithoutForce', (_, { backends }) => backends.length > 2),
+  prepareLoad,
   recycle,
 };
 const denseLetters = denseKinds.flatMap((kind) => {

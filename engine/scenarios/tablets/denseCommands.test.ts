@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { commandKinds } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { definitionOf } from '../../../model/commands/definitions.ts';
 import { denseKinds, isDenseKind } from '../../../model/commands/kinds.ts';
 import { profiles } from '../../../model/profile.ts';
 import { seededFor } from '../seeded.ts';
@@ -15,8 +16,9 @@ function denseKindsIn(options: Partial<WalkOptions>): ReadonlySet<string> {
   return new Set(scenarios.flatMap(({ commands }) => commands.map((command) => command.do).filter(isDenseKind)));
 }
 
-test('dense scenarios hold each of their commands', () => {
-  expect(denseKindsIn({ isDense: true, drawsDenseCommands: true })).toEqual(new Set(denseKinds));
+test('dense scenarios hold each of their commands that has a weight', () => {
+  const weighted = denseKinds.filter((kind) => definitionOf(kind).weight !== 0);
+  expect(denseKindsIn({ isDense: true, drawsDenseCommands: true })).toEqual(new Set(weighted));
 });
 
 test('other scenarios hold none, nor do those of a target that has not declared them', { tags: 'long' }, () => {

@@ -22,7 +22,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
       ledger.leaderChanges += 1;
       ledger.hints.clear();
       ledger.statusSet.clear();
-      for (const load of ledger.inFlight.values()) load.sawLeaderChange = true;
+      for (const load of ledger.inFlight.values()) if (load.isPrepared !== true) load.sawLeaderChange = true;
       for (const id of seen.unfinishedReplicas()) ledger.orphans.add(id);
     },
     probe: (table) => [table, { do: 'repairTable', ...onT1 }, changeLeader],

@@ -1,7 +1,7 @@
 import type { History } from '../../history/history.ts';
 import type { Ledger } from '../../history/ledger.ts';
 import { begun, enterLoad, settleWaiting } from '../../history/loads.ts';
-import type { BeginLoad, Command, Load } from '../../scenario.ts';
+import type { BeginLoad, Command, CommitLoad, Load, PrepareLoad } from '../../scenario.ts';
 import { type Definitions, none } from '../definition.ts';
 import { name, names, onReplica, tableName } from '../members.ts';
 import { begin, loaded, replica } from '../probes.ts';
@@ -10,7 +10,9 @@ import { inFirstBucket } from '../simpler.ts';
 import { tabletText } from '../words.ts';
 
 /** Commands that write and read rows. */
-export const loadCommands: Definitions<'load' | 'beginLoad' | 'commitLoad' | 'abortLoad' | 'query' | 'readReplica'> = {
+export const loadCommands: Definitions<
+  'load' | 'beginLoad' | 'prepareLoad' | 'commitLoad' | 'abortLoad' | 'query' | 'readReplica'
+> = {
   load: {
     description: 'A whole load: plan, write, commit, publish (R02).',
     members: { load: name, table: tableName, partitions: names },
@@ -45,6 +47,20 @@ export const loadCommands: Definitions<'load' | 'beginLoad' | 'commitLoad' | 'ab
     recordRefused: recordFailure,
     probe: (table) => [table, begin, { do: 'commitLoad', load: 'l1' }],
   },
+  prepareLoad: {
+    description: 'Prepares a load that was begun, as the transaction interface of Stream Load does.',
+    members: { load: name },
+    traits: [],
+    weight: 0,
+    words: (command) => `prepare load ${command.load}`,
+    simpler: none,
+    record: ({ load }, { ledger }) => {
+      const begunLoad = ledger.inFlight.get(load);
+      if (begunLoad !== undefined) begunLoad.isPrepared = true;
+    },
+    recordRefused: recordEnd,
+    probe: (table) => [table, begin, { do: 'prepareLoad', load: 'l1' }, { do: 'commitLoad', load: 'l1' }],
+  },
   commitLoad: {
     description: 'Commits a load that was begun.',
     members: { load: name },
@@ -57,9 +73,7 @@ export const loadCommands: Definitions<'load' | 'beginLoad' | 'commitLoad' | 'ab
       history.ledger.inFlight.delete(load);
       if (begunLoad !== undefined) enterLoad(history, load, begunLoad);
     },
-    recordRefused: ({ load }, { ledger }) => {
-      if (ledger.inFlight.delete(load)) ledger.failed.add(load);
-    },
+    recordRefused: recordEnd,
     recordIndefinite: ({ load }, { ledger }) => {
       const table = ledger.inFlight.get(load)?.table;
       ledger.inFlight.delete(load);
@@ -116,6 +130,10 @@ function useLabel(ledger: Ledger, load: string): void {
 function recordFailure({ load }: Load | BeginLoad, { ledger }: History): void {
   if (!ledger.labels.has(load)) ledger.failed.add(load);
   ledger.labels.add(load);
+}
+
+function recordEnd({ load }: PrepareLoad | CommitLoad, { ledger }: History): void {
+  if (ledger.inFlight.delete(load)) ledger.failed.add(load);
 }
 
 function recordRead(_: Command, { ledger, outcome }: History): void {

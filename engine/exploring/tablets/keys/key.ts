@@ -235,6 +235,7 @@ const loadsInFlight = list(
     present: replicaIds,
     leaving: replicaIds,
     unreachable: backendNames,
+    isPrepared: exact,
     sawLeaderChange: exact,
     mayBeCloned: exact,
   }),

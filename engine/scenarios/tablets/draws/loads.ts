@@ -41,6 +41,13 @@ export const loadLetters: readonly Letter[] = [
   },
 ];
 
+/** Prepares one of the open loads. */
+export const prepareLoad: Letter = {
+  kind: 'prepareLoad',
+  isEnabled: hasOpenLoad,
+  draw: (state, random) => ({ do: 'prepareLoad', load: oneOf(random, openLoads(state)) }),
+};
+
 /** Labels of the loads that were begun and neither committed nor aborted. */
 export function openLoads(state: State): readonly string[] {
   return state.loads.filter(({ versions }) => versions.length === 0).map(({ label }) => label);
