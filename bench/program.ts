@@ -9,6 +9,7 @@ import { messageOf } from '../fixtures/errors.ts';
 import type { Profile } from '../model/profile.ts';
 import { bench } from './bench.ts';
 import { failuresIn } from './document.ts';
+import { gateAims, gateCost, gateTable } from './gate.ts';
 import { tablesOf } from './tables.ts';
 import { settingOf } from './variant.ts';
 
@@ -26,6 +27,8 @@ interface Options {
   readonly against?: string;
   readonly program?: string;
   readonly frontend?: string;
+  readonly gate?: string;
+  readonly gateSeconds: number;
 }
 
 const mostTablets = 1_000_000;
@@ -35,12 +38,13 @@ const mostTablets = 1_000_000;
  *
  * @param args what the user wrote after the command.
  * @param io where the numbers go; progress is shown on a terminal only.
- * @returns the exit code: 0, 1 when a variant finds the reference wrong, 64 for wrong usage. Nothing is thrown.
+ * @returns the exit code: 0, 1 when a variant finds the reference wrong or a frontend fails its gate, 64 for wrong usage. Nothing is thrown.
  */
 export async function runBench(args: readonly string[], io: Io): Promise<number> {
   try {
     const command = commandFor(io).parse([...args], { from: 'user' });
-    return await measureAndPrint(command.opts<Options>(), io);
+    const options = command.opts<Options>();
+    return await (options.gate === undefined ? measureAndPrint(options, io) : measureGate(options.gate, options, io));
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exits.conforms : exits.usage;
     io.stderr.write(`bench: ${messageOf(error)}\n`);
@@ -72,6 +76,16 @@ function commandFor(io: Io): Command {
       '--frontend <folder>',
       'a StarRocks frontend, which is then checked for five minutes on each clock, and with shared data',
     )
+    .option(
+      '--gate <folder>',
+      "measures only the gate on this frontend: commands, memory, and the kit's share of the time",
+    )
+    .option(
+      '--gate-seconds <n>',
+      'how long that gate runs',
+      integerValue('--gate-seconds', 1, 86_400),
+      gateAims.seconds,
+    )
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
   return withProfile(withFormat(command));
@@ -86,6 +100,14 @@ function sizesValue(text: string): readonly number[] {
     );
   }
   return sizes;
+}
+
+async function measureGate(frontend: string, { format, gateSeconds }: Options, io: Io): Promise<number> {
+  const cost = await gateCost(frontend, gateSeconds);
+  print(io, format, cost, () => gateTable(cost));
+  if (cost.exitCode !== exits.violates) return exits.conforms;
+  io.stderr.write('bench: the frontend has failed, so some of the time went into shrinking\n');
+  return exits.violates;
 }
 
 async function measureAndPrint({ format, profile, ...effort }: Options, io: Io): Promise<number> {

@@ -26,3 +26,9 @@ export function usageOf(clone: string, kitArgs: readonly string[], cores?: strin
   const [microseconds = 0, kilobytes = 0] = (told ?? '').split(',').map(Number);
   return { status, stdout, stderr, wallS, processorS: microseconds / 1e6, peakMb: kilobytes / 1024 };
 }
+
+/** How many commands `certify` says that it has checked; undefined if it has given no certificate. */
+export function commandsIn(stdout: string): number | undefined {
+  const count = /runs?,\s(\d+)\scommands/.exec(stdout)?.[1];
+  return count === undefined ? undefined : Number(count);
+}

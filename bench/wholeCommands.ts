@@ -6,7 +6,7 @@ import { quote } from 'shell-quote';
 import { UsageError } from '../cli/errors.ts';
 import type { Report } from '../reports/report.ts';
 import { median } from './rounds.ts';
-import { thisClone, usageOf } from './usage.ts';
+import { commandsIn, thisClone, usageOf } from './usage.ts';
 
 /** Which commands are timed, and how often. */
 export interface CommandEffort {
@@ -108,9 +108,9 @@ function timed(
   const { status, stdout, stderr, wallS, processorS } = usageOf(clone, certify, cores);
   const counts = countsSnapshots === true && snapshotsIn(join(out, 'report', 'report.json'));
   rmSync(out, { recursive: true, force: true });
-  const commands = /runs?, (\d+) commands/.exec(stdout ?? '')?.[1];
+  const commands = commandsIn(stdout ?? '');
   // Few runs leave something vacuous. But the time of a violation is mostly that of shrinking.
   if (commands === undefined || status === 1)
     throw new UsageError(`${name} cannot be timed, because it ended with exit code ${status}. ${stderr}`.trim());
-  return { name, wallS, processorS, commands: Number(commands), ...counts };
+  return { name, wallS, processorS, commands, ...counts };
 }

@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { type GateCost, gateTable } from './gate.ts';
+import { ProcessTree } from './processTree.ts';
+
+test('a tree counts grandchildren and processes that have ended, and no strangers', () => {
+  const proc = mkdtempSync(join(tmpdir(), 'tabletproof-proc-'));
+  onTestFinished(() => rmSync(proc, { recursive: true }));
+  const put = (id: number, parent: number, ticks: number, kilobytes: number): void => {
+    mkdirSync(join(proc, `${id}`), { recursive: true });
+    writeFileSync(join(proc, `${id}/stat`), `${id} (a) b) S ${parent} 0 0 0 0 0 0 0 0 0 ${ticks} 100 7 7`);
+    writeFileSync(join(proc, `${id}/status`), `VmHWM:\t 9999 kB\nVmRSS:\t ${kilobytes} kB\n`);
+  };
+  const tree = new ProcessTree(20, proc);
+  put(20, 1, 100, 1);
+  put(30, 20, 0, 10);
+  put(10, 30, 500, 100);
+  put(40, 1, 900, 1_000);
+  tree.sample();
+  rmSync(join(proc, '10'), { recursive: true });
+  put(20, 1, 200, 50);
+  tree.sample();
+  expect([tree.ownS, tree.totalS, tree.peakBytes]).toEqual([3, 10, 111 * 1024]);
+});
+
+test('each aim is judged by itself, and only for five minutes on two cores', () => {
+  const cost = { seconds: 300, cores: 2, exitCode: 0, commands: 30_000, peakGib: 3, processorS: 590, kitShare: 0.25 };
+  const verdicts = (change: Partial<GateCost>) => gateTable({ ...cost, ...change }).match(/\b(yes|no)\b/g);
+  expect(verdicts({ commands: 29_999 })).toEqual(['no', 'yes', 'yes']);
+  expect(verdicts({ peakGib: 4, kitShare: 0.26 })).toEqual(['yes', 'no', 'no']);
+  expect(verdicts({ cores: 8 })).toBeNull();
+  expect(verdicts({ seconds: 600 })).toBeNull();
+});

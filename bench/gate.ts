@@ -1,0 +1,79 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { usableCores } from '../adapters/cores.ts';
+import { GIB } from '../adapters/frontend/keeper/memory.ts';
+import { UsageError } from '../cli/errors.ts';
+import { alignedTable, numeric } from '../cli/table.ts';
+import { ProcessTree } from './processTree.ts';
+import { commandsIn, thisClone } from './usage.ts';
+
+/** What one run of `certify` on a stepped frontend has checked and cost. */
+export interface GateCost {
+  /** The time that it was given. */
+  readonly seconds: number;
+  readonly cores: number;
+  readonly exitCode: number | null;
+  readonly commands: number;
+  /** Of all processes together. */
+  readonly peakGib: number;
+  /** Of all processes together. */
+  readonly processorS: number;
+  /** The part of that which the kit's own process took, from 0 to 1. The simulated backends run there too. */
+  readonly kitShare: number;
+}
+
+/** What the gate should reach, and in which time on how many cores. */
+export const gateAims = { seconds: 300, cores: 2, commands: 30_000, peakGib: 4, kitShare: 0.25 } as const;
+const SAMPLE_MS = 1_000;
+
+/**
+ * Checks a frontend as a gate does, with all that is on by default.
+ * @throws UsageError when that gives no certificate, or the system is not Linux.
+ */
+export async function gateCost(frontend: string, seconds: number): Promise<GateCost> {
+  if (process.platform !== 'linux') throw new UsageError('--gate reads /proc, so it needs Linux');
+  const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
+  const options = ['--target', `frontend:${frontend}?clock=virtual`, '--time', `${seconds}s`];
+  const kit = spawn(process.execPath, [
+    join(thisClone, 'dist/cli/main.js'),
+    'certify',
+    ...options,
+    '--out',
+    join(out, 'report'),
+  ]);
+  const tree = new ProcessTree(kit.pid ?? 0);
+  const sampling = setInterval(() => tree.sample(), SAMPLE_MS);
+  const [stdout, stderr] = await Promise.all([text(kit.stdout), text(kit.stderr), once(kit, 'close')]).finally(() => {
+    clearInterval(sampling);
+    rmSync(out, { recursive: true, force: true });
+  });
+  const [commands, { exitCode }] = [commandsIn(stdout), kit];
+  if (commands === undefined) throw new UsageError(`the gate ended with exit code ${exitCode}. ${stderr}`.trim());
+  const usage = { peakGib: tree.peakBytes / GIB, processorS: tree.totalS, kitShare: tree.ownS / tree.totalS };
+  return { seconds, cores: usableCores(), exitCode, commands, ...usage };
+}
+
+/** The figures beside their aims, which are not judged after another time or on another number of cores. */
+export function gateTable({ seconds, cores, exitCode, commands, peakGib, processorS, kitShare }: GateCost): string {
+  const isComparable = seconds === gateAims.seconds && cores === gateAims.cores;
+  const rows = [
+    ['commands', String(commands), `at least ${gateAims.commands}`, commands >= gateAims.commands],
+    ['peak memory of all processes, GiB', peakGib.toFixed(2), `under ${gateAims.peakGib}`, peakGib < gateAims.peakGib],
+    [
+      "the kit's share of processor time, %",
+      (100 * kitShare).toFixed(1),
+      `at most ${100 * gateAims.kitShare}`,
+      kitShare <= gateAims.kitShare,
+    ],
+  ] as const;
+  const verdictOf = (isReached: boolean): string => (isReached ? 'yes' : 'no');
+  const table = alignedTable(
+    ['figure', ...numeric('is'), `aim for ${gateAims.seconds} s on ${gateAims.cores} cores`, 'reached'],
+    rows.map(([name, is, aim, isReached]) => [name, is, aim, isComparable ? verdictOf(isReached) : 'not judged']),
+  );
+  return `time ${seconds} s, cores ${cores}, processor time ${processorS.toFixed(0)} s, exit code ${exitCode}\n\n${table}`;
+}
