@@ -20,7 +20,6 @@ public final class Agent implements ClassFileTransformer {
             Class.forName(part.getName());
         }
         Frontend.caller();
-        CodecPath.narrow();
         Driver.connect(Integer.parseInt(descriptor));
         Watchdog.start();
         instrumentation.addTransformer(new Agent(), true);
