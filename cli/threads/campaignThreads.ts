@@ -29,7 +29,8 @@ export function worthwhileThreads(size: Size): number {
 
 /** Runs a campaign in so many threads, each of which opens the target that the order names. */
 export function runInThreads(campaign: CampaignOptions, size: number, order: Order): Promise<CampaignResult> {
-  if (campaign.adapter.stepping === undefined && commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN)
+  // A stepped frontend takes half an hour for the commands of a short run.
+  if (campaign.adapter.stepping !== undefined || commandsOf(campaign) < size * COMMANDS_OF_A_SHORT_RUN)
     tuneForShortRun();
   if (size === 1) return runCampaign(campaign);
   if (campaign.adapter.stepping !== undefined) return runStepped(campaign, size, order);

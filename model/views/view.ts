@@ -50,9 +50,18 @@ export function decodeRow<C extends object>(
   raw: RawRow,
   needed?: ReadonlySet<string>,
 ): { row: RowOf<View<C>> } | { problem: RowProblem } {
+  return decodeCells(of, (name) => raw[name], needed);
+}
+
+/** The same for a row whose cells are looked up by the names of their columns. */
+export function decodeCells<C extends object>(
+  of: View<C>,
+  cellOf: (name: string) => RawRow[string] | undefined,
+  needed?: ReadonlySet<string>,
+): { row: RowOf<View<C>> } | { problem: RowProblem } {
   const values: Record<string, unknown> = {};
   for (const [name, column] of entriesOf(of)) {
-    const cell = raw[name];
+    const cell = cellOf(name);
     if (cell === undefined) {
       if (!column.mainOnly) return { problem: { view: of.name, column: name, message: 'the column is missing' } };
       values[name] = undefined;

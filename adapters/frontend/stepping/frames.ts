@@ -1,5 +1,7 @@
 import type { Cursor } from '../wire/cursor.ts';
 import { Malformed } from '../wire/fields.ts';
+import { Output } from '../wire/output.ts';
+import { decode, i64 } from '../wire/thrift.ts';
 
 /** By their numbers on the line, as in `Driver.java`. */
 const kinds = [
@@ -27,16 +29,29 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-const HEAD_BYTES = 9;
+const TIME_BYTES = 8;
 
-/** The bytes of a frame. */
-export function bytesOf({ kind, id, payload }: Frame): Buffer {
-  const bytes = Buffer.allocUnsafe(HEAD_BYTES + payload.length);
-  payload.copy(
-    bytes,
-    bytes.writeInt32BE(payload.length, bytes.writeInt32BE(id, bytes.writeUInt8(kinds.indexOf(kind)))),
-  );
-  return bytes;
+/** The bytes of one of the kit's turns: these frames, and the one that ends it. */
+export function bytesOfTurn(frames: readonly Frame[], untilMs: number, isClientWaiting: boolean): Buffer {
+  const out = new Output();
+  for (const { kind, id, payload } of frames) {
+    writeHead(out, kind, id, payload.length);
+    out.push(payload);
+  }
+  writeHead(out, 'turn', Number(isClientWaiting), TIME_BYTES);
+  i64.write(out, untilMs);
+  return out.bytes;
+}
+
+function writeHead(out: Output, kind: Frame['kind'], id: number, length: number): void {
+  out.integer(kinds.indexOf(kind), 1);
+  out.integer(id, 4);
+  out.integer(length, 4);
+}
+
+/** The time in the frame that ends a turn. */
+export function timeIn({ payload }: Frame): number {
+  return decode(i64, payload);
 }
 
 /**
@@ -44,8 +59,10 @@ export function bytesOf({ kind, id, payload }: Frame): Buffer {
  * @throws Malformed when there is none
  */
 export function readFrame(cursor: Cursor): Frame {
-  const [kind, id, payload] = [kinds[cursor.byte()], cursor.integer(4), cursor.take(cursor.integer(4))];
-  if (kind === undefined || (kind === 'turn' && payload.length !== 8))
+  const kind = kinds[cursor.byte()];
+  const id = cursor.integer(4);
+  const payload = cursor.take(cursor.integer(4));
+  if (kind === undefined || (kind === 'turn' && payload.length !== TIME_BYTES))
     throw new Malformed('this is no frame of the agent');
   return { kind, id, payload };
 }

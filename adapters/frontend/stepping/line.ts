@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { GoneError } from '../../adapter.ts';
 import { onMessages } from '../wire/stream.ts';
-import { bytesOf, type Frame, readFrame } from './frames.ts';
+import { bytesOfTurn, type Frame, readFrame, timeIn } from './frames.ts';
 
 /** The agent cannot step this frontend any further. That is never a finding. */
 export class SteppingError extends GoneError {}
@@ -25,7 +25,8 @@ export function greeted(socket: Duplex): Promise<Duplex> {
 /** The line to the agent. Only one side acts at a time. */
 export class Line {
   readonly #socket: Duplex;
-  readonly #silenceMs: number;
+  /** Starts again with each turn, which costs far less than a new timer. */
+  readonly #silence: NodeJS.Timeout;
   #heard: Frame[] = [];
   #waiting: { resolve(turn: Turn): void; reject(error: Error): void } | undefined;
   #failure: SteppingError | undefined;
@@ -37,7 +38,9 @@ export class Line {
     this.#socket = socket
       .on('error', ({ message }) => this.#fail(`the line to the agent has broken: ${message}`))
       .on('close', () => this.#fail('the frontend has ended'));
-    this.#silenceMs = silenceMs;
+    this.#silence = setTimeout(() => {
+      if (this.#waiting !== undefined) this.#fail(`the JVM has been silent for ${silenceMs / 1000} s`);
+    }, silenceMs).unref();
     this.opened = this.#listen();
     onMessages(socket, (cursor) => this.#hear(readFrame(cursor)));
     socket.resume();
@@ -46,30 +49,28 @@ export class Line {
   /** Says these frames, and lets the frontend run until it has something to say, at most until this moment. */
   turn(frames: readonly Frame[], untilMs: number, isClientWaiting: boolean): Promise<Turn> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
-    const payload = Buffer.allocUnsafe(8);
-    payload.writeBigInt64BE(BigInt(untilMs));
-    const end: Frame = { kind: 'turn', id: Number(isClientWaiting), payload };
-    this.#socket.write(Buffer.concat([...frames, end].map(bytesOf)));
+    this.#socket.write(bytesOfTurn(frames, untilMs, isClientWaiting));
     return this.#listen();
   }
 
   #listen(): Promise<Turn> {
-    const timer = setTimeout(
-      () => this.#fail(`the JVM has been silent for ${this.#silenceMs / 1000} s`),
-      this.#silenceMs,
-    );
+    this.#silence.refresh();
     return new Promise<Turn>((resolve, reject) => {
       this.#waiting = { resolve, reject };
-    }).finally(() => clearTimeout(timer));
+    });
   }
 
   #hear(frame: Frame): void {
     if (frame.kind === 'failure') this.#fail(frame.payload.toString('utf8', 0, 4_000));
     else if (frame.kind !== 'turn') this.#heard.push(frame);
-    else this.#waiting?.resolve({ nowMs: Number(frame.payload.readBigInt64BE()), frames: this.#heard.splice(0) });
+    else {
+      this.#waiting?.resolve({ nowMs: timeIn(frame), frames: this.#heard.splice(0) });
+      this.#waiting = undefined;
+    }
   }
 
   #fail(why: string): void {
+    clearTimeout(this.#silence);
     this.#failure ??= new SteppingError(why);
     this.#waiting?.reject(this.#failure);
   }

@@ -1,4 +1,3 @@
-import { setImmediate as otherWork } from 'node:timers/promises';
 import type { Frame } from './frames.ts';
 import { type Line, SteppingError } from './line.ts';
 import { Notices } from './notices.ts';
@@ -9,6 +8,7 @@ import { VirtualNetwork } from './virtualNetwork.ts';
 const PATIENCE_MS = 600_000;
 /** Nor do frontend and backends have so much to say in one moment. */
 const MOST_TURNS_AT_ONCE = 100_000;
+const LINE_FEED = 0x0a;
 const empty = Buffer.alloc(0);
 
 /** Steps a frontend and its backends in turn. Nothing happens, and no time passes, but during its methods. */
@@ -95,7 +95,7 @@ export class Simulation {
     for (;;) {
       clock.fire();
       // Backends wait for nothing but promises, timers and replies, so after this they are all quiet.
-      await otherWork();
+      await new Promise((resolve) => setImmediate(resolve));
       if (this.#outbox.length === 0 && clock.nowMs >= endMs()) return;
       const turn = await this.#line.turn(this.#outbox.splice(0), Math.min(endMs(), clock.nextMs), isClientWaiting);
       this.#moveTo(turn.nowMs);
@@ -121,7 +121,7 @@ export class Simulation {
   }
 
   #deliver({ id, payload }: Frame): void {
-    const end = payload.indexOf('\n');
+    const end = payload.indexOf(LINE_FEED);
     const answer = (reply?: Buffer): void =>
       void this.#outbox.push({ kind: reply === undefined ? 'refusal' : 'reply', id, payload: reply ?? empty });
     if (this.#network === undefined) answer();

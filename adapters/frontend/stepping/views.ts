@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { UnreliableError } from '../../adapter.ts';
 import { unreadable } from '../../starrocks/connection/failures.ts';
-import type { Answer, RowWidths, Wire } from '../../starrocks/connection/wire.ts';
+import type { Answer, RowWidths, Wire, WireCell } from '../../starrocks/connection/wire.ts';
 import type { Simulation } from './simulation.ts';
 
 /** As in `Views.java`. */
@@ -13,6 +13,8 @@ const REFUSED = 1064;
 export class Views implements Wire {
   readonly #simulation: Pick<Simulation, 'order'>;
   readonly #answers = new Map<string, Answer>();
+  /** The cells in the last answer to each statement, by the text of their row. Most rows stay when an answer changes. */
+  readonly #rows = new Map<string, ReadonlyMap<string, readonly WireCell[]>>();
   readonly #current = new Set<string>();
   readonly #asked = new Set<string>();
 
@@ -67,14 +69,26 @@ export class Views implements Wire {
     const texts = (await this.#simulation.order('show', statements.join('\n'))).split(marks.answerEnd);
     for (const [nth, sql] of statements.entries()) {
       const text = texts[nth] ?? marks.failed;
-      if (text !== marks.unchanged) this.#answers.set(sql, answerIn(text));
+      if (text !== marks.unchanged) this.#answers.set(sql, this.#answerIn(sql, text));
       this.#current.add(sql);
     }
   }
+
+  #answerIn(sql: string, text: string): Answer {
+    if (text.startsWith(marks.failed)) return { kind: 'error', errno: REFUSED, message: text.slice(1) };
+    const lines = text.split(marks.rowStart);
+    const known = this.#rows.get(sql);
+    const next = new Map<string, readonly WireCell[]>();
+    const rows = lines.slice(2).map((line) => {
+      const cells = known?.get(line) ?? cellsIn(line).map((cell) => (cell === marks.null ? null : cell));
+      next.set(line, cells);
+      return cells;
+    });
+    this.#rows.set(sql, next);
+    return { kind: 'rows', columns: cellsIn(lines[1] ?? ''), rows };
+  }
 }
 
-function answerIn(text: string): Answer {
-  if (text.startsWith(marks.failed)) return { kind: 'error', errno: REFUSED, message: text.slice(1) };
-  const [, columns = [], ...rows] = text.split(marks.rowStart).map((row) => row.split(marks.cellStart).slice(1));
-  return { kind: 'rows', columns, rows: rows.map((row) => row.map((cell) => (cell === marks.null ? null : cell))) };
+function cellsIn(line: string): string[] {
+  return line.split(marks.cellStart).slice(1);
 }

@@ -1,5 +1,6 @@
-import { Duplex } from 'node:stream';
+import type { Duplex } from 'node:stream';
 import type { Address, Network } from '../wire/network.ts';
+import { VirtualConnection } from './virtualConnection.ts';
 
 const FIRST_PORT = 9_000;
 
@@ -7,6 +8,8 @@ const FIRST_PORT = 9_000;
 export class VirtualNetwork implements Network {
   readonly #servers = new Map<string, (connection: Duplex) => void>();
   readonly #callFrontend: (request: Buffer) => Promise<Buffer>;
+  /** The requests of the frontend's last turn. Backends read them after its replies, and after their own timers. */
+  readonly #unread: (() => void)[] = [];
   #ports = 0;
 
   constructor(callFrontend: (request: Buffer) => Promise<Buffer>) {
@@ -22,9 +25,9 @@ export class VirtualNetwork implements Network {
   }
 
   connect(): Duplex {
-    const connection: Duplex = writingTo((request) =>
+    const connection: VirtualConnection = new VirtualConnection((request) =>
       this.#callFrontend(request).then(
-        (reply) => connection.push(reply),
+        (reply) => connection.receive(reply),
         (error: Error) => connection.destroy(error),
       ),
     );
@@ -41,19 +44,12 @@ export class VirtualNetwork implements Network {
       answer(serve && request);
       return;
     }
-    const connection = writingTo(answer).on('close', answer).on('finish', answer);
+    const connection = new VirtualConnection(answer).on('close', answer).on('finish', answer);
     serve(connection);
-    connection.push(request);
+    if (this.#unread.push(() => connection.receive(request)) === 1) process.nextTick(() => this.#readAll());
   }
-}
 
-/** Backends write each message as a whole. */
-function writingTo(take: (message: Buffer) => unknown): Duplex {
-  return new Duplex({
-    read: () => undefined,
-    write: (message: Buffer, _, done) => {
-      take(message);
-      done();
-    },
-  });
+  #readAll(): void {
+    for (const read of this.#unread.splice(0)) read();
+  }
 }

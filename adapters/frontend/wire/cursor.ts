@@ -32,14 +32,21 @@ export class Cursor {
     return this.#bytes.subarray(from, this.#at);
   }
 
+  /** The next bytes as text in UTF-8. */
+  text(count: number): string {
+    return this.#bytes.toString(undefined, this.skip(count), this.#at);
+  }
+
   /** The next byte. */
   byte(): number {
-    return this.#bytes.readUInt8(this.skip(1));
+    return this.#bytes[this.skip(1)] ?? 0;
   }
 
   /** The next bytes as a number with a sign, the highest first. */
   integer(width: 2 | 4): number {
-    return this.#bytes.readIntBE(this.skip(width), width);
+    let value = 0;
+    for (let at = this.skip(width); at < this.#at; at += 1) value = (value << 8) | (this.#bytes[at] ?? 0);
+    return width === 2 ? (value << 16) >> 16 : value;
   }
 
   /** Makes sure that so many bytes follow, before anything is made that has so many parts. */

@@ -50,7 +50,7 @@ export function optional<Type>(number: number, type: Type): Field<Type, false> {
 
 /** The fields of a table with their names, by their numbers. */
 export function byNumber<Type>(fields: Table<Type>): ReadonlyMap<number, Field<Type> & { readonly name: string }> {
-  return new Map(Object.entries(fields).map(([name, field]) => [field.number, { ...field, name }]));
+  return new Map(Object.entries(fields).map(([name, field]) => [field.number, { name, ...field }]));
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Bytes that are being written. A report has thousands of numbers, and a buffer for each would cost more than all else. */
 export class Output {
-  #bytes = Buffer.allocUnsafe(64);
+  #bytes = Buffer.allocUnsafe(256);
   #length = 0;
 
   /** All so far. */
@@ -18,6 +18,14 @@ export class Output {
   push(bytes: Buffer): void {
     const at = this.#reserve(bytes.length);
     this.#bytes.set(bytes, at);
+  }
+
+  /** Adds a text in UTF-8, after the number of its bytes. */
+  text(value: string): void {
+    const length = Buffer.byteLength(value);
+    this.integer(length, 4);
+    const at = this.#reserve(length);
+    this.#bytes.write(value, at);
   }
 
   #reserve(count: number): number {

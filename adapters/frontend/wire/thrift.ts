@@ -69,8 +69,8 @@ export const binary: ThriftType<Buffer> = {
 /** Text in UTF-8. */
 export const text: ThriftType<string> = {
   code: codes.binary,
-  read: (cursor) => binary.read(cursor).toString(),
-  write: (out, value) => binary.write(out, Buffer.from(value)),
+  read: (cursor) => cursor.text(cursor.integer(4)),
+  write: (out, value) => out.text(value),
 };
 
 /** A struct that is passed on unread. */
@@ -88,7 +88,11 @@ export const opaque: ThriftType<Buffer> = {
 export function list<T>(item: ThriftType<T>): ThriftType<readonly T[]> {
   return {
     code: codes.list,
-    read: (cursor) => Array.from({ length: countOf(cursor, [item]) }, () => item.read(cursor)),
+    read: (cursor) => {
+      const values: T[] = [];
+      for (let left = countOf(cursor, [item]); left > 0; left -= 1) values.push(item.read(cursor));
+      return values;
+    },
     write: (out, values) => {
       out.integer(item.code, 1);
       i32.write(out, values.length);
@@ -109,7 +113,8 @@ export function map<K, V>(key: ThriftType<K>, item: ThriftType<V>): ThriftType<R
     read: (cursor) =>
       new Map(Array.from({ length: countOf(cursor, [key, item]) }, () => [key.read(cursor), item.read(cursor)])),
     write: (out, values) => {
-      out.push(Buffer.of(key.code, item.code));
+      out.integer(key.code, 1);
+      out.integer(item.code, 1);
       i32.write(out, values.size);
       for (const [name, value] of values) {
         key.write(out, name);
@@ -135,9 +140,9 @@ export function struct<Fields extends Table<ThriftType<unknown>>>(fields: Fields
       expectWhole(fields, values);
       return values;
     },
-    write: (out, message) => {
+    write: (out, message: Readonly<Record<string, unknown>>) => {
       for (const { name, number, type } of numbered.values()) {
-        const value: unknown = Reflect.get(message, name);
+        const value = message[name];
         if (value === undefined) continue;
         out.integer(type.code, 1);
         out.integer(number, 2);
@@ -175,13 +180,18 @@ function skip(cursor: Cursor, code: number): void {
   const width = widths.get(code);
   if (width !== undefined) cursor.skip(width);
   else if (code === codes.binary) cursor.skip(cursor.integer(4));
-  else if (code === codes.struct) cursor.nested(() => anyStruct.read(cursor));
+  else if (code === codes.struct) cursor.nested(() => skipFields(cursor));
   else if (code === codes.map) cursor.nested(() => skipEntries(cursor, 2));
   else if (code === codes.list || code === codes.set) cursor.nested(() => skipEntries(cursor, 1));
   else throw new Malformed(`${code} is no type of Thrift`);
 }
 
-const anyStruct = struct({});
+function skipFields(cursor: Cursor): void {
+  for (let code = cursor.byte(); code !== codes.stop; code = cursor.byte()) {
+    cursor.skip(2);
+    skip(cursor, code);
+  }
+}
 
 function skipEntries(cursor: Cursor, parts: number): void {
   const found = cursor.take(parts);

@@ -119,5 +119,6 @@ function message(kind: number, name: string, sequence: number, body: Buffer): Bu
   i32.write(out, STRICT | kind);
   text.write(out, name);
   i32.write(out, sequence);
-  return Buffer.concat([out.bytes, body]);
+  out.push(body);
+  return out.bytes;
 }

@@ -1,5 +1,6 @@
 import { sameElements } from '../../../model/util/lists.ts';
-import { decodeRow, hasColumnsOf, type RawRow, type RowOf, type View } from '../../../model/views/view.ts';
+import { memoized } from '../../../model/util/memo.ts';
+import { decodeCells, hasColumnsOf, type RowOf, type View } from '../../../model/views/view.ts';
 import { TargetError } from '../../adapter.ts';
 import { unreadable } from '../connection/failures.ts';
 import type { Answer, WireCell } from '../connection/wire.ts';
@@ -20,18 +21,25 @@ export function createRowReader<C extends object>(
   needed?: readonly (keyof C & string)[],
 ): RowReader<RowOf<View<C>>> {
   const neededSet = needed === undefined ? undefined : new Set<string>(needed);
-  let columns = '';
+  let columns: readonly string[] = [];
+  /** A stepped frontend gives the same cells again for a row that has stayed. */
+  let keys = new Map<readonly WireCell[], string>();
   let known = new Map<string, RowOf<View<C>>>();
   let last: readonly RowOf<View<C>>[] = [];
   let lastAnswer: RowsAnswer | undefined;
   return (sql, answer) => {
     if (answer === lastAnswer) return last;
-    if (answer.columns.join() !== columns) known = new Map();
-    columns = answer.columns.join();
+    if (!sameElements(answer.columns, columns)) {
+      known = new Map();
+      columns = answer.columns;
+    }
+    const earlierKeys = keys;
+    keys = new Map();
     const next = new Map<string, RowOf<View<C>>>();
     const rows = answer.rows.map((cells) => {
-      const key = rowKey(cells);
-      const row = next.get(key) ?? known.get(key) ?? decoded(view, sql, answer.columns, cells, neededSet);
+      const key = earlierKeys.get(cells) ?? rowKey(cells);
+      keys.set(cells, key);
+      const row = next.get(key) ?? known.get(key) ?? decoded(view, sql, columns, cells, neededSet);
       next.set(key, row);
       return row;
     });
@@ -66,6 +74,8 @@ function rowKey(cells: readonly WireCell[]): string {
   return cells.map((cell) => cell ?? nullMark).join(separator);
 }
 
+const placesIn = memoized((columns: readonly string[]) => new Map(columns.map((name, nth) => [name, nth])));
+
 function decoded<C extends object>(
   view: View<C>,
   sql: string,
@@ -73,8 +83,12 @@ function decoded<C extends object>(
   cells: readonly WireCell[],
   needed: ReadonlySet<string> | undefined,
 ): RowOf<View<C>> {
-  const raw: RawRow = Object.fromEntries(columns.map((name, nth) => [name, cells[nth] ?? null]));
-  const result = decodeRow(view, raw, needed);
+  const places = placesIn(columns);
+  const cellOf = (name: string): WireCell | undefined => {
+    const place = places.get(name);
+    return place === undefined ? undefined : (cells[place] ?? null);
+  };
+  const result = decodeCells(view, cellOf, needed);
   if ('row' in result) return result.row;
   const { column, message } = result.problem;
   throw unreadable(sql, `column ${column}: ${message}`);
