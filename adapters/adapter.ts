@@ -6,6 +6,7 @@ import type { Details } from './contract/details.ts';
 import type { Inspection } from './contract/inspection.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
+import type { Transcript } from './contract/transcript.ts';
 
 export * from './contract/capabilities.ts';
 export * from './contract/changedCode.ts';
@@ -15,6 +16,7 @@ export * from './contract/errors.ts';
 export * from './contract/inspection.ts';
 export * from './contract/laws.ts';
 export * from './contract/observation.ts';
+export * from './contract/transcript.ts';
 
 /** A target that answers at once. */
 export interface SyncSession {
@@ -81,8 +83,10 @@ export interface Stepping {
   code?(): Promise<Code>;
   /** Scenarios that are known to reach the rare parts of that code. */
   seeds?(): SeedCorpus;
-  /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile. */
-  afresh<T>(use: (open: AsyncAdapter['open']) => Promise<T>): Promise<{ result: T; exceptions: readonly string[] }>;
+  /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile, and what it was sent. */
+  afresh<T>(
+    use: (open: AsyncAdapter['open']) => Promise<T>,
+  ): Promise<{ result: T; exceptions: readonly string[]; transcript?: Transcript }>;
   /** Lends a process that has the system's own intervals and timeouts, in place of the kit's shorter ones. Absent if it has those already. */
   withDefaultTimings?(use: (adapter: AsyncAdapter) => Promise<void>): Promise<void>;
 }

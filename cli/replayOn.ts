@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { byConventions, profileNameOf, type Replayable } from '../fixtures/documents.ts';
-import { type Measured, measureReplay } from '../fixtures/measure.ts';
+import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny } from '../fixtures/replay.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
@@ -13,6 +13,7 @@ import { traceBlocks } from '../reports/trace.ts';
 import type { Io } from './context.ts';
 import { type CustomOptions, loadCustomProperties } from './customProperties.ts';
 import { UsageError } from './errors.ts';
+import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
 import type { TargetOptions } from './targets/wishes.ts';
 
 /** How `replayOn` treats a target: the options of the same names of `tabletproof replay`. */
@@ -64,13 +65,14 @@ async function expectPermission(target: string, env: Io['env']): Promise<void> {
 }
 
 /** What one replay came to, and where it was asked for, what happened step by step. */
-export type Replayed = ReplayResult & Measured & { readonly trace?: string };
+export type Replayed = ReplayResult & Saved & { readonly trace?: string };
 
 /** Replays what a file holds on the target of these options; what the target says is shown without its secrets. */
 export async function replayNamed(
   path: string,
   replayable: Replayable,
   options: TargetOptions &
+    SaveOptions &
     CustomOptions & {
       readonly profile?: Profile;
       readonly trace?: true;
@@ -87,7 +89,8 @@ export async function replayNamed(
   const hasSharedData = replayable.form !== 'law' && replayable.fixture.scenario.topology.sharedData !== undefined;
   const mustRepeat = replayable.form !== 'law' && replayable.fixture.compared !== undefined;
   const isProfileGiven = options.profile !== undefined || mustRepeat;
-  const wasInRealTime = replayable.form !== 'law' && wasFoundInRealTime(replayable.fixture);
+  const wasInRealTime =
+    options.save === undefined && replayable.form !== 'law' && wasFoundInRealTime(replayable.fixture);
   const wishes = {
     ...(await wishesOf(options, env)),
     isProfileGiven,
@@ -113,7 +116,9 @@ export async function replayNamed(
       judging.profile,
       options.trace && follow,
     );
-    const measured = options.harm === true ? await measureReplay(replayable, failures, adapter, judging) : {};
+    const measured = await (options.save === undefined
+      ? measureReplay(replayable, options.harm === true ? failures : [], adapter, judging)
+      : saveFailure(replayable, failures, { ...judging, adapter, redact }, options));
     const named = evidence?.form === 'scenario' ? naming(evidence.timeline?.aliases ?? []) : (text: string) => text;
     const shown = (failure: ReplayFailure): ReplayFailure => ({ ...failure, message: named(redact(failure.message)) });
     return {

@@ -1,3 +1,4 @@
+import type { Stack, Transcript } from '../adapters/adapter.ts';
 import type {
   CampaignResult,
   Counterexample,
@@ -76,12 +77,12 @@ function propertyWithout(property: PropertyResult, redact: Redact): PropertyResu
   return {
     ...property,
     ...(reason === undefined ? {} : { reason: redact(reason) }),
-    ...(notes === undefined ? {} : { notes: notes.map((note) => ({ ...note, message: redact(note.message) })) }),
+    ...(notes === undefined ? {} : { notes: notes.map((note) => failureWithout(note, redact)) }),
   };
 }
 
 /** Ids and the names of snapshots come from the target, as messages do. */
-function failureWithout<Failed extends Pick<Counterexample, 'message' | 'subject'>>(
+function failureWithout<Failed extends Pick<Counterexample, 'message' | 'subject' | 'stacks'>>(
   failed: Failed,
   redact: Redact,
 ): Failed {
@@ -89,10 +90,30 @@ function failureWithout<Failed extends Pick<Counterexample, 'message' | 'subject
     part,
     typeof value === 'string' ? redact(value) : value.map(redact),
   ]);
-  return { ...failed, message: redact(failed.message), ...(failed.subject && { subject: Object.fromEntries(parts) }) };
+  return {
+    ...failed,
+    message: redact(failed.message),
+    ...(failed.stacks && { stacks: failed.stacks.map((stack) => stackWithout(stack, redact)) }),
+    ...(failed.subject && { subject: Object.fromEntries(parts) }),
+  };
 }
 
-function counterexampleWithout(given: Counterexample, redact: Redact): Counterexample {
+function stackWithout({ title, frames }: Stack, redact: Redact): Stack {
+  return { title: redact(title), frames: frames.map(redact) };
+}
+
+function transcriptWithout({ version, configuration, statements }: Transcript, redact: Redact): Transcript {
+  return {
+    version,
+    configuration: configuration.map(redact),
+    statements: statements.map((sent) =>
+      sent.map(({ sql, error }) => ({ sql: redact(sql), ...(error && { error: redact(error) }) })),
+    ),
+  };
+}
+
+/** The same for one counterexample. */
+export function counterexampleWithout(given: Counterexample, redact: Redact): Counterexample {
   const counterexample = failureWithout(given, redact);
   const { evidence } = counterexample;
   if (evidence.form === 'law') {
@@ -103,7 +124,8 @@ function counterexampleWithout(given: Counterexample, redact: Redact): Counterex
   const harm = counterexample.harm && {
     harm: { ...counterexample.harm, symptoms: counterexample.harm.symptoms.map(redact) },
   };
-  return { ...counterexample, evidence: witnessWithout(evidence, redact), ...worst, ...harm };
+  const transcript = given.transcript && { transcript: transcriptWithout(given.transcript, redact) };
+  return { ...counterexample, evidence: witnessWithout(evidence, redact), ...worst, ...harm, ...transcript };
 }
 
 function witnessWithout<Seen extends Witness>(seen: Seen, redact: Redact): Seen {

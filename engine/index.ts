@@ -1,6 +1,7 @@
 /** What others may use of this folder; the rest is private. */
 
 export { isUnexcused } from './campaign/bail.ts';
+export { examineFailure } from './campaign/confirmed.ts';
 export { jobsOf, judgedOf, lawsOf } from './campaign/jobs.ts';
 export type { CampaignOptions, Checkpoint, EarlierCase, Job, Pool, Progress, Shard } from './campaign/options.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
@@ -25,7 +26,14 @@ export type {
   WithDefaultTimings,
   Witness,
 } from './running/findings.ts';
-export { findingKey, harmLevels, type Toleration, tolerationRules, unshrunk } from './running/findings.ts';
+export {
+  findingKey,
+  harmLevels,
+  startingPoints,
+  type Toleration,
+  tolerationRules,
+  unshrunk,
+} from './running/findings.ts';
 export { judgeLaw } from './running/laws.ts';
 export { inLanes } from './running/pacing/lanes.ts';
 export { endAfter, isOver } from './running/pacing/timeLimit.ts';

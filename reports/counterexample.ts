@@ -1,12 +1,13 @@
-import type { LawName } from '../adapters/adapter.ts';
-import { lawNames } from '../adapters/adapter.ts';
+import { allCapabilities, type LawName, lawNames } from '../adapters/adapter.ts';
 import type { Counterexample } from '../engine/index.ts';
 import type { Fixture, LawCase } from '../fixtures/documents.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { checkOf } from '../properties/incidents.ts';
 import { defaultTimingsFile, worstFile } from './findings.ts';
 import { type NamedTarget, targetFile } from './namedTarget.ts';
 import { replayFileOf, slug } from './report.ts';
+import { steppedBugReport } from './stepped/bugReport.ts';
 import { traceMarkdown } from './story/markdown.ts';
 import type { Story } from './story/story.ts';
 import { plain } from './text.ts';
@@ -48,9 +49,11 @@ export function counterexampleFiles(
     [defaultTimingsFile, withDefaultTimings?.scenario, { ...judged, target: `${judged.target}&timings=default` }],
   ] as const;
   const replayed = replayFileOf(counterexample);
+  const bugReport = steppedBugReport(story);
   return new Map([
     [replayed, jsonText(caseOf(counterexample, judged))],
     ['trace.md', traceMarkdown(story)],
+    ...(bugReport === undefined ? [] : [['bug-report.md', bugReport] as const]),
     ...further.flatMap(([name, scenario, on]) =>
       scenario === undefined ? [] : [[name, jsonText(fixtureOf(counterexample, scenario, on))] as const],
     ),
@@ -141,7 +144,9 @@ function titleOf({ property }: Counterexample, { properties }: Judged): string {
 }
 
 /** Whether a fixture of a report was found on a frontend that was not stepped. */
-export function wasFoundInRealTime({ story = '', scenario }: Fixture): boolean {
+export function wasFoundInRealTime({ story = '', scenario, properties }: Fixture): boolean {
+  if (properties.some((property) => checkOf({ property }) !== undefined)) return false;
+  if (scenario.commands.some((command) => !allCapabilities.includes(command.do))) return false;
   // With shared data a wait in real time ends early, which fixtures rely on whatever their story says.
   return (
     (scenario.topology.sharedData !== undefined || /, found in run \d+ on frontend:/.test(story)) &&

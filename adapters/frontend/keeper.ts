@@ -4,6 +4,7 @@ import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { GoneError, TargetError } from '../adapter.ts';
+import type { OnAnswer } from '../starrocks/connection/wire.ts';
 import {
   FOLDER_PREFIX,
   type Given,
@@ -27,6 +28,8 @@ export class Keeper {
   readonly isConfined: boolean;
   /** How often the backends have refused each thing that they do not know. */
   readonly notOffered = new Map<string, number>();
+  /** Told of the statements that its stepped frontend gets, whichever process that is by then. */
+  onAnswer: OnAnswer | undefined;
   readonly #line: Socket;
   readonly #ended: Promise<unknown>;
   readonly #waiting = new Map<number, (word: Extract<Word, { id: number }>) => void>();

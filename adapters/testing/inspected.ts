@@ -15,6 +15,12 @@ export interface Moment {
 /** What the checks report after a command. */
 export type Reporting = (moment: Moment & { readonly isLast: boolean }) => readonly Incident[];
 
+const transcript = {
+  version: 'main-0000000',
+  configuration: ['heartbeat_timeout_second = 3'],
+  statements: [[{ sql: 'CREATE DATABASE d' }]],
+};
+
 export const nullPointer: Incident = {
   check: 'exception',
   kind: 'NullPointerException in ReportHandler.sync',
@@ -85,7 +91,7 @@ export function inspectedAdapter(report: Reporting, answer?: (moment: Moment) =>
       jobs: 1,
       startMs: 0,
       repeated: () => 0,
-      afresh: async (use) => ({ result: await use(open), exceptions: [] }),
+      afresh: async (use) => ({ result: await use(open), exceptions: [], transcript }),
     },
   };
 }

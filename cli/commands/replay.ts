@@ -2,24 +2,29 @@ import type { Command } from 'commander';
 import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
 import type { Profile } from '../../model/profile.ts';
+import { isCycle } from '../../properties/incidents.ts';
 import { worstOf } from '../../properties/questions/index.ts';
+import { stackLines } from '../../reports/stacks.ts';
 import { measuredOf } from '../../reports/story/harm.ts';
 import { targetText } from '../../reports/summary.ts';
 import { plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { type CustomOptions, withCustomProperties } from '../customProperties.ts';
+import { UsageError } from '../errors.ts';
 import { exitOf } from '../exits.ts';
 import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
 import { progressLine } from '../progress.ts';
 import { type Replayed, replayNamed } from '../replayOn.ts';
+import type { SaveOptions } from '../saveFailure.ts';
 import { alignedTable } from '../table.ts';
 import { parseTarget } from '../targets/registry.ts';
 import type { TargetOptions } from '../targets/wishes.ts';
-import { profileValue } from '../values.ts';
+import { integerValue, profileValue } from '../values.ts';
 
 type ReplayOptions = OutputOptions &
   CustomOptions &
+  SaveOptions &
   TargetOptions & {
     readonly profile?: Profile;
     readonly trace?: true;
@@ -44,6 +49,16 @@ export function defineReplay(command: Command, context: Context): void {
       profileValue,
     )
     .option('--trace', 'also show what happened step by step, as in the trace.md of a counterexample')
+    .option(
+      '--save <name>',
+      'on a stepped frontend: shrink, confirm and measure the failure, and write NAME.json and NAME.bug-report.md',
+    )
+    .option('--failure <words>', 'with --save: a part of the id or kind of the failure, where there are several')
+    .option(
+      '--shrink <n>',
+      'with --save: how many shorter scenarios may be tried',
+      integerValue('--shrink', 0, 1_000_000),
+    )
     .option('--no-harm', "do not continue a failure to measure its harm, nor try it with StarRocks' default timings");
   withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
     async (paths: readonly string[], options: ReplayOptions) =>
@@ -52,6 +67,9 @@ export function defineReplay(command: Command, context: Context): void {
 }
 
 async function replayFiles(paths: readonly string[], options: ReplayOptions, context: Context): Promise<number> {
+  if (options.save !== undefined && paths.length > 1) throw new UsageError('--save takes one file at a time');
+  if (options.save === undefined && (options.failure ?? options.shrink) !== undefined)
+    throw new UsageError('--failure and --shrink need --save');
   const { name: target } = parseTarget(options.target, context.env);
   // All files are read before any of them is run, so that a broken one costs nothing.
   const inputs = paths.map((path) => ({ path, replayable: readReplayable(path) }));
@@ -92,16 +110,28 @@ function replayText(fixtures: readonly ReplayedFile[]): string {
 
 function notesText(notes: ReplayedFile['notes']): string {
   const named = notes?.map(({ property, kind }) => `${property} (${kind})`);
-  return named === undefined ? '' : `differs from StarRocks: ${named.join(', ')}`;
+  return named === undefined ? '' : `${notes?.some(isCycle) ? 'notes' : 'differs from StarRocks'}: ${named.join(', ')}`;
 }
 
-function detailsOf({ path, failures, trace, ...replayed }: ReplayedFile): readonly string[] {
+function detailsOf({ path, failures, trace, notes = [], saved = [], ...replayed }: ReplayedFile): readonly string[] {
   const measured = measuredOf(replayed).map(([label, text]) => plain(`${label}: ${text}`, 1_000));
-  const listed = trace === undefined && failures.length < 2 ? [] : failures;
-  if (trace === undefined && listed.length + measured.length === 0) return [];
-  const seen = listed.map(({ property, kind, message, index }) => {
+  const isBrief = trace === undefined && failures.length < 2 && failures[0]?.stacks === undefined;
+  const listed = isBrief ? [] : [...failures, ...(trace === undefined ? [] : notes.filter(isCycle))];
+  if (trace === undefined && listed.length + measured.length + saved.length === 0) return [];
+  const seen = listed.flatMap(({ property, kind, message, index, stacks }) => {
     const place = index < 0 ? '' : ` after command ${index + 1}`;
-    return plain(`${property} (${kind})${place}: ${message}`);
+    return [
+      plain(`${property} (${kind})${place}: ${message}`),
+      ...stackLines(stacks, trace === undefined ? 'brief' : 'full').map((line) => `  ${line}`),
+    ];
   });
-  return [[plain(path), ...(trace === undefined ? [] : [trace]), ...seen, ...measured].join('\n')];
+  return [
+    [
+      plain(path),
+      ...(trace === undefined ? [] : [trace]),
+      ...seen,
+      ...measured,
+      ...saved.map((file) => plain(`saved: ${file}`)),
+    ].join('\n'),
+  ];
 }

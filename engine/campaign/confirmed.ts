@@ -1,8 +1,17 @@
-import { isOver } from '../running/pacing/timeLimit.ts';
+import { TargetError } from '../../adapters/adapter.ts';
+import type { Counterexample, Found } from '../running/findings.ts';
+import { isOver, never } from '../running/pacing/timeLimit.ts';
+import { minimize } from '../shrinking/minimize.ts';
 import { triedWithDefaultTimings } from '../shrinking/recovery/defaultTimings.ts';
 import { harmRank } from '../shrinking/recovery/measure.ts';
+import { withQuestionsOf } from '../shrinking/recovery/restarts.ts';
+import { failsOnReference } from '../tolerating/accusations.ts';
+import { nothingGathered } from '../verdict/result.ts';
 import { isUnexcused } from './bail.ts';
+import { judgedOf } from './jobs.ts';
+import type { CampaignOptions } from './options.ts';
 import { withHarm } from './shrinkFindings.ts';
+import { confirmAfresh } from './stepped.ts';
 import type { Underway } from './underway.ts';
 
 /**
@@ -33,4 +42,27 @@ export async function examineConfirmed({ options, judged, gathered, endMs }: Und
     const [counterexample, withDefaultTimings] = [counterexamples[nth], results[order]];
     if (counterexample && withDefaultTimings) counterexamples[nth] = { ...counterexample, withDefaultTimings };
   }
+}
+
+/**
+ * Treats one failure on a stepped target as a campaign would: shrinks it, confirms it on a fresh process, and examines it.
+ *
+ * @throws TargetError when the target breaks off, or the fresh process does not show it.
+ */
+export async function examineFailure(
+  given: Pick<CampaignOptions, 'adapter' | 'profile' | 'properties' | 'shrinkExecutions'>,
+  found: Found,
+): Promise<Counterexample> {
+  const options = { ...given, suites: [], seed: 0, runs: 0, length: 0, timeLimitMs: undefined, conventions: true };
+  const [judged, gathered] = [judgedOf(options), nothingGathered()];
+  const shortest = await minimize(found, {
+    ...{ ...given, properties: judged, executions: given.shrinkExecutions, isUntold: true },
+    isFalseAlarm: (candidate) => failsOnReference(given, found.failure, candidate),
+  });
+  gathered.counterexamples.push(withQuestionsOf(found, shortest));
+  const underway = { options, judged, gathered, endMs: never };
+  await confirmAfresh(underway);
+  if (gathered.interrupted !== undefined) throw new TargetError('nonsense', gathered.interrupted.message);
+  await examineConfirmed(underway);
+  return gathered.counterexamples[0] ?? shortest;
 }

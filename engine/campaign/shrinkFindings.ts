@@ -1,4 +1,5 @@
 import type { Scenario } from '../../model/scenario.ts';
+import { checkOf } from '../../properties/incidents.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { interruption } from '../running/execute.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
@@ -251,7 +252,8 @@ async function shortestOf(
   await interruption(async () => {
     if (!isStill) return minimizeIfRepeated(best, found, minimizing, learn);
     learn(await minimize(found, minimizing));
-    learn(await withWorst(best, found, minimizing));
+    // The other faults of a long run say nothing about an incident.
+    if (checkOf(best) === undefined) learn(await withWorst(best, found, minimizing));
   });
   return best;
 }
@@ -260,6 +262,6 @@ async function shortestOf(
 export async function withHarm(options: CampaignOptions, counterexample: Counterexample): Promise<Counterexample> {
   const { evidence } = counterexample;
   if (evidence.form === 'law' || !isUnexcused(options, counterexample)) return counterexample;
-  const harm = await measureHarm(options.adapter, evidence.scenario, options.profile);
+  const harm = await measureHarm(options.adapter, evidence.scenario, options.profile, counterexample);
   return harm === undefined ? counterexample : { ...counterexample, harm };
 }

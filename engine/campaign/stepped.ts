@@ -76,13 +76,16 @@ async function triedAfresh(
   const { evidence } = counterexample;
   if (evidence.form === 'law') return counterexample;
   const [judge, key] = [judgeOf(options, judged), findingKey(counterexample)];
-  const { result, exceptions } = await stepping.afresh((open) =>
+  const { result, exceptions, transcript } = await stepping.afresh((open) =>
     witness({ ...adapter, open }, evidence.scenario, judge),
   );
   const { interrupted, ...seen } = result;
-  if (interrupted === undefined && judge.failures.some((failure) => findingKey(failure) === key && !failure.isKnown)) {
+  const failure = judge.failures.find((each) => findingKey(each) === key && !each.isKnown);
+  if (interrupted === undefined && failure !== undefined) {
+    const { message, stacks, facts } = failure;
+    const told = { message, ...(stacks && { stacks }), ...(facts && { facts }), ...(transcript && { transcript }) };
     const logged = exceptions.length === 0 ? {} : { exceptions: exceptions.slice(-MOST_EXCEPTIONS) };
-    return { ...counterexample, evidence: { form: 'scenario', ...seen }, ...logged };
+    return { ...counterexample, ...told, evidence: { form: 'scenario', ...seen }, ...logged };
   }
   const message = `'${key}' does not show on a fresh process, so the reset between scenarios cannot be trusted`;
   gathered.interrupted ??= interrupted ?? { fault: 'nonsense', message };

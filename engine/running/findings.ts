@@ -1,3 +1,4 @@
+import type { Transcript } from '../../adapters/adapter.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import type { Basis, Facts, Property, Subject } from '../../properties/questions/index.ts';
 import { cutAfter } from '../scenarios/edits.ts';
@@ -78,6 +79,8 @@ export interface Counterexample extends Pick<Failure, 'stacks' | 'facts'> {
   readonly circumstances?: readonly Facts[];
   /** What the system's log had of exceptions when it first showed, a few lines each. */
   readonly exceptions?: readonly string[];
+  /** What the fresh process of a stepped frontend was sent while it confirmed the finding. */
+  readonly transcript?: Transcript;
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
   /** Why it is not held against the target; absent when it is. */
@@ -126,14 +129,22 @@ export interface Harm {
 }
 
 /** How a cluster can come out of a scenario, the worst first. */
-export const harmLevels = ['lost for good', 'stuck', 'healed'] as const;
+export const harmLevels = ['lost for good', 'stuck', 'latent', 'healed'] as const;
+
+/** What a frontend can read its metadata from. With shared data the kit cannot choose, so it is the `disk`. */
+export const startingPoints = ['journal', 'image', 'disk', 'snapshot'] as const;
 
 /** What is left of a scenario when every fault has ended and the cluster has had time to recover. */
 export interface LastingHarm {
-  /** `lost for good`: acknowledged rows, or objects of the catalog, are nowhere any more. `stuck`: something else is still wrong. */
+  /**
+   * `lost for good`: acknowledged rows, or objects of the catalog, are nowhere any more. `stuck`: something else is still wrong.
+   * `latent`: a copy of the metadata was wrong, and none of the kit's questions shows that long after a restart.
+   */
   readonly level: (typeof harmLevels)[number];
-  /** How long the kit has waited before it asked. */
+  /** How long the kit has waited before it asked; 0 where no wait can help. */
   readonly waitedSeconds: number;
+  /** What the frontend has started from before that wait, where the finding is about a copy of its metadata. */
+  readonly startedFrom?: (typeof startingPoints)[number];
   /** The first few things that are wrong, losses first. */
   readonly symptoms: readonly string[];
   /** Further things are wrong that no system could have avoided in this scenario. */

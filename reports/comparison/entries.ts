@@ -55,7 +55,7 @@ export function entriesOf(result: ComparisonResult, out: string | undefined): En
       number,
       file,
       ...wordsFor(symptom),
-      commands: file && out ? commandsFor(join(out, file), result) : [],
+      commands: file && out ? commandsFor(join(out, file), result, symptom) : [],
     };
   };
   return result.changes.map(({ severity, symptoms: [first, ...others] }, nth) => {
@@ -131,10 +131,18 @@ function tableOf({ step, differences, base, target }: Example, states: Both<Stat
   ];
 }
 
-function commandsFor(path: string, { target, profile }: ComparisonResult): ShellCommand[] {
+function commandsFor(
+  path: string,
+  { target, profile }: ComparisonResult,
+  { incident, breaks }: Symptom,
+): ShellCommand[] {
   const isNamed = target === 'memory' || namedByAdapter({ target, profile }) !== undefined;
+  const line = replayCommand(path, { target: isNamed ? target : 'module:FILE', profile });
   return [
-    { purpose: 'See it again', line: replayCommand(path, { target: isNamed ? target : 'module:FILE', profile }) },
+    { purpose: 'See it again', line },
+    ...(incident === undefined || breaks.length === 0
+      ? []
+      : [{ purpose: 'Measure its harm, and write a bug report', line: `${line} --save ${incident.property}` }]),
     { purpose: 'Keep it as a regression test', line: `npx tabletproof promote ${shellWord(path)}` },
   ];
 }

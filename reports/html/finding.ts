@@ -85,7 +85,7 @@ function ids({ course, counterexample }: FiledStory): Content {
 }
 
 function links({ folder, counterexample }: FiledStory, { sessions }: Findings): Markup[] {
-  const names = ['trace.md', ...(sessions?.has(counterexample) ? ['bug-report.md'] : [])];
+  const names = ['trace.md', ...(sessions?.has(counterexample) || counterexample.transcript ? ['bug-report.md'] : [])];
   return names.map((name) => html` <a href="${folder}/${name}">${name}</a>`);
 }
 

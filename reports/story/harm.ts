@@ -2,11 +2,15 @@ import type { Counterexample, LastingHarm, WithDefaultTimings } from '../../engi
 import { counted } from '../text.ts';
 
 /** For example `stuck: 21 min after the faults have ended, a query of t1 fails`. */
-export function lastingHarmText({ level, waitedSeconds, symptoms, hasUnavoidable }: LastingHarm): string {
+export function lastingHarmText({ level, waitedSeconds, symptoms, hasUnavoidable, startedFrom }: LastingHarm): string {
+  if (waitedSeconds === 0) return `${level}: ${symptoms.join('; ')}`;
   const well = hasUnavoidable
     ? 'nothing is wrong but what these faults do to any system'
     : 'all rows are there, the cluster is healthy and takes loads';
-  return `${level}: ${durationText(waitedSeconds)} after the faults have ended, ${symptoms.join('; ') || well}`;
+  const since = startedFrom === undefined ? 'the faults have ended' : `a start from the ${startedFrom}`;
+  const open =
+    symptoms.length === 0 ? '; what else the difference does was not measured' : '; later it answers as usual';
+  return `${level}: ${durationText(waitedSeconds)} after ${since}, ${symptoms.join('; ') || well}${level === 'latent' ? open : ''}`;
 }
 
 /** Whether a finding needs the kit's shorter intervals. */

@@ -1,4 +1,4 @@
-import { storedCapabilities } from '../../adapters/adapter.ts';
+import { type Sent, storedCapabilities, type Transcript } from '../../adapters/adapter.ts';
 import {
   type Counterexample,
   type Deviations,
@@ -10,6 +10,7 @@ import {
   type Repetition,
   type Row,
   type Shard,
+  startingPoints,
   subjectKinds,
   subjects,
   type Tally,
@@ -95,11 +96,19 @@ const counterexample = open<Omit<Counterexample, 'basis' | 'exceptions' | 'toler
     open<LastingHarm>({
       level: oneOf(harmLevels),
       waitedSeconds: natural,
+      startedFrom: optional(oneOf(startingPoints)),
       symptoms: texts,
       hasUnavoidable: optional(exactly(true)),
     }),
   ),
   withDefaultTimings: optional(open<WithDefaultTimings>({ tries: natural, scenario: optional(scenario) })),
+  transcript: optional(
+    open<Transcript>({
+      version: words,
+      configuration: texts,
+      statements: listOf(listOf(open<Sent>({ sql: words, error: optional(words) }))),
+    }),
+  ),
   alsoShows: optional(listOf(open(finding))),
   worst: optional(both(witness, open<{ harm: Harm }>({ harm }))),
 });

@@ -6,7 +6,7 @@ import type {
   SessionAccount,
   SituationResult,
 } from '../../engine/index.ts';
-import { harmLevels, tolerationRules } from '../../engine/index.ts';
+import { harmLevels, startingPoints, tolerationRules } from '../../engine/index.ts';
 import {
   between,
   closed,
@@ -113,6 +113,7 @@ const counterexample = definition<ReportedCounterexample>(
       closed({
         level: oneOf(harmLevels),
         waitedSeconds: count,
+        startedFrom: optional('What the frontend has started from before that wait.', oneOf(startingPoints)),
         symptoms: described('The first few things that are still wrong.', listOf(message, 100)),
         hasUnavoidable: optional('Further things are wrong that no system could have avoided.', exactly(true)),
       }),

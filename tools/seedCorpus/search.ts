@@ -39,7 +39,9 @@ export async function* search(adapter: Adapter, runs: number): AsyncGenerator<Sa
   const options = walkOptionsOf({ adapter, profile, suites, length: lengths.most });
   const chooser = coverageFirst(options, [], SEED);
   const given = [
-    ...readdirSync(counterexamples).map((name) => readFixture(join(counterexamples, name)).scenario),
+    ...readdirSync(counterexamples)
+      .filter((name) => name.endsWith('.json'))
+      .map((name) => readFixture(join(counterexamples, name)).scenario),
     ...Array.from({ length: CERTIFYING_RUNS }, (_, nth) => chooser.scenarioOf(OPENING_RUNS + 1 + nth)),
   ].filter((scenario) => isSmall(scenario) && scenario.commands.every((command) => carriesOut(adapter, command)));
   const drawn = (run: number): Scenario => {

@@ -29,6 +29,7 @@ import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
 import { steppedRefusalOf } from './refusals.ts';
 import { Repeats } from './repeats.ts';
+import { Transcriber } from './transcriber.ts';
 
 const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...ownTableKinds,
@@ -101,8 +102,16 @@ export async function startStepped({
         instance = await Instance.start(instance.keeper, boot, true);
         latest = instance;
         const exceptions = instance.keeper.logs.followExceptions();
-        return { result: await use((topology) => instance.open(topology, 'sql')), exceptions: exceptions() };
+        const transcriber = new Transcriber();
+        instance.keeper.onAnswer = transcriber.hear;
+        const result = await use(async (topology) => transcriber.following(await instance.open(topology, 'sql')));
+        return {
+          result,
+          exceptions: exceptions(),
+          transcript: transcriber.transcript(described.version, boot.configuration),
+        };
       } finally {
+        instance.keeper.onAnswer = undefined;
         pool.give(instance);
       }
     },

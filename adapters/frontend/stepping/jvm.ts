@@ -9,7 +9,7 @@ import { EPOCH_MS } from '../../../model/views/columns.ts';
 import { GoneError, TargetError } from '../../adapter.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Target } from '../../starrocks/connection/target.ts';
-import { openWire, type Wire } from '../../starrocks/connection/wire.ts';
+import { openWire, overheard, type Wire } from '../../starrocks/connection/wire.ts';
 import { agentExports, LINE_DESCRIPTOR } from '../keeper/agent.ts';
 import { type Boot, socketsIn } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
@@ -119,7 +119,7 @@ export async function bootJvm(
   const readingWire: Wire = { ...real, ask: (sql, widths) => simulation.statement(real.ask(sql, widths), false) };
   if (!isProtected) await protect(wire, password);
   for (const setting of sessionSettings) await mustDo(wire, setting);
-  return { simulation, wire, readingWire, access };
+  return { simulation, wire: overheard(wire, (...told) => keeper.onAnswer?.(...told)), readingWire, access };
 }
 
 async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {

@@ -18,6 +18,8 @@ export async function runStatement(statement: Statement, wire: Pick<Wire, 'ask'>
   const why = statementRefusal(statement);
   if (why !== undefined) throw new TargetError('unable', `the scenario ${why}`);
   const answer = await wire.ask(statement.sql, 'any');
+  if (answer.kind === 'rows' && statement.keepsRows === true)
+    return { kind: 'listed', results: [{ columns: answer.columns, rows: answer.rows }] };
   return answer.kind === 'error' ? { kind: 'refused', message: answer.message } : { kind: 'done' };
 }
 

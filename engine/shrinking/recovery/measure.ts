@@ -1,15 +1,18 @@
-import { type Adapter, carriesOut } from '../../../adapters/adapter.ts';
+import { type Adapter, type Check, carriesOut } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
+import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import { wait } from '../../../model/commands/script.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
-import { newJudge } from '../../running/checker/judge.ts';
+import { checkOf, incidentProperties, isAboutReplay } from '../../../properties/incidents.ts';
+import { failureOf } from '../../running/checker/incidents.ts';
+import { type Judge, newJudge } from '../../running/checker/judge.ts';
 import { interruption, runAsync, runSync } from '../../running/execute.ts';
-import type { LastingHarm } from '../../running/findings.ts';
-import { type Counterexample, harmLevels } from '../../running/findings.ts';
+import { type Counterexample, type Finding, findingKey, harmLevels, type LastingHarm } from '../../running/findings.ts';
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
 import type { Inquiry, Symptom } from './inquiry.ts';
+import { changedAnswers, restartAfter } from './restarts.ts';
 import { sharedDataInquiry } from './sharedData.ts';
 import { tabletInquiry } from './tablets.ts';
 
@@ -18,27 +21,81 @@ const PATIENCE_MS = 1_200_000;
 /** So many symptoms stay with a finding. */
 const MOST_SYMPTOMS = 4;
 
+/** Within this time a new leader has heard from all backends. */
+const JOINING_MS = 15_000;
+
+/** The kit frees such locks to save the process, so a longer run would show a recovery that no cluster has. */
+const blockages = {
+  deadlock: 'the threads wait for each other and keep their locks; what else then waits was not measured',
+  leak: 'the lock is still held when its task has ended; what then waits for it was not measured',
+};
+
 /** A scenario that goes on after its end, and the place of its last wait. */
 interface Continued {
   readonly scenario: Scenario;
   readonly waited: number;
+  /** An incident that must have stopped by that wait. */
+  readonly incident?: Finding | undefined;
 }
 
 /**
  * Runs a scenario, ends every fault, waits, and asks the cluster for its rows, its health and a new load. What the reference suffers
  * too is the doing of the scenario, and does not count.
  *
+ * @param finding what the scenario shows. An incident has a harm of its own.
  * @returns undefined where time passes by itself, or the target does not get through the questions.
  */
 export async function measureHarm(
   adapter: Adapter,
   scenario: Scenario,
   profile: Profile,
+  finding?: Finding,
 ): Promise<LastingHarm | undefined> {
   if (!adapter.capabilities.has('virtualTime') || !adapter.capabilities.has('advance')) return undefined;
+  const check = finding && checkOf(finding);
+  if (check === undefined) return harmOfRecovery(adapter, scenario, profile);
+  if (check === 'deadlock' || check === 'leak')
+    return { level: 'stuck', waitedSeconds: 0, symptoms: [blockages[check]] };
+  return isAboutReplay(check)
+    ? harmOfRestart(adapter, scenario, profile, check)
+    : harmOfRecovery(adapter, scenario, profile, finding);
+}
+
+/** The leader does not suffer from a wrong copy of its metadata, but whoever starts from it does. */
+async function harmOfRestart(
+  adapter: Adapter,
+  scenario: Scenario,
+  profile: Profile,
+  check: Check,
+): Promise<LastingHarm | undefined> {
+  const restart = await restartAfter(adapter, scenario, profile, check);
+  const harm = await harmOfRecovery(
+    adapter,
+    { ...scenario, commands: [...scenario.commands, ...restart.commands] },
+    profile,
+  );
+  const startedFrom = restart.from;
+  if (harm !== undefined && harm.level !== 'healed') return { ...harm, startedFrom };
+  // A wrong answer that has passed, as that of a cache does, is told with the time at which it was given.
+  for (const [level, ms] of [
+    ['stuck', PATIENCE_MS],
+    ['latent', JOINING_MS],
+  ] as const) {
+    const symptoms = (await changedAnswers(adapter, scenario, profile, restart, ms)).slice(0, MOST_SYMPTOMS);
+    if (symptoms.length > 0) return { level, waitedSeconds: ms / 1000, startedFrom, symptoms };
+  }
+  return harm && { ...harm, level: 'latent', startedFrom };
+}
+
+async function harmOfRecovery(
+  adapter: Adapter,
+  scenario: Scenario,
+  profile: Profile,
+  incident?: Finding,
+): Promise<LastingHarm | undefined> {
   const usualMs = recoveryMs(adapter, scenario, profile);
   const after = (...waitsMs: readonly number[]) =>
-    harmAfter(adapter, profile, continued(adapter, scenario, waitsMs), waitsMs);
+    harmAfter(adapter, profile, { ...continued(adapter, scenario, waitsMs), incident }, waitsMs);
   const soon = await after(usualMs);
   return soon === undefined || soon.level === 'healed' ? soon : after(usualMs, Math.max(PATIENCE_MS, 2 * usualMs));
 }
@@ -108,17 +165,35 @@ async function ownAmong(all: readonly Symptom[], profile: Profile, run: Continue
 async function symptomsOf(
   adapter: Adapter,
   profile: Profile,
-  { scenario, waited }: Continued,
+  { scenario, waited, incident }: Continued,
 ): Promise<readonly Symptom[] | undefined> {
   let symptoms: readonly Symptom[] | undefined;
   const examiner = inquiryInto(scenario).examiner(waited, scenario.commands.length - 1, (told) => {
     symptoms = told;
   });
-  const judge = newJudge([examiner], profile);
+  const judge = unperturbed(newJudge([examiner, ...(incident === undefined ? [] : incidentProperties)], profile));
   const interrupted = await interruption(async () =>
     adapter.mode === 'sync' ? runSync(adapter, scenario, judge) : runAsync(adapter, scenario, judge),
   );
-  return interrupted === undefined ? symptoms : undefined;
+  if (interrupted !== undefined) return undefined;
+  const late = judge.incidents
+    .filter(({ index }) => index >= waited)
+    .map(failureOf)
+    .map(findingKey);
+  if (incident === undefined || !late.includes(findingKey(incident))) return symptoms;
+  return [{ key: 'incident', text: `it still happens (${incident.kind})` }, ...(symptoms ?? [])];
+}
+
+/** Pauses, settings and statements about other objects leave the rows that a scenario is owed, so an examiner takes them for waits. */
+function unperturbed(judge: Judge): Judge {
+  const asWaits =
+    (feed: Judge['feed']): Judge['feed'] =>
+    (command, outcome, before, after) => {
+      if (command.do === 'pause' || (isUnmodelled(command) && command.do !== 'unmodelled'))
+        feed({ do: 'advance', seconds: (after.nowMs - before.nowMs) / 1000 }, { kind: 'done' }, before, after);
+      else feed(command, outcome, before, after);
+    };
+  return { ...judge, feed: asWaits(judge.feed), feedBlurred: asWaits(judge.feedBlurred) };
 }
 
 /** Sorts the most harmful first. What was not measured may be anything, and stands before what has healed. */

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import type { Adapter } from '../../../adapters/adapter.ts';
+import { inspectedAdapter, type Moment, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
+import { changeLeader } from '../../../model/commands/script.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { profiles } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { measureHarm } from './measure.ts';
+
+const profile = profiles['documented-3.4'];
+const table: Command = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 };
+const question: Command = { do: 'statement', sql: 'SHOW CREATE TABLE g_t' };
+const once = inspectedAdapter(upon('createTable', nullPointer));
+
+function harmOf(adapter: Adapter, property: string, ...more: Command[]) {
+  const scenario = { profile: profile.name, suite: 'replication', topology: plainCluster(3), choices: [] };
+  return measureHarm(adapter, { ...scenario, commands: [table, ...more] }, profile, {
+    property,
+    kind: nullPointer.kind,
+  });
+}
+
+function refusing(kind: Command['do'], when: (earlier: Moment['earlier']) => boolean): Adapter {
+  return inspectedAdapter(
+    () => [],
+    ({ command, earlier }) => (command.do === kind && when(earlier) ? { kind: 'refused', message: 'no' } : undefined),
+  );
+}
+
+test('an exception has healed only if it has stopped', async () => {
+  expect(await harmOf(once, 'EX-1', question)).toMatchObject({ level: 'healed' });
+  expect(await harmOf(inspectedAdapter(upon('advance', nullPointer)), 'EX-1')).toMatchObject({
+    level: 'stuck',
+    symptoms: [expect.stringContaining(nullPointer.kind)],
+  });
+});
+
+test('nothing is called healed where nobody knows which rows are owed', async () => {
+  expect(await harmOf(once, 'EX-1', { do: 'unmodelled', action: 'truncate', table: 't1' })).toBeUndefined();
+});
+
+test.each(['LK-1', 'LK-3'])('%s is stuck, although the kit frees the locks', async (property) => {
+  expect(await harmOf(once, property)).toMatchObject({ level: 'stuck', waitedSeconds: 0 });
+});
+
+test('a wrong copy is measured after a start from that copy', async () => {
+  const afterOneSecond = refusing('query', (earlier) => earlier.indexOf(changeLeader) === 2);
+  expect(await harmOf(afterOneSecond, 'JR-2')).toMatchObject({ level: 'stuck', startedFrom: 'image' });
+  expect(await harmOf(afterOneSecond, 'JR-1')).toMatchObject({ level: 'latent', startedFrom: 'journal' });
+});
+
+test('an answer that the restart has changed is quoted', async () => {
+  expect(
+    await harmOf(
+      refusing('statement', (earlier) => earlier.includes(changeLeader)),
+      'JR-1',
+      question,
+    ),
+  ).toMatchObject({
+    level: 'stuck',
+    symptoms: ["SHOW CREATE TABLE g_t answers 'ERROR no' and no longer answers 'OK'"],
+  });
+});

@@ -1,0 +1,33 @@
+import { basename } from 'node:path';
+import type { Counterexample } from '../../engine/index.ts';
+import { caseText } from '../../fixtures/expected/text.ts';
+import { caseOf, type Judged } from '../counterexample.ts';
+import { slug } from '../report.ts';
+import { storyOf } from '../story/story.ts';
+import { plain } from '../text.ts';
+import { steppedBugReport } from './bugReport.ts';
+
+/**
+ * A finding of a stepped frontend as two files to pass on, by their paths. They name its version, and not where it lay.
+ *
+ * @param name the path of the fixture, without `.json`.
+ */
+export function savedFiles(
+  name: string,
+  counterexample: Counterexample,
+  judged: Judged,
+  hasDefaultTimings: boolean,
+): ReadonlyMap<string, string> {
+  const { kind, message, transcript } = counterexample;
+  const place = `a frontend of ${transcript?.version} with ?clock=virtual${hasDefaultTimings ? '&timings=default' : ''}`;
+  const fixture = {
+    ...caseOf(counterexample, judged),
+    id: slug(basename(name)),
+    story: plain(`${kind}, found on ${place}: ${message}`),
+  };
+  const report = steppedBugReport(storyOf(counterexample, fixture.title, undefined));
+  return new Map([
+    [`${name}.json`, caseText(fixture)],
+    ...(report === undefined ? [] : [[`${name}.bug-report.md`, report] as const]),
+  ]);
+}
