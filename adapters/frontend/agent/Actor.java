@@ -37,7 +37,7 @@ final class Actor extends Timer {
     boolean isInAgent;
     /** It works on a copy of the catalog, so its exceptions and locks are not the leader's. */
     boolean isUnwatched;
-    /** It reads views for an observation. */
+    /** It only reads views, for an observation or for `monitor`. */
     boolean isObserver;
     /** Its locks, in the order in which it took them. */
     final List<Claim> held = new ArrayList<>(0);

@@ -49,7 +49,9 @@ final class Frames {
         int end = 0;
         for (StackTraceElement frame : stack) {
             String type = frame.getClassName();
-            if (type.startsWith("tabletproof.") && end == 0) {
+            if (type.equals(Threads.class.getName())) {
+                break;
+            } else if (type.startsWith("tabletproof.") && end == 0) {
                 lines.clear();
             } else if (!type.matches("(tabletproof|jdk\\.internal\\.reflect)\\..*|.*\\$\\$.*")) {
                 String line = frame.getLineNumber() > 0 ? ":" + frame.getLineNumber() : "";

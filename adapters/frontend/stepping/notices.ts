@@ -20,6 +20,7 @@ export class Notices {
   readonly #checked = new Set<string>();
   /** By their messages. */
   readonly #drafts = new Map<string, Draft>();
+  readonly #cycles = new Map<string, Draft>();
   #latest: Draft | undefined;
 
   /** A pause holds a thread now. */
@@ -40,10 +41,13 @@ export class Notices {
   /**
    * What has come since the last call.
    * @param stepOf the step, from 1, to which a turn of the frontend belongs
+   * @param isLast cycles are kept until then, since a shorter one may still come
    */
-  take(stepOf: (turn: number) => number): Inspection {
+  take(stepOf: (turn: number) => number, isLast = true): Inspection {
     const checked = checks.filter((check) => this.#checked.has(check));
-    const incidents = [...this.#drafts.values()].map(({ facts, aims, ...incident }) => ({
+    const cycles = isLast ? shortest([...this.#cycles.values()]) : [];
+    if (isLast) this.#cycles.clear();
+    const incidents = [...cycles, ...this.#drafts.values()].map(({ facts, aims, ...incident }) => ({
       ...incident,
       ...(facts.length > 0 && { facts: Object.fromEntries(facts) }),
       ...(aims.length > 0 && { aims: aims.map(({ point, turn }) => ({ point, step: stepOf(turn) })) }),
@@ -66,13 +70,14 @@ export class Notices {
   #begin(check: Check, kind: string, message: string): void {
     this.hasHung ||= check === 'deadlock';
     this.#latest = { check, kind, message, stacks: [], facts: [], aims: [] };
-    const hasRoom =
-      this.#drafts.size < MOST_INCIDENTS || [...this.#drafts.values()].every((each) => each.kind !== kind);
-    if (hasRoom && !this.#drafts.has(message)) this.#drafts.set(message, this.#latest);
+    const kept = check === 'cycle' ? this.#cycles : this.#drafts;
+    const hasRoom = kept.size < MOST_INCIDENTS || [...kept.values()].every((each) => each.kind !== kind);
+    if (hasRoom && !kept.has(message)) kept.set(message, this.#latest);
   }
 
   #reset(): void {
     this.hasHung = false;
+    this.#cycles.clear();
     this.#clear();
   }
 
@@ -80,6 +85,14 @@ export class Notices {
     this.#checked.clear();
     this.#drafts.clear();
   }
+}
+
+/** One wrong order of two locks is part of many cycles. */
+function shortest(cycles: readonly Draft[]): readonly Draft[] {
+  const ordersOf = ({ aims }: Draft): readonly string[] => aims.map(({ point }) => `${point.holding} ${point.lock}`);
+  const isShortcut = (other: Draft, cycle: Draft): boolean =>
+    other.aims.length < cycle.aims.length && ordersOf(other).some((order) => ordersOf(cycle).includes(order));
+  return cycles.filter((cycle) => !cycles.some((other) => isShortcut(other, cycle)));
 }
 
 function addDetail({ stacks, facts, aims }: Draft, kind: string | undefined, cells: readonly string[]): void {

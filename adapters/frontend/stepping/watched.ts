@@ -38,7 +38,7 @@ export function watched(session: AsyncSession, leading: () => Simulation): Async
       const own = [...ends].map(
         ([{ notices }, turns]) =>
           async () =>
-            notices.take((turn) => stepAt(turn, turns)),
+            notices.take((turn) => stepAt(turn, turns), isLast),
       );
       return inspectAll(hasHung() || session.inspect === undefined ? own : [...own, session.inspect], isLast);
     },
