@@ -59,6 +59,8 @@ export async function onVirtualClock(
     const { whyReadBySql } = latest();
     if (whyReadBySql !== undefined)
       tell(`the views of this frontend cannot be read inside its JVM, so the run is slower: ${whyReadBySql}`);
+    const lacking = await latest().jvm.simulation.order('replay', 'missing');
+    if (lacking !== '') tell(`followers, images and restores are not checked, since this frontend lacks ${lacking}`);
     const keep = async (): Promise<void> => {
       tell(keptText(latest().keeper, latest().jvm.access));
       latest().runFreely().catch(stop);

@@ -15,7 +15,7 @@ public final class Agent implements ClassFileTransformer {
         // What a hook needs must be loaded before the first hook runs, or loading it would call that hook.
         Class<?>[] parts = {Scheduler.class, Threads.class, Pools.class, Dice.class, Hooks.class, CallRewriter.class,
             MethodRewriter.class, CatchRewriter.class, LockRewriter.class, Frames.class, Digests.class,
-            Exceptions.class, Deadlocks.class};
+            Exceptions.class, Deadlocks.class, Isolation.class};
         for (Class<?> part : parts) {
             Class.forName(part.getName());
         }

@@ -27,6 +27,17 @@ public final class Clock {
         readings = 0;
     }
 
+    /** Sets it for a twin, which waits for nothing. The result puts it back. */
+    static Runnable pretend(long ms) {
+        long trueMs = nowMs;
+        long trueReadings = readings;
+        nowMs = ms;
+        return () -> {
+            nowMs = trueMs;
+            readings = trueReadings;
+        };
+    }
+
     /** For System.currentTimeMillis. */
     public static long millis() {
         return nowMs;

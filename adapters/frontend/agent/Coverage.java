@@ -68,9 +68,9 @@ public final class Coverage {
         hit(left == right ? id : id + 1);
     }
 
-    /** A static initialiser runs in whichever scenario comes first, and a frontend that is cut off is dead. */
+    /** Only the living leader counts. A static initialiser runs in whichever scenario comes first. */
     private static void note(int id) {
-        if (Scheduler.isMyTurn() && Heap.classInInitialiser() == null && !Network.isCut()) {
+        if (Scheduler.isMyTurn() && Heap.classInInitialiser() == null && !Network.isCut() && !Isolation.isEntered()) {
             IS_HIT[id] = id != watched;
             FIRST_TURN[id] = FIRST_TURN[id] > 0 ? FIRST_TURN[id] : turn;
             if (id == watched) {

@@ -54,6 +54,8 @@ public final class Dice extends Random {
         // A class is initialised once, in whichever scenario comes first.
         Class<?> initialising = Heap.classInInitialiser();
         String key = initialising == null ? site : initialising.getName() + site;
+        // A twin must not use up the leader's luck.
+        key = Isolation.isEntered() ? "twin " + key : key;
         long second = initialising == null ? Clock.millis() / 1000 : 0;
         Source source = SOURCES.get(key);
         if (source == null || source.second != second) {

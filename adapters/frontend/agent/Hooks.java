@@ -18,6 +18,8 @@ final class Hooks {
     private static final String BRPC = "com/baidu/jprotobuf/pbrpc/transport/RpcChannel";
     private static final String JOURNAL = OWN + "journal/bdbje/BDBJEJournal";
     private static final Map<String, List<Hook>> BY_CLASS = new HashMap<>();
+    private static final Hook LEADER_ONLY = new Hook();
+    private static final Hook SWEEP = new Hook();
     /** Also for each method `run` of the frontend, which may override that one. */
     static final Hook RUN = on("java/lang/Thread", "run()", Threads.class, "running");
 
@@ -67,6 +69,7 @@ final class Hooks {
         on(ManagedLocks.MANAGER, "lock(J", ManagedLocks.class, "requesting").atExit =
                 handler(ManagedLocks.class, "requested");
         on(ManagedLocks.MANAGER, "release(J", ManagedLocks.class, "releasing");
+        hookTwins();
         if (Frontend.HAS_SHARED_DATA) {
             hookSharedData();
         } else {
@@ -75,6 +78,15 @@ final class Hooks {
     }
 
     private Hooks() {}
+
+    private static void hookTwins() {
+        on(OWN + "catalog/FunctionSet", "init()", Functions.class, "share");
+        on(OWN + "server/GlobalStateMgr", "getCurrentState()", Isolation.class, "current");
+        on(OWN + "server/GlobalStateMgr", "getServingState()", Isolation.class, "serving");
+        on(OWN + "server/GlobalStateMgr", "isCheckpointThread()", Isolation.class, "isCheckpoint");
+        SWEEP.handler = handler(Entries.class, "noteSweep");
+        LEADER_ONLY.handler = handler(Isolation.class, "skip");
+    }
 
     private static void hookSharedNothing() {
         on(JOURNAL, "batchWriteBegin(", Journal.class, "transact");
@@ -86,7 +98,6 @@ final class Hooks {
     private static void hookSharedData() {
         on(JOURNAL, "batchWriteAppend(", SharedJournals.class, "append");
         on(JOURNAL, "getMaxJournalId(", SharedJournals.class, "lastId");
-        on(OWN + "catalog/FunctionSet", "init()", Functions.class, "share");
         on("com/staros/manager/StarManagerService", "<init>(", Grpc.class, "serving");
         on("io/grpc/stub/ClientCalls", "blockingUnaryCall(Lio/grpc/Channel;", Grpc.class, "call");
         on("org/apache/hadoop/conf/Configuration", "addDefaultResource(", Store.class, "skipDefaults");
@@ -137,7 +148,15 @@ final class Hooks {
                 return hook;
             }
         }
-        return null;
+        return forTwins(type, name, descriptor);
+    }
+
+    /** These classes are in different packages in different releases. */
+    private static Hook forTwins(String type, String name, String descriptor) {
+        if (type.endsWith("/AuthorizationMgr") && name.equals("removeInvalidObject")) {
+            return SWEEP;
+        }
+        return Isolation.changesSingleton(type, name, descriptor) ? LEADER_ONLY : null;
     }
 
     /** The methods that this frontend or this JDK does not have. */

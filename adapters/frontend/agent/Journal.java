@@ -26,12 +26,14 @@ public final class Journal {
     }
 
     /** What a frontend writes while it is cut off is written after its death, and lost. */
-    public static Object append(Object self, long id, Object entry) {
+    public static Object append(Object self, long id, Object entry) throws Exception {
         journal = self;
         if (!isInMemory) {
             baseId = id;
+            Entries.note(id, entry);
         } else if (!Network.isCut()) {
             ENTRIES.add(entry);
+            Entries.note(lastId(), entry);
         }
         return transact();
     }

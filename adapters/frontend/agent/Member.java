@@ -4,10 +4,12 @@ import static tabletproof.Member.Use.ALWAYS;
 import static tabletproof.Member.Use.MONITORING;
 import static tabletproof.Member.Use.SHARED_DATA;
 import static tabletproof.Member.Use.SHARED_NOTHING;
+import static tabletproof.Member.Use.TWINS;
 import static tabletproof.Member.Use.VIEWS;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -20,10 +22,31 @@ enum Member {
     REPLAYED_ID(ALWAYS, STATE, "replayedJournalId"),
     REPLAY(ALWAYS, STATE, "replayJournal(long)"),
     LOAD_IMAGE(ALWAYS, STATE, "loadImage()", "loadImage(String)"),
-    SAVE_IMAGE(SHARED_NOTHING, STATE, "saveImage()"),
+    SAVE_IMAGE(ALWAYS, STATE, "saveImage()"),
     BEGIN_BATCH(SHARED_NOTHING, "~journal.bdbje.BDBJEJournal", "batchWriteBegin()"),
     APPEND(ALWAYS, "~journal.bdbje.BDBJEJournal", "batchWriteAppend(long,DataOutputBuffer)"),
     COMMIT_BATCH(SHARED_NOTHING, "~journal.bdbje.BDBJEJournal", "batchWriteCommit()"),
+
+    NEW_STATE(TWINS, STATE, "new(boolean)"),
+    ADD_WAREHOUSE(TWINS, STATE, "initDefaultWarehouse()"),
+    CLEAR_EXPIRED_JOBS(TWINS, STATE, "clearExpiredJobs()"),
+    PRIVILEGES(TWINS, STATE, "authorizationMgr"),
+    SWEEP_PRIVILEGES(TWINS, PRIVILEGES, "removeInvalidObject()"),
+    ROLE(TWINS, STATE, "feType"),
+    FOLLOWER(TWINS, ROLE, "FOLLOWER"),
+    NODES(TWINS, STATE, "nodeMgr"),
+    OWN_ADDRESS(TWINS, NODES, "selfNode"),
+    OWN_NAME(TWINS, NODES, "nodeName"),
+    EDIT_LOG(TWINS, STATE, "editLog"),
+    NEW_EDIT_LOG(TWINS, EDIT_LOG, "new(BlockingQueue)"),
+    REPLAY_ENTRY(TWINS, EDIT_LOG, "loadJournal(GlobalStateMgr,JournalEntity)"),
+    READ_ENTRY(TWINS, "~journal.bdbje.BDBJournalCursor", "deserializeData(DatabaseEntry)"),
+    NEW_STORED_ENTRY(TWINS, "com.sleepycat.je.DatabaseEntry", "new(byte[])"),
+    ENTRY_BYTES(TWINS, "~common.io.DataOutputBuffer", "getData()"),
+    ENTRY_LENGTH(TWINS, "~common.io.DataOutputBuffer", "getLength()"),
+    NO_OPERATION(TWINS, "~persist.OperationType", "OP_INVALID"),
+    META_FOLDER(TWINS, "~common.Config", "meta_dir"),
+    GLOBAL_VARIABLE(TWINS, "~qe.GlobalVariable", "version"),
 
     NEW_STREAM_TRANSPORT(ALWAYS, "org.apache.thrift.transport.TIOStreamTransport", "new(InputStream,OutputStream)"),
     NEW_SOCKET_TRANSPORT(ALWAYS, "org.apache.thrift.transport.TSocket", "new(Socket)"),
@@ -100,8 +123,8 @@ enum Member {
     NEW_OUTPUT(SHARED_DATA, "org.apache.hadoop.fs.FSDataOutputStream", "new(OutputStream,Statistics)"),
     NEW_ALREADY_EXISTS(SHARED_DATA, "org.apache.hadoop.fs.FileAlreadyExistsException", "new(String)");
 
-    /** What needs a member. Without those of the views, the kit reads by SQL. */
-    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, VIEWS, MONITORING }
+    /** What needs a member. Without those of the views, the kit reads by SQL; without those of twins, it checks no replay. */
+    enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, TWINS, VIEWS, MONITORING }
 
     private final Use use;
     private final String className;
@@ -148,6 +171,10 @@ enum Member {
     /** The same for a constructor, or a static method or field. */
     Object call(Object... arguments) throws Exception {
         return of(null, arguments);
+    }
+
+    Field field() throws ReflectiveOperationException {
+        return (Field) find();
     }
 
     /** Of the form that this frontend has. */

@@ -2,6 +2,7 @@ package tabletproof;
 
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -125,6 +126,11 @@ final class MethodRewriter extends MethodVisitor implements Opcodes {
         mv.visitJumpInsn(IFNULL, original);
         if (given == Long.class) {
             mv.visitMethodInsn(INVOKEVIRTUAL, "java/lang/Long", "longValue", "()J", false);
+        } else if (given == Boolean.class) {
+            mv.visitMethodInsn(INVOKEVIRTUAL, "java/lang/Boolean", "booleanValue", "()Z", false);
+        } else if (given == Optional.class) {
+            mv.visitMethodInsn(INVOKEVIRTUAL, "java/util/Optional", "get", "()Ljava/lang/Object;", false);
+            mv.visitTypeInsn(CHECKCAST, result.getInternalName());
         } else if (given == Object.class) {
             mv.visitInsn(result.getSort() == Type.OBJECT ? ACONST_NULL : ICONST_0);
         }

@@ -16,6 +16,7 @@ final class Network {
 
     private static final class Call {
         final Actor caller = Scheduler.me();
+        String host;
         byte[] reply;
     }
 
@@ -31,9 +32,16 @@ final class Network {
         return isCut;
     }
 
+    /** Some thread waits for an answer of this host. */
+    static boolean isAwaited(String host) {
+        return OPEN.values().stream().anyMatch(call -> call.host.equals(host));
+    }
+
     /** Sends a request and waits for the reply. An empty one only asks whether the port is open. */
     static byte[] call(String host, int port, byte[] request) throws ConnectException {
+        Isolation.refuseWait();
         Call call = new Call();
+        call.host = host;
         if (Scheduler.isMyTurn()) {
             int id = ++calls;
             OPEN.put(id, call);

@@ -23,6 +23,8 @@ final class Orders {
                 return Monitoring.read(parts[1].split("\n"));
             case "listing":
                 return Listing.text();
+            case "replay":
+                return ReplayChecks.obey(parts[1]);
             case "hits":
                 return Coverage.hits();
             default:
@@ -90,6 +92,7 @@ final class Orders {
     }
 
     private static void beginJournal() throws Exception {
+        ReplayChecks.beginAnew();
         if (Frontend.HAS_SHARED_DATA) {
             SharedJournals.beginAnew();
         } else {

@@ -28,7 +28,9 @@ public final class Pools {
             super(task);
             timer.state = this;
             this.periodMs = periodMs;
-            arm(delayMs);
+            if (!Isolation.isEntered()) {
+                arm(delayMs);
+            }
         }
 
         private void arm(long ms) {
@@ -77,7 +79,9 @@ public final class Pools {
         if (pool == null) {
             return null;
         }
-        pool.execute(executor, task);
+        if (!Isolation.defers(task)) {
+            pool.execute(executor, task);
+        }
         return Hooks.SKIP;
     }
 

@@ -32,7 +32,15 @@ final class Reflection {
     }
 
     private static Executable executable(Class<?> type, String form) {
-        for (Executable each : form.startsWith("new(") ? type.getConstructors() : type.getMethods()) {
+        if (form.startsWith("new(")) {
+            return among(type.getDeclaredConstructors(), form);
+        }
+        Executable open = among(type.getMethods(), form);
+        return open != null ? open : among(type.getDeclaredMethods(), form);
+    }
+
+    private static Executable among(Executable[] candidates, String form) {
+        for (Executable each : candidates) {
             String name = each instanceof Constructor ? "new" : each.getName();
             if (form.startsWith(name) && form.equals(name + parametersOf(each))) {
                 return each;

@@ -50,7 +50,9 @@ final class Scheduler {
     }
 
     static void spawn(String name, Runnable task) {
-        spawn(name, task, task);
+        if (!Isolation.defers(task)) {
+            spawn(name, task, task);
+        }
     }
 
     /** Runs a task of the frontend within some code of the agent. */
@@ -84,6 +86,7 @@ final class Scheduler {
 
     /** Notes that an actor waits. It must call {@link #yieldTurn} next, outside the lock. */
     static void suspend(Actor actor, long ms, String site) {
+        Isolation.refuseWait();
         synchronized (LOCK) {
             actor.site = site;
             if (ms != FOREVER) {

@@ -31,6 +31,9 @@ public final class SharedJournals {
         if (baseImages == null || isRenumbered) {
             isRenumbered = false;
             LAST_IDS.put(journal, id);
+            if (journal == Member.JOURNAL.of(Member.STATE.call())) {
+                Entries.note(id, entry);
+            }
             return null;
         }
         if (!Network.isCut()) {

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 
 /** A file system of Hadoop on the kit's object store. steppedSharedData/fileService.ts describes the requests. */
 public final class Store {
+    static final String HOST = "store";
     private static final byte MISSING = 1;
     private static final byte DENIED = 2;
     private static final byte EXISTS = 3;
@@ -129,7 +130,7 @@ public final class Store {
     }
 
     private static byte[] ask(String head, byte... body) throws IOException {
-        byte[] reply = Network.call("store", 1, Network.headed(head, body));
+        byte[] reply = Network.call(HOST, 1, Network.headed(head, body));
         String key = head.split("\t")[1];
         switch (reply[0]) {
             case MISSING:

@@ -20,6 +20,9 @@ public final class Threads {
         }
         boolean isOwn = thread.getClass() == Thread.class || thread.getClass().getName().startsWith(Frontend.PACKAGE);
         if (isOwn && Scheduler.me() != null && Frontend.caller() != null && !Scheduler.ACTORS.containsKey(thread)) {
+            if (Isolation.isEntered()) {
+                return Hooks.SKIP;
+            }
             enrol(thread);
         }
         return null;

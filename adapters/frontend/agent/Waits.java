@@ -95,7 +95,7 @@ public final class Waits {
         String site = me == null || me.isInAgent ? null : siteOf(me);
         if (site == null) {
             Scheduler.UNSAFE.park(isAbsolute, time);
-        } else if (!Unwinding.endsPark(me) && !me.thread.isInterrupted()) {
+        } else if (!Unwinding.endsPark(me) && !me.thread.isInterrupted() && !Isolation.runsTasks()) {
             parkFor(me, spanOf(isAbsolute, time), site);
             Unwinding.endsPark(me);
         }

@@ -87,6 +87,16 @@ export class SharedDataSession {
     return { views: [], orders: this.#parts.outside.orders.splice(0) };
   }
 
+  /** The process that leads; undefined while none does. */
+  leading(): Leader['jvm']['simulation'] | undefined {
+    return this.leader.isUp ? this.leader.jvm.simulation : undefined;
+  }
+
+  /** Those that were in the store after the last command. */
+  snapshots(): SharedLook['sharedData']['bucket']['folders'] {
+    return this.#look.sharedData.bucket.folders;
+  }
+
   /** @throws UnreliableError if SQL shows anything else than the last observation */
   expectSameBySql(): Promise<void> {
     return this.#parts.observer.expectSameBySql();

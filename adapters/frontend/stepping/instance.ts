@@ -1,12 +1,12 @@
 import { appendFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Topology } from '../../../model/scenario.ts';
+import type { Command, Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, GoneError, TargetError } from '../../adapter.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
+import { ReplayInspector } from '../replaying/replayInspector.ts';
 import type { Leader } from '../steppedSharedData/leader.ts';
 import { SharedDataSession } from '../steppedSharedData/session.ts';
-import { type Inspector, inspectAll } from './inspectors.ts';
 import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
 import { type Setting, SteppedSession } from './session.ts';
@@ -64,13 +64,13 @@ export class Instance {
       hasDefaultTimings: this.#boot.hasDefaultTimings === true,
     };
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
-    const inspectors: readonly Inspector[] = [];
+    const replay = await explained(keeper, ReplayInspector.open(session)).catch(withCure);
+    const apply = (command: Command) => replay.around(command, () => session.apply(command));
     const opened: AsyncSession = {
-      apply: (command) => explained(keeper, session.apply(command)).catch((error) => withCure(error, command.do)),
+      apply: (command) => explained(keeper, apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
       details: () => explained(keeper, session.details()).catch(withCure),
-      inspect: (isLast) =>
-        explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
+      inspect: (isLast) => explained(keeper, replay.inspect(isLast)).catch((error) => withCure(error, 'a check')),
       reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();

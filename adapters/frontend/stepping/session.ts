@@ -162,6 +162,16 @@ export class SteppedSession {
     return { views: await detailedViews(this.#views ?? this.#jvm.readingWire, tables), orders: this.#orders.splice(0) };
   }
 
+  /** The process that leads. */
+  leading(): Jvm['simulation'] {
+    return this.#jvm.simulation;
+  }
+
+  /** The scenario's name of a backend. */
+  nameOfBackend(id: string): string {
+    return this.#names.nameOf(id);
+  }
+
   /** @throws UnreliableError if the backends have refused something that real ones know */
   expectNoLapse(): void {
     this.#owned.expectNoLapse();

@@ -1,0 +1,255 @@
+package tabletproof;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the leader with what its journal, an image and a restore make of it. See docs/replayChecks.md. */
+final class ReplayChecks {
+    private static final int MOST_FRAMES = 30;
+    /** What a field holds that nothing has set. */
+    private static final Set<String> UNSET = Set.of("null", "0", "-1", "0.0", "false");
+    /** What a snapshot promises, and no daemon removes soon after a start. */
+    private static final Set<String> LASTING = Set.of("CatalogMgr.catalogs", "LocalMetastore.idToDb", "Database.idToTable",
+            "AuthenticationMgr.userToAuthenticationInfo", "AuthorizationMgr.userToPrivilegeCollection",
+            "AuthorizationMgr.roleIdToPrivilegeCollection", "LoadMgr.idToLoadJob", "RoutineLoadMgr.idToRoutineLoadJob");
+
+    private static ReplayChecks current = new ReplayChecks();
+
+    private final List<Object> checked = new ArrayList<>();
+    private final List<Object> differences = new ArrayList<>();
+    private final List<Object> failures = new ArrayList<>();
+    /** How leader and follower differed last time. Only what is new is told. */
+    private Set<Object> standing = Set.of();
+    /** The first command since then. */
+    private int uncompared = Integer.MAX_VALUE;
+    private Follower follower;
+    private Tree leader;
+    /** What this process had when it began to lead, and from how many entries. */
+    private Tree atStart;
+    private int inherited;
+    /** The next differences follow from an image or from an exception, which are told in their own right. */
+    private boolean isUnsettled;
+    /** A leader that has replayed or loaded its metadata cannot decide between a follower and an image. */
+    private boolean hasLeaderChanged;
+    private boolean isStuck;
+
+    private ReplayChecks() {}
+
+    static void beginAnew() {
+        Entries.beginAnew();
+        current = new ReplayChecks();
+    }
+
+    /** The process writes its first entry. */
+    static void noteStart(boolean hasPast) throws Exception {
+        current.atStart = hasPast ? Copier.copy(Member.STATE.call(), false, null) : null;
+    }
+
+    /** The orders of replaying/replayInspector.ts. The first line has the words, and the rest is a journal. */
+    static String obey(String text) throws Exception {
+        String[] parts = text.split("\n", 2);
+        List<String> words = List.of(parts[0].split(" "));
+        Scheduler.me().isUnwatched = true;
+        switch (words.get(0)) {
+            case "missing":
+                return String.join(", ", Member.missing(Member.Use.TWINS));
+            case "begin":
+                Entries.attributeTo(Entries.SETUP);
+                return "";
+            case "journal":
+                return Entries.text();
+            case "lacking":
+                return String.valueOf(Entries.lacking());
+            case "inherit":
+                current.inherited = Entries.inherit(parts[1]);
+                return "";
+            default:
+                return current.report(Integer.parseInt(words.get(1)), words);
+        }
+    }
+
+    private String report(int step, List<String> wishes) throws Exception {
+        Entries.attributeTo(step);
+        isUnsettled |= wishes.contains("newLeader");
+        hasLeaderChanged |= wishes.contains("newLeader");
+        try {
+            if (!isStuck && Entries.lacking() == 0 && !Entries.all().isEmpty()) {
+                check(step, wishes);
+            }
+        } catch (Isolation.Stuck e) {
+            e.printStackTrace();
+            isStuck = true;
+        }
+        String report = Json.text(Map.of("checked", checked, "differences", differences, "failures", failures));
+        List.of(checked, differences, failures).forEach(List::clear);
+        return report;
+    }
+
+    private void check(int step, List<String> wishes) throws Exception {
+        // A thread that is held, or waits for the store, may be between a change and its entry.
+        boolean isQuiet = !Pauses.isHolding() && !Network.isAwaited(Store.HOST);
+        uncompared = Math.min(uncompared, step);
+        follower = follower != null ? follower : new Follower();
+        leader = isQuiet ? Copier.copy(Member.STATE.call(), false, leader) : leader;
+        if (wishes.contains("restore") && inherited > 0) {
+            checkRestore(step);
+        }
+        Tree replayed = catchUp(Entries.all().size());
+        if (isQuiet) {
+            checkFollower(step, replayed);
+        }
+        if (wishes.contains("image")) {
+            checkImage(step, isQuiet && !hasLeaderChanged);
+        }
+    }
+
+    private Tree catchUp(int count) throws Exception {
+        return follower.catchUp(count, leader, (entry, e) -> {
+            isUnsettled = true;
+            tell("follower", entry.operation(), entry.step, e);
+        });
+    }
+
+    private void checkFollower(int step, Tree replayed) {
+        Set<Object> present = new HashSet<>();
+        for (Difference difference : Difference.between(leader, replayed)) {
+            Object key = List.of(difference.path, difference.how());
+            if (present.add(key) && !standing.contains(key) && !isUnsettled) {
+                tell("follower", difference, leader, replayed, uncompared, step);
+            }
+        }
+        standing = present;
+        uncompared = Integer.MAX_VALUE;
+        isUnsettled = false;
+        checked.add("follower");
+    }
+
+    /** The follower stands for the leader at the snapshot's journal id, which may lie in the middle of an operation. */
+    private void checkRestore(int step) throws Exception {
+        Tree expected = catchUp(inherited);
+        Set<Object> timed = placesThatTellTime(expected);
+        for (Difference difference : Difference.between(expected, atStart)) {
+            if (!timed.contains(difference.path)) {
+                tell("restore", difference, expected, atStart);
+            }
+        }
+        catchUp(Entries.all().size());
+        // Since then its daemons have gone on with their work, so only losses count.
+        Tree now = Copier.copy(Member.STATE.call(), false, atStart);
+        for (Difference difference : Difference.between(atStart, now)) {
+            if (difference.isLossFrom(LASTING)) {
+                tell("restore", difference, atStart, now, step, step);
+            }
+        }
+        checked.add("restore");
+    }
+
+    /** The real checkpoints have replayed later than the follower. A second replay shows what depends on that. */
+    private Set<Object> placesThatTellTime(Tree timely) throws Exception {
+        Twin late = new Twin(false);
+        for (Entries.Entry entry : Entries.all().subList(0, inherited)) {
+            if (!follower.failed.contains(entry)) {
+                late.replay(entry, Clock.millis());
+            }
+        }
+        late.clearExpiredJobs();
+        return Difference.between(timely, late.copy(false, timely)).stream().map(each -> each.path)
+                .collect(Collectors.toSet());
+    }
+
+    private void checkImage(int step, boolean withDerived) throws Exception {
+        Twin started = startFromImage(step);
+        if (started != null) {
+            follower.twin.clearExpiredJobs();
+            follower.twin.sweepPrivileges();
+            started.sweepPrivileges();
+            Tree replayed = follower.twin.copy(withDerived, null);
+            Tree loaded = started.copy(withDerived, replayed);
+            Tree led = withDerived ? Copier.copy(Member.STATE.call(), true, replayed) : replayed;
+            for (Difference difference : Difference.between(replayed, loaded)) {
+                judge(difference, led, replayed, loaded);
+            }
+        }
+        checked.add("image");
+    }
+
+    /** A field that no image holds counts if both loading and the leader set it, and the leader sides with one twin. */
+    private void judge(Difference difference, Tree led, Tree replayed, Tree loaded) {
+        List<Object> path = difference.path;
+        boolean isComputed = isSet(difference.actual) && isSet(led.at(path));
+        if (difference.isSaved() || (isComputed && Difference.between(led.at(path), difference.expected).isEmpty())) {
+            tell("image", difference, replayed, loaded);
+        } else if (isComputed && Difference.between(led.at(path), difference.actual).isEmpty()) {
+            Difference reversed = new Difference(path, difference.actual, difference.expected);
+            tell("follower", reversed, led, replayed);
+        }
+    }
+
+    private static boolean isSet(Object value) {
+        return value instanceof Tree || !UNSET.contains(String.valueOf(value));
+    }
+
+    /** Makes an image as the checkpoint thread does, and loads it. Null if that throws. */
+    private Twin startFromImage(int step) throws Exception {
+        Twin checkpoint = new Twin(true);
+        Twin started = new Twin(false);
+        Twin.removeImages();
+        String doing = "saveImage";
+        try {
+            if (!replays(checkpoint)) {
+                return null;
+            }
+            checkpoint.clearExpiredJobs();
+            checkpoint.saveImage();
+            doing = "loadImage";
+            started.loadImage();
+            return started;
+        } catch (Exception e) {
+            tell("image", doing, step, e);
+            return null;
+        }
+    }
+
+    private boolean replays(Twin checkpoint) {
+        for (Entries.Entry entry : Entries.all()) {
+            try {
+                checkpoint.replay(entry, entry.writtenMs);
+            } catch (Exception e) {
+                if (!follower.failed.contains(entry)) {
+                    tell("image", entry.operation(), entry.step, e);
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private void tell(String check, Difference difference, Tree expected, Tree actual) {
+        int step = follower.lastChangeOf(difference.path);
+        tell(check, difference, expected, actual, step, step);
+    }
+
+    private void tell(String check, Difference difference, Tree expected, Tree actual, int since, int step) {
+        Map<String, Object> told = difference.describe(expected, actual);
+        told.putAll(Map.of("check", check, "since", since, "step", step, "isSaved", difference.isSaved()));
+        told.put("operations", follower.operationsOn(difference.path, since, step));
+        differences.add(told);
+    }
+
+    private void tell(String check, String doing, int step, Throwable thrown) {
+        Throwable cause = thrown;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        List<String> frames = Stream.of(cause.getStackTrace()).map(String::valueOf)
+                .takeWhile(frame -> !frame.contains("tabletproof.Reflection")).filter(frame -> !frame.contains(".reflect."))
+                .limit(MOST_FRAMES).collect(Collectors.toList());
+        failures.add(Map.of("check", check, "doing", doing, "step", step, "type", cause.getClass().getSimpleName(),
+                "message", String.valueOf(cause.getMessage()), "frames", frames));
+    }
+}

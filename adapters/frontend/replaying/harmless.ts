@@ -1,0 +1,140 @@
+import { type Difference, fieldOf, ownerOf } from './report.ts';
+
+/** Differences that a sound frontend has by design. */
+export interface Harmless {
+  /** Why no user can come to harm by them. */
+  readonly reason: string;
+  /** The check that shows them; any when absent. A snapshot is an image, so `image` includes `restore`. */
+  readonly of?: 'follower' | 'image' | 'restore';
+  /** Each is a kind, or its first words: `Replica.state NORMAL for DECOMMISSION`, or `Replica.rowCount` for any value. */
+  readonly kinds?: readonly string[];
+  /** Fields below which anything may differ. */
+  readonly below?: readonly string[];
+  /** What must hold besides. */
+  readonly when?: (difference: Difference) => boolean;
+}
+
+/** The reviewed list. The reasons come from reading StarRocks' source, and are model-labelled. */
+export const harmless: readonly Harmless[] = [
+  {
+    reason: 'Each frontend measures sizes, row counts and the time of the last heartbeat again.',
+    of: 'follower',
+    kinds: [
+      'Replica.dataSize',
+      'Replica.rowCount',
+      'LakeTablet.dataSize',
+      'LakeTablet.dataSizeUpdateTime',
+      'LakeTablet.rowCount',
+      'MaterializedIndex.rowCount',
+      'ComputeNode.lastUpdateMs lower',
+    ],
+  },
+  {
+    reason: 'Statistics for the optimizer and for compaction are estimates, which each frontend adjusts by itself.',
+    below: ['AnalyzeMgr.basicStatsMetaMap', 'CompactionMgr.partitionStatisticsHashMap'],
+  },
+  {
+    reason: 'Ids are reserved in batches, and a replay skips to the end of one. No id is used twice.',
+    kinds: ['CatalogIdGenerator.batchEndId higher', 'TransactionIdGenerator.batchEndId higher'],
+  },
+  {
+    reason: 'Work under way is journaled when it succeeds. A new leader begins it again, or fails the load.',
+    of: 'follower',
+    kinds: [
+      'LocalTablet.replicas missing CLONE',
+      'LocalTablet.replicas missing RECOVER',
+      'Replica.state NORMAL for DECOMMISSION',
+      'DatabaseTransactionMgr.idToRunningTransactionState missing PREPARE',
+      'StorageVolumeMgr.storageVolumeToTables extra',
+    ],
+  },
+  {
+    reason: 'How far a publication has come is journaled when it ends. A new leader publishes again.',
+    of: 'follower',
+    kinds: ['PartitionCommitInfo.versionTime', 'TransactionState.finishState', 'TransactionState.errorReplicas missing'],
+    when: ({ path }) => path.some(({ expected }) => expected?.transactionStatus === 'COMMITTED'),
+  },
+  {
+    reason: 'Only tables in shared data have a data cache.',
+    kinds: ['PartitionInfo.idToStorageCacheInfo'],
+    when: ({ path }) => !path.some(({ type }) => type?.startsWith('Lake')),
+  },
+  {
+    reason: 'They only decide which of several sound replicas is tried first.',
+    of: 'follower',
+    kinds: ['ComputeNode.lastWriteFail', 'LocalTablet.replicas reordered'],
+  },
+  {
+    reason:
+      'A backend has told the leader of a version that is not yet visible, or that leaves its replica failed. It tells a new leader too.',
+    of: 'follower',
+    kinds: ['Replica.version lower', 'Replica.lastSuccessVersion lower', 'Replica.minReadableVersion lower'],
+    when: (difference) => isAheadOrFailed(difference) && !isJournaled(difference),
+  },
+  {
+    reason:
+      'The follower has what a clone has reported, and the leader has ignored. It only refuses versions that the replica lacks.',
+    of: 'follower',
+    kinds: ['Replica.minReadableVersion higher'],
+    when: (difference) => Number(difference.actual) <= visibleVersionOf(difference),
+  },
+  {
+    reason: 'Only the session that runs an INSERT uses them. They are shown in the history of loads.',
+    of: 'follower',
+    kinds: ['LoadJob.loadCommittedTimestamp', 'LoadJob.strictMode', 'LoadJob.timezone'],
+    when: (difference) => ownerOf(difference)?.type === 'InsertLoadJob',
+  },
+  {
+    reason: 'The record of a stream load that a backend runs is only shown. Its transaction is journaled.',
+    of: 'follower',
+    kinds: ['StreamLoadMgr.idToStreamLoadTask missing'],
+  },
+  {
+    reason: 'These are kept for older releases. The physical partition has the values that are used.',
+    kinds: ['Partition.versionEpoch', 'Partition.versionTxnType'],
+  },
+  {
+    reason: 'The leader has a wrapper that looks the same resource up when it is first used.',
+    kinds: ['TransactionState.computeResource different'],
+    when: (difference) => ownerOf(difference)?.type === 'LazyComputeResource',
+  },
+  {
+    reason: 'A restored cluster has other frontends.',
+    of: 'restore',
+    below: ['NodeMgr.frontends'],
+  },
+  {
+    reason: 'Each process installs its built-in plugins when it starts.',
+    kinds: ['PluginMgr.plugins'],
+    when: (difference) => ownerOf(difference)?.type === 'BuiltinPluginLoader',
+  },
+];
+
+function visibleVersionOf({ path }: Difference): number {
+  return Number(path.findLast(({ expected }) => expected?.visibleVersion !== undefined)?.expected?.visibleVersion);
+}
+
+function isAheadOrFailed(difference: Difference): boolean {
+  const { lastSuccessVersion, lastFailedVersion } = ownerOf(difference)?.expected ?? {};
+  return Number(lastSuccessVersion) > visibleVersionOf(difference) || Number(lastFailedVersion) > 0;
+}
+
+/** An entry about the replica has brought its version to the follower, so nothing else may be lacking. */
+function isJournaled(difference: Difference): boolean {
+  const { expected, actual } = ownerOf(difference) ?? {};
+  return (
+    expected?.version === actual?.version && difference.operations.some((each) => /(ADD|UPDATE)_REPLICA/.test(each))
+  );
+}
+
+/** Whether the list has this difference. */
+export function isHarmless(difference: Difference): boolean {
+  const { check, path, how } = difference;
+  const kind = `${fieldOf(difference)} ${how} `;
+  return harmless.some(
+    ({ of = check, kinds = [], below = [], when }) =>
+      (of === check || (of === 'image' && check === 'restore')) &&
+      (kinds.some((each) => kind.startsWith(`${each} `)) || path.some(({ field = '' }) => below.includes(field))) &&
+      when?.(difference) !== false,
+  );
+}
