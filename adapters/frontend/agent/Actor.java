@@ -39,6 +39,8 @@ final class Actor extends Timer {
     boolean isUnwatched;
     /** It only reads views, for an observation or for `monitor`. */
     boolean isObserver;
+    /** Lets whoever waits for its work go on without it, when a pause holds it. */
+    Runnable whenHeld = () -> { };
     /** Its locks, in the order in which it took them. */
     final List<Claim> held = new ArrayList<>(0);
     /** The lock that it is about to get, or waits for. */

@@ -92,6 +92,10 @@ final class Pauses {
         armed = --pause.times > 0 ? pause : null;
         held = me;
         Notices.row("held", me.held.size());
+        if (me.isStatement()) {
+            Notices.row("statementHeld");
+        }
+        me.whenHeld.run();
         // A wait for this moment must end now.
         Notices.flush();
         Scheduler.block(me, pause.ms, Pauses.class.getName());

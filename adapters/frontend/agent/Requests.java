@@ -9,26 +9,36 @@ final class Requests {
     private final Actor caller = Scheduler.me();
     private final Set<String> answered = new TreeSet<>();
     private int open;
+    private boolean isLeft;
 
     /** The request says whether it was answered. It may start others. */
     void start(String thread, String name, Callable<Boolean> request) {
         open++;
         Scheduler.spawn(thread, () -> {
+            Scheduler.me().whenHeld = () -> leave(name);
             try {
                 if (isAnswered(request)) {
                     answered.add(name);
                 }
             } finally {
-                if (--open == 0) {
+                if (--open == 0 && !isLeft) {
                     Scheduler.wake(caller);
                 }
             }
         });
     }
 
-    /** Waits for all, and names those that were answered. */
+    private void leave(String name) {
+        if (!isLeft) {
+            isLeft = true;
+            answered.add(name);
+            Scheduler.wake(caller);
+        }
+    }
+
+    /** Waits for all, or until a pause holds one, and names those that were answered. */
     Set<String> answered() {
-        while (open > 0) {
+        while (open > 0 && !isLeft) {
             Scheduler.block(caller, Scheduler.FOREVER, Requests.class.getName());
         }
         return answered;

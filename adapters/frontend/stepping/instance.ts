@@ -78,7 +78,7 @@ export class Instance {
       },
       close: async () => this.#leader?.close(),
     };
-    return watched(opened, () => this.#leading());
+    return watched(opened, jvm.clients, () => this.#leading());
   }
 
   /** What has run in the processes that the latest scenario has started. */

@@ -14,6 +14,7 @@ import { agentExports, LINE_DESCRIPTOR } from '../keeper/agent.ts';
 import { type Boot, socketsIn } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { BOOT_MS } from '../started.ts';
+import { Clients } from './clients.ts';
 import { greeted, Line, SteppingError } from './line.ts';
 import { Simulation } from './simulation.ts';
 
@@ -46,6 +47,7 @@ export class LaunchError extends SteppingError {}
 /** A frontend that runs under the agent. */
 export interface Jvm {
   readonly simulation: Simulation;
+  readonly clients: Clients;
   /** Statements on it step the simulation. */
   readonly wire: Wire;
   /** The same connection for statements that read views. They leave the daemons' timers alone, as reading inside the JVM does. */
@@ -78,11 +80,19 @@ export function agentOptions(jar: string, bootMs: number, hangSeconds: number): 
 export async function startJvm(keeper: Keeper, boot: Boot): Promise<Jvm> {
   const jvm = await bootJvm(keeper, { ...boot, isFresh: true }, moments.bootMs, '');
   const password = keeper.isConfined ? '' : randomBytes(16).toString('hex');
+  jvm.clients.spare = await spareOf(jvm);
   await protect(jvm.wire, password);
   await jvm.simulation.advanceTo(jvm.simulation.clock.nowMs + 10_000);
   await jvm.simulation.order('save', moments.saveMs);
   await jvm.simulation.order('mute', mutedBy(boot));
   return { ...jvm, access: { ...jvm.access, password } };
+}
+
+/** A reset forgets a connection that was opened after the heap was saved. */
+async function spareOf({ simulation, access }: Jvm): Promise<Wire> {
+  const { real } = await logIn(simulation, access, LOGIN_MS);
+  for (const setting of sessionSettings) await mustDo(new Clients(simulation, real).wire(true), setting);
+  return real;
 }
 
 /** A pattern for the daemons that get no turns. */
@@ -115,11 +125,11 @@ export async function bootJvm(
     access,
     boot.hasSharedData === true ? LOGIN_MS : bootStep.realMs,
   );
-  const wire: Wire = { ...real, ask: (sql, widths) => simulation.statement(real.ask(sql, widths)) };
-  const readingWire: Wire = { ...real, ask: (sql, widths) => simulation.statement(real.ask(sql, widths), false) };
+  const clients = new Clients(simulation, real);
+  const [wire, readingWire] = [clients.wire(true), clients.wire(false)];
   if (!isProtected) await protect(wire, password);
   for (const setting of sessionSettings) await mustDo(wire, setting);
-  return { simulation, wire: overheard(wire, (...told) => keeper.onAnswer?.(...told)), readingWire, access };
+  return { simulation, clients, wire: overheard(wire, (...told) => keeper.onAnswer?.(...told)), readingWire, access };
 }
 
 async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {

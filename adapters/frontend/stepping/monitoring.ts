@@ -29,7 +29,7 @@ type Asked = Pick<Wire, 'ask'>;
 
 /** The parts of a JVM that monitoring needs. */
 export interface Monitored {
-  readonly simulation: Pick<Simulation, 'order'>;
+  readonly simulation: Pick<Simulation, 'order'> & Partial<Pick<Simulation, 'notices'>>;
   readonly readingWire: Asked;
 }
 
@@ -43,7 +43,11 @@ export async function monitor({ group }: Monitor, jvm: Monitored): Promise<Outco
 export async function answeredIn(group: Monitor['group'], jvm: Monitored): Promise<readonly string[]> {
   const { simulation, readingWire: wire } = jvm;
   if (group === 'proc' || group === 'metrics' || group === 'services') {
-    const places = group === 'services' ? (await tablesOn(wire)).map((path) => path.join('\t')) : [];
+    // To list the tables would sit out a pause that holds their lock.
+    const places =
+      group === 'services' && simulation.notices?.blocksViews !== true
+        ? (await tablesOn(wire)).map((path) => path.join('\t'))
+        : [];
     return (await simulation.order('monitor', [group, ...places].join('\n'))).match(/.+/g) ?? [];
   }
   const answered: string[] = [];

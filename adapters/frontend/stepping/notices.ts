@@ -15,6 +15,9 @@ interface Draft extends Pick<Incident, 'check' | 'kind' | 'message'> {
 export class Notices {
   /** Threads have waited for each other for good. What the frontend does after that means nothing. */
   hasHung = false;
+  /** A command was broken off at a statement that was held, so nobody knows what the views should have. */
+  hasLeftStatement = false;
+  #onStatementHeld = (): void => {};
   /** How many locks the thread has that a pause holds; undefined while it holds none. */
   #heldLocks: number | undefined;
   readonly #checked = new Set<string>();
@@ -28,9 +31,16 @@ export class Notices {
     return this.#heldLocks !== undefined;
   }
 
-  /** A view could wait for a lock, so that reading it would sit out the pause. */
+  /** The views must not be read. One that waited for the lock of a held thread would sit out the pause. */
   get blocksViews(): boolean {
-    return this.hasHung || (this.#heldLocks ?? 0) > 0;
+    return this.hasHung || this.hasLeftStatement || (this.#heldLocks ?? 0) > 0;
+  }
+
+  /** Resolves when a pause next holds the thread of a statement, unless this is called again before. */
+  statementHeld(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onStatementHeld = resolve;
+    });
   }
 
   /** Takes the rows of one frame. */
@@ -62,6 +72,7 @@ export class Notices {
     if (check !== undefined) this.#begin(check, second, third);
     else if (kind === 'checked') for (const each of cells) this.#checked.add(each);
     else if (kind === 'held') this.#heldLocks = Number(first);
+    else if (kind === 'statementHeld') this.#onStatementHeld();
     else if (kind === 'released') this.#heldLocks = undefined;
     else if (kind === 'reset') this.#reset();
     else if (this.#latest !== undefined) addDetail(this.#latest, kind, cells);
@@ -77,6 +88,7 @@ export class Notices {
 
   #reset(): void {
     this.hasHung = false;
+    this.hasLeftStatement = false;
     this.#cycles.clear();
     this.#clear();
   }

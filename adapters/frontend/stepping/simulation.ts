@@ -51,15 +51,11 @@ export class Simulation {
     return (await this.until(this.#request('order', Buffer.from(`${name}\n${argument}`)), false)).toString();
   }
 
-  /**
-   * Runs a statement that has just been sent to the MySQL port, and gives its answer.
-   * @param needsDaemons false for one that only reads views, so that it wakes no daemon that oversleeps
-   */
-  statement<T>(answer: Promise<T>, needsDaemons = true): Promise<T> {
+  /** Lets in a statement that has just been sent to the MySQL port. Resolves when it has been answered, as time passes. */
+  admit(answer: Promise<unknown>): Promise<unknown> {
     const arrived = Promise.allSettled([answer]);
     // The answer takes real time to come, during which no virtual time may pass.
-    const ended = new Promise((resolve) => this.#post('statement', empty, () => arrived.then(resolve)));
-    return this.until(ended, needsDaemons).then(() => answer);
+    return new Promise((resolve) => this.#post('statement', empty, () => arrived.then(resolve)));
   }
 
   /** Lets in a statement of another client, if one waits. */

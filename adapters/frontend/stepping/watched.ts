@@ -1,46 +1,79 @@
-import type { Outcome } from '../../../model/scenario.ts';
-import { type AsyncSession, GoneError } from '../../adapter.ts';
+import type { Command, CommandKind, Outcome } from '../../../model/scenario.ts';
+import { type AsyncSession, GoneError, type Inspection, type Observation } from '../../adapter.ts';
+import { type Clients, StatementHeld } from './clients.ts';
 import { inspectAll } from './inspectors.ts';
 import { stepAt } from './listing.ts';
 import type { Simulation } from './simulation.ts';
 
 const hanging: Outcome = { kind: 'refused', message: 'threads of the frontend wait for each other for good' };
+const endingLeader: readonly CommandKind[] = ['changeLeader', 'crashFrontend', 'restore'];
 
 /**
  * The session with what the agent says of exceptions and locks. After a deadlock it does nothing more.
  * @param leading gives the simulation of the process that leads now
  */
-export function watched(session: AsyncSession, leading: () => Simulation): AsyncSession {
-  const ends = new Map([[leading(), [leading().turns]]]);
-  const hasHung = (): boolean => [...ends.keys(), leading()].some(({ notices }) => notices.hasHung);
-  let steps = 0;
-  const endStep = (): void => {
-    steps += 1;
-    if (!ends.has(leading())) ends.set(leading(), new Array<number>(steps).fill(0));
-    for (const [{ turns }, own] of ends) own.push(turns);
-  };
-  /** The views may contradict each other once the agent has thrown a thread out of its work. */
-  const unlessHung = (error: unknown): Outcome => {
-    if (hasHung() && !(error instanceof GoneError)) return hanging;
-    throw error;
-  };
+export function watched(session: AsyncSession, clients: Clients, leading: () => Simulation): AsyncSession {
+  const watch = new Watch(session, clients, leading);
   return {
     ...session,
-    apply: async (command, choices) =>
-      hasHung() ? hanging : session.apply(command, choices).catch(unlessHung).finally(endStep),
-    observe: async () => {
-      const seen = await session.observe();
-      if (!hasHung() && !leading().notices.blocksViews) return seen;
-      const { parts: _, ...whole } = seen;
-      return { ...whole, isStale: true };
-    },
-    inspect: (isLast) => {
-      const own = [...ends].map(
-        ([{ notices }, turns]) =>
-          async () =>
-            notices.take((turn) => stepAt(turn, turns), isLast),
-      );
-      return inspectAll(hasHung() || session.inspect === undefined ? own : [...own, session.inspect], isLast);
-    },
+    apply: (command) => watch.apply(command),
+    observe: () => watch.observe(),
+    inspect: (isLast) => watch.inspect(isLast),
+    close: () => clients.settle().finally(() => session.close()),
   };
+}
+
+class Watch {
+  readonly #session: AsyncSession;
+  readonly #clients: Clients;
+  readonly #leading: () => Simulation;
+  /** For each process of the scenario, its last turn in the setup and in each step. */
+  readonly #ends = new Map<Simulation, number[]>();
+  #steps = 0;
+
+  constructor(session: AsyncSession, clients: Clients, leading: () => Simulation) {
+    this.#session = session;
+    this.#clients = clients;
+    this.#leading = leading;
+    this.#endStep();
+  }
+
+  async apply(command: Command): Promise<Outcome> {
+    try {
+      if (endingLeader.includes(command.do)) await this.#clients.settle();
+      return this.#hasHung() ? hanging : await this.#session.apply(command, []);
+    } catch (error) {
+      if (error instanceof StatementHeld) return { kind: 'done' };
+      // The views may contradict each other once the agent has thrown a thread out of its work.
+      if (this.#hasHung() && !(error instanceof GoneError)) return hanging;
+      throw error;
+    } finally {
+      this.#endStep();
+    }
+  }
+
+  async observe(): Promise<Observation> {
+    const seen = await this.#session.observe();
+    if (!this.#hasHung() && !this.#leading().notices.blocksViews) return seen;
+    const { parts: _, ...whole } = seen;
+    return { ...whole, isStale: true };
+  }
+
+  /** The other checks need a leader that is between two pieces of work. */
+  inspect(isLast: boolean): Promise<Inspection> {
+    const { inspect } = this.#session;
+    const others = inspect === undefined || this.#hasHung() || this.#clients.isBusy ? [] : [inspect];
+    const own = [...this.#ends].map(([{ notices }, ends]) => notices.take((turn) => stepAt(turn, ends), isLast));
+    return inspectAll([...own.map((each) => async () => each), ...others], isLast);
+  }
+
+  #hasHung(): boolean {
+    return [...this.#ends.keys(), this.#leading()].some(({ notices }) => notices.hasHung);
+  }
+
+  #endStep(): void {
+    if (!this.#ends.has(this.#leading())) this.#ends.set(this.#leading(), new Array<number>(this.#steps).fill(0));
+    for (const [{ turns }, ends] of this.#ends) ends.push(turns);
+    this.#steps += 1;
+  }
 }

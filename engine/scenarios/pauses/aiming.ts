@@ -15,10 +15,9 @@ const MOST_HOLDS = 20;
 
 /** An attempt to make a cycle hang: one of its threads is held between its two locks, while the others get their chance. */
 export function aimedAtCycle(scenario: Scenario, { aims = [] }: Incident, target: Abilities, random: Random): Scenario {
-  // A statement that is held keeps the scenario waiting, so the threads of the frontend's own get more turns.
-  const aim = oneOf(random, [...aims, ...aims.filter(({ step }) => isWait(scenario, step))]);
+  const aim = oneOf(random, aims);
   const others = aims.filter((each) => each !== aim).map(({ step }) => step);
-  if (oneIn(random, 3)) return throughout(scenario, aim, Math.max(aim.step, ...others), random);
+  if (oneIn(random, 4)) return throughout(scenario, aim, Math.max(aim.step, ...others), random);
   // What led another thread to its place may work only once, so it is also tried with that command put off.
   const isPutOff = oneIn(random, 3);
   const isKept = (_: Command, nth: number): boolean =>
@@ -29,7 +28,7 @@ export function aimedAtCycle(scenario: Scenario, { aims = [] }: Incident, target
     .flatMap((each) => scenario.commands[each - 1] ?? [])
     .filter((each) => !('load' in each) || !before.includes(each));
   const trigger = aim.step > 0 ? scenario.commands[step - 1] : undefined;
-  const pause: Pause = { do: 'pause', ...aim.point, seconds: oneOf(random, HELD_SECONDS), times: 3 };
+  const pause: Pause = { do: 'pause', ...aim.point, seconds: oneOf(random, HELD_SECONDS) };
   return ended(scenario, [...before, ...holding(pause, trigger), ...rivals], target, random);
 }
 

@@ -6,7 +6,7 @@ import { isWait } from './aiming.ts';
 /** A line goes wrong by what has changed since an earlier one read it, so this many before an edit count as near. */
 const NEAR_LINES = 8;
 /** How much more often a line is drawn that is near an edit, and one that a thread of the frontend's own has run. */
-const weights = { near: 20, ownThread: 10 };
+const weights = { near: 20, ownThread: 3 };
 
 /**
  * One of the lines of these methods that a run has reached, with a step that may reach it; undefined if there is none.

@@ -1,0 +1,59 @@
+import { TargetError } from '../../adapter.ts';
+import type { Wire } from '../../starrocks/connection/wire.ts';
+import type { Simulation } from './simulation.ts';
+
+/** A pause holds the thread of a statement, and the scenario goes on without its answer. */
+export class StatementHeld extends TargetError {
+  constructor() {
+    super('unable', 'the statement is held by a pause');
+  }
+}
+
+/** The kit's connections to a stepped frontend. While a statement is held on the first, the next ones use a spare one. */
+export class Clients {
+  /** Without one, a statement that is held is waited for. */
+  spare: Wire | undefined;
+  readonly #simulation: Simulation;
+  readonly #first: Wire;
+  /** The end of the statement that was left. */
+  #left: Promise<void> | undefined;
+
+  constructor(simulation: Simulation, first: Wire) {
+    this.#simulation = simulation;
+    this.#first = first;
+  }
+
+  /** A statement that was left has not ended yet. */
+  get isBusy(): boolean {
+    return this.#left !== undefined;
+  }
+
+  /**
+   * A connection whose statements step the simulation. They reject with a `StatementHeld` when they are left.
+   * @param needsDaemons false for statements that only read views, so that they wake no daemon that oversleeps
+   */
+  wire(needsDaemons: boolean): Wire {
+    const ask: Wire['ask'] = async (sql, widths) => {
+      const answer = ((this.isBusy && this.spare) || this.#first).ask(sql, widths);
+      await this.#await(this.#simulation.admit(answer), needsDaemons);
+      return answer;
+    };
+    return { ...this.#first, ask };
+  }
+
+  /** Lets time pass until the statement that was left has ended. After a reset it would never be answered. */
+  async settle(): Promise<void> {
+    if (this.#left !== undefined) await this.#simulation.until(this.#left);
+  }
+
+  async #await(ended: Promise<unknown>, needsDaemons: boolean): Promise<void> {
+    const { notices } = this.#simulation;
+    const held = this.spare === undefined || this.isBusy ? [] : [notices.statementHeld().then(() => true)];
+    if (!(await this.#simulation.until(Promise.race([ended.then(() => false), ...held]), needsDaemons))) return;
+    notices.hasLeftStatement = true;
+    this.#left = ended.then(() => {
+      this.#left = undefined;
+    });
+    throw new StatementHeld();
+  }
+}
