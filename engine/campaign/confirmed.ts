@@ -4,7 +4,6 @@ import { isOver, never } from '../running/pacing/timeLimit.ts';
 import { minimize } from '../shrinking/minimize.ts';
 import { triedWithDefaultTimings } from '../shrinking/recovery/defaultTimings.ts';
 import { harmRank } from '../shrinking/recovery/measure.ts';
-import { withQuestionsOf } from '../shrinking/recovery/restarts.ts';
 import { failsOnReference } from '../tolerating/accusations.ts';
 import { nothingGathered } from '../verdict/result.ts';
 import { isUnexcused } from './bail.ts';
@@ -59,7 +58,7 @@ export async function examineFailure(
     ...{ ...given, properties: judged, executions: given.shrinkExecutions, isUntold: true },
     isFalseAlarm: (candidate) => failsOnReference(given, found.failure, candidate),
   });
-  gathered.counterexamples.push(withQuestionsOf(found, shortest));
+  gathered.counterexamples.push(shortest);
   const underway = { options, judged, gathered, endMs: never };
   await confirmAfresh(underway);
   if (gathered.interrupted !== undefined) throw new TargetError('nonsense', gathered.interrupted.message);

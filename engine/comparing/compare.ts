@@ -63,7 +63,7 @@ class Comparison {
   result(error?: TargetError): ComparisonResult {
     const { base, target, accepted = [] } = this.#options;
     const { counts } = this.#findings;
-    const { cycles } = this.#findings.incidents;
+    const { cycles, remarks } = this.#findings.incidents;
     const changes = error instanceof UnreliableError ? [] : changesOf(this.#symptoms());
     const reason = error?.message ?? (counts.commands === 0 ? 'no command was run' : undefined);
     const lapsed = accepted.filter((each) => !this.#holding.includes(each));
@@ -78,7 +78,7 @@ class Comparison {
       ...(cycles.length > 0 && { cycles }),
       remarks: [
         ...this.#sides.remarks,
-        ...cycles.map(({ kind }) => `only the target has shown this cycle in the order of locks: ${kind}`),
+        ...remarks,
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],
     };

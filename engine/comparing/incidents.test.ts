@@ -99,6 +99,11 @@ describe.each(['running', 'recorded'])('against a %s base', (how) => {
     });
   });
 
+  test('one that counts as renamed is named in a remark', async () => {
+    const result = await compare(upon('advance', nullPointer), upon('advance', renamed));
+    expect([result.verdict, result.remarks.at(-1)]).toEqual(['unchanged', expect.stringContaining(renamed.kind)]);
+  });
+
   test('an old one is none, and a new cycle is a remark', async () => {
     const result = await compare(upon('advance', nullPointer), upon('advance', nullPointer, lockCycle));
     expect(result).toMatchObject({ verdict: 'unchanged', cycles: [{ stacks: lockCycle.stacks }] });

@@ -12,6 +12,4 @@ export interface Monitor {
 export interface Statement {
   readonly do: 'statement';
   readonly sql: string;
-  /** The rows of its answer are its outcome. Most answers hold ids and times, by which two builds would differ. */
-  readonly keepsRows?: true;
 }

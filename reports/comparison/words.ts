@@ -16,7 +16,8 @@ export function verdictLine({ verdict, changes, accepted, reason, code }: Compar
 /** What was compared, and what was not. */
 export function scopeLines(result: ComparisonResult): string[] {
   const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;
-  const parted = compared < commands ? `, of which ${compared} came before the builds parted` : '';
+  const held = result.code === undefined ? '' : ' or a thread was held';
+  const parted = compared < commands ? `, of which ${compared} came before the builds parted${held}` : '';
   return [
     `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
     `${counted(runs, 'scenario')} with ${counted(commands, 'command')}${parted}`,

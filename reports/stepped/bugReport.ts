@@ -10,7 +10,7 @@ import { scriptLines } from './steps.ts';
 
 /** What stands before the kind in a title, and how to see without the kit what a check has seen. */
 const byCheck: Partial<Record<Check, readonly [title: string, how: string]>> = {
-  exception: ['', 'The frontend may not log it. A breakpoint on that exception shows it.'],
+  exception: ['', 'If `fe.log` does not have it, a breakpoint on that exception shows it.'],
   leak: ['Lock not released: ', 'Whoever asks for that lock in a conflicting mode then waits.'],
   upgrade: ['Lock upgrade: ', 'A breakpoint in the innermost frame shows it.'],
   deadlock: ['Deadlock: ', 'A thread dump (`jstack`) shows these stacks.'],

@@ -1,13 +1,16 @@
 import type { Statement } from '../../../model/commands/inspected.ts';
 import { isDerivable } from '../../../model/grammar/grammar.ts';
 import { GRAMMAR_PREFIX } from '../../../model/grammar/names.ts';
+import { isQuestion } from '../../../model/grammar/questions.ts';
 import type { Outcome } from '../../../model/scenario.ts';
 import { TargetError } from '../../adapter.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 
 /** Why a statement is not run; undefined when it is. Anybody may have written it, and SQL can run code and reach hosts. */
 export function statementRefusal({ sql }: Statement): string | undefined {
-  return isDerivable(sql) ? undefined : 'holds a statement that the grammar of this kit does not derive';
+  return isDerivable(sql) || isQuestion(sql)
+    ? undefined
+    : 'holds a statement that the grammar of this kit does not derive';
 }
 
 /**
@@ -18,7 +21,7 @@ export async function runStatement(statement: Statement, wire: Pick<Wire, 'ask'>
   const why = statementRefusal(statement);
   if (why !== undefined) throw new TargetError('unable', `the scenario ${why}`);
   const answer = await wire.ask(statement.sql, 'any');
-  if (answer.kind === 'rows' && statement.keepsRows === true)
+  if (answer.kind === 'rows' && isQuestion(statement.sql))
     return { kind: 'listed', results: [{ columns: answer.columns, rows: answer.rows }] };
   return answer.kind === 'error' ? { kind: 'refused', message: answer.message } : { kind: 'done' };
 }

@@ -37,6 +37,19 @@ export class IncidentFindings {
     return [...target].flatMap(([key, each]) => (each.check === 'cycle' && !base.has(key) ? [failureOf(each)] : []));
   }
 
+  /** What only the target has shown, and is no finding all the same. */
+  get remarks(): readonly string[] {
+    const { base, target } = this.#shown;
+    const own = [...target].flatMap(([key, each]) =>
+      base.has(key) || each.isHarmless || this.#isTold(each) ? [] : [each],
+    );
+    return own.map(({ check, kind }) =>
+      check === 'cycle'
+        ? `only the target has shown this order of locks: ${kind}`
+        : `only the target has shown this, but the base may have the same bug: ${kind}`,
+    );
+  }
+
   /** Follows up the first new incident of each build. */
   async add(run: Run): Promise<void> {
     for (const side of ['target', 'base'] as const)
@@ -75,7 +88,11 @@ export class IncidentFindings {
     const [key, standing] = [incidentKey(incident), this.#standing()];
     if ((this.#attempts.get(key) ?? 0) >= ATTEMPTS || (side === 'base' && this.#shown.target.has(key))) return false;
     if (incident.isHarmless && standing.some(({ symptom }) => symptom.breaks.length > 0)) return false;
-    return !standing.some(({ incidents }) => incidents.some((each) => covers(each, incident)));
+    return !this.#isTold(incident);
+  }
+
+  #isTold(incident: StepIncident): boolean {
+    return this.#standing().some(({ incidents }) => incidents.some((each) => covers(each, incident)));
   }
 
   /** Nothing is fixed that the target still shows elsewhere. */

@@ -9,7 +9,7 @@ import { measureHarm } from './measure.ts';
 
 const profile = profiles['documented-3.4'];
 const table: Command = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 };
-const question: Command = { do: 'statement', sql: 'SHOW CREATE TABLE g_t' };
+const statement: Command = { do: 'statement', sql: 'CREATE ROLE g_reader' };
 const once = inspectedAdapter(upon('createTable', nullPointer));
 
 function harmOf(adapter: Adapter, property: string, ...more: Command[]) {
@@ -28,7 +28,7 @@ function refusing(kind: Command['do'], when: (earlier: Moment['earlier']) => boo
 }
 
 test('an exception has healed only if it has stopped', async () => {
-  expect(await harmOf(once, 'EX-1', question)).toMatchObject({ level: 'healed' });
+  expect(await harmOf(once, 'EX-1', statement)).toMatchObject({ level: 'healed' });
   expect(await harmOf(inspectedAdapter(upon('advance', nullPointer)), 'EX-1')).toMatchObject({
     level: 'stuck',
     symptoms: [expect.stringContaining(nullPointer.kind)],
@@ -54,10 +54,22 @@ test('an answer that the restart has changed is quoted', async () => {
     await harmOf(
       refusing('statement', (earlier) => earlier.includes(changeLeader)),
       'JR-1',
-      question,
+      statement,
     ),
   ).toMatchObject({
     level: 'stuck',
-    symptoms: ["SHOW CREATE TABLE g_t answers 'ERROR no' and no longer answers 'OK'"],
+    symptoms: ["SHOW GRANTS FOR ROLE g_reader answers 'ERROR no' and no longer answers 'OK'"],
   });
+});
+
+test('rows that a materialized view may hide are not called lost', async () => {
+  const empty = inspectedAdapter(
+    () => [],
+    ({ command }) =>
+      command.do === 'query' || command.do === 'readReplica' ? { kind: 'answered', contents: [] } : undefined,
+  );
+  const load: Command = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] };
+  const view: Command = { do: 'statement', sql: 'CREATE MATERIALIZED VIEW g_db.m AS SELECT p, k, v FROM d1.t1' };
+  expect(await harmOf(empty, 'JR-1', load)).toMatchObject({ level: 'lost for good' });
+  expect(await harmOf(empty, 'JR-1', load, view)).toMatchObject({ level: 'stuck' });
 });

@@ -9,6 +9,8 @@ export interface Symptom {
   readonly text: string;
   /** Something that was acknowledged is nowhere in the cluster. */
   readonly isLoss?: boolean;
+  /** It takes the answer to a read of one replica for what that replica holds. */
+  readonly restsOnReplicaReads?: boolean;
   /** The scenario has destroyed every copy of the tablet, or of a tablet of the table. */
   readonly isInevitable?: boolean;
 }

@@ -169,7 +169,7 @@ async function symptomsOf(
 ): Promise<readonly Symptom[] | undefined> {
   let symptoms: readonly Symptom[] | undefined;
   const examiner = inquiryInto(scenario).examiner(waited, scenario.commands.length - 1, (told) => {
-    symptoms = told;
+    symptoms = hasMaterializedView(scenario) ? told.filter(({ restsOnReplicaReads }) => !restsOnReplicaReads) : told;
   });
   const judge = unperturbed(newJudge([examiner, ...(incident === undefined ? [] : incidentProperties)], profile));
   const interrupted = await interruption(async () =>
@@ -182,6 +182,11 @@ async function symptomsOf(
     .map(findingKey);
   if (incident === undefined || !late.includes(findingKey(incident))) return symptoms;
   return [{ key: 'incident', text: `it still happens (${incident.kind})` }, ...(symptoms ?? [])];
+}
+
+/** It may answer in the place of a replica, so that missing rows prove no loss. */
+function hasMaterializedView({ commands }: Scenario): boolean {
+  return commands.some((command) => command.do === 'statement' && command.sql.startsWith('CREATE MATERIALIZED VIEW'));
 }
 
 /** Pauses, settings and statements about other objects leave the rows that a scenario is owed, so an examiner takes them for waits. */

@@ -1,14 +1,13 @@
 import { type Adapter, type Check, startsFromImage } from '../../../adapters/adapter.ts';
 import { changeLeader, crashFrontend, restartFrontend, wait } from '../../../model/commands/script.ts';
+import { questionsAbout } from '../../../model/grammar/questions.ts';
 import type { Profile } from '../../../model/profile.ts';
-import type { Command, Outcome, Scenario } from '../../../model/scenario.ts';
-import { checkOf, isAboutReplay } from '../../../properties/incidents.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
 import { executeScenario } from '../../running/execute.ts';
-import type { Counterexample, Found, LastingHarm } from '../../running/findings.ts';
+import type { LastingHarm, TraceStep } from '../../running/findings.ts';
 
 /** So much of a differing answer is quoted. */
 const EXCERPT_LENGTH = 160;
-const QUESTION = /^\s*(SELECT|SHOW|DESC|EXPLAIN|INSERT)/i;
 
 /** How a frontend comes to work with the copy of its metadata that a check has found wrong. */
 export interface Restart {
@@ -30,7 +29,7 @@ export async function restartAfter(
   return { from: check === 'image' ? 'image' : 'journal', commands: [...(isDue ? [] : [wait(1_000)]), changeLeader] };
 }
 
-/** Asks the questions at the end of a scenario again after a wait, with and without the restart, and tells the answers that differ. */
+/** Asks about the objects of its statements after a wait, with and without the restart, and tells the answers that differ. */
 export async function changedAnswers(
   adapter: Adapter,
   scenario: Scenario,
@@ -38,12 +37,13 @@ export async function changedAnswers(
   restart: Restart,
   waitMs: number,
 ): Promise<readonly string[]> {
-  const questions = questionsOf(scenario).map((each) => ({ ...each, keepsRows: true as const }));
+  const statements = scenario.commands.flatMap((command) => (command.do === 'statement' ? [command.sql] : []));
+  const questions = questionsAbout(statements).map((sql) => ({ do: 'statement', sql }) as const);
   if (questions.length === 0 || restart.commands.length === 0) return [];
   const answersAfter = async (between: readonly Command[]) => {
     const start = [...scenario.commands, ...between, wait(waitMs)];
     const { trace } = await executeScenario(adapter, { ...scenario, commands: [...start, ...questions] }, [], profile);
-    return trace.slice(start.length).map(({ outcome }) => linesOf(outcome));
+    return trace.slice(start.length).map(linesOf);
   };
   const usual = await answersAfter(restart.commands.filter((command) => command.do === 'advance'));
   const restarted = await answersAfter(restart.commands);
@@ -54,34 +54,29 @@ export async function changedAnswers(
   });
 }
 
-/** Shrinking drops the questions with which a scenario ends, but they are what shows the harm of a wrong copy. */
-export function withQuestionsOf(found: Found, shortest: Counterexample): Counterexample {
-  const { evidence } = shortest;
-  if (evidence.form === 'law' || !isAboutReplay(checkOf(shortest))) return shortest;
-  const kept = questionsOf(evidence.scenario).map(({ sql }) => sql);
-  const commands = [
-    ...evidence.scenario.commands,
-    ...questionsOf(found.scenario).filter(({ sql }) => !kept.includes(sql)),
-  ];
-  return { ...shortest, evidence: { ...evidence, scenario: { ...evidence.scenario, commands } } };
+/** Of a plan only the tables that it reads count, since its estimates go by what the backends have reported. */
+function linesOf({ command, outcome }: TraceStep): readonly string[] {
+  if (outcome.kind !== 'listed') return ['message' in outcome ? `ERROR ${outcome.message}` : 'OK'];
+  const lines = outcome.results.flatMap(({ rows }) => rows.flatMap((row) => row.join(' | ').split(/,?\n/)));
+  return 'sql' in command && command.sql.startsWith('EXPLAIN')
+    ? lines.filter((line) => line.includes('TABLE:'))
+    : lines;
 }
 
-function questionsOf({ commands }: Scenario) {
-  const last = commands.findLastIndex((command) => command.do !== 'statement' || !QUESTION.test(command.sql));
-  return commands.slice(last + 1).filter((command) => command.do === 'statement');
-}
-
-function linesOf(outcome: Outcome): readonly string[] {
-  if ('message' in outcome) return [`ERROR ${outcome.message}`];
-  if (outcome.kind !== 'listed') return ['OK'];
-  return outcome.results.flatMap(({ rows }) => rows.flatMap((row) => row.join(' | ').split('\n')));
-}
-
-/** The order of rows means nothing. */
+/** The order of rows means nothing, nor does that of a list within one. */
 function changeOf(was: readonly string[], is: readonly string[]): string {
   const only = (verb: string, own: readonly string[], other: readonly string[]): readonly string[] => {
-    const lines = own.filter((line) => !other.includes(line)).map((line) => line.trim());
+    const known = new Set(other.map(wordsOf));
+    const lines = own.filter((line) => !known.has(wordsOf(line))).map((line) => line.trim());
     return lines.length === 0 ? [] : [`${verb} '${lines.join(' / ').slice(0, EXCERPT_LENGTH)}'`];
   };
   return [...only('answers', is, was), ...only('no longer answers', was, is)].join(' and ');
+}
+
+function wordsOf(line: string): string {
+  return line
+    .split(/[\s,;(){}]+/)
+    .filter(Boolean)
+    .sort()
+    .join(' ');
 }

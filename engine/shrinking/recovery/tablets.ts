@@ -107,7 +107,11 @@ function ofTablet(step: Step, tablet: TabletView, copies: Copies): readonly Symp
   const lost = unread.filter((label) => !tablet.replicas.some((row) => copies.mayHold(step, tablet, row, label)));
   const damaged = tablet.replicas.filter((row) => row.Status === 'OK' && copies.fails(step, tablet, row, visible));
   const [{ table }, place] = [tablet, placeText(tablet)];
-  const symptom = (subject: string, text: string): Symptom => ({ key: `${table} ${subject}`, text });
+  const symptom = (subject: string, text: string): Symptom => ({
+    key: `${table} ${subject}`,
+    text,
+    restsOnReplicaReads: subject === 'rows' || subject === 'replicas',
+  });
   const about = (labels: readonly string[], subject: string, text: string): readonly Symptom[] =>
     labels.length === 0 ? [] : [{ ...symptom(subject, `${text} ${labelsText(labels)}`), isLoss: subject === 'rows' }];
   return [

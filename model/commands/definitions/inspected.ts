@@ -1,5 +1,5 @@
 import { shorterStatements } from '../../grammar/grammar.ts';
-import { exactly, oneOf, optional, text } from '../../util/schema.ts';
+import { oneOf, text } from '../../util/schema.ts';
 import { type Definitions, none } from '../definition.ts';
 import { type MonitorGroup, monitorGroups } from '../inspected.ts';
 
@@ -25,7 +25,7 @@ export const inspectedCommands: Definitions<'monitor' | 'statement'> = {
   },
   statement: {
     description: 'Runs a statement of the grammar on a stepped frontend. Only the checks that need no model go on.',
-    members: { sql: text(2_000), keepsRows: optional('The rows of its answer are its outcome.', exactly(true)) },
+    members: { sql: text(2_000) },
     traits: [],
     words: ({ sql }) => sql,
     simpler: (command) => shorterStatements(command.sql).map((sql) => ({ ...command, sql })),
