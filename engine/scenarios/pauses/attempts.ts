@@ -2,7 +2,7 @@ import type { Abilities, Incident } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { oneOf, type Random } from '../random.ts';
-import { aimedAtCycle } from './aiming.ts';
+import { aimedAtCycle } from './cycles.ts';
 
 /** A cycle gets so many attempts in the first run that shows it. */
 const AT_ONCE = 6;
@@ -35,7 +35,7 @@ export class CycleAttempts {
       for (let made = before; made < Math.min(allowed, before + AT_ONCE) && !this.#hung.has(kind); made += 1) {
         this.#made.set(kind, made + 1);
         const way = oneOf(random, ways);
-        const shown = yield aimedAtCycle(scenario, way, this.#target, random);
+        const shown = yield aimedAtCycle(scenario, way, made, this.#target, random);
         if (shown.some((each) => isHangOf(way, each))) this.#hung.add(kind);
       }
     }
