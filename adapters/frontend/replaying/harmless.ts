@@ -1,3 +1,4 @@
+import { harmlessOfStatements } from './harmlessOfStatements.ts';
 import { type Difference, fieldOf, ownerOf } from './report.ts';
 
 /** Differences that a sound frontend has by design. */
@@ -16,6 +17,7 @@ export interface Harmless {
 
 /** The reviewed list. The reasons come from reading StarRocks' source, and are model-labelled. */
 export const harmless: readonly Harmless[] = [
+  ...harmlessOfStatements,
   {
     reason: 'Each frontend measures sizes, row counts and the time of the last heartbeat again.',
     of: 'follower',

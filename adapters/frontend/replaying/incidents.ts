@@ -50,8 +50,12 @@ export function incidentOfFailure(failure: Failure, vocabulary: Vocabulary): Inc
 
 function factsOf(difference: Difference, { commands }: Vocabulary): NonNullable<Incident['facts']> {
   const { type = '', expected = {} } = ownerOf(difference) ?? {};
+  const { path } = difference;
+  const table = path.find((hop) => /^(OlapTable|LakeTable|\w*MaterializedView)$/.test(hop.type ?? ''));
   return {
     object: type,
+    ...(table !== undefined && { inView: table.type?.endsWith('View') === true }),
+    ...(fieldOf(difference) === 'TableProperty.properties' && { property: path.at(-1)?.key ?? '' }),
     command: commands[difference.step]?.do ?? '',
     ...(expected.state !== undefined && { state: expected.state }),
     ...Object.fromEntries(difference.operations.map((operation) => [operation, true])),

@@ -59,11 +59,14 @@ function writerFor(nth: number, among: readonly Subject[], random: Random): Writ
   return new Writer(about, random);
 }
 
-/** The nth scenario of statements on a cluster with backends. They go on under new leaders, which start from a journal or an image. */
+/**
+ * The nth scenario of statements on a cluster with backends. Every other one goes on under new leaders. The rest keep theirs, since
+ * fields that no image holds are compared only with a leader that has run all statements itself.
+ */
 export function statementsWithLeaders(nth: number, options: WalkOptions, random: Random): Scenario {
   const writer = writerFor(nth, withBackends, random);
   const term = (count: number) => [...writer.some(count), wait(1000 * oneOf(random, [1, 2, 11, 22]))];
-  const election = [changeLeader, wait(4_000)];
+  const election = nth % 2 === 0 ? [] : [changeLeader, wait(4_000)];
   const terms = [...term(14), ...term(10), ...election, ...term(10), ...election, ...term(4)];
   const first = [Script.createTable(), Script.load('l1'), ...writer.opening()];
   return scenarioOf([...first, ...withMonitors(terms, 20, random)], options);

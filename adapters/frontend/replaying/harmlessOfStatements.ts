@@ -1,0 +1,67 @@
+import type { Harmless } from './harmless.ts';
+import { type Difference, ownerOf } from './report.ts';
+
+/** The part of the reviewed list that statements of the grammar lead to. The reasons come from reading StarRocks' source, and are model-labelled. */
+export const harmlessOfStatements: readonly Harmless[] = [
+  {
+    reason: 'These copies of columns are kept for older releases, or by a schema change that has ended. Whoever reads them goes by their ids.',
+    kinds: ['Column.name', 'Column.comment'],
+    when: ({ path }) => path.some(({ key }) => key === 'deprecatedColumns' || key === 'alterJobsV2'),
+  },
+  {
+    reason: 'Only a leader schedules tasks, and a new one works the next time out from the schedule.',
+    of: 'follower',
+    kinds: ['Task.nextScheduleTime', 'Task.lastScheduleTime lower'],
+  },
+  {
+    reason: 'The value is read without regard to case.',
+    of: 'follower',
+    kinds: ['TableProperty.properties different'],
+    when: (difference) =>
+      /rewrite/.test(keyOf(difference)) && difference.expected.toLowerCase() === difference.actual.toLowerCase(),
+  },
+  {
+    reason: 'It is read only for materialized views. Partitions have their own.',
+    of: 'follower',
+    kinds: ['TableProperty.properties missing'],
+    when: (difference) => keyOf(difference) === 'storage_cooldown_time' && isWithin('OlapTable|LakeTable', difference),
+  },
+  {
+    reason: 'Only tables with shared data have a data cache. A dropped partition of one would show the loss once it is recovered.',
+    kinds: ['PartitionInfo.idToStorageCacheInfo missing', 'RecyclePartitionInfoV2.dataCacheInfo missing'],
+    when: (difference) => !isWithin('LakeTable|LakeMaterializedView', difference),
+  },
+  {
+    reason: 'Each try of a broker load has its own start and transaction, and a new leader tries anew. After its end they are only shown.',
+    of: 'follower',
+    kinds: ['LoadJob.createTimestamp', 'LoadJob.transactionId lower', 'LoadJob.retryTime'],
+    when: (difference) => ownerOf(difference)?.type === 'BrokerLoadJob',
+  },
+  {
+    reason: 'A leader forgets an old schema when no load can need it. A follower keeps it until it leads.',
+    of: 'follower',
+    kinds: ['OlapTableHistorySchema.indexSchemaInfos extra'],
+  },
+  {
+    reason: 'It is a text for people. Whether the view is active is compared by itself.',
+    kinds: ['MaterializedView.inactiveReason'],
+  },
+  {
+    reason: 'An expression takes the present name of a column, by its id, whenever it is used.',
+    kinds: ['SlotRef.colName', 'SlotRef.label'],
+    when: (difference) => isWithin('ColumnIdExpr', difference),
+  },
+  {
+    reason: 'It is the history of orders for backends. An image replaces it by one order for each group.',
+    of: 'image',
+    below: ['ResourceGroupMgr.resourceGroupOps'],
+  },
+];
+
+function keyOf({ path }: Difference): string {
+  return path.at(-1)?.key ?? '';
+}
+
+function isWithin(types: string, { path }: Difference): boolean {
+  return path.some(({ type = '' }) => types.split('|').includes(type));
+}
