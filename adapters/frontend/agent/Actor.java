@@ -56,6 +56,11 @@ final class Actor extends Timer {
         return task == null && name.equals("statement");
     }
 
+    /** It works for the kit: it reads views, or replays the journal for a leader that does nothing else yet. */
+    boolean isOrder() {
+        return name.equals("order");
+    }
+
     /** It has a thread of its own, so there is only one of it. */
     boolean isDaemon() {
         return task == null && !isStatement();

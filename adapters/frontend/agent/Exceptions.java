@@ -62,6 +62,9 @@ public final class Exceptions {
 
     private static void tell(Throwable thrown) {
         List<String> methods = Frames.methods(thrown.getStackTrace());
+        if (thrown instanceof IllegalMonitorStateException) {
+            methods.subList(0, methods.indexOf(Frames.locker(thrown.getStackTrace()))).clear();
+        }
         String kind = thrown.getClass().getSimpleName() + " in " + methods.get(0);
         String text = thrown.toString().substring(0, Math.min(LONGEST_MESSAGE, thrown.toString().length()));
         String handler = Frames.methods(Frames.here()).stream().findFirst().orElse(null);

@@ -17,7 +17,7 @@ final class Locks {
         Actor me = Scheduler.running();
         if (holds(me, claim.lock)) {
             checkUpgrade(me, claim);
-        } else if ((!me.isObserver || me.isStatement()) && !me.isUnwatched) {
+        } else if (!me.isOrder() && !me.isUnwatched) {
             claim.chain = LockOrder.extend(me, claim);
             Pauses.beforeLock(me, claim);
         }

@@ -69,7 +69,7 @@ final class Pauses {
 
     /** The running actor may be at the point. Observers pass, since they differ between the ways to read views. */
     static void arrive(Actor me) {
-        if (armed == null || held != null || me.isObserver || me.name.equals("order") || !Notices.concern(me)) {
+        if (armed == null || held != null || me.isObserver || me.isOrder() || !Notices.concern(me)) {
             return;
         }
         StackTraceElement[] stack = Frames.here();

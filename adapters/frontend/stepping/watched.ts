@@ -1,5 +1,5 @@
 import type { Command, CommandKind, Outcome } from '../../../model/scenario.ts';
-import { type AsyncSession, GoneError, type Inspection, type Observation } from '../../adapter.ts';
+import { type AsyncSession, GoneError, type Inspection, type Observation, TargetError } from '../../adapter.ts';
 import { type Clients, StatementHeld } from './clients.ts';
 import { inspectAll } from './inspectors.ts';
 import { stepAt } from './listing.ts';
@@ -46,6 +46,9 @@ class Watch {
       if (error instanceof StatementHeld) return { kind: 'done' };
       // The views may contradict each other once the agent has thrown a thread out of its work.
       if (this.#hasHung() && !(error instanceof GoneError)) return hanging;
+      // An answer may name a table that came while the views were not read.
+      if (this.#leading().notices.blocksViews && error instanceof TargetError && error.fault === 'nonsense')
+        return { kind: 'indefinite', message: error.message };
       throw error;
     } finally {
       this.#endStep();
