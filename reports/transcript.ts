@@ -1,3 +1,4 @@
+import { allCapabilities } from '../adapters/adapter.ts';
 import { bucketKeys } from '../adapters/starrocks/statements/bucketKeys.ts';
 import { type Places, scriptOf } from '../adapters/starrocks/statements/script.ts';
 import { profileNamed } from '../model/profile.ts';
@@ -54,6 +55,8 @@ function clusterBlock(topology: Topology, { backends }: State): string {
 }
 
 function commandBlock(nth: number, command: Command, choices: readonly number[], places: Places): string {
+  if (!allCapabilities.includes(command.do))
+    return `-- ${nth + 1}. only on a stepped frontend: ${plain(narrate(command))}`;
   const { before, statement, after } = scriptOf(command, places);
   const decisions = choices.length === 0 ? [] : [`CALL chaos.choices('${choices.join(',')}')`];
   // The statement that comes next uses the decisions up, so that they stand before the one that takes them.
