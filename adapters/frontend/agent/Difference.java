@@ -141,6 +141,7 @@ final class Difference {
         Map<String, Object> step = new LinkedHashMap<>();
         Object value = Tree.child(parent, key, 0);
         step.put("field", key instanceof Shape.Slot ? ((Shape.Slot) key).name : null);
+        step.put("isSavedOnlyByMain", key instanceof Shape.Slot && ((Shape.Slot) key).isSavedOnlyByMain ? true : null);
         step.put("key", text(key));
         step.put("place", parent.isOrdered ? (Object) parent.placeOf(key, 0) : null);
         step.put("type", Tree.isObject(value) ? ((Tree) value).shape.name : null);

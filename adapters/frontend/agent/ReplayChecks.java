@@ -58,6 +58,9 @@ final class ReplayChecks {
         switch (words.get(0)) {
             case "missing":
                 return String.join(", ", Member.missing(Member.Use.TWINS));
+            case "savedByMain":
+                Shape.SAVED_BY_MAIN.addAll(List.of(parts[1].split(" ")));
+                return "";
             case "begin":
                 Entries.attributeTo(Entries.SETUP);
                 return "";
@@ -236,7 +239,7 @@ final class ReplayChecks {
 
     private void tell(String check, Difference difference, Tree expected, Tree actual, int since, int step) {
         Map<String, Object> told = difference.describe(expected, actual);
-        told.putAll(Map.of("check", check, "since", since, "step", step, "isSaved", difference.isSaved()));
+        told.putAll(Map.of("check", check, "since", since, "step", step));
         told.put("operations", follower.operationsOn(difference.path, since, step));
         differences.add(told);
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,8 @@ final class Shape {
     /** A constant is kept as it is, and a scalar by its present value. A wrapper stands for what its view gives. */
     enum Kind { CONSTANT, SCALAR, WRAPPER, MAP, LIST, SET, OBJECT, IGNORED }
 
+    /** The names of fields, from the kit. */
+    static final Set<String> SAVED_BY_MAIN = new HashSet<>();
     private static final Pattern CONSTANTS = Pattern.compile("java\\.lang\\.(String|Long|Integer|Short|Byte|Double|Float"
             + "|Boolean|Character)|java\\.math\\..*|java\\.time\\.\\w+|java\\.util\\.UUID|com\\.staros\\.proto\\.\\w+");
     private static final Pattern SCALARS = Pattern.compile("\\[B|java\\.util\\.(Date|BitSet|regex\\.Pattern"
@@ -45,14 +48,17 @@ final class Shape {
     static final class Slot {
         final Field field;
         final String name;
+        /** By this build, or by main. */
         final boolean isSaved;
+        final boolean isSavedOnlyByMain;
         /** The kit needs it to name an object, or to tell the causes of a difference apart. */
         final boolean isTelling;
 
-        Slot(Field field, boolean isSaved) {
+        Slot(Field field, boolean isSavedHere) {
             this.field = field;
             this.name = nameOf(field.getDeclaringClass()) + "." + field.getName();
-            this.isSaved = isSaved;
+            isSavedOnlyByMain = !isSavedHere && SAVED_BY_MAIN.contains(name);
+            isSaved = isSavedHere || isSavedOnlyByMain;
             isTelling = isSaved && field.getName().matches("(?i)(backend)?id|.*(name|label|state|status|version)|host");
         }
 

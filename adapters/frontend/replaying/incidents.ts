@@ -2,7 +2,7 @@ import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command } from '../../../model/scenario.ts';
 import type { Incident } from '../../adapter.ts';
 import { isHarmless } from './harmless.ts';
-import { type Difference, type Failure, fieldOf, type Hop, ownerOf } from './report.ts';
+import { type Difference, type Failure, fieldOf, type Hop, ownerOf, unsavedFieldOf } from './report.ts';
 
 /** What puts the agent's findings into the words of a scenario. */
 export interface Vocabulary {
@@ -23,12 +23,15 @@ export function incidentOfDifference(difference: Difference, vocabulary: Vocabul
   const { check, how, since, step, operations } = difference;
   const journal = operations.length === 0 ? 'which journaled nothing' : `which journaled ${operations.join(', ')}`;
   const cause = `It goes back to ${since < step ? `the steps from ${since + 1} to ` : ''}${stepText(step, vocabulary)}, ${journal}`;
+  const unsaved = unsavedFieldOf(difference);
+  const remark = unsaved === undefined ? '' : `. Main saves ${unsaved}, but this build does not`;
   return {
     check,
     kind: `${fieldOf(difference)} ${how}`,
-    message: `${subjectOf(difference.path, vocabulary)}: ${valuesOf(difference)}. ${cause}`,
+    message: `${subjectOf(difference.path, vocabulary)}: ${valuesOf(difference)}. ${cause}${remark}`,
     facts: factsOf(difference, vocabulary),
-    ...(isHarmless(difference) && { isHarmless: true }),
+    // Another release may have its own way to get that field back. Only a comparison with its base can tell.
+    ...((unsaved !== undefined || isHarmless(difference)) && { isHarmless: true }),
   };
 }
 

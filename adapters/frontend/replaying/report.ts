@@ -22,6 +22,8 @@ type Outline = Readonly<Record<string, string>>;
 export interface Hop {
   /** With its class, such as `Replica.version`. Absent for a member. */
   readonly field?: string;
+  /** This build's images lack the field. */
+  readonly isSavedOnlyByMain?: boolean;
   readonly key: string;
   /** The index of a member of a list. */
   readonly place?: number;
@@ -36,6 +38,7 @@ const check = oneOf(['follower', 'image', 'restore']);
 const step = integer({ minimum: -1 });
 const hop = closed<Hop>({
   field: optional(words),
+  isSavedOnlyByMain: optional(flag),
   key: words,
   place: optional(natural),
   type: optional(words),
@@ -43,7 +46,7 @@ const hop = closed<Hop>({
   actual: optional(mapOf(words)),
 });
 const values = { how: words, expected: words, actual: words };
-const difference = record({ check, since: step, step, operations: texts, path: listOf(hop), isSaved: flag, ...values });
+const difference = record({ check, since: step, step, operations: texts, path: listOf(hop), ...values });
 const failure = record({ check, step, doing: words, type: words, message: words, frames: texts });
 const report = record({ checked: listOf(check), differences: listOf(difference), failures: listOf(failure) });
 const validate = validatorOf(report, 'the comparison with a follower');
@@ -65,6 +68,11 @@ export function reportIn(text: string): Report {
 /** The innermost field of its path. */
 export function fieldOf({ path }: Difference): string {
   return path.findLast(({ field }) => field !== undefined)?.field ?? '';
+}
+
+/** The field on its path that main saves, and this build does not. */
+export function unsavedFieldOf({ path }: Difference): string | undefined {
+  return path.find(({ isSavedOnlyByMain }) => isSavedOnlyByMain)?.field;
 }
 
 /** The step to the innermost object on its path. */

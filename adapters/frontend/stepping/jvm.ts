@@ -13,6 +13,7 @@ import { openWire, overheard, type Wire } from '../../starrocks/connection/wire.
 import { agentExports, LINE_DESCRIPTOR } from '../keeper/agent.ts';
 import { type Boot, socketsIn } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
+import { tellSavedFields } from '../replaying/savedFields.ts';
 import { BOOT_MS } from '../started.ts';
 import { Clients } from './clients.ts';
 import { greeted, Line, SteppingError } from './line.ts';
@@ -118,6 +119,7 @@ export async function bootJvm(
   simulation.hear((await line.opened).frames);
   const missing = await simulation.order('missing');
   if (missing !== '') throw new SteppingError(`it lacks what the agent needs: ${missing}`);
+  await tellSavedFields(simulation);
   const dial = () => connect(socketsIn(keeper.folder).mysql);
   const access = { host: 'the frontend', port: 0, user: 'root', password, timeoutMs, dial };
   const { real, isProtected } = await logIn(

@@ -39,12 +39,12 @@ export function toyBench(sources: readonly string[]) {
   });
   afterAll(() => rmSync(root, { recursive: true }));
   const start = (main: string, { bootMs = 0, hangSeconds = 100, classPath = root, words = [] }: Launch = {}) =>
-    stepped([...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath, `com.starrocks.toy.${main}`, ...words]);
+    stepped([...agentOptions(jar, bootMs, hangSeconds), '-cp', classPath, `com.starrocks.toy.${main}`, ...words], root);
   return { root, cache, asm, folder: () => mkdtempSync(join(root, 'f')), start };
 }
 
-async function stepped(words: readonly string[]): Promise<Simulation> {
-  const java = spawn(tool('java'), words, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
+async function stepped(words: readonly string[], home: string): Promise<Simulation> {
+  const java = spawn(tool('java'), words, { env: { ...process.env, STARROCKS_HOME: home }, stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   onTestFinished(() => void java.kill('SIGKILL'));
   const socket = java.stdio[LINE_DESCRIPTOR];
   const line = new Line(await greeted(socket instanceof Duplex ? socket : expect.unreachable()), 200_000);
