@@ -54,8 +54,9 @@ public final class Isolation {
         return isEntered() ? Hooks.SKIP : null;
     }
 
+    /** One of them only lends its executor, in which a materialized view is loaded. */
     static boolean changesSingleton(String type, String method, String descriptor) {
-        return descriptor.endsWith(")V") && !method.startsWith("<")
+        return descriptor.endsWith(")V") && !method.startsWith("<") && !method.startsWith("submit")
                 && SINGLETONS.contains(type.substring(type.lastIndexOf('/') + 1));
     }
 

@@ -19,6 +19,8 @@ final class ReplayChecks {
             "AuthorizationMgr.roleIdToPrivilegeCollection", "LoadMgr.idToLoadJob", "RoutineLoadMgr.idToRoutineLoadJob");
 
     private static ReplayChecks current = new ReplayChecks();
+    /** What this process had when it began to lead. */
+    private static Tree atStart;
 
     private final List<Object> checked = new ArrayList<>();
     private final List<Object> differences = new ArrayList<>();
@@ -29,8 +31,7 @@ final class ReplayChecks {
     private int uncompared = Integer.MAX_VALUE;
     private Follower follower;
     private Tree leader;
-    /** What this process had when it began to lead, and from how many entries. */
-    private Tree atStart;
+    /** How many entries are from earlier processes. */
     private int inherited;
     /** The next differences follow from an image or from an exception, which are told in their own right. */
     private boolean isUnsettled;
@@ -47,7 +48,7 @@ final class ReplayChecks {
 
     /** The process writes its first entry. */
     static void noteStart(boolean hasPast) throws Exception {
-        current.atStart = hasPast ? Copier.copy(Member.STATE.call(), false, null) : null;
+        atStart = hasPast ? Copier.copy(Member.STATE.call(), false, null) : null;
     }
 
     /** The orders of replaying/replayInspector.ts. The first line has the words, and the rest is a journal. */

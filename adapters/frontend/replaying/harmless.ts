@@ -53,7 +53,12 @@ export const harmless: readonly Harmless[] = [
   {
     reason: 'How far a publication has come is journaled when it ends. A new leader publishes again.',
     of: 'follower',
-    kinds: ['PartitionCommitInfo.versionTime', 'TransactionState.finishState', 'TransactionState.errorReplicas missing'],
+    kinds: [
+      'PartitionCommitInfo.versionTime',
+      'TransactionState.finishState',
+      'TransactionState.errorReplicas',
+      'TransactionState.unknownReplicas',
+    ],
     when: ({ path }) => path.some(({ expected }) => expected?.transactionStatus === 'COMMITTED'),
   },
   {

@@ -22,7 +22,7 @@ async function scenarioOn(first: Simulation, isInspected = true) {
     .newNetwork()
     .listen(
       { host: '127.0.0.2', port: 7 },
-      (connection) => connection.on('data', (said: Buffer) => connection.write(answer(String(said)))),
+      (connection) => connection.on('data', (said: Buffer) => connection.write(Buffer.from(answer(String(said))))),
       new AbortController().signal,
     );
   await first.order('reset', START_MS);

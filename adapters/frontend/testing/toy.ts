@@ -44,7 +44,10 @@ export function toyBench(sources: readonly string[]) {
 }
 
 async function stepped(words: readonly string[], home: string): Promise<Simulation> {
-  const java = spawn(tool('java'), words, { env: { ...process.env, STARROCKS_HOME: home }, stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
+  const java = spawn(tool('java'), words, {
+    env: { ...process.env, STARROCKS_HOME: home },
+    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+  });
   onTestFinished(() => void java.kill('SIGKILL'));
   const socket = java.stdio[LINE_DESCRIPTOR];
   const line = new Line(await greeted(socket instanceof Duplex ? socket : expect.unreachable()), 200_000);
@@ -66,7 +69,7 @@ export async function play(
     (connection) =>
       connection.on('data', (said: Buffer) => {
         if (String(said) !== '?') answers.push(String(said));
-        connection.write((String(said) === '?' && left.shift()) || ' ');
+        connection.write(Buffer.from((String(said) === '?' && left.shift()) || ' '));
       }),
     new AbortController().signal,
   );
