@@ -13,7 +13,8 @@ import java.util.concurrent.Callable;
 public final class Isolation {
     /** Singletons that a real follower has of its own. They hold no metadata. A name that a release lacks does no harm. */
     private static final Set<String> SINGLETONS = Set.of("BackendResourceStat", "CacheDictManager", "ColumnMinMaxMgr",
-            "CachingMvPlanContextBuilder", "CompactionControlScheduler", "AgentTaskQueue", "WarehouseIdleChecker");
+            "CachingMvPlanContextBuilder", "CompactionControlScheduler", "AgentTaskQueue", "WarehouseIdleChecker",
+            "CoordinatorMonitor");
     private static final ArrayDeque<Runnable> TASKS = new ArrayDeque<>();
 
     private static Thread thread;
@@ -56,7 +57,8 @@ public final class Isolation {
 
     /** One of them only lends its executor, in which a materialized view is loaded. */
     static boolean changesSingleton(String type, String method, String descriptor) {
-        return descriptor.endsWith(")V") && !method.startsWith("<") && !method.startsWith("submit")
+        boolean isChange = descriptor.endsWith(")V") || (descriptor.endsWith(")Z") && method.startsWith("add"));
+        return isChange && !method.startsWith("<") && !method.startsWith("submit")
                 && SINGLETONS.contains(type.substring(type.lastIndexOf('/') + 1));
     }
 

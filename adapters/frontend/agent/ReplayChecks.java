@@ -95,8 +95,7 @@ final class ReplayChecks {
     }
 
     private void check(int step, List<String> wishes) throws Exception {
-        // A thread that is held, or waits for the store, may be between a change and its entry.
-        boolean isQuiet = !Pauses.isHolding() && !Network.isAwaited(Store.HOST);
+        boolean isQuiet = !mayOweEntry();
         uncompared = Math.min(uncompared, step);
         follower = follower != null ? follower : new Follower();
         leader = isQuiet ? Copier.copy(Member.STATE.call(), false, leader) : leader;
@@ -110,6 +109,12 @@ final class ReplayChecks {
         if (wishes.contains("image")) {
             checkImage(step, isQuiet && !hasLeaderChanged);
         }
+    }
+
+    /** A thread that is held, waits for the store, or serves a client may be between a change and its entry. */
+    private static boolean mayOweEntry() {
+        return Pauses.isHolding() || Network.isAwaited(Store.HOST)
+                || Scheduler.ACTORS.values().stream().anyMatch(actor -> actor.name.equals("statement") && !actor.hasBegun);
     }
 
     private Tree catchUp(int count) throws Exception {

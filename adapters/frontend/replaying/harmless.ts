@@ -19,7 +19,7 @@ export interface Harmless {
 export const harmless: readonly Harmless[] = [
   ...harmlessOfStatements,
   {
-    reason: 'Each frontend measures sizes, row counts and the time of the last heartbeat again.',
+    reason: 'Each frontend measures sizes, row counts and the times of heartbeats again.',
     of: 'follower',
     kinds: [
       'Replica.dataSize',
@@ -28,7 +28,11 @@ export const harmless: readonly Harmless[] = [
       'LakeTablet.dataSizeUpdateTime',
       'LakeTablet.rowCount',
       'MaterializedIndex.rowCount',
-      'ComputeNode.lastUpdateMs lower',
+      'DiskInfo.dataUsedCapacityB',
+      'DiskInfo.diskAvailableCapacityB',
+      'DiskInfo.totalCapacityB',
+      'ComputeNode.lastUpdateMs',
+      'ComputeNode.lastMissingHeartbeatTime',
     ],
   },
   {
@@ -62,6 +66,12 @@ export const harmless: readonly Harmless[] = [
     when: ({ path }) => path.some(({ expected }) => expected?.transactionStatus === 'COMMITTED'),
   },
   {
+    reason: 'The leader moves this time to try a failed deletion again. A new leader tries at once.',
+    of: 'follower',
+    kinds: ['CatalogRecycleBin.idToRecycleTime lower', 'CatalogRecycleBin.idToRecycleTime higher'],
+    when: ({ operations }) => !operations.some((each) => each.includes('DROP')),
+  },
+  {
     reason: 'Only tables in shared data have a data cache.',
     kinds: ['PartitionInfo.idToStorageCacheInfo'],
     when: ({ path }) => !path.some(({ type }) => type?.startsWith('Lake')),
@@ -88,7 +98,7 @@ export const harmless: readonly Harmless[] = [
   {
     reason: 'Only the session that runs an INSERT uses them. They are shown in the history of loads.',
     of: 'follower',
-    kinds: ['LoadJob.loadCommittedTimestamp', 'LoadJob.strictMode', 'LoadJob.timezone'],
+    kinds: ['LoadJob.loadCommittedTimestamp', 'LoadJob.strictMode', 'LoadJob.timezone', 'LoadJob.authorizationInfo'],
     when: (difference) => ownerOf(difference)?.type === 'InsertLoadJob',
   },
   {
