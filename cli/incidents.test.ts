@@ -176,3 +176,31 @@ test('spec knows these properties, and --property refuses them on another target
     err: expect.stringContaining('EX-1 is checked inside a stepped frontend'),
   });
 });
+
+test.each<Command>([
+  pause,
+  { do: 'monitor', group: 'proc' },
+  { do: 'statement', sql: 'CREATE DATABASE g_db' },
+  { do: 'unmodelled', action: 'cleanQueue' },
+])('a finding that needs $do is reported and promoted', async (command) => {
+  const adapter = {
+    ...inspectedAdapter(upon(command.do, nullPointer)),
+    capabilities: new Set([...sound.capabilities, command.do]),
+  };
+  const earlier = [{ property: 'EX-1', scenario: fixtureOf(command).scenario }];
+  const result = await runCampaign({
+    ...search,
+    runs: 0,
+    earlier,
+    adapter,
+    profile,
+    properties,
+    timeLimitMs: undefined,
+  });
+  const out = join(folder, command.do);
+  writeFindings(findingsOf(result, { out, named: undefined, complete: true }), new Map());
+  expect(read(command.do, 'counterexamples/EX-1/transcript.sql')).toContain('only on a stepped frontend');
+  expect(await tabletproof(['promote', 'EX-1', '--from', out, '--to', join(folder, 'kept')])).toMatchObject({
+    code: 0,
+  });
+});

@@ -2,7 +2,7 @@ import type { Adapter, Check } from '../adapters/adapter.ts';
 import { convention, type IncidentProperty, missingFor, type Property } from './questions/index.ts';
 
 /** They are checked with every suite. Reports list them under this one. */
-const common = { form: 'incident', suite: 'operations', level: 'should', clauses: [], needs: ['inspection'] } as const;
+const common = { form: 'incident', suite: 'operations', level: 'must', clauses: [], needs: ['inspection'] } as const;
 
 /** The property that each check inside a target speaks for. */
 export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { readonly check: Name } } = {
@@ -23,6 +23,7 @@ export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { r
   cycle: {
     ...common,
     id: 'LK-4',
+    level: 'should',
     check: 'cycle',
     title: 'threads take locks in one order; a cycle is only a note',
     basis: convention('LockManager', 'threads take locks in one order'),
@@ -42,6 +43,8 @@ export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { r
   restore: {
     ...common,
     id: 'JR-3',
+    // A run of the suite `snapshot` alone restores nothing.
+    level: 'should',
     check: 'restore',
     suite: 'restore',
     needs: ['inspection', 'restore'],

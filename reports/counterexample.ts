@@ -144,9 +144,9 @@ function titleOf({ property }: Counterexample, { properties }: Judged): string {
 }
 
 /** Whether a fixture of a report was found on a frontend that was not stepped. */
-export function wasFoundInRealTime({ story = '', scenario, properties }: Fixture): boolean {
-  if (properties.some((property) => checkOf({ property }) !== undefined)) return false;
-  if (scenario.commands.some((command) => !allCapabilities.includes(command.do))) return false;
+export function wasFoundInRealTime(fixture: Fixture): boolean {
+  if (needsSteppedFrontend(fixture)) return false;
+  const { story = '', scenario } = fixture;
   // With shared data a wait in real time ends early, which fixtures rely on whatever their story says.
   return (
     (scenario.topology.sharedData !== undefined || /, found in run \d+ on frontend:/.test(story)) &&
@@ -157,4 +157,12 @@ export function wasFoundInRealTime({ story = '', scenario, properties }: Fixture
 /** Whether a fixture was found on a frontend with StarRocks' default timings, for which its waits are made. */
 export function needsDefaultTimings({ story = '' }: Fixture): boolean {
   return /[?&]timings=default\b/.test(story);
+}
+
+/** Whether a fixture is about a check inside a frontend, or has a command that the reference does not take. */
+export function needsSteppedFrontend({ properties, scenario }: Fixture): boolean {
+  return (
+    properties.some((property) => checkOf({ property }) !== undefined) ||
+    scenario.commands.some((command) => !allCapabilities.includes(command.do))
+  );
 }

@@ -7,16 +7,24 @@ const framesShown = { brief: 6, full: 40 };
 
 export type StackForm = keyof typeof framesShown;
 
-/** Stacks as Java prints them. The brief form has no packages, so that most frames fit a line. */
+/** Stacks as Java prints them. */
 export function stackLines(stacks: readonly Stack[] = [], form: StackForm = 'full'): string[] {
-  const most = framesShown[form];
-  const shown = (frame: string): string =>
-    plain(form === 'full' ? frame : frame.replace(/^(?:[a-z]\w*[./])+(?=[A-Z])/, ''));
-  return stacks.flatMap(({ title, frames }) => [
-    plain(title),
-    ...frames.slice(0, most).map((frame) => `  at ${shown(frame)}`),
-    ...(frames.length > most ? [`  ... ${counted(frames.length - most, 'more frame')}`] : []),
-  ]);
+  return stacks.flatMap(({ title, frames }) => {
+    const shown = (form === 'full' ? frames : briefly(frames)).slice(0, framesShown[form]);
+    const rest = frames.length - shown.length;
+    return [
+      plain(title),
+      ...shown.map((frame) => `  at ${plain(frame)}`),
+      ...(rest > 0 ? [`  ... ${counted(rest, 'more frame')}`] : []),
+    ];
+  });
+}
+
+/** Without those of the JDK, and without packages, so that most fit a line. */
+function briefly(frames: readonly string[]): readonly string[] {
+  return frames
+    .filter((frame) => !/^(java|jdk)\./.test(frame))
+    .map((frame) => frame.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, ''));
 }
 
 /** A block of Markdown for each stack. */

@@ -11,6 +11,7 @@ import { expectProfile, readReplayable } from '../../fixtures/read.ts';
 import { jsonText } from '../../fixtures/write.ts';
 import { didYouMean } from '../../model/util/closest.ts';
 import { defaultComparisonFolder } from '../../reports/comparison/folder.ts';
+import { needsSteppedFrontend } from '../../reports/counterexample.ts';
 import { findingFolders } from '../../reports/earlier.ts';
 import { outcomesIn, targetIn } from '../../reports/kept.ts';
 import { type NamedTarget, needsPermission } from '../../reports/namedTarget.ts';
@@ -87,15 +88,13 @@ function regressionOf(file: string, chosen: string | undefined): Regression {
     chosen === undefined || chosen === kept?.target
       ? kept
       : { target: chosen, profile: profile.name, customProperties: kept?.customProperties };
+  const isBeyondReference = 'compared' in document || ('scenario' in document && needsSteppedFrontend(document));
   const title = plain(`${properties.join(', ') || name}: ${document.title}`);
   return {
     name: slug(name),
     named,
     files: [
-      [
-        fileName,
-        caseText('compared' in document ? document : withExpected(document, profile, outcomesIn(dirname(file)))),
-      ],
+      [fileName, caseText(isBeyondReference ? document : withExpected(document, profile, outcomesIn(dirname(file))))],
       ['regression.test.ts', regressionTest(title, fileName, named)],
       // The test is an ECMAScript module, also within a project of CommonJS.
       ['package.json', jsonText({ type: 'module' })],

@@ -32,7 +32,12 @@ test('every bug of the manual has a harm, and the README gives the same', () => 
 describe.skipIf(folder === undefined)('on main of December 2025 in TABLETPROOF_TEST_FRONTEND', () => {
   const all = claims.map(([name, harm]) => {
     const fixture = readFixture(fileURLToPath(new URL(`../../examples/found/${name}.json`, import.meta.url)));
-    return { name, harm, scenario: fixture.scenario, hasDefaultTimings: needsDefaultTimings(fixture) };
+    const {
+      properties: [property = ''],
+      story = '',
+    } = fixture;
+    const finding = { property, kind: story.replace(/, found .*/s, '') };
+    return { name, harm, finding, scenario: fixture.scenario, hasDefaultTimings: needsDefaultTimings(fixture) };
   });
 
   test.for([false, true])(
@@ -45,8 +50,10 @@ describe.skipIf(folder === undefined)('on main of December 2025 in TABLETPROOF_T
       const adapter = await startFrontend(folder ?? '', { clock: 'virtual', profile: documented, hasDefaultTimings });
       try {
         skip(!adapter.version.includes('de0fe4a'), 'another build may have a fix');
-        for (const { name, harm, scenario } of cases)
-          expect((await measureHarm(adapter, scenario, adapter.inForce ?? documented))?.level, name).toBe(harm);
+        for (const { name, harm, finding, scenario } of cases)
+          expect((await measureHarm(adapter, scenario, adapter.inForce ?? documented, finding))?.level, name).toBe(
+            harm,
+          );
       } finally {
         await adapter.close();
       }
