@@ -41,6 +41,7 @@ function wordsFor(command: Command, startMs: number): string {
     case 'changeLeader':
       return `restart the frontend ${startsFromImage(startMs) ? 'after a checkpoint (ALTER SYSTEM CREATE IMAGE)' : 'without a checkpoint, or let a follower take over'}`;
     case 'beginLoad':
+    case 'prepareLoad':
     case 'commitLoad':
     case 'abortLoad':
       return `by the transaction interface of stream load: ${narrate(command)}`;
