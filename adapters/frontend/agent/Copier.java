@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,8 +18,8 @@ final class Copier {
     /** Fields that no image holds lead anywhere, so only so many in a row are followed. */
     private static final int MOST_DERIVED = 3;
 
-    /** The objects that are being copied, from the catalog down. */
-    private final List<Object> ancestors = new ArrayList<>();
+    /** The objects that are being copied, from the catalog down. Calls through List would not be inlined. */
+    private final ArrayList<Object> ancestors = new ArrayList<>();
     private final boolean withDerived;
     private int derived;
 
@@ -32,12 +33,12 @@ final class Copier {
     }
 
     private Object copy(Object original, Object similar) throws ReflectiveOperationException {
-        if (original == null) {
-            return null;
+        if (original == null || original == similar) {
+            return original;
         }
         boolean isPlain = original instanceof Long || original instanceof Integer || original instanceof Boolean;
-        Object copy = isPlain || original == similar ? original : copy(original, Shape.of(original), similar);
-        return copy != null && copy.equals(similar) ? similar : copy;
+        Object copy = isPlain ? original : copy(original, Shape.of(original), similar);
+        return Objects.equals(copy, similar) ? similar : copy;
     }
 
     private Object copy(Object original, Shape shape, Object similar) throws ReflectiveOperationException {
@@ -86,7 +87,7 @@ final class Copier {
     private Object field(Object owner, Shape.Slot slot, Object similar) throws ReflectiveOperationException {
         int before = derived;
         derived += slot.isSaved ? 0 : 1;
-        Object copy = copy(slot.field.get(owner), similar);
+        Object copy = copy(slot.reader.read(owner, similar), similar);
         derived = before;
         // The catalog's own numbers and texts only name the file.
         return ancestors.size() == 1 && !(copy instanceof Tree) ? null : copy;
@@ -169,7 +170,7 @@ final class Copier {
         Tree other = similar instanceof Tree ? (Tree) similar : null;
         boolean isAlike = other != null && other.shape == tree.shape && other.keys.length == tree.keys.length;
         for (int i = 0; isAlike && i < tree.keys.length; i++) {
-            isAlike = tree.values[i] == other.values[i] && tree.keys[i].equals(other.keys[i]);
+            isAlike = tree.values[i] == other.values[i] && Objects.equals(tree.keys[i], other.keys[i]);
         }
         return isAlike ? other : tree;
     }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class Shape {
     /** The views of Guava's collections, by the names of their interfaces. */
     private static final Map<String, String> VIEWS = Map.of("Multimap", "asMap", "Table", "rowMap");
     private static final Set<String> IDS = Set.of("id", "transactionId", "jobId", "backendId");
-    private static final Map<Class<?>, Shape> ALL = new HashMap<>();
+    private static final Map<Class<?>, Shape> ALL = new IdentityHashMap<>();
     private static final Map<Class<?>, List<Slot>> DECLARED = new HashMap<>();
 
     final String name;
@@ -47,6 +48,7 @@ final class Shape {
     /** A field. */
     static final class Slot {
         final Field field;
+        final FieldReader reader;
         final String name;
         /** By this build, or by main. */
         final boolean isSaved;
@@ -56,6 +58,7 @@ final class Shape {
 
         Slot(Field field, boolean isSavedHere) {
             this.field = field;
+            reader = new FieldReader(field);
             this.name = nameOf(field.getDeclaringClass()) + "." + field.getName();
             isSavedOnlyByMain = !isSavedHere && SAVED_BY_MAIN.contains(name);
             isSaved = isSavedHere || isSavedOnlyByMain;

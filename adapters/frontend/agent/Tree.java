@@ -24,7 +24,7 @@ final class Tree {
 
     /** Where a key is, or -1. It is mostly where it is in a similar tree. */
     int placeOf(Object key, int guess) {
-        if (guess < keys.length && key.equals(keys[guess])) {
+        if (guess < keys.length && (key == keys[guess] || key.equals(keys[guess]))) {
             return guess;
         }
         if (places == null) {
