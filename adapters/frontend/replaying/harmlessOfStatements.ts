@@ -11,7 +11,7 @@ export const harmlessOfStatements: readonly Harmless[] = [
   {
     reason: 'Only a leader schedules tasks, and a new one works the next time out from the schedule.',
     of: 'follower',
-    kinds: ['Task.nextScheduleTime', 'Task.lastScheduleTime lower'],
+    kinds: ['Task.nextScheduleTime'],
   },
   {
     reason: 'The value is read without regard to case.',
