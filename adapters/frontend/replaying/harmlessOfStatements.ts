@@ -48,13 +48,21 @@ export const harmlessOfStatements: readonly Harmless[] = [
   },
   {
     reason: 'An expression takes the present name of a column, by its id, whenever it is used.',
-    kinds: ['SlotRef.colName', 'SlotRef.label'],
+    kinds: ['SlotRef.colName'],
     when: (difference) => isWithin('ColumnIdExpr', difference),
   },
   {
     reason: 'It is the history of orders for backends. An image replaces it by one order for each group.',
     of: 'image',
     below: ['ResourceGroupMgr.resourceGroupOps'],
+  },
+  {
+    reason: 'An expression is saved as text, which may have other spaces and quotes than the statement had.',
+    kinds: ['SlotRef.label', 'NodePosition.line', 'NodePosition.endLine', 'NodePosition.col', 'NodePosition.endCol'],
+  },
+  {
+    reason: 'Of the routine loads with one name, the one that has not ended is found by its state.',
+    kinds: ['RoutineLoadMgr.dbToNameToRoutineLoadJob reordered'],
   },
 ];
 
