@@ -69,7 +69,7 @@ final class Actor extends Timer {
     /** Its piece of work, as reports say it. */
     String title() {
         if (isDaemon()) {
-            return "a round of " + Frames.simpleName(thread.getClass().getName());
+            return "a round of " + (thread.getClass() == Thread.class ? name : Frames.simpleName(thread.getClass().getName()));
         }
         return isStatement() ? "a statement" : "a task or call";
     }

@@ -3,6 +3,7 @@ package tabletproof;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Notes what each actor holds and asks for, whatever the kind of lock. Tells of upgrades and leaks. */
 final class Locks {
@@ -87,6 +88,22 @@ final class Locks {
         if (Notices.incident("upgrade", wanted.name + " upgraded in " + method, message)) {
             Notices.stack(message, stack);
             Pauses.explain();
+        }
+    }
+
+    /** Whether a thread that sleeps in this class is between two rounds. */
+    static boolean isOutsideRounds(String site) {
+        return Scheduler.isBetweenRounds(site) || site.endsWith(".LeaderDaemon");
+    }
+
+    /** Some daemons have a single round, in which they take their work from a queue. */
+    static void noteParking(Actor me, String site) {
+        if (!me.held.isEmpty() && site.equals(me.thread.getClass().getName())) {
+            boolean awaitsWork = Stream.of(Frames.here()).takeWhile(frame -> !Frames.isOwn(frame))
+                    .anyMatch(frame -> frame.getClassName().endsWith("Queue") && frame.getMethodName().equals("take"));
+            if (awaitsWork) {
+                endWork(me);
+            }
         }
     }
 

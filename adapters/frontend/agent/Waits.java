@@ -28,7 +28,7 @@ public final class Waits {
             Thread.sleep(ms);
             return;
         }
-        if (Scheduler.isBetweenRounds(site)) {
+        if (Locks.isOutsideRounds(site)) {
             Locks.endWork(me);
         }
         throwIfInterrupted();
@@ -96,6 +96,7 @@ public final class Waits {
         if (site == null) {
             Scheduler.UNSAFE.park(isAbsolute, time);
         } else if (!Unwinding.endsPark(me) && !me.thread.isInterrupted() && !Isolation.runsTasks()) {
+            Locks.noteParking(me, site);
             parkFor(me, spanOf(isAbsolute, time), site);
             Unwinding.endsPark(me);
         }

@@ -45,6 +45,7 @@ test('LK-1: a lock that outlives its task or round is reported, and does not spo
   await expectKinds(toy, {
     'read!': ['Tangle.INDEX (READ) leaked by a task or call'],
     'round gate!': ['Tangle.GATE (WRITE) leaked by a round of Daemon'],
+    consume: ['Tangle.GATE (WRITE) leaked by a round of Tangle$Consumer'],
     'WRITE!': ['database (WRITE) leaked by a task or call'],
     'read read!': ['Tangle.INDEX (READ) leaked by a task or call'],
   });

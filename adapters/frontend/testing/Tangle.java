@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -22,6 +23,19 @@ public final class Tangle {
     private static String nothing;
 
     private static final class Bin {}
+
+    /** Keeps a lock of its last piece of work, while it waits for the next. */
+    private static final class Consumer extends Thread {
+        @Override
+        public void run() {
+            try {
+                GATE.lock();
+                new LinkedBlockingQueue<>().take();
+            } catch (InterruptedException e) {
+                interrupt();
+            }
+        }
+    }
 
     private Tangle() {}
 
@@ -110,6 +124,10 @@ public final class Tangle {
 
     static void die() {
         new Thread(Tangle::fail).start();
+    }
+
+    static void consume() {
+        new Consumer().start();
     }
 
     static void refuse() {
