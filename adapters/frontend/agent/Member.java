@@ -91,6 +91,8 @@ enum Member {
     IDS(SHARED_DATA, STATE, "idGenerator"),
     LAST_RESERVED_ID(SHARED_DATA, IDS, "getBatchEndId()"),
     SET_ID(SHARED_DATA, IDS, "setId(long)"),
+    STAR_AGENT(SHARED_DATA, STATE, "starOSAgent"),
+    STAR_CLIENT(SHARED_DATA, STAR_AGENT, "client"),
     STAR_SERVER(SHARED_DATA, "~staros.StarMgrServer", "getCurrentState()"),
     STAR_SYSTEM(SHARED_DATA, STAR_SERVER, "getJournalSystem()"),
     STAR_JOURNAL(SHARED_DATA, STAR_SYSTEM, "getJournal()"),

@@ -1,16 +1,13 @@
 package tabletproof;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Compares the leader with what its journal, an image and a restore make of it. See docs/replayChecks.md. */
 final class ReplayChecks {
-    private static final int MOST_FRAMES = 30;
     /** What a field holds that nothing has set. */
     private static final Set<String> UNSET = Set.of("null", "0", "-1", "0.0", "false");
     /** What a snapshot promises, and no daemon removes soon after a start. */
@@ -22,14 +19,13 @@ final class ReplayChecks {
     /** What this process had when it began to lead. */
     private static Tree atStart;
 
-    private final List<Object> checked = new ArrayList<>();
-    private final List<Object> differences = new ArrayList<>();
-    private final List<Object> failures = new ArrayList<>();
+    private final Findings findings = new Findings();
     /** How leader and follower differed last time. Only what is new is told. */
     private Set<Object> standing = Set.of();
     /** The first command since then. */
     private int uncompared = Integer.MAX_VALUE;
     private Follower follower;
+    private Checkpoint checkpoint;
     private Tree leader;
     /** How many entries are from earlier processes. */
     private int inherited;
@@ -81,28 +77,31 @@ final class ReplayChecks {
         Entries.attributeTo(step);
         isUnsettled |= wishes.contains("newLeader");
         hasLeaderChanged |= wishes.contains("newLeader");
+        uncompared = Math.min(uncompared, step);
         try {
-            if (!isStuck && Entries.lacking() == 0 && !Entries.all().isEmpty()) {
+            // A thread that is held may have a lock that twins need too.
+            if (!isStuck && !Pauses.isHolding() && Entries.lacking() == 0 && !Entries.all().isEmpty()) {
                 check(step, wishes);
             }
         } catch (Isolation.Stuck e) {
             e.printStackTrace();
             isStuck = true;
         }
-        String report = Json.text(Map.of("checked", checked, "differences", differences, "failures", failures));
-        List.of(checked, differences, failures).forEach(List::clear);
-        return report;
+        return findings.take();
     }
 
     private void check(int step, List<String> wishes) throws Exception {
         boolean isQuiet = !mayOweEntry();
-        uncompared = Math.min(uncompared, step);
-        follower = follower != null ? follower : new Follower();
+        if (follower == null) {
+            follower = new Follower();
+            checkpoint = new Checkpoint(findings);
+        }
         leader = isQuiet ? Copier.copy(Member.STATE.call(), false, leader) : leader;
         if (wishes.contains("restore") && inherited > 0) {
             checkRestore(step);
         }
         Tree replayed = catchUp(Entries.all().size());
+        checkpoint.catchUp(follower.failed);
         if (isQuiet) {
             checkFollower(step, replayed);
         }
@@ -111,16 +110,16 @@ final class ReplayChecks {
         }
     }
 
-    /** A thread that is held, waits for the store, or serves a client may be between a change and its entry. */
+    /** A thread that waits for the store or serves a client may be between a change and its entry. */
     private static boolean mayOweEntry() {
-        return Pauses.isHolding() || Network.isAwaited(Store.HOST)
+        return Network.isAwaited(Store.HOST)
                 || Scheduler.ACTORS.values().stream().anyMatch(actor -> actor.name.equals("statement") && !actor.hasBegun);
     }
 
     private Tree catchUp(int count) throws Exception {
         return follower.catchUp(count, leader, (entry, e) -> {
             isUnsettled = true;
-            tell("follower", entry.operation(), entry.step, e);
+            findings.addFailure("follower", entry.operation(), entry.step, e);
         });
     }
 
@@ -135,7 +134,7 @@ final class ReplayChecks {
         standing = present;
         uncompared = Integer.MAX_VALUE;
         isUnsettled = false;
-        checked.add("follower");
+        findings.checked.add("follower");
     }
 
     /** The follower stands for the leader at the snapshot's journal id, which may lie in the middle of an operation. */
@@ -155,7 +154,7 @@ final class ReplayChecks {
                 tell("restore", difference, atStart, now, step, step);
             }
         }
-        checked.add("restore");
+        findings.checked.add("restore");
     }
 
     /** The real checkpoints have replayed later than the follower. A second replay shows what depends on that. */
@@ -172,7 +171,7 @@ final class ReplayChecks {
     }
 
     private void checkImage(int step, boolean withDerived) throws Exception {
-        Twin started = startFromImage(step);
+        Twin started = checkpoint.startFromImage(step);
         if (started != null) {
             follower.twin.clearExpiredJobs();
             follower.twin.sweepPrivileges();
@@ -184,7 +183,7 @@ final class ReplayChecks {
                 judge(difference, led, replayed, loaded);
             }
         }
-        checked.add("image");
+        findings.checked.add("image");
     }
 
     /** A field that no image holds counts if both loading and the leader set it, and the leader sides with one twin. */
@@ -203,41 +202,6 @@ final class ReplayChecks {
         return value instanceof Tree || !UNSET.contains(String.valueOf(value));
     }
 
-    /** Makes an image as the checkpoint thread does, and loads it. Null if that throws. */
-    private Twin startFromImage(int step) throws Exception {
-        Twin checkpoint = new Twin(true);
-        Twin started = new Twin(false);
-        Twin.removeImages();
-        String doing = "saveImage";
-        try {
-            if (!replays(checkpoint)) {
-                return null;
-            }
-            checkpoint.clearExpiredJobs();
-            checkpoint.saveImage();
-            doing = "loadImage";
-            started.loadImage();
-            return started;
-        } catch (Exception e) {
-            tell("image", doing, step, e);
-            return null;
-        }
-    }
-
-    private boolean replays(Twin checkpoint) {
-        for (Entries.Entry entry : Entries.all()) {
-            try {
-                checkpoint.replay(entry, entry.writtenMs);
-            } catch (Exception e) {
-                if (!follower.failed.contains(entry)) {
-                    tell("image", entry.operation(), entry.step, e);
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
     private void tell(String check, Difference difference, Tree expected, Tree actual) {
         int step = follower.lastChangeOf(difference.path);
         tell(check, difference, expected, actual, step, step);
@@ -247,18 +211,6 @@ final class ReplayChecks {
         Map<String, Object> told = difference.describe(expected, actual);
         told.putAll(Map.of("check", check, "since", since, "step", step));
         told.put("operations", follower.operationsOn(difference.path, since, step));
-        differences.add(told);
-    }
-
-    private void tell(String check, String doing, int step, Throwable thrown) {
-        Throwable cause = thrown;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        List<String> frames = Stream.of(cause.getStackTrace()).map(String::valueOf)
-                .takeWhile(frame -> !frame.contains("tabletproof.Reflection")).filter(frame -> !frame.contains(".reflect."))
-                .limit(MOST_FRAMES).collect(Collectors.toList());
-        failures.add(Map.of("check", check, "doing", doing, "step", step, "type", cause.getClass().getSimpleName(),
-                "message", String.valueOf(cause.getMessage()), "frames", frames));
+        findings.differences.add(told);
     }
 }

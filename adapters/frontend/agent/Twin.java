@@ -41,12 +41,15 @@ final class Twin {
         return isPossible;
     }
 
-    /** A follower has these from its own files and from the election. */
+    /** A follower has these from its own files and from the election. It asks the leader's star manager. */
     private void joinCluster(Object leader) throws Exception {
         for (Member member : List.of(Member.OWN_ADDRESS, Member.OWN_NAME)) {
             member.field().set(Member.NODES.of(state), member.of(Member.NODES.of(leader)));
         }
         Member.ROLE.field().set(state, Member.FOLLOWER.call());
+        if (Frontend.HAS_SHARED_DATA) {
+            Member.STAR_CLIENT.field().set(Member.STAR_AGENT.of(state), Member.STAR_CLIENT.of(Member.STAR_AGENT.of(leader)));
+        }
     }
 
     /** With the clock at that moment. The frontend's own loop would skip a failure, or end the JVM. */

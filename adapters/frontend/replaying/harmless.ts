@@ -72,9 +72,10 @@ export const harmless: readonly Harmless[] = [
     when: ({ operations }) => !operations.some((each) => each.includes('DROP')),
   },
   {
-    reason: 'Only tables in shared data have a data cache.',
-    kinds: ['PartitionInfo.idToStorageCacheInfo'],
-    when: ({ path }) => !path.some(({ type }) => type?.startsWith('Lake')),
+    reason: 'An INSERT has gone on planning after its transaction was aborted. Nobody reads what it has added.',
+    of: 'follower',
+    kinds: ['callbackIdList', 'loadedTblPartitionIndexes', 'loadIds'].map((each) => `TransactionState.${each} missing`),
+    when: (difference) => ownerOf(difference)?.actual?.transactionStatus === 'ABORTED',
   },
   {
     reason: 'They only decide which of several sound replicas is tried first.',
