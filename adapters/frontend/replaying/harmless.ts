@@ -117,6 +117,12 @@ export const harmless: readonly Harmless[] = [
     when: (difference) => ownerOf(difference)?.type === 'LazyComputeResource',
   },
   {
+    reason: 'The leader reads the clock once for the entry and once for itself. The time is only shown.',
+    of: 'follower',
+    kinds: ['ClusterSnapshot.finishedTimeMs lower'],
+    when: ({ actual }) => Number(actual) > 0,
+  },
+  {
     reason: 'A restored cluster has other frontends.',
     of: 'restore',
     below: ['NodeMgr.frontends'],
