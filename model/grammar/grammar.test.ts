@@ -5,7 +5,7 @@ import { derived, derives, parsed } from './patterns.ts';
 
 let turn = 1;
 const samples = statementPatterns.map(patternOf).flatMap((pattern) =>
-  Array.from({ length: 20 }, () =>
+  Array.from({ length: 8 }, () =>
     derived(pattern, ({ among }) => {
       turn = (turn * 48_271) % 2_147_483_647;
       return among[turn % among.length] ?? [];

@@ -54,7 +54,7 @@ export class StreamLoads {
     this.#begun += 1n;
     const loadId = { hi: BigInt(this.#surroundings.clock.now()), lo: this.#begun << 32n };
     const loader = { ...login, database, table, loadId };
-    const begun = await this.#inTurn(() => this.#call(loadTxnBegin, { ...loader, label }));
+    const begun = await this.#inTurn(() => this.#call(loadTxnBegin, { ...loader, clientHost: '127.0.0.1', label }));
     if (begun.status.code !== statusCodes.ok) return refused(begun.status);
     const transaction = {
       ...loader,

@@ -16,7 +16,7 @@ const loader = {
 /** Begins the transaction of a stream load. */
 export const loadTxnBegin = method(
   'loadTxnBegin',
-  struct({ ...loader, label: needed(7, text), loadId: needed(11, uniqueIdType) }),
+  struct({ ...loader, clientHost: optional(6, text), label: needed(7, text), loadId: needed(11, uniqueIdType) }),
   struct({ status: needed(1, statusType), transactionId: optional(2, i64) }),
 );
 

@@ -64,6 +64,11 @@ export const harmlessOfStatements: readonly Harmless[] = [
     reason: 'Of the routine loads with one name, the one that has not ended is found by its state.',
     kinds: ['RoutineLoadMgr.dbToNameToRoutineLoadJob reordered'],
   },
+  {
+    reason: 'A start from an image also lists inactive views with their tables. The optimizer checks each before it uses it.',
+    of: 'image',
+    kinds: ['Table.relatedMaterializedViews extra'],
+  },
 ];
 
 function keyOf({ path }: Difference): string {

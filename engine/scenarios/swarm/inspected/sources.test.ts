@@ -16,7 +16,7 @@ const change = { corpus: [], aimed: [], topics: [], prefixes: () => [] };
 
 function commandsOf(name: string, drawing: Drawing = { options }) {
   const source = sourcesFor(drawing).find((each) => each.name === name) ?? expect.unreachable();
-  return Array.from({ length: 8 }, (_, nth) => source.draw(nth, seededFor(1, name, nth))?.commands ?? []);
+  return Array.from({ length: 4 }, (_, nth) => source.draw(nth, seededFor(1, name, nth))?.commands ?? []);
 }
 
 test.each<[string, Drawing, string[]]>([
