@@ -3,7 +3,8 @@ import { type Adapter, allCapabilities } from '../../adapters/adapter.ts';
 import type { Campaign, CampaignOptions } from '../../engine/index.ts';
 import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
-import { isDenseKind } from '../../model/commands/kinds.ts';
+import { definitionOf } from '../../model/commands/definitions.ts';
+import { type DenseKind, isDenseKind } from '../../model/commands/kinds.ts';
 import { laterKinds } from '../../model/editions.ts';
 import { properties } from '../../properties/catalog.ts';
 import { version } from '../../reports/version.ts';
@@ -129,9 +130,8 @@ export function expectSameCampaign(what: string, found: Manifest, expected: Mani
 
 /** Earlier kits did not list what only a stepped frontend can do, commands of a later edition under other profiles, or dense ones for other systems. */
 function usedCapabilities({ capabilities, profile, target }: Manifest): Manifest['capabilities'] {
-  const used = capabilities.filter(
-    (each) => allCapabilities.includes(each) && (target.startsWith('frontend:') || !isDenseKind(each)),
-  );
+  const isDrawn = (kind: DenseKind): boolean => target.startsWith('frontend:') && definitionOf(kind).weight !== 0;
+  const used = capabilities.filter((each) => allCapabilities.includes(each) && (!isDenseKind(each) || isDrawn(each)));
   if (profileValue(profile).edition !== undefined) return used;
   return used.filter((each) => !laterKinds.some((kind) => kind === each));
 }
