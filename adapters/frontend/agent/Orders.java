@@ -46,6 +46,9 @@ final class Orders {
             case "save":
                 save(Long.parseLong(argument));
                 break;
+            case "forgetViews":
+                Views.forget();
+                break;
             case "mute":
                 Baseline.mute(argument);
                 break;

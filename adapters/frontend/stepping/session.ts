@@ -291,7 +291,9 @@ export class SteppedSession {
     return this.#backends.inject(command, host, aim).then(() => done, refusedBy(name));
   }
 
-  #unmodelled(command: Unmodelled): Promise<Outcome> {
+  async #unmodelled(command: Unmodelled): Promise<Outcome> {
+    // In 3.5 a parsed statement keeps the partitions that its table had.
+    if (command.table !== undefined) await this.#jvm.simulation.order('forgetViews');
     const wait = (seconds: number) => this.#act({ do: 'advance', seconds });
     const scene = { wire: this.#jvm.wire, names: this.#names, backends: this.#backends, wait };
     return carryOutUnmodelled(command, scene).catch(refusedBy(command.backend));
