@@ -148,7 +148,7 @@ final class Difference {
         return step;
     }
 
-    /** The names, ids, states and versions of an object. */
+    /** The names, ids, states, flags and versions of an object. */
     private static Map<String, Object> outline(Object value) {
         Tree tree = Tree.isObject(value) ? (Tree) value : EMPTY;
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -62,7 +62,8 @@ final class Shape {
             this.name = nameOf(field.getDeclaringClass()) + "." + field.getName();
             isSavedOnlyByMain = !isSavedHere && SAVED_BY_MAIN.contains(name);
             isSaved = isSavedHere || isSavedOnlyByMain;
-            isTelling = isSaved && field.getName().matches("(?i)(backend)?id|.*(name|label|state|status|version)|host");
+            isTelling = isSaved && (field.getType() == boolean.class
+                    || field.getName().matches("(?i)(backend)?id|.*(name|label|state|status|version)|host"));
         }
 
         @Override

@@ -66,10 +66,10 @@ export const harmless: readonly Harmless[] = [
     when: ({ path }) => path.some(({ expected }) => expected?.transactionStatus === 'COMMITTED'),
   },
   {
-    reason: 'The leader moves this time to try a failed deletion again. A new leader tries at once.',
+    reason: 'While it erases a table, the leader queues its partitions and notes when to try again. A new leader begins anew.',
     of: 'follower',
-    kinds: ['CatalogRecycleBin.idToRecycleTime lower', 'CatalogRecycleBin.idToRecycleTime higher'],
-    when: ({ operations }) => !operations.some((each) => each.includes('DROP')),
+    kinds: ['CatalogRecycleBin.idToRecycleTime', 'CatalogRecycleBin.idToPartition missing'],
+    when: ({ path }) => path.at(-1)?.type === undefined || path.at(-1)?.expected?.fromTableDeletion === 'true',
   },
   {
     reason: 'An INSERT has gone on planning after its transaction was aborted. Nobody reads what it has added.',

@@ -15,7 +15,7 @@ import {
 import { validatorOf } from '../../documents/schemaCompiler.ts';
 import { SteppingError } from '../stepping/line.ts';
 
-/** The names, ids, states and versions of an object, by field. */
+/** The names, ids, states, flags and versions of an object, by field. */
 type Outline = Readonly<Record<string, string>>;
 
 /** One step from the catalog towards a difference: a field of an object, or a member of a collection. */

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { incidentOfDifference } from './incidents.ts';
+import { type Difference, type Hop, reportIn } from './report.ts';
+
+const vocabulary = { commands: [{ do: 'advance', seconds: 5 }], nameOfBackend: (id: string) => `b${id}` } as const;
+const toReplicas: readonly Hop[] = [
+  { key: '10', type: 'Database', expected: { fullQualifiedName: 'd1' } },
+  { key: '11', type: 'OlapTable', expected: { name: 't1' } },
+  { key: '12', type: 'Partition', expected: { name: 'p1' } },
+  { key: '13', type: 'PhysicalPartition', expected: { name: 'p1_13', visibleVersion: '3' } },
+  { key: '14', type: 'LocalTablet', place: 0 },
+  { key: 'replicas', field: 'LocalTablet.replicas' },
+];
+const sound = { backendId: '2', version: '3', lastSuccessVersion: '3', lastFailedVersion: '-1' };
+const common = { check: 'follower', since: 0, step: 0, how: 'lower', expected: '3', actual: '2' } as const;
+
+function lower(key: string, onLeader: Hop['expected'] = {}, rest: Partial<Difference> = {}) {
+  const replica = { key: '15', type: 'Replica', expected: { ...sound, ...onLeader }, actual: { ...sound, [key]: '2' } };
+  const path = [...toReplicas, replica, { key, field: `Replica.${key}` }];
+  return incidentOfDifference({ ...common, operations: ['OP_ADD_REPLICA_V2'], path, ...rest }, vocabulary);
+}
+
+test("a difference is told in the scenario's words, and its kind has no id", () => {
+  expect(lower('minReadableVersion')).toMatchObject({
+    kind: 'Replica.minReadableVersion lower',
+    message:
+      'replica t1.p1[0] on b2: Replica.minReadableVersion is 3 on the leader, but 2 on a follower. It goes back to step 1 (advance), which journaled OP_ADD_REPLICA_V2',
+  });
+});
+
+test('a follower may lag only in what the leader has not journaled of a failed replica or an invisible version', () => {
+  expect(lower('version', { version: '4', lastSuccessVersion: '4' }).isHarmless).toBe(true);
+  expect(lower('version', { lastFailedVersion: '4' }).isHarmless).toBe(true);
+  expect(lower('version').isHarmless).toBeUndefined();
+  expect(lower('minReadableVersion').isHarmless).toBeUndefined();
+  expect(lower('minReadableVersion', { lastFailedVersion: '4' }).isHarmless).toBeUndefined();
+});
+
+test('what a follower may lack, an image may not lose', () => {
+  expect(lower('rowCount').isHarmless).toBe(true);
+  expect(lower('rowCount', {}, { check: 'image' }).isHarmless).toBeUndefined();
+});
+
+test('a follower may lack a clone, but no finished replica', () => {
+  const path = [...toReplicas, { key: '15', type: 'Replica', expected: sound }];
+  const missing = (state: string) => lower('', {}, { path, how: `missing ${state}`, actual: '' }).isHarmless;
+  expect(['CLONE', 'NORMAL'].map(missing)).toEqual([true, undefined]);
+});
+
+test('a report in another form is refused', () => {
+  expect(() => reportIn('{"checked":["leak"],"differences":[],"failures":[]}')).toThrow(/checked/);
+});
