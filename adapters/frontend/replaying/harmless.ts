@@ -100,7 +100,7 @@ export const harmless: readonly Harmless[] = [
     reason: 'Only the session that runs an INSERT uses them. They are shown in the history of loads.',
     of: 'follower',
     kinds: ['LoadJob.loadCommittedTimestamp', 'LoadJob.strictMode', 'LoadJob.timezone', 'LoadJob.authorizationInfo'],
-    when: (difference) => ownerOf(difference)?.type === 'InsertLoadJob',
+    when: ({ path }) => path.some(({ type }) => type === 'InsertLoadJob'),
   },
   {
     reason: 'The record of a stream load that a backend runs is only shown. Its transaction is journaled.',
