@@ -43,6 +43,8 @@ final class Actor extends Timer {
     Runnable whenHeld = () -> { };
     /** Its locks, in the order in which it took them. */
     final List<Claim> held = new ArrayList<>(0);
+    /** The method that has last called anything about locks. */
+    String taker = "unknown";
     /** The lock that it is about to get, or waits for. */
     Claim wanted;
 

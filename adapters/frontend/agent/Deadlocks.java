@@ -91,6 +91,8 @@ final class Deadlocks extends Timer {
         String names = cycle.stream().map(each -> each.wanted.name).sorted().distinct().collect(Collectors.joining(" and "));
         String places = cycle.stream().map(each -> placeOf(each, cycle)).collect(Collectors.joining("; "));
         Notices.incident("deadlock", "deadlock of " + names, "threads wait for each other for good: " + places);
+        cycle.stream().map(each -> heldBy(each, cycle)).filter(held -> held != null && held.release != null)
+                .forEach(held -> Notices.row("fact", held.taker, "holds"));
         for (Actor actor : cycle) {
             Notices.row("fact", Frames.locker(actor.thread.getStackTrace()), "waits");
             Notices.stack(placeOf(actor, cycle), actor.thread.getStackTrace());
@@ -99,8 +101,13 @@ final class Deadlocks extends Timer {
         Notices.mute();
     }
 
+    /** What the one before it in the cycle waits for; null if that only stands in line behind it. */
+    private static Claim heldBy(Actor actor, List<Actor> cycle) {
+        return obstacleIn(actor, cycle.get(Math.floorMod(cycle.indexOf(actor) - 1, cycle.size())).wanted);
+    }
+
     private static String placeOf(Actor actor, List<Actor> cycle) {
-        Claim held = obstacleIn(actor, cycle.get(Math.floorMod(cycle.indexOf(actor) - 1, cycle.size())).wanted);
+        Claim held = heldBy(actor, cycle);
         String holding = held == null ? "" : " holds " + held + " and";
         return Frames.locker(actor.thread.getStackTrace()) + holding + " waits for " + actor.wanted;
     }

@@ -40,7 +40,11 @@ final class Frames {
     static String locker(StackTraceElement[] stack) {
         List<String> methods = methods(stack);
         String outermost = methods.isEmpty() ? "unknown" : methods.get(methods.size() - 1);
-        return methods.stream().filter(each -> !each.matches(".*(Lock|\\.lock).*")).findFirst().orElse(outermost);
+        return methods.stream().filter(each -> !wrapsLock(each)).findFirst().orElse(outermost);
+    }
+
+    static boolean wrapsLock(String method) {
+        return method.contains("Lock") || method.contains(".lock");
     }
 
     /** The frames that a JVM without the agent would show too, up to the outermost one of the frontend. */

@@ -35,6 +35,13 @@ public final class JdkLocks {
         }
     }
 
+    /** The next lock, also one of the lock manager, is taken for this method. */
+    public static void takenBy(String method) {
+        if (Scheduler.isMyTurn()) {
+            Scheduler.running().taker = method;
+        }
+    }
+
     private static synchronized Identity identityOf(Lock lock) {
         return IDENTITIES.computeIfAbsent(lock, each -> new Identity(each.getClass().getSimpleName()));
     }

@@ -14,6 +14,7 @@ final class LockRewriter extends MethodVisitor implements Opcodes {
             "tryLock(JLjava/util/concurrent/TimeUnit;)Z");
 
     private final String type;
+    private final String method;
     private final boolean grants;
     /** Locks that were allocated, and whose constructor is still to come. */
     private int unconstructed;
@@ -22,6 +23,7 @@ final class LockRewriter extends MethodVisitor implements Opcodes {
     LockRewriter(MethodVisitor next, String type, String method) {
         super(ASM9, next);
         this.type = type;
+        this.method = method;
         grants = type.equals(ManagedLocks.MANAGER) && method.equals("lock");
     }
 
@@ -43,6 +45,9 @@ final class LockRewriter extends MethodVisitor implements Opcodes {
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         boolean constructs = name.equals("<init>");
+        if (owner.contains("Lock") || name.contains("Lock") || name.startsWith("lock")) {
+            nameTaker();
+        }
         if (opcode != INVOKESPECIAL && isLockCall(owner, name, descriptor)) {
             mv.visitMethodInsn(INVOKESTATIC, HANDLER, name, LOCK_FIRST + descriptor.substring(1), false);
         } else {
@@ -55,14 +60,23 @@ final class LockRewriter extends MethodVisitor implements Opcodes {
         }
     }
 
+    /** A stack for each lock would cost too much, so a method says its name before a call that may take one. */
+    private void nameTaker() {
+        String taker = Frames.nameOf(type, method);
+        if (!Frames.wrapsLock(taker)) {
+            mv.visitLdcInsn(taker);
+            mv.visitMethodInsn(INVOKESTATIC, HANDLER, "takenBy", "(Ljava/lang/String;)V", false);
+        }
+    }
+
     /** A lock may be given back through a method reference. What that captures must have the handler's very type. */
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        Handle method = bootstrap.getName().equals("metafactory") ? (Handle) arguments[1] : null;
+        Handle called = bootstrap.getName().equals("metafactory") ? (Handle) arguments[1] : null;
         String captures = descriptor;
-        if (method != null && isLockCall(method.getOwner(), method.getName(), method.getDesc())) {
-            String taken = LOCK_FIRST + method.getDesc().substring(1);
-            arguments[1] = new Handle(H_INVOKESTATIC, HANDLER, method.getName(), taken, false);
+        if (called != null && isLockCall(called.getOwner(), called.getName(), called.getDesc())) {
+            String taken = LOCK_FIRST + called.getDesc().substring(1);
+            arguments[1] = new Handle(H_INVOKESTATIC, HANDLER, called.getName(), taken, false);
             captures = descriptor.startsWith("()") ? descriptor : LOCK_FIRST + descriptor.substring(descriptor.indexOf(')'));
         }
         mv.visitInvokeDynamicInsn(name, captures, bootstrap, arguments);

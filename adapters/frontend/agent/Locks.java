@@ -125,8 +125,8 @@ final class Locks {
     }
 
     private static void tellLeak(Actor actor, Claim claim) {
-        String message = actor.title() + " has ended, and still holds " + claim;
-        if (Notices.concern(actor) && Notices.incident("leak", claim + " leaked by " + actor.title(), message)) {
+        String message = actor.title() + " has ended, and still holds " + claim + ", which " + claim.taker + " has taken";
+        if (Notices.concern(actor) && Notices.incident("leak", claim + " leaked in " + claim.taker, message)) {
             LEAKED.add(claim.name);
             if (claim.origin != null) {
                 Notices.stack("where it took the lock", claim.origin.getStackTrace());

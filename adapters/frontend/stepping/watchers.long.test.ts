@@ -43,11 +43,11 @@ test('EX-1: an error counts wherever it ends, logged or not, unless the code exp
 test('LK-1: a lock that outlives its task or round is reported, and does not spoil the next scenario', async () => {
   const toy = await start('Tangle');
   await expectKinds(toy, {
-    'read!': ['Tangle.INDEX (READ) leaked by a task or call'],
-    'round gate!': ['Tangle.GATE (WRITE) leaked by a round of Daemon'],
-    consume: ['Tangle.GATE (WRITE) leaked by a round of Tangle$Consumer'],
-    'WRITE!': ['database (WRITE) leaked by a task or call'],
-    'read read!': ['Tangle.INDEX (READ) leaked by a task or call'],
+    'read!': ['Tangle.INDEX (READ) leaked in Tangle.take'],
+    'round gate!': ['Tangle.GATE (WRITE) leaked in Tangle.take'],
+    consume: ['Tangle.GATE (WRITE) leaked in Tangle$Consumer.run'],
+    'WRITE!': ['database (WRITE) leaked in Tangle.take'],
+    'read read!': ['Tangle.INDEX (READ) leaked in Tangle.take'],
   });
   expect((await watch(toy, ['read!'])).incidents[0]?.stacks?.[0]?.frames[0]).toContain('Tangle.take');
   expect(await watch(toy, ['write gate WRITE'])).toMatchObject({
