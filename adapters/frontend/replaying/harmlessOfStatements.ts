@@ -69,6 +69,12 @@ export const harmlessOfStatements: readonly Harmless[] = [
     of: 'image',
     kinds: ['Table.relatedMaterializedViews extra'],
   },
+  {
+    reason: 'With shared data a medium means nothing. The leader ignores it, and a follower keeps the word.',
+    of: 'follower',
+    kinds: ['TableProperty.properties different'],
+    when: (difference) => keyOf(difference) === 'storage_medium' && isWithin('LakeTable', difference),
+  },
 ];
 
 function keyOf({ path }: Difference): string {
