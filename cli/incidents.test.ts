@@ -6,9 +6,10 @@ import type { AsyncAdapter, Capability } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { inspectedAdapter, lockCycle, nullPointer, upon } from '../adapters/testing/inspected.ts';
 import { compareBuilds, recordBase } from '../engine/comparing/index.ts';
-import { runCampaign } from '../engine/index.ts';
+import { mergeShards, resultOf, runCampaign, runJob } from '../engine/index.ts';
 import type { Fixture } from '../fixtures/documents.ts';
 import { executeFixture } from '../fixtures/executeFixture.ts';
+import { checkTally } from '../fixtures/parts/checks.ts';
 import { readFixture } from '../fixtures/read.ts';
 import { replay } from '../fixtures/replay.ts';
 import { replayingAdapter } from '../fixtures/runs/adapter.ts';
@@ -203,4 +204,19 @@ test.each<Command>([
   expect(await tabletproof(['promote', 'EX-1', '--from', out, '--to', join(folder, 'kept')])).toMatchObject({
     code: 0,
   });
+});
+
+test('stacks and notes outlast the file of a shard', async () => {
+  const options = { ...search, adapter: faulty, profile, properties, timeLimitMs: undefined };
+  const { counterexamples, setAside = [] } = await runCampaign(options);
+  const tally = {
+    ...(await runJob(options, { do: 'scenarios', first: 1, last: 2 })),
+    counterexamples: [...counterexamples, ...setAside],
+  };
+  const stored = checkTally(JSON.parse(JSON.stringify(tally)));
+  const merged = resultOf(options, mergeShards(['value' in stored ? stored.value : expect.unreachable()]));
+  expect(merged.counterexamples).toMatchObject([
+    { stacks: nullPointer.stacks, transcript: { version: 'main-0000000' } },
+  ]);
+  expect(merged.properties.flatMap(({ notes = [] }) => notes)).toMatchObject([{ stacks: lockCycle.stacks }]);
 });

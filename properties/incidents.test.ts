@@ -7,6 +7,7 @@ import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { incidentProperties, propertyOfCheck } from './incidents.ts';
+import type { Property } from './questions/index.ts';
 
 const profile = profiles['documented-3.4'];
 const wait: Command = { do: 'advance', seconds: 1 };
@@ -79,4 +80,24 @@ test.each([
   });
   const { failures, interrupted } = await execute(adapter, wait);
   expect([failures.length, interrupted?.message]).toEqual([1, message]);
+});
+
+test('the model judges no step after a deadlock', async () => {
+  const counting: Property = {
+    ...propertyOfCheck.exception,
+    id: 'XX-1',
+    form: 'step',
+    of: 'all',
+    judge: (_, say) => say.exercised(),
+  };
+  const adapter = inspectedAdapter(upon('changeLeader', { ...nullPointer, check: 'deadlock' }));
+  const scenario = {
+    profile: profile.name,
+    suite: 'replication',
+    topology: plainCluster(3),
+    commands: [wait, election, wait],
+    choices: [],
+  };
+  const { exercised } = await executeScenario(adapter, scenario, [...incidentProperties, counting], profile);
+  expect(exercised.get('XX-1')).toBe(2);
 });

@@ -20,11 +20,11 @@ export function stackLines(stacks: readonly Stack[] = [], form: StackForm = 'ful
   });
 }
 
-/** Without those of the JDK, and without packages, so that most fit a line. */
+/** Without those of the JDK, and without packages and files, so that most fit a line. */
 function briefly(frames: readonly string[]): readonly string[] {
   return frames
     .filter((frame) => !/^(java|jdk)\./.test(frame))
-    .map((frame) => frame.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, ''));
+    .map((frame) => frame.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, '').replace(/\(\w+\.java(:\d+)?\)$/, '$1'));
 }
 
 /** A block of Markdown for each stack. */
@@ -34,5 +34,8 @@ export function stackBlocks(stacks: readonly Stack[] = []): string[] {
 
 /** The same on a page. */
 export function stackMarkup(stacks: readonly Stack[] = []): Content {
-  return stacks.map((stack) => html`<pre>${stackLines([stack]).map((line) => `${line}\n`)}</pre>`);
+  return stacks.map(
+    (stack) =>
+      html`<pre>${stackLines([stack]).map((line, nth) => (nth === 0 ? html`<b>${line}</b>` : `\n${line}`))}</pre>`,
+  );
 }

@@ -1,4 +1,5 @@
 import type { AsyncAdapter, Stepping } from '../../adapters/adapter.ts';
+import { blocksForGood } from '../running/checker/incidents.ts';
 import { interruption } from '../running/execute.ts';
 import type { Counterexample } from '../running/findings.ts';
 import { findingKey } from '../running/findings.ts';
@@ -84,7 +85,11 @@ async function triedAfresh(
   if (interrupted === undefined && failure !== undefined) {
     const { message, stacks, facts } = failure;
     const told = { message, ...(stacks && { stacks }), ...(facts && { facts }), ...(transcript && { transcript }) };
-    const logged = exceptions.length === 0 ? {} : { exceptions: exceptions.slice(-MOST_EXCEPTIONS) };
+    // What is logged once the kit has freed a lock is the kit's doing.
+    const logged =
+      exceptions.length === 0 || judge.incidents.some(blocksForGood)
+        ? {}
+        : { exceptions: exceptions.slice(-MOST_EXCEPTIONS) };
     return { ...counterexample, ...told, evidence: { form: 'scenario', ...seen }, ...logged };
   }
   const message = `'${key}' does not show on a fresh process, so the reset between scenarios cannot be trusted`;

@@ -11,9 +11,9 @@ import { scriptLines } from './steps.ts';
 /** What stands before the kind in a title, and how to see without the kit what a check has seen. */
 const byCheck: Partial<Record<Check, readonly [title: string, how: string]>> = {
   exception: ['', 'If `fe.log` does not have it, a breakpoint on that exception shows it.'],
-  leak: ['Lock not released: ', 'Whoever asks for that lock in a conflicting mode then waits.'],
-  upgrade: ['Lock upgrade: ', 'A breakpoint in the innermost frame shows it.'],
-  deadlock: ['Deadlock: ', 'A thread dump (`jstack`) shows these stacks.'],
+  leak: ['', 'Whoever asks for that lock in a conflicting mode then waits.'],
+  upgrade: ['', 'A breakpoint in the innermost frame shows it.'],
+  deadlock: ['', 'A thread dump (`jstack`) shows these stacks.'],
   follower: [
     'Wrong after a replay of the journal: ',
     'To see it, look at a follower, or restart the frontend before its next checkpoint.',
@@ -33,7 +33,7 @@ export function steppedBugReport(story: Story): string | undefined {
   const check = checkOf(counterexample);
   const [title = '', how] = (check && byCheck[check]) ?? [];
   const blocks = [
-    `# ${title}${markdown(check === undefined ? `${kind}: ${seen}` : kind)}`,
+    `# ${capitalized(title + markdown(check === undefined ? `${kind}: ${seen}` : kind))}`,
     '## Steps to reproduce',
     `Times count from step 1. Ids and addresses are those of the tested cluster.${shrinkExecutions === 0 ? ` The scenario is ${notShrunk}.` : ''}`,
     codeBlock('sql', scriptLines(evidence, transcript)),

@@ -13,12 +13,12 @@ export interface Page {
 
 function pagesBelow(folder: string): readonly string[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.md'))
+    .filter((name) => name.endsWith('.md') && !name.endsWith('.bug-report.md'))
     .map((name) => join(folder, name))
     .sort();
 }
 
-/** Every page whose blocks are checked. */
+/** Every page whose blocks are checked. A bug report is the kit's output, and its statements are for a real cluster. */
 export const pages: readonly Page[] = [
   'README.md',
   'CONTRIBUTING.md',

@@ -156,6 +156,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
       if (inspection.checked.includes(check)) exercised[nth] = (exercised[nth] ?? 0) + 1;
     for (const incident of inspection.incidents.map((each) => ({ ...each, index: at }))) {
       incidents.push(incident);
+      // The kit ends a deadlock by an exception, whose effects are not the target's.
+      isModelled &&= incident.check !== 'deadlock';
       if (incident.isHarmless === true || !places.has(incident.check)) continue;
       const failure = failureOf(incident);
       listener?.hear(failure, incident.facts ?? {});
