@@ -84,7 +84,7 @@ test.each([
 
 test('the model judges no step after a deadlock', async () => {
   const counting: Property = {
-    ...propertyOfCheck.exception,
+    ...{ title: 'counts', clauses: [], level: 'must', suite: 'replication', needs: [] },
     id: 'XX-1',
     form: 'step',
     of: 'all',

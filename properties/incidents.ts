@@ -1,8 +1,15 @@
 import type { Adapter, Check } from '../adapters/adapter.ts';
 import { convention, type IncidentProperty, missingFor, type Property } from './questions/index.ts';
 
-/** They are checked with every suite. Reports list them under this one. */
-const common = { form: 'incident', suite: 'operations', level: 'must', clauses: [], needs: ['inspection'] } as const;
+/** They are about whole runs, and look at no step. They are checked with every suite, and reports list them under this one. */
+const common = {
+  form: 'eventually',
+  start: () => () => {},
+  suite: 'operations',
+  level: 'must',
+  clauses: [],
+  needs: ['inspection'],
+} as const;
 
 /** The property that each check inside a target speaks for. */
 export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { readonly check: Name } } = {
@@ -67,7 +74,7 @@ export function isCycle(failure: { readonly property: string }): boolean {
 
 /** Whether reports name the property for this target. No system has to let itself be watched from inside. */
 export function isListedFor(adapter: Pick<Adapter, 'capabilities'>, property: Property): boolean {
-  return property.form !== 'incident' || missingFor(property, adapter).length === 0;
+  return property.check === undefined || missingFor(property, adapter).length === 0;
 }
 
 /** Whether the check compares the leader's metadata with a copy, so that the leader itself does not suffer from what it finds. */

@@ -50,7 +50,7 @@ export function printListing(
 
 function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: readonly Suite[]): string | undefined {
   const lack = recording?.form === 'session' ? lackOfSession(property) : lackOf(adapter, property);
-  if (property.form === 'incident' || suites.includes(property.suite)) return lack;
+  if (property.check !== undefined || suites.includes(property.suite)) return lack;
   if (lack === undefined && propertiesWithSafety(suites).includes(property))
     return `the suite ${property.suite} was not chosen, but this is watched, and a failure counts`;
   const isPossible = drawableSuites([property.suite], adapter.capabilities).length > 0;

@@ -73,15 +73,14 @@ const looksAt: Readonly<Record<Property['form'], string>> = {
   always: 'each observation of the target',
   step: 'two consecutive observations',
   eventually: 'a whole run: something must have happened within a certain time',
-  incident: 'what happens inside a stepped frontend, whichever suites were chosen',
 };
 
-function propertyText({ id, level, suite, title, form, needs, basis, basisOfKinds = {} }: Property): string {
+function propertyText({ id, level, suite, title, form, check, needs, basis, basisOfKinds = {} }: Property): string {
   return [
     `${id} (${level}, ${suite}): ${title}`,
     ...(basis === undefined ? [] : [`this is ${basisText(basis)}`]),
     ...Object.entries(basisOfKinds).map(([kind, each]) => `"${kind}" is ${basisText(each)}`),
-    `checks: ${looksAt[form]}`,
+    `checks: ${check === undefined ? looksAt[form] : 'what happens inside a stepped frontend, whichever suites were chosen'}`,
     `needs: ${listOf(needs)}`,
   ].join('\n');
 }

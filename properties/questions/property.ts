@@ -95,6 +95,8 @@ interface Described extends Based {
    * by one answer that contradicts itself. For example `conclusive: ['acknowledged load is gone']`, or `conclusive: true`.
    */
   readonly conclusive?: true | readonly string[];
+  /** It judges no step, but what this check inside the target reports. */
+  readonly check?: Check;
   /** Judges the same promise once more, where the backends tell what they see; gives a fresh watcher for each run. */
   readonly witness?: () => Watcher;
 }
@@ -184,14 +186,13 @@ export type SharedDataProperty = Described & { readonly of: 'sharedData' } & (
   );
 
 /** Fails when a check inside the target reports an incident. It holds on either kind of cluster, whatever the commands were. */
-export interface IncidentProperty extends Described {
-  readonly form: 'incident';
+export interface IncidentProperty extends Described, AboutRuns<Step> {
   readonly of?: undefined;
   readonly check: Check;
 }
 
 /** Something that a system must do or never do, with the clauses that promise it. */
-export type Property = TabletProperty | SharedDataProperty | IncidentProperty;
+export type Property = TabletProperty | SharedDataProperty;
 
 /** Whether the property judges shared-data clusters. */
 export function isAboutSharedData(property: Property): property is SharedDataProperty {

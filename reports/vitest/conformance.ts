@@ -67,7 +67,7 @@ function declareSuite(
 /** What is watched besides the chosen suites. Whoever names properties or clauses gets those alone. */
 function safetyBeyond({ suites = allSuites, properties = [], clauses = [] }: ConformanceSettings): readonly Property[] {
   if (properties.length + clauses.length > 0) return [];
-  return propertiesWithSafety(suites).filter(({ suite, form }) => form !== 'incident' && !suites.includes(suite));
+  return propertiesWithSafety(suites).filter(({ suite, check }) => check === undefined && !suites.includes(suite));
 }
 
 function declareSafety(watched: readonly Property[], judged: () => Findings): void {

@@ -55,7 +55,7 @@ export function coverageFirst(
   const drawable = suitesOf(options);
   const sought: Sought = new Map(
     worthSeeking
-      .filter((each) => each.form !== 'incident' && drawable.includes(each.suite))
+      .filter((each) => each.check === undefined && drawable.includes(each.suite))
       .map((each) => [each, patience[each.level]]),
   );
   const stock = new Set<Preview>();

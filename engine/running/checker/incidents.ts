@@ -15,7 +15,7 @@ export interface StepIncident extends Incident {
 export function placesOfChecks(properties: readonly Property[]): ReadonlyMap<Check, number> {
   const places = new Map<Check, number>();
   properties.forEach((property, nth) => {
-    if (property.form === 'incident') places.set(property.check, nth);
+    if (property.check !== undefined) places.set(property.check, nth);
   });
   return places;
 }

@@ -62,7 +62,7 @@ export function tabletPlan(
   const both: Duties = { tablet: new ByCommand(), tasks, all: new ByCommand(), whyUnjudged };
   properties.forEach((property, nth) => {
     if (!holdsIn(profile, property)) return;
-    if (property.form === 'law' || property.form === 'incident' || property.of === 'sharedData') return;
+    if (property.form === 'law' || property.check !== undefined || property.of === 'sharedData') return;
     const say = new CaseCounter(sayOf(property, nth));
     if (property.witness !== undefined) witnesses.push({ judge: property.witness(), property, say });
     if (property.form === 'outcome' && property.allowsForTime === true)
