@@ -66,7 +66,8 @@ export const harmless: readonly Harmless[] = [
     when: ({ path }) => path.some(({ expected }) => expected?.transactionStatus === 'COMMITTED'),
   },
   {
-    reason: 'While it erases a table, the leader queues its partitions and notes when to try again. A new leader begins anew.',
+    reason:
+      'While it erases a table, the leader queues its partitions and notes when to try again. A new leader begins anew.',
     of: 'follower',
     kinds: ['CatalogRecycleBin.idToRecycleTime', 'CatalogRecycleBin.idToPartition missing'],
     when: ({ path }) => path.at(-1)?.type === undefined || path.at(-1)?.expected?.fromTableDeletion === 'true',

@@ -4,7 +4,8 @@ import { type Difference, ownerOf } from './report.ts';
 /** The part of the reviewed list that statements of the grammar lead to. The reasons come from reading StarRocks' source, and are model-labelled. */
 export const harmlessOfStatements: readonly Harmless[] = [
   {
-    reason: 'These copies of columns are kept for older releases, or by a schema change that has ended. Whoever reads them goes by their ids.',
+    reason:
+      'These copies of columns are kept for older releases, or by a schema change that has ended. Whoever reads them goes by their ids.',
     kinds: ['Column.name', 'Column.comment'],
     when: ({ path }) => path.some(({ key }) => key === 'deprecatedColumns' || key === 'alterJobsV2'),
   },
@@ -27,12 +28,14 @@ export const harmlessOfStatements: readonly Harmless[] = [
     when: (difference) => keyOf(difference) === 'storage_cooldown_time' && isWithin('OlapTable|LakeTable', difference),
   },
   {
-    reason: 'Only tables with shared data have a data cache. A dropped partition of one would show the loss once it is recovered.',
+    reason:
+      'Only tables with shared data have a data cache. A dropped partition of one would show the loss once it is recovered.',
     kinds: ['PartitionInfo.idToStorageCacheInfo missing', 'RecyclePartitionInfoV2.dataCacheInfo missing'],
     when: (difference) => !isWithin('LakeTable|LakeMaterializedView', difference),
   },
   {
-    reason: 'Each try of a broker load has its own start and transaction, and a new leader tries anew. After its end they are only shown.',
+    reason:
+      'Each try of a broker load has its own start and transaction, and a new leader tries anew. After its end they are only shown.',
     of: 'follower',
     kinds: ['LoadJob.createTimestamp', 'LoadJob.transactionId lower', 'LoadJob.retryTime'],
     when: (difference) => ownerOf(difference)?.type === 'BrokerLoadJob',
@@ -65,7 +68,8 @@ export const harmlessOfStatements: readonly Harmless[] = [
     kinds: ['RoutineLoadMgr.dbToNameToRoutineLoadJob reordered'],
   },
   {
-    reason: 'A start from an image also lists inactive views with their tables. The optimizer checks each before it uses it.',
+    reason:
+      'A start from an image also lists inactive views with their tables. The optimizer checks each before it uses it.',
     of: 'image',
     kinds: ['Table.relatedMaterializedViews extra'],
   },
