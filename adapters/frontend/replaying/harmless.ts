@@ -124,6 +124,12 @@ export const harmless: readonly Harmless[] = [
     when: ({ actual }) => Number(actual) > 0,
   },
   {
+    reason: 'Columns without ids go by their places. A replay writes those places down as their ids.',
+    of: 'follower',
+    kinds: ['Column.uniqueId higher', 'OlapTable.maxColUniqueId higher'],
+    when: ({ expected, path }) => expected === '-1' && path.some(({ type }) => type === 'LakeMaterializedView'),
+  },
+  {
     reason: 'A restored cluster has other frontends.',
     of: 'restore',
     below: ['NodeMgr.frontends'],
