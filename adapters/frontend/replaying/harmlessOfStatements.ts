@@ -1,4 +1,4 @@
-import type { Harmless } from './harmless.ts';
+import type { Harmless } from './harmlessEntry.ts';
 import { type Difference, ownerOf } from './report.ts';
 
 /** The part of the reviewed list that statements of the grammar lead to. The reasons come from reading StarRocks' source, and are model-labelled. */
