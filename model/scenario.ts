@@ -3,7 +3,7 @@
  * symbolic names (`b1`, `t1`, `p1`, `l1`), so that a scenario replays from a file, on any target, without a seed.
  */
 
-import type { Monitor, Statement } from './commands/inspected.ts';
+import type { FullInspection, Monitor, Statement } from './commands/inspected.ts';
 import type { Pause } from './commands/pause.ts';
 import type { FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
@@ -300,6 +300,7 @@ export type Command =
   | ShowBalance
   | DenseCommand
   | Unmodelled
+  | FullInspection
   | Monitor
   | Statement
   | Pause

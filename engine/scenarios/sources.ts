@@ -16,7 +16,7 @@ import { combination, combinationCount } from './swarm/combinations.ts';
 import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
 import { monitoredScenario } from './swarm/inspected/monitored.ts';
 import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
-import { dataLoss, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
+import { dataLoss, duringCooldown, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
 import { settledSwarm } from './swarm/settled.ts';
 import { type Topic, topicsOf } from './swarm/topics.ts';
 import { walk, walkDrill } from './walk.ts';
@@ -98,6 +98,7 @@ function forInspection({ options, change }: Drawing): readonly Row[] {
   return [
     ['monitored',  can('monitor'),                         share(1, 16), (_, random) => monitoredScenario(options, random)],
     ['data-loss',  can('monitor'),                         share(1, 24), (nth, random) => dataLoss(nth, options, random)],
+    ['cooldown',   can('monitor'),                         share(1, 24), (_, random) => duringCooldown(options, random)],
     ['statements', can('statement'),                       share(1, 10), (nth, random) => statementsWithLeaders(nth, options, random)],
     ['unmodelled', can('monitor') && change === undefined, share(1, 8),  (nth, random) => unmodelledSwarm(nth, options, random)],
   ];

@@ -13,3 +13,8 @@ export interface Statement {
   readonly do: 'statement';
   readonly sql: string;
 }
+
+/** Has a stepped frontend make the checks that are otherwise due only after the last command. A target that takes it is watched from inside. */
+export interface FullInspection {
+  readonly do: 'inspection';
+}

@@ -107,6 +107,7 @@ export const allKinds: readonly CommandKind[] = [
   ...denseKinds,
   ...unmodelledKinds,
   'monitor',
+  'inspection',
 ];
 
 /** All faults of backends. */

@@ -195,6 +195,7 @@ function apply(draft: Draft, command: Command): Outcome {
       return heal(draft);
     case 'pause':
       return refused('the reference has no threads');
+    case 'inspection':
     case 'monitor':
       return done;
     case 'statement':

@@ -30,6 +30,7 @@ class Watch {
   /** For each process of the scenario, its last turn in the setup and in each step. */
   readonly #ends = new Map<Simulation, number[]>();
   #steps = 0;
+  #isAllDue = false;
 
   constructor(session: AsyncSession, clients: Clients, leading: () => Simulation) {
     this.#session = session;
@@ -39,9 +40,12 @@ class Watch {
   }
 
   async apply(command: Command): Promise<Outcome> {
+    this.#isAllDue = command.do === 'inspection';
     try {
       if (endingLeader.includes(command.do)) await this.#clients.settle();
-      return this.#hasHung() ? hanging : await this.#session.apply(command, []);
+      return this.#hasHung()
+        ? hanging
+        : await this.#session.apply(this.#isAllDue ? { do: 'advance', seconds: 0 } : command, []);
     } catch (error) {
       if (error instanceof StatementHeld) return { kind: 'done' };
       // The views may contradict each other once the agent has thrown a thread out of its work.
@@ -67,7 +71,7 @@ class Watch {
     const { inspect } = this.#session;
     const others = inspect === undefined || this.#hasHung() || this.#clients.isBusy ? [] : [inspect];
     const own = [...this.#ends].map(([{ notices }, ends]) => notices.take((turn) => stepAt(turn, ends), isLast));
-    return inspectAll([...own.map((each) => async () => each), ...others], isLast);
+    return inspectAll([...own.map((each) => async () => each), ...others], isLast || this.#isAllDue);
   }
 
   #hasHung(): boolean {

@@ -173,6 +173,7 @@ function statementOf(command: Command, places: Places): string {
     case 'heal':
     case 'changeLeader':
       return plainStatement(command);
+    case 'inspection':
     case 'monitor':
     case 'statement':
       throw new TargetError('unable', `only a stepped frontend takes the command ${command.do}`);

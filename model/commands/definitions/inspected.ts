@@ -13,7 +13,16 @@ const monitorWords: Record<MonitorGroup, string> = {
 };
 
 /** Commands that make code run for the checks that need no model. */
-export const inspectedCommands: Definitions<'monitor' | 'statement'> = {
+export const inspectedCommands: Definitions<'inspection' | 'monitor' | 'statement'> = {
+  inspection: {
+    description: 'Checks a checkpoint of a stepped frontend now, as is done after the last command.',
+    members: {},
+    traits: [],
+    words: () => 'check a checkpoint',
+    simpler: none,
+    general: () => ({ do: 'advance', seconds: 0 }),
+    probe: none,
+  },
   monitor: {
     description: 'Makes a group of read-only calls on a stepped frontend. Their answers are not checked.',
     members: { group: oneOf(monitorGroups) },

@@ -37,7 +37,7 @@ test('every group is called while the model still judges', () => {
   }
 });
 
-test.each(['unmodelled', 'data-loss'])(
+test.each(['unmodelled', 'data-loss', 'cooldown'])(
   'the model judges nothing of %s, nor a setting that shrinking leaves',
   (name) => {
     for (const commands of commandsOf(name)) {

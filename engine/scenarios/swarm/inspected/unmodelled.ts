@@ -1,4 +1,4 @@
-import { changeLeader, heal, query } from '../../../../model/commands/script.ts';
+import { changeLeader, heal, query, replicate } from '../../../../model/commands/script.ts';
 import { plainCluster } from '../../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
 import { inTurn, oneOf, type Random } from '../../random.ts';
@@ -53,4 +53,20 @@ export function dataLoss(nth: number, options: WalkOptions, random: Random): Sce
   const { crash, lostHeartbeat, newLeader, openLoad, replicationNum } = everyDisturbance;
   const later = disturbed(stage, [crash, lostHeartbeat, newLeader, openLoad, replicationNum], 10, []);
   return scenarioOn(stage, [...opening, ...lost, ...later, heal, changeLeader, stage.wait(12), query], options);
+}
+
+/**
+ * Faults amid repairs and moves that are put off, because their tablets were just cloned. StarRocks does that for three minutes, and the
+ * kit's shorter delay is mostly over before a move is picked.
+ */
+export function duringCooldown(options: WalkOptions, random: Random): Scenario {
+  const replicationNum = oneOf(random, [1, 2]);
+  const shape = { replicationNum, partitions: ['p1'], buckets: oneOf(random, [4, 6]) };
+  const stage = new Stage(plainCluster(3), { do: 'createTable', table: 't1', ...shape }, random);
+  const delay = unmodelledSetting('tablet_sched_consecutive_full_clone_delay_sec', '180');
+  const cloned = [delay, stage.creation, stage.load('load'), replicate('t1', replicationNum + 1), stage.wait(12)];
+  const first = [...cloned, stage.added(), stage.wait(12, 16, 32)];
+  const { crash, decommission, lag, scatteredDamage, surplus, truncation } = everyDisturbance;
+  const faults = disturbed(stage, [crash, decommission, lag, scatteredDamage, surplus, truncation], 24, first);
+  return scenarioOn(stage, [...faults, stage.wait(5)], options);
 }
