@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
-/** Requests of clients. Each has a task of its own, so the checks see how it ends, and one that waits for a lock holds up no other. */
+/** Requests of clients. Each has its own task: the checks see how it ends, and one that waits holds up no other. */
 final class Requests {
     private final Actor caller = Scheduler.me();
     private final Set<String> answered = new TreeSet<>();

@@ -22,7 +22,7 @@ final class Services {
     private static final Set<String> IDENTITIES = Set.of("TUserIdentity", "TAuthInfo");
     /** These views take arguments, but no user. */
     private static final Set<String> ANONYMOUS = Set.of("getLoads", "getStreamLoads", "getRoutineLoadJobs", "getGrantsTo");
-    /** Two walk the real threads or the whole heap, two query tables of statistics that are never made here, and no backend calls the last. */
+    /** Two walk the real threads or heap, two query tables that are never made here, and no backend calls the last. */
     private static final Set<String> LEFT_OUT =
             Set.of("getFeThreads", "listFeMemoryUsage", "getColumnStatsUsage", "listPipeFiles", "listConnections");
     /** The values of the field `type` that a backend sends. Other views leave it out. */
@@ -71,7 +71,7 @@ final class Services {
         return requests;
     }
 
-    /** As for a query of root without a filter. A backend asks for the tables of each database, and for the columns of each table. */
+    /** As for a query of root without a filter. A backend asks once for each database, or for each table. */
     private static Object filled(Class<?> type, String[] place, String constant) throws Exception {
         Object request = type.getConstructor().newInstance();
         for (Field field : fieldsOf(type)) {
@@ -100,7 +100,8 @@ final class Services {
     }
 
     private static List<Field> fieldsOf(Class<?> type) {
-        return Stream.of(type.getFields()).filter(field -> !Modifier.isStatic(field.getModifiers())).collect(Collectors.toList());
+        return Stream.of(type.getFields()).filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .collect(Collectors.toList());
     }
 
     /** The build's own client writes the bytes, which then take the way of any call. */

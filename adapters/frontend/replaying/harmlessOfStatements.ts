@@ -79,6 +79,12 @@ export const harmlessOfStatements: readonly Harmless[] = [
     kinds: ['TableProperty.properties different'],
     when: (difference) => keyOf(difference) === 'storage_medium' && isWithin('LakeTable', difference),
   },
+  {
+    reason: 'A dropped materialized view is inactive. Its expressions are analysed when it becomes active again.',
+    kinds: ['ScalarType.type', 'SlotRef.nullable'],
+    when: (difference) =>
+      isWithin('CatalogRecycleBin', difference) && isWithin('MaterializedView|LakeMaterializedView', difference),
+  },
 ];
 
 function keyOf({ path }: Difference): string {

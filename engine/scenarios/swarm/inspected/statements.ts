@@ -109,8 +109,9 @@ function withoutBuiltinVolume(writer: Writer): Command[] {
 export function statementsWithRestore(options: WalkOptions, random: Random): Scenario {
   const writer = new Writer(withSharedData, random);
   // What chance has dropped is created again, so that the snapshot has objects of every kind.
-  const before = [untilCounted, ...writer.opening(), ...writer.some(50), ...writer.opening(), snapshotsOn, longWait];
-  return scenarioOf([...before, ...writer.some(5), Script.restore(), ...writer.some(10)], options);
+  const before = [untilCounted, ...writer.opening(), ...writer.some(50), ...writer.opening(), snapshotsOn];
+  // Some releases make no snapshot in their first interval.
+  return scenarioOf([...before, longWait, longWait, ...writer.some(5), Script.restore(), ...writer.some(10)], options);
 }
 
 function scenarioOf(commands: readonly Command[], { profile, suite, topology }: WalkOptions): Scenario {
