@@ -88,7 +88,7 @@ final class Difference {
         return actual == null && holder instanceof Shape.Slot && fields.contains(((Shape.Slot) holder).name);
     }
 
-    /** How the actual value differs, in words that depend on no id. A clone under way is no lost replica, so states count. */
+    /** How the actual value differs, in words without ids. A clone under way is no lost replica, so states count. */
     String how() {
         if (expected == null || actual == null) {
             return actual == null ? "missing" + stateOf(expected) : "extra" + stateOf(actual);

@@ -30,7 +30,8 @@ public final class Grpc {
         byte[] request = Network.headed(FIRST_BYTE + (String) Member.METHOD_PATH.of(method), bytesOf(message));
         try {
             // A twin cannot wait for the network, and may only read.
-            boolean isDirect = Isolation.isEntered() && Member.METHOD_PATH.of(method).toString().matches(".*/(Get|List)\\w+");
+            boolean isDirect = Isolation.isEntered()
+                    && Member.METHOD_PATH.of(method).toString().matches(".*/(Get|List)\\w+");
             byte[] reply = isDirect ? serve(request) : Network.call(peer[0], Integer.parseInt(peer[1]), request);
             return (Serializable) Member.PARSE_RESPONSE.of(method, new ByteArrayInputStream(reply));
         } catch (ConnectException e) {

@@ -125,7 +125,7 @@ enum Member {
     NEW_OUTPUT(SHARED_DATA, "org.apache.hadoop.fs.FSDataOutputStream", "new(OutputStream,Statistics)"),
     NEW_ALREADY_EXISTS(SHARED_DATA, "org.apache.hadoop.fs.FileAlreadyExistsException", "new(String)");
 
-    /** What needs a member. Without those of the views, the kit reads by SQL; without those of twins, it checks no replay. */
+    /** What needs a member. Without those of the views, the kit reads by SQL; without TWINS it checks no replay. */
     enum Use { ALWAYS, SHARED_NOTHING, SHARED_DATA, TWINS, VIEWS, MONITORING }
 
     private final Use use;

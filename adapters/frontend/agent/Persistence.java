@@ -27,7 +27,7 @@ final class Persistence {
     /** The fields of values that hand-written code saves. */
     private static final Pattern VALUES = Pattern.compile(".*\\.((ColumnId|DateLiteral|Range|Cut|BlackListSql)\\.\\w+"
             + "|TUniqueId\\.(hi|lo)|PartitionKey\\.keys|\\w+Literal\\.value|\\w+IdGenerator\\.batchEndId)");
-    /** Methods that get the image, and getters of collections or parts. Other calls would lead through the whole frontend. */
+    /** Methods that get the image, and getters of collections or parts. Other calls lead through the whole frontend. */
     private static final Pattern SAVING = Pattern.compile("(save|gsonPre|lambda\\$save).*|.*(Writer|DataOutput\\w*);.*\\).*"
             + "|get\\w+\\(\\)L.*|\\w+\\(Ljava/util/List;\\)V");
 
