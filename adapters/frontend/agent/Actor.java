@@ -71,7 +71,8 @@ final class Actor extends Timer {
     /** Its piece of work, as reports say it. */
     String title() {
         if (isDaemon()) {
-            return "a round of " + (thread.getClass() == Thread.class ? name : Frames.simpleName(thread.getClass().getName()));
+            Class<?> type = thread.getClass();
+            return "a round of " + (type == Thread.class ? name : Frames.simpleName(type.getName()));
         }
         return isStatement() ? "a statement" : "a task or call";
     }
