@@ -55,7 +55,7 @@ export class Observer {
   /** All that a client sees now. */
   async look(): Promise<SharedLook> {
     if (!this.#leader.isUp) return this.#reader.lookWhileDown(this.#leader.nowMs);
-    const look = await this.#reader.look(this.#readsBySql ? this.#leader.jvm.wire : await this.#freshShortcut());
+    const look = await this.#reader.look(this.#readsBySql ? this.#leader.jvm.observingWire : await this.#freshShortcut());
     this.#last = look.sharedData;
     return look;
   }
@@ -64,7 +64,7 @@ export class Observer {
   async expectSameBySql(): Promise<void> {
     if (!this.#leader.isUp) return;
     this.#catalog = undefined;
-    const bySql = new Map(Object.entries((await this.#reader.look(this.#leader.jvm.wire)).sharedData));
+    const bySql = new Map(Object.entries((await this.#reader.look(this.#leader.jvm.observingWire)).sharedData));
     const [field] =
       Object.entries(this.#last ?? {}).find(([key, value]) => !isDeepStrictEqual(value, bySql.get(key))) ?? [];
     if (field !== undefined) throw new UnreliableError(`'${field}' differs inside the JVM and over the MySQL port`);

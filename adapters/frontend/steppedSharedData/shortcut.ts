@@ -46,8 +46,8 @@ export class Shortcut implements Wire {
     if (!sql.startsWith('SELECT')) return this.views.ask(sql, widths);
     const [, columns = '', view] = /^SELECT (.*) FROM information_schema\.(\w+)$/.exec(sql) ?? [];
     if (view !== undefined)
-      return this.#rows(view, allColumns.get(view) ?? columns.split(', ')).catch(() => this.jvm.wire.ask(sql));
-    const answer = this.#contents.get(sql) ?? (await this.jvm.wire.ask(sql));
+      return this.#rows(view, allColumns.get(view) ?? columns.split(', ')).catch(() => this.jvm.observingWire.ask(sql));
+    const answer = this.#contents.get(sql) ?? (await this.jvm.observingWire.ask(sql));
     if (answer.kind === 'rows') this.#contents.set(sql, answer);
     return answer;
   }

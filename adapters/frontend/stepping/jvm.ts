@@ -53,6 +53,8 @@ export interface Jvm {
   readonly wire: Wire;
   /** The same connection for statements that read views. They leave the daemons' timers alone, as reading inside the JVM does. */
   readonly readingWire: Wire;
+  /** As `wire`, but left out of transcripts: for the queries of an observation, during which time must pass. */
+  readonly observingWire: Wire;
   readonly access: Target;
 }
 
@@ -131,7 +133,8 @@ export async function bootJvm(
   const [wire, readingWire] = [clients.wire(true), clients.wire(false)];
   if (!isProtected) await protect(wire, password);
   for (const setting of sessionSettings) await mustDo(wire, setting);
-  return { simulation, clients, wire: overheard(wire, (...told) => keeper.onAnswer?.(...told)), readingWire, access };
+  const transcribed = overheard(wire, (...told) => keeper.onAnswer?.(...told));
+  return { simulation, clients, wire: transcribed, readingWire, observingWire: wire, access };
 }
 
 async function launch(keeper: Keeper, boot: Boot, bootMs: number): Promise<Duplex> {
