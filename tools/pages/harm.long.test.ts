@@ -21,17 +21,32 @@ function claimsIn(page: string): readonly (readonly [name: string, harm: string 
   });
 }
 
+function fixtureNamed(name: string) {
+  return readFixture(fileURLToPath(new URL(`../../examples/found/${name}.json`, import.meta.url)));
+}
+
+/** No harm is measured after an action that the model does not follow. */
+function isMeasurable(name: string): boolean {
+  return fixtureNamed(name).scenario.commands.every((command) => command.do !== 'unmodelled');
+}
+
+function isOfDecember(name: string): boolean {
+  const build = /, found on a (?:stepped )?frontend of ([\w.-]+)/.exec(fixtureNamed(name).story ?? '')?.[1];
+  return build === undefined || build.includes('de0fe4a');
+}
+
 const claims = claimsIn('docs/found.md');
 
 test('every bug of the manual has a harm, and the README gives the same', () => {
-  expect(claims.filter(([, harm]) => harm === undefined)).toEqual([]);
+  expect(claims.filter(([name, harm]) => harm === undefined && isMeasurable(name))).toEqual([]);
   expect(claimsIn('README.md')).not.toEqual([]);
   expect(claims).toEqual(expect.arrayContaining([...claimsIn('README.md')]));
 });
 
 describe.skipIf(folder === undefined)('on main of December 2025 in TABLETPROOF_TEST_FRONTEND', () => {
-  const all = claims.map(([name, harm]) => {
-    const fixture = readFixture(fileURLToPath(new URL(`../../examples/found/${name}.json`, import.meta.url)));
+  const ofDecember = claims.filter(([name]) => isOfDecember(name));
+  const all = ofDecember.map(([name, harm]) => {
+    const fixture = fixtureNamed(name);
     const {
       properties: [property = ''],
       story = '',

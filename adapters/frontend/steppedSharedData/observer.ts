@@ -55,7 +55,9 @@ export class Observer {
   /** All that a client sees now. */
   async look(): Promise<SharedLook> {
     if (!this.#leader.isUp) return this.#reader.lookWhileDown(this.#leader.nowMs);
-    const look = await this.#reader.look(this.#readsBySql ? this.#leader.jvm.observingWire : await this.#freshShortcut());
+    const look = await this.#reader.look(
+      this.#readsBySql ? this.#leader.jvm.observingWire : await this.#freshShortcut(),
+    );
     this.#last = look.sharedData;
     return look;
   }
