@@ -70,7 +70,8 @@ test('every page that a comment, a fault or a known deviation refers to exists',
   expect(citations.length).toBeGreaterThan(300);
   const lost = citations.filter(
     ({ page, section }) =>
-      !written.includes(basename(page)) && !shelves.some((shelf) => exists(join(shelf, page), section)),
+      !written.includes(basename(page).replace(/^\w*\.(?=bug-report)/, '')) &&
+      !shelves.some((shelf) => exists(join(shelf, page), section)),
   );
   expect(lost).toEqual([]);
 });

@@ -20,7 +20,7 @@ function commandsOf(run: number, restoresFirst = false) {
 }
 
 test('only a few runs have restores', () => {
-  expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 10, 21]);
+  expect(runs.filter((run) => commandsOf(run).some((command) => command.do === 'restore'))).toEqual([2, 6, 8, 10, 21]);
 });
 
 test('restores can go first, and no scenario is lost', () => {
