@@ -67,7 +67,7 @@ public final class Exceptions {
         }
         String kind = thrown.getClass().getSimpleName() + " in " + methods.get(0);
         String text = thrown.toString().substring(0, Math.min(LONGEST_MESSAGE, thrown.toString().length()));
-        String handler = Frames.methods(Frames.here()).stream().findFirst().orElse(null);
+        String handler = Frames.methods(Frames.ofWork(Frames.here())).stream().findFirst().orElse(null);
         String end = handler == null ? "ends " + methods.get(methods.size() - 1) : "is caught only in " + handler;
         if (Notices.incident("exception", kind, kind + " " + end + ": " + text)) {
             Notices.row("fact", "caller", callerIn(methods));

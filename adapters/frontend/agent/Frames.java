@@ -2,6 +2,7 @@ package tabletproof;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads stacks. Methods are named without package, line and the numbers of lambdas, so a rebuild keeps the names. */
 final class Frames {
@@ -11,6 +12,12 @@ final class Frames {
 
     static StackTraceElement[] here() {
         return new Throwable().getStackTrace();
+    }
+
+    /** Without the outer `run` of a thread, from which the agent calls that again. */
+    static StackTraceElement[] ofWork(StackTraceElement[] stack) {
+        return Stream.of(stack).takeWhile(frame -> !frame.getClassName().equals(Threads.class.getName()))
+                .toArray(StackTraceElement[]::new);
     }
 
     static boolean isOwn(StackTraceElement frame) {
@@ -51,11 +58,9 @@ final class Frames {
     static List<String> printed(StackTraceElement[] stack) {
         List<String> lines = new ArrayList<>();
         int end = 0;
-        for (StackTraceElement frame : stack) {
+        for (StackTraceElement frame : ofWork(stack)) {
             String type = frame.getClassName();
-            if (type.equals(Threads.class.getName())) {
-                break;
-            } else if (type.startsWith("tabletproof.") && end == 0) {
+            if (type.startsWith("tabletproof.") && end == 0) {
                 lines.clear();
             } else if (!type.matches("(tabletproof|jdk\\.internal\\.reflect)\\..*|.*\\$\\$.*")) {
                 String line = frame.getLineNumber() > 0 ? ":" + frame.getLineNumber() : "";
