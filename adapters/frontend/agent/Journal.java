@@ -1,5 +1,6 @@
 package tabletproof;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,6 +71,19 @@ public final class Journal {
             Baseline.restore(nowMs);
             Images.load(state);
             before.restore();
+        }
+    }
+
+    /** A real new leader has its settings before its first round, so it does not take the number of slots for a change. */
+    static void forgetSlotNumber() throws Exception {
+        Object state = Member.STATE.call();
+        try {
+            Object scheduler = state.getClass().getMethod("getTabletScheduler").invoke(state);
+            Field number = scheduler.getClass().getDeclaredField("currentSlotPerPathConfig");
+            number.setAccessible(true);
+            number.setInt(scheduler, 0);
+        } catch (NoSuchMethodException | NoSuchFieldException e) {
+            // A build that remembers no number has none to forget.
         }
     }
 

@@ -58,6 +58,9 @@ final class Orders {
             case "schedule":
                 Schedule.change(Long.parseLong(argument));
                 break;
+            case "configured":
+                Journal.forgetSlotNumber();
+                break;
             case "changeLeader":
                 Journal.changeLeader(argument.equals("image"));
                 break;

@@ -306,6 +306,7 @@ export class SteppedSession {
     this.#backends.forgetReports();
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
     for (const each of this.#commands) if (each.do === 'setConfig') await carryOut(wire, each, this.#names);
+    await simulation.order('configured');
   }
 
   #tabletsOf(table: string): readonly number[] {
