@@ -58,9 +58,6 @@ final class Orders {
             case "schedule":
                 Schedule.change(Long.parseLong(argument));
                 break;
-            case "configured":
-                Journal.forgetSlotNumber();
-                break;
             case "changeLeader":
                 Journal.changeLeader(argument.equals("image"));
                 break;
@@ -69,7 +66,7 @@ final class Orders {
         }
     }
 
-    /** The steps by which a frontend with shared data starts again. */
+    /** The steps by which a frontend starts again. */
     private static void restart(String order, String argument) throws Exception {
         switch (order) {
             case "crash":
@@ -77,6 +74,9 @@ final class Orders {
                 break;
             case "recover":
                 SharedJournals.recover();
+                break;
+            case "configured":
+                Journal.forgetSlotNumber();
                 break;
             case "saveTimers":
                 Baseline.saveTimers();
