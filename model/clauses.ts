@@ -1,4 +1,4 @@
-/** A clause of the documents, such as R03; docs/properties.md#by-clause lists them all. */
+/** A clause of the documents, such as R03; docs/reference/properties.md#by-clause lists them all. */
 export type ClauseId = `R${number}` | `S${number}`;
 
 /** Rules of which each names the clauses that it carries out. */

@@ -30,11 +30,11 @@ export interface GeneratedPage {
 
 /** Every generated page. A new one is one more line here; `npm run docs` writes them and a test finds stale ones. */
 export const generatedPages: readonly GeneratedPage[] = [
-  { path: 'docs/habits.md', render: renderHabits },
-  { path: 'docs/internals/mutants.md', render: renderMutants },
-  { path: 'docs/internals/profiles.md', render: renderProfiles },
-  { path: 'docs/properties.md', render: renderProperties },
-  { path: 'docs/views.md', render: renderViews },
+  { path: 'docs/reference/knownDeviations.md', render: renderHabits },
+  { path: 'docs/reference/internals/mutants.md', render: renderMutants },
+  { path: 'docs/reference/internals/profiles.md', render: renderProfiles },
+  { path: 'docs/reference/properties.md', render: renderProperties },
+  { path: 'docs/reference/views.md', render: renderViews },
   {
     path: 'docs/examples/containers/starrocks.yaml',
     render: () => renderContainers('starrocks', starrocks),

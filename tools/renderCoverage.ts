@@ -9,7 +9,7 @@ tablets, S01 to S16 about cluster snapshots. The edition 4.0 adds R32 to R34 and
 A clause counts as covered when it has a rule in the reference, a property that checks it, a [mutant](internals/mutants.md) that this
 property catches, a recorded case, and a run over the MySQL protocol. \`npx tabletproof spec --coverage\` counts them.`;
 
-/** The section of `docs/properties.md` that says what the kit has for each clause. */
+/** The section of `docs/reference/properties.md` that says what the kit has for each clause. */
 export function coverageSection(): readonly string[] {
   const { clauses } = coverage();
   const gaps = clauses.filter((clause) => !isCovered(clause)).map(({ id }) => id);

@@ -18,7 +18,7 @@ The last column names the subject that [is not judged](deviations.md#a-cause-is-
 const head = ['deviation', 'releases', 'what happens', 'shows in', 'recognised by', 'leaves'];
 const releases = Object.values(profiles).filter(isRelease);
 
-/** `docs/habits.md`: every habit of a release, and the profiles. */
+/** `docs/reference/knownDeviations.md`: every habit of a release, and the profiles. */
 export function renderHabits(): string {
   const tableOf = (wanted: Habit['evidence']): string =>
     markdownTable(head, habits.filter(({ evidence }) => evidence === wanted).map(row));
@@ -48,7 +48,7 @@ function row(habit: Habit): readonly string[] {
   return [
     `[${name}](starrocks/${link})`,
     having.length === releases.length ? 'all' : having.map((each) => each.name.replace('starrocks-', '')).join(', '),
-    markdown(reason) + (counterexample ? ` ([counterexample](../examples/found/${counterexample}.json))` : ''),
+    markdown(reason) + (counterexample ? ` ([counterexample](../../examples/found/${counterexample}.json))` : ''),
     Object.keys(shows).join(', '),
     [...(by === 'facts' ? [] : [by]), ...Object.entries(facts).map(([fact, is]) => `\`${fact}: ${is}\``)].join(', '),
     [...(subject ? [`its ${subject} unjudged`] : []), ...(losesRows ? ['**rows lost**'] : [])].join(', '),

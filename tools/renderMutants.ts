@@ -20,7 +20,7 @@ No property may reject any of them, alone or together. \`npx tabletproof mutants
 With \`--list\` it says what each does. One that departs from a convention of StarRocks may get notes, but only from the properties that \`--format json\` names under \`differs\`.
 A variant may declare its numbers, [as a program can](../protocol.md#numbers-of-your-own). The properties know nothing else about it.`;
 
-/** `docs/internals/mutants.md`: what planted faults and sound variants are, and the faults that real systems had. */
+/** `docs/reference/internals/mutants.md`: what planted faults and sound variants are, and the faults that real systems had. */
 export function renderMutants(): string {
   return page(
     'Mutants',

@@ -13,12 +13,12 @@ documentation says.
 | \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](properties.md#by-clause) |
 | \`starrocks-3.4\`, \`starrocks-3.5\` | what these releases do, from the source of May 2025 that lies between them. 3.5 differs from 3.4 in the storage volumes that \`cluster_snapshot.yaml\` may list (it has \`GS\` as well) and in what it shows of moves |
 | \`starrocks-4.0\` | what this release does, going by the main branch of October 2025 |
-| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](frontend.md): the same as the main branch. Its snapshots were not checked |
-| \`starrocks-main\` | what the main branch does (commit \`70d1c246d805\`, January 2026). Its pure functions agree with the [recorded behaviour](../fixtures/vectors/README.md) |
+| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](../gate.md): the same as the main branch. Its snapshots were not checked |
+| \`starrocks-main\` | what the main branch does (commit \`70d1c246d805\`, January 2026). Its pure functions agree with the [recorded behaviour](../../fixtures/vectors/README.md) |
 
 [internals/profiles.md](internals/profiles.md) has every value of every profile.`;
 
-const introOfFields = `These are the values of each [profile](../habits.md#profiles). Those that differ from the first column are bold. Each field is explained
+const introOfFields = `These are the values of each [profile](../knownDeviations.md#profiles). Those that differ from the first column are bold. Each field is explained
 beside its declaration in \`model/profile.ts\` and \`model/snapshot/profile.ts\`. The unit stands at the end of its name.`;
 
 /** What releases do that no field says: what it is, where it is described, and why there is no field. */
@@ -55,10 +55,10 @@ const unexpressed: readonly (readonly [release: string, does: string, reason: st
   ],
 ];
 
-/** The section of `docs/habits.md` that says which profiles there are. */
+/** The section of `docs/reference/knownDeviations.md` that says which profiles there are. */
 export const profilesSection: readonly string[] = ['## Profiles', intro];
 
-/** `docs/internals/profiles.md`: every field of every profile. */
+/** `docs/reference/internals/profiles.md`: every field of every profile. */
 export function renderProfiles(): string {
   const profiles = profileNames.map(profileNamed).filter((profile) => profile !== undefined);
   const fields = [...new Set(profiles.flatMap(Object.keys))].filter((field) => field !== 'name');

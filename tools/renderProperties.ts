@@ -24,7 +24,7 @@ failure have that basis.
 
 \`npx tabletproof spec WQ-3\` prints all about a property: the reasons for each basis, what a target must be able to do for it, and its [clauses](#by-clause).`;
 
-/** `docs/properties.md`: the properties of each suite, then which of them speak for each clause. */
+/** `docs/reference/properties.md`: the properties of each suite, then which of them speak for each clause. */
 export function renderProperties(): string {
   const head = ['property', 'level', 'promise', 'basis'];
   return page(

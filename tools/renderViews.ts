@@ -21,7 +21,7 @@ anywhere. Columns that are marked "releases" are missing in \`documented-3.4\`.
 A moment that has not come yet is \`N/A\` with \`documented-3.4\`, and NULL with the profiles of releases. \`Timeout\`
 in the task lists is in seconds with the former and in milliseconds with the latter.`;
 
-/** `docs/views.md`: the columns of every view. */
+/** `docs/reference/views.md`: the columns of every view. */
 export function renderViews(): string {
   // By name: in which order a module lists its exports depends on who loads it.
   const views = [replication, catalog, snapshot]

@@ -34,7 +34,7 @@ function onRelease(use: Use, settings: ServeOptions['settings'] = []): Promise<v
 
 /** The arguments of the command for such a target in the manual's page for clusters, with other values for some options. */
 function documented(target: string, values: Readonly<Record<string, string>>): readonly string[] {
-  const page = readFileSync(join(root, 'docs/runningCluster.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/reference/runningCluster.md'), 'utf8');
   const commands = [...page.matchAll(/^npx tabletproof ([^`]*)\n```/gm)].map(([, command = '']) => command);
   const words = commands.find((each) => each.startsWith(`certify --target ${target}`))?.split(/[\s\\]+/) ?? [];
   expect(words).toEqual(expect.arrayContaining(Object.keys(values)));

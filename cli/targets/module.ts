@@ -40,7 +40,7 @@ async function adapterIn(path: string, exported: string, profile: Profile): Prom
   const adapter: unknown = typeof found === 'function' ? await made(found, path, profile) : found;
   if (isAdapter(adapter)) return adapter;
   throw new UsageError(
-    `the export ${exported} of ${path} is not an adapter: ${flawOfAdapter(adapter)}. docs/typescript.md describes adapters`,
+    `the export ${exported} of ${path} is not an adapter: ${flawOfAdapter(adapter)}. docs/reference/typescript.md describes adapters`,
   );
 }
 

@@ -135,7 +135,7 @@ function changed(before: Observation, after: Observation): readonly number[] {
   return indices.filter((index) => at(before.tablets, index) !== at(after.tablets, index)).sort();
 }
 
-/** As docs/protocol.md tells it: what a program does, the exit code, and what is said. */
+/** As docs/reference/protocol.md tells it: what a program does, the exit code, and what is said. */
 const broken: readonly (readonly [does: string, target: string, code: number, says: RegExp])[] = [
   ['is not there', 'stdio:/no/such/program', exits.unavailable, /cannot be started .*ENOENT/],
   [

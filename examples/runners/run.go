@@ -1,4 +1,4 @@
-// Runs test vectors on a program that answers lines of JSON: go run run.go FOLDER PROGRAM [ARGUMENT...]. See docs/fixtures.md.
+// Runs test vectors on a program that answers lines of JSON: go run run.go FOLDER PROGRAM [ARGUMENT...]. See docs/reference/fixtures.md.
 package main
 
 import (

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs test vectors on a program that answers lines of JSON: run.py FOLDER PROGRAM [ARGUMENT...]. See docs/fixtures.md."""
+"""Runs test vectors on a program that answers lines of JSON: run.py FOLDER PROGRAM [ARGUMENT...]. See docs/reference/fixtures.md."""
 
 import json
 import operator

@@ -62,7 +62,7 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
 /**
  * The names that are allowed, for a message: where there are many, only some of them.
  *
- * @param where tells the reader where all of them are listed, for example "in docs/sqlTargets.md".
+ * @param where tells the reader where all of them are listed, for example "in docs/reference/sqlTargets.md".
  */
 export function someOf(names: readonly string[], where: string): string {
   if (names.length <= MOST_LISTED) return names.join(', ');

@@ -36,7 +36,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
   readonly backends: readonly number[];
 }
 
-/** What `explain --format json` prints (docs/explain.md). */
+/** What `explain --format json` prints (docs/reference/explain.md). */
 export interface ExplanationDocument extends Pick<Explanation, 'verdict' | 'profile' | 'seen' | 'notes'> {
   readonly kind: 'tabletproof-explanation';
   readonly problems: readonly ShownProblem[];

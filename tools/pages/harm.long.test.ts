@@ -35,7 +35,7 @@ function isOfDecember(name: string): boolean {
   return build === undefined || build.includes('de0fe4a');
 }
 
-const claims = claimsIn('docs/found.md');
+const claims = claimsIn('docs/reference/found.md');
 
 test('every bug of the manual has a harm, and the README gives the same', () => {
   expect(claims.filter(([name, harm]) => harm === undefined && isMeasurable(name))).toEqual([]);

@@ -24,22 +24,22 @@ test('the README can be read in one go and begins with how to start', () => {
   expect(readme.slice(0, 1_500)).toContain('npm ci && npm run certify\nnpm test\n');
 });
 
-test('docs/commands.md lists every command, exit code, verdict and suite, and no others', () => {
-  const page = fileText('docs/commands.md');
+test('docs/reference/commands.md lists every command, exit code, verdict and suite, and no others', () => {
+  const page = fileText('docs/reference/commands.md');
   const [commandTable = ''] = /^## Commands\n.*?^## /ms.exec(page) ?? [];
   expect(found(commandTable, /^\| `([a-z-]+)/gm)).toEqual(commands.map(({ name }) => name).sort());
   expect(found(page, /^\| (\d+) \|/gm).map(Number)).toEqual(expect.arrayContaining(Object.values(exits)));
   expect([...verdicts, ...suites].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 
-test('every law is in the table of docs/protocol.md, and in the schema of laws', () => {
-  const [table = ''] = /^## Laws\n.*?^#/ms.exec(fileText('docs/protocol.md')) ?? [];
+test('every law is in the table of docs/reference/protocol.md, and in the schema of laws', () => {
+  const [table = ''] = /^## Laws\n.*?^#/ms.exec(fileText('docs/reference/protocol.md')) ?? [];
   const schema = JSON.parse(fileText('fixtures/schemas/law-types.schema.json'));
   expect(found(table, /^\| `(\w+)`/gm)).toEqual(lawNames.toSorted());
   expect(Object.keys(schema.properties).sort()).toEqual(lawNames.toSorted());
 });
 
-test('docs/commands.md explains every variable of the environment that the program reads', () => {
+test('docs/reference/commands.md explains every variable of the environment that the program reads', () => {
   const sources = ['cli', 'adapters'].flatMap((room) =>
     readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|testing/.test(name))
@@ -47,12 +47,12 @@ test('docs/commands.md explains every variable of the environment that the progr
   );
   const read = found(sources.join('\n'), /\b((?:TABLETPROOF|XDG)_[A-Z0-9_]*[A-Z0-9])\b/g);
   expect(read.length).toBeGreaterThan(5);
-  const page = fileText('docs/commands.md');
+  const page = fileText('docs/reference/commands.md');
   expect(read.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 
-test('docs/sqlTargets.md names every command of a scenario', () => {
-  const page = fileText('docs/sqlTargets.md');
+test('docs/reference/sqlTargets.md names every command of a scenario', () => {
+  const page = fileText('docs/reference/sqlTargets.md');
   expect(commandKinds.filter((kind) => !page.includes(`\`${kind}\``) && !page.includes(`\`${kind}(`))).toEqual([]);
 });
 

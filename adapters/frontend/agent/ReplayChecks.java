@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Compares the leader with what its journal, an image and a restore make of it. See docs/replayChecks.md. */
+/** Compares the leader with what its journal, an image and a restore make of it. See docs/reference/replayChecks.md. */
 final class ReplayChecks {
     /** What a field holds that nothing has set. */
     private static final Set<String> UNSET = Set.of("null", "0", "-1", "0.0", "false");
