@@ -1,8 +1,7 @@
-import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { CampaignResult } from '../../engine/index.ts';
-import { messageOf, OutputError } from '../../fixtures/errors.ts';
+import { OutputError } from '../../fixtures/errors.ts';
 import type { FolderContent } from '../../fixtures/files.ts';
 import type { Recording } from '../../fixtures/runs/read.ts';
 import type { Profile } from '../../model/profile.ts';
@@ -19,6 +18,7 @@ import { version } from '../../reports/version.ts';
 import { type Context, type Io, print } from '../context.ts';
 import type { Custom } from '../customProperties.ts';
 import { exitOf } from '../exits.ts';
+import { isOnGitHub, tellGitHub } from '../github.ts';
 import { unknownName } from '../names.ts';
 import { defaultReportFolder, type OutputOptions, withFormat } from '../options.ts';
 import { colorsOf } from '../terminal.ts';
@@ -72,7 +72,8 @@ export async function publish(run: Finished, options: ReportingOptions, context:
   const root = context.env.GITHUB_WORKSPACE ?? '.';
   const files = new Map([...(await reporterFiles(reporter, findings, { root, version })), ...bugReports(findings)]);
   const report = written(findings, files, run, options, context);
-  if (reporter.includes('github')) tellGitHub(findings, root, context);
+  if (reporter.includes('github'))
+    tellGitHub({ annotations: annotations(findings, root), summary: jobSummary(findings) }, context);
   const counterexamples = report.counterexamples.map((each) => ({ ...each, path: join(out, each.path) }));
   const page = files.has('report.html') ? 'report.html' : 'report.md';
   print(context, format, { ...report, counterexamples }, () =>
@@ -109,8 +110,8 @@ function printFindings(findings: Findings, isSaved: boolean, options: ReportingO
   );
 }
 
-function usualReporters({ env }: Io): readonly ReporterName[] {
-  return env.GITHUB_ACTIONS === 'true' ? ['html', 'junit', 'sarif', 'github'] : ['html'];
+function usualReporters(io: Io): readonly ReporterName[] {
+  return isOnGitHub(io) ? ['html', 'junit', 'sarif', 'github'] : ['html'];
 }
 
 async function findingsIn({ result, named, evidence, inForce, custom }: Finished, out: string): Promise<Findings> {
@@ -119,14 +120,4 @@ async function findingsIn({ result, named, evidence, inForce, custom }: Finished
   const { withRecordedEvidence } = await import('../../reports/recorded/evidence.ts');
   const recorded = await withRecordedEvidence(result, evidence, inForce ?? evidence.profile, custom);
   return findingsOf(recorded.result, { ...setting, sessions: recorded.sessions });
-}
-
-/** The runner reads commands from standard error too, which leaves standard output to `--format json`. */
-function tellGitHub(findings: Findings, root: string, { stderr, env }: Io): void {
-  for (const line of annotations(findings, root)) stderr.write(`${line}\n`);
-  try {
-    if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, jobSummary(findings));
-  } catch (error) {
-    stderr.write(`the job summary was not written: ${messageOf(error)}\n`);
-  }
 }

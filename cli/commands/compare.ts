@@ -15,6 +15,7 @@ import {
   expectComparisonFolder,
   writeComparison,
 } from '../../reports/comparison/folder.ts';
+import { comparisonJobReport } from '../../reports/comparison/github.ts';
 import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { Builds, deterministicTarget, recordedFileOf } from '../comparing/builds.ts';
@@ -22,6 +23,7 @@ import { comparisonText } from '../comparing/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
+import { isOnGitHub, tellGitHub } from '../github.ts';
 import {
   type DrawOptions,
   type OutputOptions,
@@ -132,6 +134,7 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
   const result = { ...found, remarks: [...found.remarks, ...(await builds.remarks())] };
   writeComparison(out, result);
   print(context, options.format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
+  if (isOnGitHub(context)) tellGitHub(comparisonJobReport(result, out), context);
   context.exitWith(exitCodes[result.verdict]);
 }
 

@@ -11,13 +11,20 @@ import { locationOf } from './location.ts';
 const MOST_CAUSES = 10;
 const BLOCK_LENGTH = 10_000;
 
+/** What a job shows: workflow commands, and Markdown. */
+export interface JobReport {
+  readonly annotations: readonly string[];
+  readonly summary: string;
+}
+
 /** Workflow commands that make an annotation of each cause, or of a run that fails without a finding. */
 export function annotations(findings: Findings, root: string): readonly string[] {
   const { result } = findings;
   const causes = newCauses(findings).slice(0, MOST_CAUSES);
   if (causes.length === 0 && result.verdict !== 'conforms') {
     return [
-      error(
+      annotation(
+        'error',
         { title: 'tabletproof' },
         [verdictLine(result), ...warningsOf(result)].map((line) => plain(line)).join('\n'),
       ),
@@ -25,18 +32,24 @@ export function annotations(findings: Findings, root: string): readonly string[]
   }
   return causes.map((cause) => {
     const [story] = cause;
-    return error(
+    return annotation(
+      'error',
       { file: locationOf(story, findings, root), title: plain(headingOf(story)) },
       cause.length === 1 ? storyText(story) : `${causeHeading(cause)}\n${storyText(story)}`,
     );
   });
 }
 
-function error(properties: Readonly<Record<string, string>>, message: string): string {
+/** A workflow command that shows a message in the checks of a commit. */
+export function annotation(
+  level: 'error' | 'warning' | 'notice',
+  properties: Readonly<Record<string, string>>,
+  message: string,
+): string {
   const pairs = Object.entries(properties).map(
     ([name, value]) => `${name}=${value.replace(/[%\r\n:,]/g, encodeURIComponent)}`,
   );
-  return `::error ${pairs.join(',')}::${message.replace(/[%\r\n]/g, encodeURIComponent)}`;
+  return `::${level} ${pairs.join(',')}::${message.replace(/[%\r\n]/g, encodeURIComponent)}`;
 }
 
 /** `summary.md`: the summary of a job. */

@@ -1,0 +1,21 @@
+import type { ComparisonResult } from '../../engine/comparing/index.ts';
+import { annotation, type JobReport } from '../formats/github.ts';
+import { plain } from '../text.ts';
+import { entriesOf } from './entries.ts';
+import { comparisonMarkdown } from './markdown.ts';
+import { entryText } from './plainText.ts';
+import { verdictLine } from './words.ts';
+
+const levels = { violation: 'error', change: 'warning', fix: 'notice' } as const;
+
+/** A comparison for GitHub Actions: an annotation for each entry, and one if there is no verdict. */
+export function comparisonJobReport(result: ComparisonResult, out: string): JobReport {
+  const entries = entriesOf(result, out);
+  const annotations = [
+    ...(result.verdict === 'unknown'
+      ? [annotation('error', { title: 'tabletproof' }, plain(verdictLine(result)))]
+      : []),
+    ...entries.map((entry) => annotation(levels[entry.severity], { title: plain(entry.heading) }, entryText(entry))),
+  ];
+  return { annotations, summary: comparisonMarkdown(result, entries) };
+}
