@@ -1,0 +1,68 @@
+name: tabletproof
+description: Compares two built StarRocks frontends, or certifies one, in a deterministic simulation.
+branding: { icon: check-circle, color: blue }
+
+inputs:
+  target:
+    description: The folder of the frontend under test, such as `output/fe`. A `stdio:`, `module:` or `memory` target works too.
+    required: true
+  base:
+    description: The folder of the frontend before the change, or a file of `compare --record`. Required for `compare`.
+  command:
+    description: Either `compare`, for a pull request, or `certify`, for a release or a night.
+    default: compare
+  accept:
+    description: For `compare`, a file of accepted changes, copied from the `accept.yaml` of a report.
+  fail-on-change:
+    description: Whether a change that breaks no promise (exit code 3) fails the step, `true` or `false`.
+    default: 'true'
+  deviations:
+    description: For `certify`, a file of known deviations, or the name of a shipped list.
+  time:
+    description: The time limit, such as `90s` or `2h`. It is `5m` unless `runs` is given.
+  runs:
+    description: The number of scenarios, or `unlimited` together with `time`.
+  seed:
+    description: The seed of the scenarios.
+  suite:
+    description: The suites, separated by commas, such as `snapshot,restore`.
+  parameters:
+    description: Parameters for each frontend, such as `release=3.5&confined`. The clock is virtual unless you add `clock=real`.
+  report:
+    description: The name of the report's folder and artifact. By default `tabletproof-comparison`, or `tabletproof-report` for `certify`.
+
+outputs:
+  exit-code:
+    description: The exit code of the kit, whatever `fail-on-change` says.
+    value: ${{ steps.run.outputs.exit-code }}
+  report:
+    description: The folder of the report.
+    value: ${{ steps.run.outputs.report }}
+
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-node@v6
+      with: { node-version: 22, package-manager-cache: false }
+    # Inputs go through the environment, so that no shell reads them.
+    - name: Check the inputs
+      shell: bash
+      env:
+        INPUTS: ${{ toJSON(inputs) }}
+      run: node "$GITHUB_ACTION_PATH/tools/action/main.js" check
+    - name: Install the kit
+      shell: bash
+      run: cd "$GITHUB_ACTION_PATH" && npm ci --include=dev && npm run build
+    - name: Run the kit
+      id: run
+      shell: bash
+      env:
+        INPUTS: ${{ toJSON(inputs) }}
+      run: node "$GITHUB_ACTION_PATH/tools/action/main.js" run
+    - name: Keep the report
+      if: always() && steps.run.outputs.report != ''
+      uses: actions/upload-artifact@v7
+      with:
+        name: ${{ steps.run.outputs.report }}
+        path: ${{ steps.run.outputs.report }}
+        if-no-files-found: ignore
