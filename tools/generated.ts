@@ -1,4 +1,5 @@
 import { starrocks, starrocksSharedData } from '../adapters/containers/starrocks.ts';
+import { renderAction } from './renderAction.ts';
 import { renderContainers } from './renderContainers.ts';
 import { renderHabits } from './renderHabits.ts';
 import { renderMutants } from './renderMutants.ts';
@@ -30,6 +31,7 @@ export interface GeneratedPage {
 
 /** Every generated page. A new one is one more line here; `npm run docs` writes them and a test finds stale ones. */
 export const generatedPages: readonly GeneratedPage[] = [
+  { path: 'docs/reference/action.md', render: renderAction },
   { path: 'docs/reference/knownDeviations.md', render: renderHabits },
   { path: 'docs/reference/internals/mutants.md', render: renderMutants },
   { path: 'docs/reference/internals/profiles.md', render: renderProfiles },

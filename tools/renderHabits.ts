@@ -13,7 +13,7 @@ and tolerate a failure only if the run shows its cause. The column "recognised b
 - **kind**: the property has a kind of failure for this cause alone.
 - Anything else is a fact that must hold of the failure, or of its subject.
 
-The last column names the subject that [is not judged](deviations.md#a-cause-is-tolerated-not-a-name) once the deviation is recognised, and says whether it is excused for lost rows.`;
+The last column names the subject that [is not judged](deviations.md#a-cause-is-tolerated-not-a-name) once the deviation is recognised, and says whether lost rows are tolerated.`;
 
 const head = ['deviation', 'releases', 'what happens', 'shows in', 'recognised by', 'leaves'];
 const releases = Object.values(profiles).filter(isRelease);
@@ -29,9 +29,9 @@ export function renderHabits(): string {
     'Each counterexample is shrunk, and can be [replayed on your frontend](found.md#trying-one-on-your-frontend).',
     tableOf('seen'),
     '## Not tolerated on the virtual clock',
-    'On a [stepped frontend](simulation.md), a deviation about replicas is recognised only by failures that were reproduced there. These were not:',
+    'With replicas, the [simulation](simulation.md) tolerates only symptoms that were reproduced there. So these fail a run:',
     markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
-    'Of the releases 3.4 and 3.5 only 3.5.15 was stepped, which has lost the deviations of its own. Check an older build with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
+    'If your release shows one of them, check it with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
     '## Suspected from the source',
     'No run against a real frontend has shown these, but snapshots have had little search. They are tolerated.',
     tableOf('suspected'),

@@ -32,9 +32,11 @@ function onRelease(use: Use, settings: ServeOptions['settings'] = []): Promise<v
   });
 }
 
-/** The arguments of the command for such a target in the manual's page for clusters, with other values for some options. */
+/** The arguments of the command for such a target in the manual's pages for clusters, with other values for some options. */
 function documented(target: string, values: Readonly<Record<string, string>>): readonly string[] {
-  const page = readFileSync(join(root, 'docs/reference/runningCluster.md'), 'utf8');
+  const page = ['docs/liveCluster.md', 'docs/reference/runningCluster.md']
+    .map((path) => readFileSync(join(root, path), 'utf8'))
+    .join('\n');
   const commands = [...page.matchAll(/^npx tabletproof ([^`]*)\n```/gm)].map(([, command = '']) => command);
   const words = commands.find((each) => each.startsWith(`certify --target ${target}`))?.split(/[\s\\]+/) ?? [];
   expect(words).toEqual(expect.arrayContaining(Object.keys(values)));

@@ -71,7 +71,7 @@ export interface Subject {
 export type Facts = Readonly<Record<string, string | boolean>>;
 
 interface Described extends Based {
-  /** As in the candidate properties of the notes, for example `WQ-3` or `SN-2`. */
+  /** The prefix of its group and a number, for example `WQ-3` or `SN-2`. */
   readonly id: string;
   readonly title: string;
   readonly clauses: readonly string[];

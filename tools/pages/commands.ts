@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isWhole, sampled } from '../../adapters/testing/effort.ts';
+import { isWhole } from '../../adapters/testing/effort.ts';
 import type { Fence } from './markdown.ts';
 import { firstDifference } from './output.ts';
 import { type Page, pages } from './pages.ts';
@@ -23,13 +23,14 @@ function isSlow({ remark }: Fence): boolean {
   return remark === 'slow';
 }
 
-/** The slow blocks of only the README and a sample of pages are run. The other pages end before their first, as later blocks may need its files. */
+/** Named and not sampled, since pages differ much in cost, and a page that moves would change the sample. */
+const ALWAYS_WHOLE = 'docs/triage.md';
+
+/** Unless sweeps run whole, the other pages end before their first slow block, as later blocks may need its files. */
 function sampleOfCommands(wanted: readonly Page[]): readonly { path: string; commands: readonly Shown[] }[] {
-  const slow = wanted.filter((page) => commandsOf(page).some(isSlow)).map(({ path }) => path);
-  const chosen = slow.includes('README.md') && !isWhole ? ['README.md'] : sampled(slow, 1);
   return wanted.map((page) => {
     const commands = commandsOf(page);
-    const isCut = slow.includes(page.path) && !chosen.includes(page.path);
+    const isCut = !isWhole && page.path !== ALWAYS_WHOLE && commands.some(isSlow);
     return { path: page.path, commands: isCut ? commands.slice(0, commands.findIndex(isSlow)) : commands };
   });
 }
