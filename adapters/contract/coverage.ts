@@ -6,6 +6,8 @@ export interface Code {
   readonly methods: readonly Method[];
   /** For each other source file, a checksum of its class files. */
   readonly others: Readonly<Record<string, number>>;
+  /** The probes that were hit while it started. Known only if the code is listed before the first scenario. */
+  readonly atStart?: readonly number[];
 }
 
 /** A method with probes. The supertypes, fields and annotations of a class count as one without lines, named `<declaration>`. */

@@ -25,6 +25,7 @@ describe('a change', () => {
 
   test('ends with 3, and is told in every format', async () => {
     expect(said.code).toBe(3);
+    expect(said.err).toMatch(/found after \d+ s, in scenario \d: Change: the base has task/);
     for (const text of [
       said.out,
       ...['comparison.md', 'comparison.html', 'junit.xml'].map((name) => read('report', name)),
@@ -44,6 +45,16 @@ describe('a change', () => {
   test('is accepted by a file, also as Windows saves it', async () => {
     writeFileSync(at('accepted.yaml'), `\ufeff${read('report/accept.yaml').replaceAll('\n', '\r\n')}`, 'utf16le');
     expect(await compare('memory', FASTER, ...search, '--accept', at('accepted.yaml'))).toMatchObject({ code: 0 });
+  });
+
+  test('is still read and told without the members that earlier releases lack', async () => {
+    const later = ['aliases', 'recoverySeconds', 'consequences', 'methods', 'exceptions'];
+    writeComparison(
+      at('earlier'),
+      JSON.parse(read('report/comparison.json'), (key, value) => (later.includes(key) ? undefined : value)),
+    );
+    expect(read('earlier/comparison.md').split('\n')[2]).toContain('Change 1: the base has task');
+    expect(await tabletproof(['validate', at('earlier/comparison.json')])).toMatchObject({ code: 0 });
   });
 
   test('shows what a target says as text', () => {

@@ -1,14 +1,10 @@
+import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import {
-  type ComparisonResult,
-  compareBuilds,
-  type RecordedBase,
-  recordBase,
-  type SearchOptions,
-} from '../../engine/comparing/index.ts';
+import { type ComparisonResult, type RecordedBase, recordBase } from '../../engine/comparing/index.ts';
 import { isSharedDataSuite } from '../../engine/index.ts';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
 import type { CommandKind } from '../../model/scenario.ts';
+import { suites } from '../../properties/questions/index.ts';
 import {
   comparisonDocument,
   defaultComparisonFolder,
@@ -19,6 +15,8 @@ import { comparisonJobReport } from '../../reports/comparison/github.ts';
 import { readRecordedBase, writeRecordedBase } from '../../reports/comparison/recordedBase.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { Builds, deterministicTarget, recordedFileOf } from '../comparing/builds.ts';
+import { Progress } from '../comparing/progress.ts';
+import { Session, timeLeft } from '../comparing/session.ts';
 import { comparisonText } from '../comparing/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -33,7 +31,6 @@ import {
   withProfile,
   withTime,
 } from '../options.ts';
-import { type ProgressLine, progressLine } from '../progress.ts';
 import type { TargetSpec } from '../targets/target.ts';
 import { colorsOf } from '../terminal.ts';
 import { commandsValue, profileValue } from '../values.ts';
@@ -46,18 +43,20 @@ interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOpti
   readonly out: string;
   readonly time?: number;
   readonly bail?: true;
+  readonly confirm: boolean;
   readonly without?: readonly CommandKind[];
 }
 
 /** The options of scenarios whose defaults depend on the builds and on `--time`. */
 const ownHelp = new Map([
+  [
+    'suite',
+    `what to test, separated by commas: ${suites.join(', ')} (default: all; for frontends, those that the changed code concerns)`,
+  ],
   ['runs', 'number of scenarios (default: as many as fit into --time, or else 300)'],
-  ['length', 'maximum number of commands in a scenario (default: 150; 60 for frontends)'],
+  ['length', 'maximum number of commands in a scenario (default: 150; mostly 60 for frontends)'],
   ['shrink', 'how many shorter scenarios may be tried for each change (default: 250; 70 for frontends)'],
 ]);
-
-/** Of `--time`, so much is for starting this program, ending the builds and writing the report. However long they take to start, the search gets its least. */
-const shares = { ending: 0.04, least: 0.3 };
 
 const exitCodes: Record<ComparisonResult['verdict'], number> = {
   unchanged: exits.conforms,
@@ -79,6 +78,7 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
+    .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
@@ -115,24 +115,21 @@ function baseOf(command: Command, options: CompareOptions, { env }: Context): Ta
 async function compare(given: TargetSpec | RecordedBase, options: CompareOptions, context: Context): Promise<void> {
   if (options.target === undefined)
     throw new UsageError('name the changed build with --target, or a file for the base with --record');
-  const { out, bail, without = [], shrink: shrinkExecutions } = options;
-  const spec = deterministicTarget(options.target, context.env);
+  const { out, without = [], shrink: shrinkExecutions, time: timeMs } = options;
+  const target = deterministicTarget(options.target, context.env);
   const accepted = options.accept === undefined ? [] : readAcceptedChanges(options.accept);
   expectComparisonFolder(out);
-  const [progress, startMs] = [progressLine(context.stderr), performance.now()];
-  const builds = new Builds('open' in given ? options.profile : profileValue(given.profile), {
-    without,
-    hasSharedData: ('open' in given ? options.suite : given.suites)?.every(isSharedDataSuite) === true,
-    terminal: context.stderr,
-  });
-  const found = await builds.during(async () => {
-    const [base, target] =
-      'open' in given ? await builds.openBoth(given, spec, context.env) : [given, await builds.open(spec)];
-    const search = searchOf(options, startMs, progress);
-    return compareBuilds({ ...search, base, target, accepted, bail, shrinkExecutions }).finally(progress.clear);
-  });
-  const result = { ...found, remarks: [...found.remarks, ...(await builds.remarks())] };
-  writeComparison(out, result);
+  const progress = new Progress(context.stderr);
+  const chosen =
+    'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
+  const request = { ...options, ...chosen, base: given, target, accepted, without, shrinkExecutions, timeMs };
+  const session = new Session({ ...request, env: context.env }, progress);
+  const found = await progress.during(() => session.run());
+  const result = {
+    ...found,
+    remarks: [...found.remarks, ...(session.logs.length > 0 ? [`logs: ${join(out, 'logs')}`] : [])],
+  };
+  writeComparison(out, result, session.logs);
   print(context, options.format, comparisonDocument(result), () => comparisonText(result, out, colorsOf(context)));
   if (isOnGitHub(context)) tellGitHub(comparisonJobReport(result, out), context);
   context.exitWith(exitCodes[result.verdict]);
@@ -140,26 +137,22 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
 
 async function record(file: string, options: CompareOptions, context: Context): Promise<void> {
   const spec = deterministicTarget(options.base, context.env);
-  const [progress, startMs] = [progressLine(context.stderr), performance.now()];
+  const progress = new Progress(context.stderr);
   const builds = new Builds(options.profile, {
     without: options.without ?? [],
     hasSharedData: options.suite?.every(isSharedDataSuite) === true,
-    terminal: context.stderr,
+    terminal: progress.ofBuilds,
   });
-  const base = await builds.during(async () =>
-    recordBase(await builds.open(spec), searchOf(options, startMs, progress)).finally(progress.clear),
-  );
+  const onProgress = (done: number): void => progress.show(`${counted(done, 'scenario')} run`);
+  const recorded = async (): Promise<RecordedBase> =>
+    recordBase(await builds.open(spec, 'base'), {
+      ...options,
+      suites: options.suite,
+      timeLimitMs: timeLeft(options.time, progress),
+      onProgress,
+    });
+  const base = await progress.during(() => builds.during(recorded));
   writeRecordedBase(file, base);
   const runs = base.runs.length;
   print(context, options.format, { file, runs }, () => plain(`recorded ${counted(runs, 'scenario')} in ${file}`));
-}
-
-function searchOf(
-  { profile, suite, seed, runs, length, time }: CompareOptions,
-  startMs: number,
-  progress: ProgressLine,
-): SearchOptions {
-  const timeLimitMs = time && Math.max(shares.least * time, (1 - shares.ending) * time - (performance.now() - startMs));
-  const onProgress = (done: number): void => progress.show(`${counted(done, 'scenario')} run`);
-  return { profile, suites: suite, seed, runs, length, timeLimitMs, onProgress };
 }

@@ -1,6 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
-import type { Adapter } from '../../adapters/adapter.ts';
+import { join } from 'node:path';
+import { type Adapter, TargetError } from '../../adapters/adapter.ts';
 import { usableCores } from '../../adapters/cores.ts';
+import { logsOf } from '../../adapters/frontend/logs.ts';
+import { type Side, withoutRealTime } from '../../engine/comparing/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -26,6 +29,11 @@ export function deterministicTarget(text: string, env: Io['env']): TargetSpec {
   );
 }
 
+/** Whether it has logs, and one kind of cluster at a time. */
+export function isFrontend({ name }: TargetSpec): boolean {
+  return name.startsWith('frontend:');
+}
+
 /** The builds that a command has started. */
 export class Builds {
   readonly #profile: Profile;
@@ -34,25 +42,42 @@ export class Builds {
   /** Those that the builds have divided among themselves. */
   #cores: readonly number[] = [];
 
-  constructor(profile: Profile, wishes: TargetWishes) {
+  readonly #out: string | undefined;
+  readonly #logs: string[] = [];
+
+  /** @param out the folder of the report, in which frontends keep their logs */
+  constructor(profile: Profile, wishes: TargetWishes, out?: string) {
+    this.#out = out;
     this.#profile = profile;
     this.#wishes = { ...wishes, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } };
   }
 
   /** Starts one. Reports name it as the command line does. */
-  open(spec: TargetSpec): Promise<Adapter> {
-    return this.#named(spec, openTarget(spec, this.#profile, false, this.#wishes));
+  open(spec: TargetSpec, side: Side): Promise<Adapter> {
+    return this.#named(spec, openTarget(spec, this.#profile, false, this.#wishesFor(spec, side)));
   }
 
   /** Starts two. Of two frontends, the base gets another thread if there is a core for it. */
   openBoth(base: TargetSpec, target: TargetSpec, env: Io['env']): Promise<[Adapter, Adapter]> {
     if (usableCores() < 2 || ![base, target].every(({ name }) => /^frontend:(?!.*[?&](debug|keep)\b)/.test(name)))
-      return Promise.all([this.open(base), this.open(target)]);
-    const { terminal: _, ...wishes } = this.#wishes;
+      return Promise.all([this.open(base, 'base'), this.open(target, 'target')]);
+    const { terminal: _, ...wishes } = this.#wishesFor(base, 'base');
     this.#cores = coresForTwo();
     const order = { target: base.name, env: { ...env }, profile: this.#profile, wishes, cores: this.#cores.slice(1) };
-    const own = this.open(target).finally(() => pinTo(this.#cores.slice(0, 1)));
+    const own = this.open(target, 'target').finally(() => pinTo(this.#cores.slice(0, 1)));
     return Promise.all([this.#named(base, openInThread(order)), own]);
+  }
+
+  /** The logs that the builds have written, within the folder of the report. */
+  get logs(): string[] {
+    return this.#logs.filter((log) => existsSync(join(this.#out ?? '', log)));
+  }
+
+  #wishesFor(spec: TargetSpec, side: Side): TargetWishes {
+    if (this.#out === undefined || !isFrontend(spec)) return this.#wishes;
+    const folder = `logs/${side}${this.#wishes.hasSharedData === true ? '-snapshots' : ''}`;
+    this.#logs.push(...logsOf(1).map((name) => `${folder}/${name}`));
+    return { ...this.#wishes, logFolder: join(this.#out, folder) };
   }
 
   async #named(spec: TargetSpec, opening: Promise<OpenBuild>): Promise<Adapter> {
@@ -74,6 +99,9 @@ export class Builds {
     const release = onInterrupt(close);
     try {
       return withoutSecrets(await work(), await this.#opened());
+    } catch (error) {
+      if (error instanceof TargetError) error.message = withoutRealTime(error.message);
+      throw error;
     } finally {
       await close().finally(release);
       pinTo(this.#cores);
@@ -90,7 +118,7 @@ export class Builds {
 /** Only prose can quote a secret. Other texts must stay as they are, or they would no longer replay. */
 function withoutSecrets<T>(result: T, targets: readonly OpenBuild[]): T {
   const redacted = (key: string, value: unknown): unknown =>
-    typeof value === 'string' && ['Error', 'message', 'reason'].includes(key)
+    typeof value === 'string' && ['Error', 'message', 'reason', 'title'].includes(key)
       ? targets.reduce((text, { redact }) => redact(text), value)
       : value;
   return JSON.parse(JSON.stringify(result, redacted));

@@ -81,7 +81,9 @@ function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBas
   const target = buildOf(adapter, { profile: profileNamed(profile), suites });
   return {
     ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target) },
-    remarks: ['the base is a recording: steps are not shrunk, and a free choice can pass for a change'],
+    remarks: [
+      'the base is a recording: steps are not shrunk, deleted code is not measured, and a free choice can pass for a change',
+    ],
     lawsOfBase: async () => laws,
     run: async (number, coverage) => {
       const run = runs[number - 1];

@@ -1,15 +1,8 @@
-import {
-  type ChangedMethod,
-  type Code,
-  type Hits,
-  otherChangedFiles,
-  type SourceLine,
-} from '../../adapters/adapter.ts';
+import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../adapters/adapter.ts';
 import type { Prefix } from '../scenarios/edits.ts';
-import type { Side } from './examining/promises.ts';
 import type { Drawn, Guide } from './scenarios/draw.ts';
 import { Edits } from './scenarios/edits.ts';
-import type { Both, CodeChange, ComparisonOptions } from './types.ts';
+import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from './types.ts';
 
 /** Follows how much of the code in which the builds differ has run, and knows the ways to it. Only the base can show the way to a deleted line. */
 export class ChangeCoverage implements Guide {
@@ -38,25 +31,46 @@ export class ChangeCoverage implements Guide {
     return [...this.#edits.base.prefixes(), ...this.#edits.target.prefixes()];
   }
 
-  /** What differs, and what of it has not run so far. */
-  summary(): CodeChange {
-    const isHit = (probe: number): boolean => this.#edits.target.isHit(probe);
-    const [all, ran] = [this.#placesOf(() => true), new Set(this.#placesOf(({ probe }) => isHit(probe)))];
-    return {
-      methods: [...new Set(this.changed.map(({ method }) => method.name))],
-      otherFiles: this.otherFiles,
-      lines: all.length,
-      neverRan: all.filter((place) => !ran.has(place)),
-      partlyRan: this.#placesOf(({ branches }) => !branches.every(isHit)).filter((place) => ran.has(place)),
-    };
+  /** Whether a source keeps missing the changed methods, which others reach. Of code without probes nobody knows that. */
+  isAstray(source: string): boolean {
+    return this.otherFiles.length === 0 && this.#edits.target.isAstray(source);
   }
 
-  #placesOf(isMeant: (line: SourceLine) => boolean): readonly string[] {
-    const places = this.#edits.target.changed.flatMap(({ method, lines }) =>
-      lines.filter(isMeant).map(({ number }) => `${method.file}:${number}`),
-    );
-    return [...new Set(places)].sort(new Intl.Collator('en', { numeric: true }).compare);
+  /** The source files that differ. */
+  get files(): readonly string[] {
+    return [...new Set([...this.changed.map(({ method }) => method.file), ...this.otherFiles])];
   }
+
+  /** What differs, and what of it has not run so far on the builds that run. */
+  summary(sides: readonly Side[]): CodeChange {
+    const byMethod = sides.flatMap((side) => this.#edits[side].coverage().map((each) => ({ side, ...each })));
+    return codeChangeOf([...new Set(this.changed.map(({ method }) => method.name))], this.otherFiles, byMethod);
+  }
+}
+
+/** Adds up the lines of the target. */
+export function codeChangeOf(
+  methods: readonly string[],
+  otherFiles: readonly string[],
+  byMethod: readonly MethodCoverage[],
+): CodeChange {
+  const places = (linesOf: (method: MethodCoverage) => readonly number[]): string[] => {
+    const own = byMethod.flatMap((each) =>
+      each.side === 'target' ? linesOf(each).map((line) => `${each.file}:${line}`) : [],
+    );
+    return [...new Set(own)].sort(new Intl.Collator('en', { numeric: true }).compare);
+  };
+  const all = places(({ lines }) => lines);
+  const ran = new Set(places(({ lines, neverRan }) => lines.filter((line) => !neverRan.includes(line))));
+  const partlyRan = places(({ untaken }) => untaken).filter((place) => ran.has(place));
+  return {
+    methods,
+    otherFiles,
+    lines: all.length,
+    neverRan: all.filter((place) => !ran.has(place)),
+    partlyRan,
+    byMethod,
+  };
 }
 
 /** Undefined unless both builds tell their code. */

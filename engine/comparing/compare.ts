@@ -1,5 +1,5 @@
 import { TargetError, UnreliableError } from '../../adapters/adapter.ts';
-import { endAfter } from '../running/pacing/timeLimit.ts';
+import { endAfter, isOver } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { holdingOf, isAccepted } from './acceptances.ts';
 import { type Sides, sidesOf } from './bases.ts';
@@ -7,8 +7,10 @@ import { type ChangeCoverage, changeCoverageOf } from './changeCoverage.ts';
 import { changesOf } from './examining/causes.ts';
 import { Findings } from './examining/findings.ts';
 import { brokenLaws, lawSymptoms } from './laws.ts';
+import { triedAfresh, UnconfirmedError } from './results/confirm.ts';
+import { verdictOf, withoutRealTime } from './results/verdict.ts';
 import { runNumbers } from './scenarios/draw.ts';
-import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Symptom } from './types.ts';
+import type { Acceptance, Change, ComparisonOptions, ComparisonResult, Example, Symptom } from './types.ts';
 
 /** The ends of the time limit that are kept for the last scenario's differences: for shrinking and checking, and for checking alone. */
 const reserves = { search: { share: 0.15, mostMs: 30_000 }, shrinking: { share: 0.06, mostMs: 10_000 } };
@@ -21,6 +23,7 @@ export async function compareBuilds(options: ComparisonOptions): Promise<Compari
   const comparison = new Comparison(options);
   try {
     await comparison.search();
+    await comparison.confirm();
     return comparison.result();
   } catch (error) {
     if (error instanceof TargetError) return comparison.result(error);
@@ -36,6 +39,9 @@ class Comparison {
   #coverage: ChangeCoverage | undefined;
   #laws: readonly Symptom[] = [];
   #holding: readonly Acceptance[] = [];
+  readonly #announced = new Set<Example | Symptom>();
+  /** Set once the search has ended. */
+  #changes: readonly Change[] | undefined;
 
   constructor(options: ComparisonOptions) {
     this.#options = options;
@@ -46,16 +52,35 @@ class Comparison {
 
   async search(): Promise<void> {
     const [options, sides, yieldNowAndThen] = [this.#options, this.#sides, yielding()];
+    this.#coverage = await changeCoverageOf(options);
+    sides.target.changed = this.#coverage?.ofTarget ?? [];
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.#holding = await holdingOf(options.accepted ?? [], sides, this.#laws);
     this.#findings = new Findings(sides.examiner, this.#holding);
-    this.#coverage = await changeCoverageOf(options);
     for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs)) {
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
-      await this.#findings.add(run);
-      if (options.bail === true && this.#symptoms().length > 0) return;
+      options.onActivity?.('examining');
+      await this.#findings.add(run, () => !(this.#announce().some(isViolation) && options.bail === true));
+      const isAnyFound = this.#announce().length > 0;
+      if (isAnyFound && (options.bail === true || isOver(this.#endMs - this.#confirmationMs()))) return;
       await yieldNowAndThen();
+    }
+  }
+
+  /** Runs the first change on fresh processes in any case, and the other violations while there is time. */
+  async confirm(): Promise<void> {
+    if (this.#sides.target.adapter.stepping === undefined || this.#options.confirm === false) return;
+    this.#changes = this.#found();
+    for (const [nth, change] of this.#changes.entries()) {
+      if (nth > 0 && (change.severity !== 'violation' || isOver(this.#endMs))) return;
+      this.#options.onActivity?.('confirming');
+      const [first, ...others] = change.symptoms;
+      const tried = await triedAfresh(first, this.#sides).catch((error: unknown) => {
+        if (error instanceof UnconfirmedError) this.#changes = this.#changes?.slice(0, nth);
+        throw error;
+      });
+      this.#changes = this.#changes.with(nth, { ...change, symptoms: [tried, ...others] });
     }
   }
 
@@ -64,8 +89,9 @@ class Comparison {
     const { base, target, accepted = [] } = this.#options;
     const { counts } = this.#findings;
     const { cycles, remarks } = this.#findings.incidents;
-    const changes = error instanceof UnreliableError ? [] : changesOf(this.#symptoms());
-    const reason = error?.message ?? (counts.commands === 0 ? 'no command was run' : undefined);
+    const changes = error instanceof UnreliableError ? [] : (this.#changes ?? this.#found());
+    const reason =
+      (error && withoutRealTime(error.message)) ?? (counts.commands === 0 ? 'no command was run' : undefined);
     const lapsed = accepted.filter((each) => !this.#holding.includes(each));
     return {
       verdict: verdictOf(changes, reason),
@@ -74,7 +100,9 @@ class Comparison {
       ...counts,
       changes,
       accepted: this.#holding,
-      ...(this.#coverage && { code: this.#coverage.summary() }),
+      ...(this.#coverage && {
+        code: this.#coverage.summary(this.#sides.base === undefined ? ['target'] : ['target', 'base']),
+      }),
       ...(cycles.length > 0 && { cycles }),
       remarks: [
         ...this.#sides.remarks,
@@ -82,6 +110,28 @@ class Comparison {
         ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
       ],
     };
+  }
+
+  #confirmationMs(): number {
+    return this.#options.confirm === false ? 0 : (this.#sides.target.adapter.stepping?.startMs ?? 0);
+  }
+
+  #found(): Change[] {
+    const isStepped = this.#sides.target.adapter.stepping !== undefined;
+    return changesOf(this.#symptoms()).map(({ severity, symptoms: [first, ...others] }) => ({
+      severity,
+      symptoms: [isStepped && isViolation(first) ? { ...first, isConfirmed: false } : first, ...others],
+    }));
+  }
+
+  /** Tells of the new symptoms, and gives all. */
+  #announce(): Symptom[] {
+    const symptoms = this.#symptoms();
+    for (const symptom of symptoms.filter((each) => !this.#announced.has(each.example ?? each))) {
+      this.#announced.add(symptom.example ?? symptom);
+      for (const change of changesOf([symptom])) this.#options.onFinding?.(change);
+    }
+    return symptoms;
   }
 
   #symptoms(): Symptom[] {
@@ -93,8 +143,6 @@ function endOf({ timeLimitMs }: ComparisonOptions, { share, mostMs }: typeof res
   return endAfter(timeLimitMs && timeLimitMs - Math.min(mostMs, share * timeLimitMs));
 }
 
-function verdictOf([worst]: readonly Change[], reason: string | undefined): ComparisonResult['verdict'] {
-  if (worst?.severity === 'violation') return 'violates';
-  if (reason !== undefined) return 'unknown';
-  return worst === undefined ? 'unchanged' : 'changed';
+function isViolation({ breaks }: Symptom): boolean {
+  return breaks.length > 0;
 }

@@ -1,8 +1,12 @@
 /** What others may use of this folder; the rest is private. */
 export { acceptanceOf } from './acceptances.ts';
 export { recordBase } from './bases.ts';
+export { changeCoverageOf } from './changeCoverage.ts';
 export { compareBuilds } from './compare.ts';
 export { isAmong } from './examining/promises.ts';
+export { mergedResults } from './results/merge.ts';
+export { verdictOf, withoutRealTime } from './results/verdict.ts';
+export { type ClusterKind, clustersFor } from './scenarios/clusters.ts';
 export { ANSWER } from './traces/answers.ts';
 export { Build } from './traces/build.ts';
 export { cellOf, comparedSubjects, differencesOf, EXISTS } from './traces/differences.ts';

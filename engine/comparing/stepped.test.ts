@@ -33,7 +33,12 @@ function stepped({ details, outcome = (same) => same }: Quirks): AsyncAdapter {
   return {
     ...{ mode: 'async', target: 'stepped', profile: profile.name, capabilities, open },
     ...{ law: () => expect.unreachable(), close: async () => undefined },
-    stepping: { jobs: 1, startMs: 0, repeated: () => 0, afresh: () => expect.unreachable() },
+    stepping: {
+      jobs: 1,
+      startMs: 0,
+      repeated: () => 0,
+      afresh: async (use) => ({ result: await use(open), exceptions: [] }),
+    },
   };
 }
 

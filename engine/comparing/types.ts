@@ -1,11 +1,11 @@
-import type { Adapter, Code } from '../../adapters/adapter.ts';
+import type { Adapter, Code, Stack } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import type { StepIncident } from '../running/checker/incidents.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import type { Counterexample } from '../running/findings.ts';
-import type { Row, Subject } from '../running/timeline/types.ts';
+import type { Alias, Row, Subject } from '../running/timeline/types.ts';
 
 /** A row of a timeline, or the answer to a command, without anything that depends on ids. */
 export interface CanonicalRow extends Pick<Row, 'name' | 'owners' | 'cells'> {
@@ -39,6 +39,12 @@ export interface Both<T> {
   readonly target: T;
 }
 
+/** One of the two builds. */
+export type Side = 'base' | 'target';
+
+/** The other one. */
+export const opposite = { base: 'target', target: 'base' } as const;
+
 /** What one build did in an example. */
 export interface Conduct {
   /** The start, and then each step. */
@@ -47,6 +53,27 @@ export interface Conduct {
   readonly ending: readonly string[];
   /** Of the state after the last step. */
   readonly digest: string;
+  /** The scenario's names for the ids in its messages. */
+  readonly aliases?: readonly Alias[];
+}
+
+/** What can still be wrong after the faults have ended, from the worst to the least. */
+export const harms = [
+  'down',
+  'rows',
+  'queries',
+  'publications',
+  'loads',
+  'snapshots',
+  'decommission',
+  'health',
+  'slots',
+] as const;
+
+/** Something that is still wrong with a build when it has had the time to recover. */
+export interface Consequence {
+  readonly harm: (typeof harms)[number];
+  readonly text: string;
 }
 
 /** A scenario that shows a change. */
@@ -56,6 +83,14 @@ export interface Example extends Both<Conduct> {
   readonly step: number;
   /** Those of that step, the most telling first. */
   readonly differences: readonly Difference[];
+  /** How long both builds were given to recover after the last step; absent if they were not. */
+  readonly recoverySeconds?: number;
+  /** What only the target has not recovered from, the worst first. */
+  readonly consequences?: readonly Consequence[];
+  /** The methods whose changed lines have run on the target, the latest to be reached first. */
+  readonly methods?: readonly string[];
+  /** Those that only the target has thrown or logged. */
+  readonly exceptions?: readonly Stack[];
 }
 
 /** One way in which a change shows. */
@@ -79,6 +114,8 @@ export interface Symptom {
   /** Absent for a law. */
   readonly example?: Example;
   readonly law?: Counterexample;
+  /** Whether a violation was seen again on fresh processes; false if it was not tried. Only on the first symptom of stepped builds. */
+  readonly isConfirmed?: boolean;
 }
 
 /** From the worst to the least. */
@@ -120,6 +157,21 @@ export interface RecordedBase {
   readonly runs: readonly RecordedRun[];
 }
 
+/** How much of the changed lines of one method has run. Each list has line numbers of its own build. */
+export interface MethodCoverage {
+  /** The base has the lines that were deleted or replaced. */
+  readonly side: Side;
+  readonly file: string;
+  readonly method: string;
+  readonly lines: readonly number[];
+  /** They ran in no scenario. */
+  readonly neverRan: readonly number[];
+  /** Those of them that ran while the build started. */
+  readonly atStart: readonly number[];
+  /** They have a branch that was not taken both ways, whether they ran or not. */
+  readonly untaken: readonly number[];
+}
+
 /** Where the code of two builds differs, and how much of that the scenarios of the search have run on the target. */
 export interface CodeChange {
   /** Those that were edited, added or removed, in the classes that have probes. */
@@ -132,6 +184,8 @@ export interface CodeChange {
   readonly neverRan: readonly string[];
   /** They ran, but have a branch that was never taken. */
   readonly partlyRan: readonly string[];
+  /** The same by method, and for a base that runs too. */
+  readonly byMethod?: readonly MethodCoverage[];
 }
 
 /** Which scenarios are run. A recorded base brings its own profile, suites and scenarios. */
@@ -159,6 +213,12 @@ export interface ComparisonOptions extends SearchOptions {
   readonly shrinkExecutions?: number | undefined;
   /** The first scenario that shows a change ends the search. */
   readonly bail?: boolean | undefined;
+  /** Unless false, stepped builds run the first change and the violations again on fresh processes, which log all that they do. */
+  readonly confirm?: boolean | undefined;
+  /** Told of each symptom as soon as it stands. A later scenario, or a fresh process, can still withdraw it. */
+  readonly onFinding?: (finding: Change) => void;
+  /** Told when other work than the search begins. */
+  readonly onActivity?: (activity: 'examining' | 'confirming') => void;
 }
 
 /** What a comparison can come to. */

@@ -124,7 +124,7 @@ function ofComparison({ options, change }: Drawing): readonly Source[] {
   const { aimed, corpus, topics } = change;
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
-    ['aimed',       true, share(1, 7, aimed.length),     (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
+    ['aimed',       true, early(3, 7, aimed.length),     (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
     ['variation',   true, share(1, 2),                   (_, random) => variationAmong(change.prefixes(), topics, options, random)],
     ...forInspection({ options, change }),
     ['focused',     true, share(2, 3),                   (nth, random) => exploringSwarm(inTurn(topics, nth), options, random)],
@@ -166,6 +166,11 @@ function table(rows: readonly Row[]): readonly Source[] {
 /** So many `of` so many runs, evenly spread and beginning with the first, until the source has had `most`. */
 function share(taken: number, of: number, most = Number.POSITIVE_INFINITY): Source['share'] {
   return (runs) => Math.min(most, Math.ceil((runs * taken) / of));
+}
+
+/** So many `first` runs, and then one `of` so many, until the source has had `most`. */
+function early(first: number, of: number, most: number): Source['share'] {
+  return (runs) => Math.min(most, runs, first + Math.floor(runs / of));
 }
 
 /** These runs, and then each multiple of `every`. */

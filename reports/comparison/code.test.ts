@@ -46,14 +46,35 @@ test('"no change" says which changed lines have not run, also against a recorded
   const edited = { ...codeOf(1, 7, 3, 5), others: { 'a/B.java': 1 } };
   for (const base of [running, await recordBase(running, search)]) {
     const result = await compareBuilds({ base, target: build(edited), ...search });
-    expect(verdictLine(result)).toBe('no change; 1 of 2 changed lines ran');
-    expect(scopeLines(result).slice(2, 6)).toEqual([
+    expect(verdictLine(result)).toMatch(
+      /^no change; 1 of 2 changed lines ran, but .* never went both ways and 1 changed file went unmeasured$/,
+    );
+    expect(scopeLines(result).slice(2, 5)).toEqual([
       'changed code: A.run',
-      '1 of 2 changed lines ran in no scenario: A.java:4',
-      'changed lines with a branch that was never taken: A.java:2',
+      expect.stringMatching(/^A.run: new line 2 never branched both ways; new line 4 never ran/),
       'other files that differ, and are not measured: B.java',
     ]);
   }
+});
+
+test('a deleted guard that never struck is named, although all changed lines of the target ran', async () => {
+  const guarded = build(codeOf(1, 2, 3, 4, 5));
+  const { methods } = codeOf(1, 5);
+  const bare = methods.map((method) => ({ ...method, lines: method.lines.map((line) => ({ ...line, branches: [] })) }));
+  const result = await compareBuilds({ base: guarded, target: build({ methods: bare, others: {} }), ...search });
+  expect(verdictLine(result)).toBe(
+    'no change; 1 of 1 changed line ran, but 1 edited or deleted condition never went both ways',
+  );
+  expect(scopeLines(result)).toContain('A.run: old line 2 never branched both ways; old lines 3-4 never ran');
+});
+
+test('what runs only at the start is named apart', async () => {
+  const result = await compareBuilds({
+    base: build(codeOf(1, 2, 3)),
+    target: build({ ...codeOf(1, 2, 7), atStart: [2] }),
+    ...search,
+  });
+  expect(scopeLines(result).slice(3)).toEqual(['ran only while the frontend started: A.run']);
 });
 
 test('a scenario that has reached rare code is varied only if that code has changed', { tags: 'long' }, async () => {

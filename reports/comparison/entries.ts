@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Stack } from '../../adapters/adapter.ts';
 import {
   type Both,
   type Broken,
@@ -7,9 +8,9 @@ import {
   type Difference,
   EXISTS,
   type Example,
+  type Side,
   type State,
   type Symptom,
-  statesOf,
 } from '../../engine/comparing/index.ts';
 import { allProperties } from '../../properties/catalog.ts';
 import type { ShellCommand } from '../findings.ts';
@@ -17,9 +18,13 @@ import { namedByAdapter, replayCommand } from '../namedTarget.ts';
 import { narrate } from '../narrate.ts';
 import { shellWord } from '../shellWord.ts';
 import { counted } from '../text.ts';
-import { briefOf, sentenceOf, valueText } from './sentences.ts';
+import { briefOf, valueTexts } from './sentences.ts';
+import { labels, named, partedStates, summaryOf, titleOf } from './titles.ts';
 
-const ROWS_SHOWN = 5;
+const ROWS_SHOWN = 8;
+
+/** A message often has its reason at the end, so only a runaway one is cut. */
+export const LONGEST_MESSAGE = 4_000;
 
 /** A symptom as every format tells it. All texts may hold what a build has said. */
 export interface Told {
@@ -27,7 +32,13 @@ export interface Told {
   /** `2` for the second change, `2.3` for its third symptom. */
   readonly number: string;
   readonly sentence: string;
+  /** How it begins, the changed code, and how it ends. */
+  readonly summary: readonly string[];
   readonly promises: readonly string[];
+  /** What the builds say in the rows that differ, uncut. */
+  readonly messages: readonly string[];
+  /** Of the incident, and of exceptions that only the target has. */
+  readonly stacks: readonly Stack[];
   readonly steps: readonly string[];
   /** What differs, side by side. The first row has the heads. Empty for a law, and for an incident that no view shows. */
   readonly table: readonly (readonly [what: string, base: string, target: string])[];
@@ -42,8 +53,6 @@ export interface Entry extends Told {
   readonly heading: string;
   readonly others: readonly Told[];
 }
-
-const labels = { violation: 'Violation', change: 'Change', fix: 'Fixed' } as const;
 
 /** @param out the report's folder, as commands name it; without one there are no commands */
 export function entriesOf(result: ComparisonResult, out: string | undefined): Entry[] {
@@ -70,30 +79,38 @@ export function entriesOf(result: ComparisonResult, out: string | undefined): En
   });
 }
 
-function wordsFor(symptom: Symptom): Pick<Told, 'sentence' | 'promises' | 'steps' | 'table'> {
+function wordsFor(symptom: Symptom): Omit<Told, 'symptom' | 'number' | 'file' | 'commands'> {
   const { example, breaks, fixes, incident } = symptom;
   const promises = [
-    ...breaks.map((each) => promiseText('target', each)),
-    ...fixes.map((each) => promiseText('base', each)),
+    ...breaks.map((each) => promiseText('target', each, example)),
+    ...fixes.map((each) => promiseText('base', each, example)),
     ...doubtfulIncident(symptom),
   ];
-  const [promise] = [...breaks, ...fixes];
-  const byPromise = `only the ${breaks.length > 0 ? 'target' : 'base'} breaks ${promise?.property} (${promise?.kind})`;
-  if (example === undefined) return { sentence: byPromise, promises, steps: [], table: [] };
-  const {
-    scenario,
-    step,
-    differences: [first],
-  } = example;
-  const at = (side: 'base' | 'target'): State => statesOf(example[side].timeline)[step] ?? new Map();
-  const states = { base: at('base'), target: at('target') };
-  if (incident !== undefined) {
-    const isSeen = first !== undefined || example.base.ending.join() !== example.target.ending.join();
-    const sentence = `${incident.kind} (${incident.property}), only on the ${fixes.length > 0 ? 'base' : 'target'}`;
-    return { sentence, promises, steps: stepsOf(example), table: isSeen ? tableOf(example, states) : [] };
-  }
-  const sentence = first === undefined ? byPromise : sentenceOf(first, states, scenario.commands[step - 1]);
-  return { sentence, promises, steps: stepsOf(example), table: tableOf(example, states) };
+  const words = { sentence: titleOf(symptom), summary: summaryOf(symptom), promises, stacks: stacksOf(symptom) };
+  if (example === undefined) return { ...words, messages: [], steps: [], table: [] };
+  const states = partedStates(example);
+  const isSeen =
+    incident === undefined ||
+    example.differences.length > 0 ||
+    example.base.ending.join() !== example.target.ending.join();
+  return {
+    ...words,
+    messages: messagesOf(example, states),
+    steps: stepsOf(example),
+    table: isSeen ? tableOf(example, states) : [],
+  };
+}
+
+function stacksOf({ incident, example }: Symptom): Stack[] {
+  const own = incident?.stacks ?? [];
+  return [...own, ...(example?.exceptions ?? []).filter(({ title }) => !own.some((each) => each.title === title))];
+}
+
+function messagesOf({ differences }: Example, states: Both<State>): string[] {
+  return (['base', 'target'] as const).flatMap((side) => {
+    const row = differences.map(({ name }) => states[side].get(name)).find((each) => each?.cells.Error);
+    return row === undefined ? [] : `The ${side} says in ${row.name}: "${row.cells.Error}"`;
+  });
 }
 
 /** An incident that is no violation, and why. */
@@ -113,16 +130,16 @@ function stepsOf({ scenario: { commands, topology } }: Example): string[] {
   return commands.map((command, nth) => (nth === 0 ? `${place}, ${narrate(command)}` : narrate(command)));
 }
 
-function promiseText(side: string, { property, kind, message, index }: Broken): string {
+function promiseText(side: Side, { property, kind, message, index }: Broken, example: Example | undefined): string {
   const title = allProperties.find(({ id }) => id === property)?.title ?? kind;
-  return `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${title}"): ${message}`;
+  return `Only the ${side} breaks ${property}${index < 0 ? '' : ` at step ${index + 1}`} ("${title}"): ${named(message, example, side)}`;
 }
 
 function tableOf({ step, differences, base, target }: Example, states: Both<State>): Told['table'] {
   const row = ({ name, column, ...values }: Difference): Told['table'][number] =>
     column === EXISTS
       ? [name, briefOf(states.base.get(name)), briefOf(states.target.get(name))]
-      : [`${name}: ${column}`, valueText(values.base), valueText(values.target)];
+      : [`${name}: ${column}`, ...valueTexts(values)];
   const [ofBase, ofTarget] = [base.ending.join('; '), target.ending.join('; ')];
   return [
     [step === 0 ? 'from the start' : `after step ${step}`, 'base', 'target'],

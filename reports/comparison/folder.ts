@@ -1,4 +1,4 @@
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
 import { type Acceptance, acceptanceOf, type ComparisonResult, type Example } from '../../engine/comparing/index.ts';
 import { acceptedText } from '../../fixtures/comparison/accepted.ts';
 import type { Fixture } from '../../fixtures/documents.ts';
@@ -29,7 +29,7 @@ export function comparisonDocument(result: ComparisonResult): ComparisonDocument
 }
 
 function mayReplace(path: string): boolean {
-  return /^(comparison\.(json|md|html)|junit\.xml|accept\.yaml|changes\/[\d.]+\/(fixture|law|target)\.json)$/.test(
+  return /^(comparison\.(json|md|html)|junit\.xml|accept\.yaml|logs\/(base|target)(-snapshots)?\/(frontend|backends)\.log|changes\/[\d.]+\/(fixture|law|target)\.json)$/.test(
     path,
   );
 }
@@ -41,9 +41,10 @@ export function expectComparisonFolder(folder: string): void {
 
 /**
  * Writes a comparison in all formats, in place of an earlier one.
+ * @param logs the files within the folder that the builds have written, which stay
  * @throws OutputError when the folder holds anything else, or cannot be written
  */
-export function writeComparison(folder: string, result: ComparisonResult): void {
+export function writeComparison(folder: string, result: ComparisonResult, logs: readonly string[] = []): void {
   const entries = entriesOf(result, folder);
   const all = entries.flatMap((entry) => [entry, ...entry.others]);
   const files = new Map([
@@ -57,7 +58,11 @@ export function writeComparison(folder: string, result: ComparisonResult): void 
     ],
     ...all.flatMap((told) => replayFiles(told, result)),
   ]);
-  replaceFolder(folder, files, { mayReplace, durable: false });
+  replaceFolder(folder, files, {
+    mayReplace,
+    durable: false,
+    kept: new Map(logs.map((log) => [log, join(folder, log)])),
+  });
 }
 
 function proposal({ symptom, number, sentence }: Told): Acceptance {

@@ -1,8 +1,8 @@
 import type { ComparisonResult } from '../../engine/comparing/index.ts';
 import { stackBlocks } from '../stacks.ts';
-import { codeBlock, counted, markdown, markdownTable } from '../text.ts';
-import { type Entry, OTHERS, otherLines } from './entries.ts';
-import { scopeLines, verdictLine } from './words.ts';
+import { codeBlock, counted, markdown, markdownTable, plain } from '../text.ts';
+import { type Entry, LONGEST_MESSAGE, OTHERS, otherLines } from './entries.ts';
+import { SCOPE, scopeLines, verdictLine } from './words.ts';
 
 /** GitHub takes comments of up to 65,536 characters. */
 const ROOM_FOR_ENTRIES = 50_000;
@@ -13,7 +13,8 @@ export function comparisonMarkdown(result: ComparisonResult, entries: readonly E
   const shown = all.filter((_, nth) => all.slice(0, nth + 1).join('').length <= ROOM_FOR_ENTRIES);
   const rest =
     shown.length < all.length ? [`See comparison.html for ${counted(all.length - shown.length, 'more change')}.`] : [];
-  return `${[`## tabletproof: ${markdown(verdictLine(result))}`, list(scopeLines(result)), ...shown, ...rest].join('\n\n')}\n`;
+  const scope = [...(all.length > 0 ? [`### ${SCOPE}`] : []), list(scopeLines(result))];
+  return `${[`## tabletproof: ${markdown(verdictLine(result))}`, ...shown, ...rest, ...scope].join('\n\n')}\n`;
 }
 
 function entryMarkdown(entry: Entry): string {
@@ -21,10 +22,11 @@ function entryMarkdown(entry: Entry): string {
   const [heads, ...rows] = table.map((cells) => cells.map(markdown));
   const blocks = [
     `### ${markdown(heading)}`,
+    list(entry.summary),
     steps.map((step, nth) => `${nth + 1}. ${markdown(step)}`).join('\n'),
     heads && markdownTable(heads, rows),
-    ...promises.map(markdown),
-    ...stackBlocks(entry.symptom.incident?.stacks),
+    ...[...promises, ...entry.messages].map((text) => plain(text, LONGEST_MESSAGE).split(' ').map(markdown).join(' ')),
+    ...stackBlocks(entry.stacks),
     others.length > 0 && `${OTHERS}:\n\n${list(otherLines(entry))}`,
     commands.length > 0 &&
       codeBlock(

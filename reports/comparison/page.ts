@@ -7,7 +7,7 @@ import { stackMarkup } from '../stacks.ts';
 import { plain } from '../text.ts';
 import { type Entry, OTHERS, otherLine, type Told } from './entries.ts';
 import { timelines } from './timelines.ts';
-import { scopeLines, verdictLine } from './words.ts';
+import { SCOPE, scopeLines, verdictLine } from './words.ts';
 
 const verdictTones = { unchanged: 'good', changed: 'warn', violates: 'bad', unknown: 'warn' } as const;
 
@@ -15,20 +15,33 @@ const verdictTones = { unchanged: 'good', changed: 'warn', violates: 'bad', unkn
 export function comparisonPage(result: ComparisonResult, entries: readonly Entry[]): string {
   return pageOf(
     `${result.verdict}: ${plain(result.target)}`,
-    html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1>${scopeLines(result).map((line) => html`<p>${line}</p>`)}</header>
-    <main>${entries.map(section)}${cycleMarkup(result.cycles)}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
+    html`<header class="claim ${verdictTones[result.verdict]}"><h1>${verdictLine(result)}</h1>${entries.length > 1 && entries.map(({ number, heading }) => html`<p><a href="#change-${number}">${heading}</a></p>`)}</header>
+    <main>${entries.map(section)}<section><h2>${SCOPE}</h2>${list(scopeLines(result))}</section>${cycleMarkup(result.cycles)}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
   );
 }
 
 function section(entry: Entry): Markup {
   const others = entry.others.map((other) => folded(otherLine(other), body(other)));
-  return html`<section class="finding" id="change-${entry.number}"><h2>${entry.heading}</h2><h3>How it shows</h3>${body(entry)}
+  return html`<section class="finding" id="change-${entry.number}"><h2>${entry.heading}</h2>${body(entry)}
     ${others.length > 0 && html`<h3>${OTHERS}</h3>${others}`}</section>`;
 }
 
-function body({ symptom, steps, table: [heads, ...rows], promises, commands }: Told): Markup {
-  return html`${steps.length > 0 && html`<ol class="steps">${steps.map((step) => html`<li>${step}</li>`)}</ol>`}
+function body({
+  symptom,
+  summary,
+  messages,
+  stacks,
+  steps,
+  table: [heads, ...rows],
+  promises,
+  commands,
+}: Told): Markup {
+  return html`${summary.length > 0 && list(summary)}${steps.length > 0 && html`<h3>Steps</h3><ol class="steps">${steps.map((step) => html`<li>${step}</li>`)}</ol>`}
     ${heads && html`<div class="compared">${table('Differences', heads, rows)}</div>`}
     ${promises.map((promise, nth) => html`<p class="claim ${nth < symptom.breaks.length ? 'bad' : symptom.fixes.length > 0 ? 'good' : 'warn'}">${promise}</p>`)}
-    ${stackMarkup(symptom.incident?.stacks)}${symptom.example && timelines(symptom.example)}${commands.map(command)}`;
+    ${messages.map((message) => html`<p>${message}</p>`)}${stackMarkup(stacks)}${symptom.example && timelines(symptom.example)}${commands.map(command)}`;
+}
+
+function list(lines: readonly string[]): Markup {
+  return html`<ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>`;
 }

@@ -1,24 +1,22 @@
 import wrapAnsi from 'wrap-ansi';
 import { type StackForm, stackLines } from '../stacks.ts';
 import { plain } from '../text.ts';
-import { type Entry, OTHERS, otherLines } from './entries.ts';
+import { type Entry, LONGEST_MESSAGE, OTHERS, otherLines } from './entries.ts';
 
 const COLUMNS = 80;
 const CELL = 24;
 
 /** A change as plain text in 80 columns, without its commands. */
 export function entryText(entry: Entry, form: StackForm = 'brief'): string {
-  const { heading, promises, steps, table } = entry;
+  const { heading, summary, promises, messages, steps, table } = entry;
   const others = otherLines(entry).map((line) => hanging('  - ', line));
   const [heads, ...rows] = table.map(sideBySide);
   const blocks = [
-    [hanging('', heading)],
+    [hanging('', heading), ...summary.map((line) => hanging('  ', line))],
     steps.map((step, nth) => hanging(`${String(nth + 1).padStart(3)}. `, step)),
     heads === undefined ? [] : [heads, `  ${'-'.repeat(CELL)}`.repeat(3), ...rows],
-    promises.map((promise) => hanging('  ', promise)),
-    stackLines(entry.symptom.incident?.stacks, form).map((line) =>
-      line.startsWith(' ') ? `  ${line}` : hanging('  ', line),
-    ),
+    [...promises, ...messages].map((line) => hanging('  ', line)),
+    stackLines(entry.stacks, form).map((line) => (line.startsWith(' ') ? `  ${line}` : hanging('  ', line))),
     others.length === 0 ? [] : [`  ${OTHERS}:`, ...others],
   ];
   return blocks
@@ -42,5 +40,5 @@ function sideBySide(cells: readonly string[]): string {
 }
 
 function linesOf(text: string, width: number): string[] {
-  return wrapAnsi(plain(text), width, { hard: true }).split('\n');
+  return wrapAnsi(plain(text, LONGEST_MESSAGE), width, { hard: true }).split('\n');
 }

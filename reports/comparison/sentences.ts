@@ -26,7 +26,7 @@ export function sentenceOf(difference: Difference, states: Both<State>, command:
 function predicates(difference: Difference, states: Both<State>, command: Command | undefined): [string, string] {
   const { subject, name, column } = difference;
   const [base, target] = [states.base.get(name), states.target.get(name)];
-  const [was, is] = [valueText(difference.base), valueText(difference.target)];
+  const [was, is] = valueTexts(difference);
   const noun = (command && nouns[command.do]) ?? 'the statement';
   if (subject === 'answer' && column === 'Content') return [`returns ${was}`, `returns ${is}`];
   if (subject === 'answer' && column === 'Duration') return [`takes ${was} for ${noun}`, `takes ${is}`];
@@ -57,8 +57,9 @@ function answering(row: CanonicalRow | undefined, noun: string): string {
   return `${verbs.get(row?.cells.Outcome ?? 'indefinite')?.(noun) ?? `answers ${noun}`}${reason(row)}`;
 }
 
+/** A longer message is quoted whole, below the steps. */
 function reason(row: CanonicalRow | undefined): string {
-  return row?.cells.Error ? ` ("${clip(row.cells.Error, LONGEST_VALUE)}")` : '';
+  return row?.cells.Error && row.cells.Error.length <= LONGEST_VALUE ? ` ("${row.cells.Error}")` : '';
 }
 
 function aside(row: CanonicalRow | undefined): string {
@@ -77,4 +78,14 @@ export function briefOf(row: CanonicalRow | undefined): string {
 /** The value of a cell, cut to fit a line. */
 export function valueText(value: string): string {
   return clip(value || 'none', LONGEST_VALUE);
+}
+
+/** Two values that differ. Long ones lose their common start, so that the difference is not cut off. */
+export function valueTexts({ base, target }: Both<string>): [base: string, target: string] {
+  let common = 0;
+  while (common < base.length && base[common] === target[common]) common += 1;
+  const from =
+    Math.max(base.length, target.length) > LONGEST_VALUE ? base.lastIndexOf(' ', common - LONGEST_VALUE / 4) : 0;
+  const text = (value: string): string => valueText(from > 0 ? `...${value.slice(from)}` : value);
+  return [text(base), text(target)];
 }

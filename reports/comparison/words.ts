@@ -13,6 +13,9 @@ export function verdictLine({ verdict, changes, accepted, reason, code }: Compar
   return verdict === 'unchanged' && code !== undefined ? `${lines.unchanged}; ${codeShare(code)}` : lines[verdict];
 }
 
+/** What stands above `scopeLines`. */
+export const SCOPE = 'What was compared';
+
 /** What was compared, and what was not. */
 export function scopeLines(result: ComparisonResult): string[] {
   const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;

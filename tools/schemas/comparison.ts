@@ -6,17 +6,20 @@ import {
   type Change,
   type CodeChange,
   type Conduct,
+  type Consequence,
   comparedSubjects,
   comparisonVerdicts,
   type Delta,
   type Difference,
   type Example,
+  harms,
+  type MethodCoverage,
   type RecordedBase,
   type RecordedRun,
   type Symptom,
   severities,
 } from '../../engine/comparing/index.ts';
-import type { StepIncident } from '../../engine/index.ts';
+import type { Alias, StepIncident } from '../../engine/index.ts';
 import type { AcceptedDocument } from '../../fixtures/comparison/accepted.ts';
 import type { BaseDocument } from '../../fixtures/comparison/recordedBase.ts';
 import { profileNames } from '../../model/profile.ts';
@@ -26,6 +29,7 @@ import {
   count,
   described,
   exactly,
+  flag,
   integer,
   listOf,
   mapOf,
@@ -40,7 +44,7 @@ import {
 import { suites } from '../../properties/questions/index.ts';
 import type { ComparisonDocument } from '../../reports/comparison/folder.ts';
 import { schemaFile } from './file.ts';
-import { incident, incidentDetails, type Stored } from './incidents.ts';
+import { incident, incidentDetails, type Stored, stacks } from './incidents.ts';
 import { scenario } from './words.ts';
 
 const digest = described('Of the state after the last step.', matching('^[0-9a-f]{12}$'));
@@ -68,9 +72,20 @@ const broken = named(
 const promises = named('promises', listOf(broken));
 const incidents = optional(listOf(open<Pick<StepIncident, Stored | 'index'>>({ ...incident, index: count })));
 
+const alias = closed<Alias>({
+  noun: oneOf(['backend', 'path', 'tablet', 'replica', 'job', 'snapshot']),
+  id: words,
+  name: words,
+});
+
 const conduct = named(
   'conduct',
-  closed<Conduct>({ timeline, ending: described('What a client sees in the end.', listOf(words)), digest }),
+  closed<Conduct>({
+    timeline,
+    ending: described('What a client sees in the end.', listOf(words)),
+    digest,
+    aliases: optional('The names of the ids in its messages.', listOf(alias)),
+  }),
 );
 
 const difference = closed<Difference>({
@@ -85,6 +100,13 @@ const example = closed<Example>({
   scenario,
   step: described('After which command the builds first differ, from 1; 0 before the first.', count),
   differences: described('Those of that step, the most telling first.', listOf(difference)),
+  recoverySeconds: optional('How long both builds were given to recover after the last step.', count),
+  consequences: optional(
+    'What only the target has not recovered from, the worst first.',
+    listOf(closed<Consequence>({ harm: oneOf(harms), text: words })),
+  ),
+  methods: optional('The methods whose changed lines have run on the target.', listOf(words)),
+  exceptions: stacks,
   base: conduct,
   target: conduct,
 });
@@ -99,6 +121,7 @@ const symptom = closed<Symptom>({
   fixes: described('Promises that only the base breaks.', promises),
   aspects: described('What differs in its first moment and before.', listOf(words)),
   example: optional(example),
+  isConfirmed: optional('Whether a violation was seen again on fresh processes; false if it was not tried.', flag),
   law: optional('The counterexample of a law. Its stable form is the law.json of the symptom.', anything),
 });
 
@@ -115,12 +138,23 @@ const acceptances = listOf(
   }),
 );
 
+const methodCoverage = closed<MethodCoverage>({
+  side: described('The base has the lines that were deleted or replaced.', oneOf(['base', 'target'])),
+  file: words,
+  method: words,
+  lines: described('The numbers of its changed lines.', listOf(count)),
+  neverRan: described('Those that ran in no scenario.', listOf(count)),
+  atStart: described('Those that ran only while the build started.', listOf(count)),
+  untaken: described('Those with a branch that was not taken both ways.', listOf(count)),
+});
+
 const codeChange = closed<CodeChange>({
   methods: described('Those that were edited, added or removed, in the classes that have probes.', listOf(words)),
   otherFiles: described('Source files without probes whose classes differ.', listOf(words)),
   lines: described('How many lines of the target have changed.', count),
   neverRan: described('Those that ran in no scenario, each as path:number.', listOf(words)),
   partlyRan: described('Those that ran, but have a branch that was never taken.', listOf(words)),
+  byMethod: optional(listOf(methodCoverage)),
 });
 
 const sourceLine = closed<SourceLine>({
@@ -132,7 +166,7 @@ const sourceLine = closed<SourceLine>({
   branches: listOf(count),
 });
 const method = closed<Method>({ file: words, name: words, digest: count, lines: listOf(sourceLine, 65_535) });
-const code = closed<Code>({ methods: listOf(method), others: mapOf(count) });
+const code = closed<Code>({ methods: listOf(method), others: mapOf(count), atStart: optional(listOf(count)) });
 
 const comparison = closed<ComparisonDocument>({
   kind: exactly('tabletproof-comparison'),

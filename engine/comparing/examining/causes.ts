@@ -1,10 +1,17 @@
+import { rankOf } from '../recovery/consequences.ts';
 import { comparedSubjects } from '../traces/differences.ts';
 import { type Change, type Symptom, severities } from '../types.ts';
 
 /** Groups symptoms by their probable cause, the worst first. */
 export function changesOf(symptoms: readonly Symptom[]): Change[] {
   const left = new Set(
-    symptoms.toSorted((one, other) => clarityOf(one) - clarityOf(other) || stepsOf(one) - stepsOf(other)),
+    symptoms.toSorted(
+      (one, other) =>
+        clarityOf(one) - clarityOf(other) ||
+        harmOf(one) - harmOf(other) ||
+        Number(one.incident === undefined) - Number(other.incident === undefined) ||
+        stepsOf(one) - stepsOf(other),
+    ),
   );
   const changes: Change[] = [];
   for (const first of left) {
@@ -16,7 +23,9 @@ export function changesOf(symptoms: readonly Symptom[]): Change[] {
   }
   return changes.sort(
     (one, other) =>
-      severities.indexOf(one.severity) - severities.indexOf(other.severity) || depthOf(one) - depthOf(other),
+      severities.indexOf(one.severity) - severities.indexOf(other.severity) ||
+      harmOf(one.symptoms[0]) - harmOf(other.symptoms[0]) ||
+      depthOf(one) - depthOf(other),
   );
 }
 
@@ -25,9 +34,14 @@ function severityOf({ breaks, fixes }: Symptom): Change['severity'] {
   return fixes.length > 0 ? 'fix' : 'change';
 }
 
-/** A promise says more about a cause than a mere difference does, and an incident names it. */
+/** A promise says more about a cause than a mere difference does. But a cause that does lasting harm is no fix. */
 function clarityOf(symptom: Symptom): number {
-  return 2 * ['violation', 'fix', 'change'].indexOf(severityOf(symptom)) + Number(symptom.incident === undefined);
+  const isHarmful = symptom.breaks.length === 0 && harmOf(symptom) < rankOf();
+  return ['violation', 'harm', 'fix', 'change'].indexOf(isHarmful ? 'harm' : severityOf(symptom));
+}
+
+function harmOf({ example }: Symptom): number {
+  return rankOf(example?.consequences);
 }
 
 function stepsOf({ example }: Symptom): number {

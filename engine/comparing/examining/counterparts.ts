@@ -3,8 +3,7 @@ import type { Scenario } from '../../../model/scenario.ts';
 import type { StepIncident } from '../../running/checker/incidents.ts';
 import { divergenceOf, stepsBeforePause } from '../traces/divergence.ts';
 import type { Trace } from '../traces/trace.ts';
-import type { Both } from '../types.ts';
-import { opposite, type Side } from './promises.ts';
+import { type Both, opposite, type Side } from '../types.ts';
 
 /** A member of a class, or a class that is no exception. */
 const NAME_IN_CODE = /[\w$]+(?:\.[\w$<>]+)+|\b[A-Z][a-z][\w$]*(?<!Exception|Error)\b/g;

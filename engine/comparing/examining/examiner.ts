@@ -1,20 +1,20 @@
 import type { Scenario } from '../../../model/scenario.ts';
-import { findingKey } from '../../running/findings.ts';
 import { isOver } from '../../running/pacing/timeLimit.ts';
-import { cutAfter } from '../../scenarios/edits.ts';
-import { failsOnSoundSystem } from '../../tolerating/accusations.ts';
+import { cutAfter, identityOf } from '../../scenarios/edits.ts';
+import { consequencesFor, rankOf } from '../recovery/consequences.ts';
+import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import type { Build } from '../traces/build.ts';
-import { aspectOf } from '../traces/differences.ts';
-import { type Divergence, divergenceOf } from '../traces/divergence.ts';
+import { type Divergence, differsOnlyInWords, divergenceOf, isPaused } from '../traces/divergence.ts';
+import { holdingEach } from '../traces/otherPauses.ts';
 import { expectRepeatable, type Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import { endingWith, followedBy, lastWait } from '../traces/waits.ts';
-import type { Both, Broken, Symptom } from '../types.ts';
-import { exampleOf, withEnding } from './example.ts';
+import { endingWith, lastWait } from '../traces/waits.ts';
+import { type Both, type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
-import { breaking, brokenOnlyBy, brokenUnder, isAmong, opposite, type Side } from './promises.ts';
+import { breaking, isAmong, recurring } from './promises.ts';
 import { isWithinBase, schedulesFor } from './schedules.ts';
 import { type Budget, shrunk, usesOnly } from './shrink.ts';
+import { fixedIn, recordedSymptomIn, symptomIn } from './symptoms.ts';
 import { isTie } from './ties.ts';
 
 /** A scenario of the search, and what both builds did in it. */
@@ -28,7 +28,8 @@ export interface Run extends Both<Trace> {
 /** A promise that only one build breaks, and how the builds have parted before that. */
 export interface Accusation {
   readonly symptom: Symptom;
-  readonly after: 'change' | 'choice' | 'nothing';
+  /** `unknown` where no other schedule can be tried, or only other wording may have led a property astray. */
+  readonly after: 'change' | 'choice' | 'unknown';
 }
 
 /** Decides whether a difference is a change. It can find out more where the base runs than where it was recorded. */
@@ -45,20 +46,26 @@ export interface Examiner {
   symptomOf(run: Run, found: Divergence): Promise<Symptom | undefined>;
   /** Undefined if the other build can break it too. */
   accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined>;
+  /** What both builds do in a scenario and after its faults; undefined if that cannot be tried. */
+  recoveryAfter(scenario: Scenario): Promise<Recovery | undefined>;
+  /** An example of what only the target does not recover from after a run; undefined if that is bad luck. */
+  harmOf(run: Run, recovery: Recovery): Promise<Symptom | undefined>;
   /** Undefined if the other build may have the same bug. */
   incidentOf(suspicion: Suspicion): Promise<Upheld | undefined>;
 }
 
-/** How many schedules are tried before shrinking, after it, and for a promise. */
-const schedules = { first: 5, last: 28, promise: 8 };
+/** How many schedules are tried before shrinking, after it, and for a lasting harm. */
+const schedules = { first: 5, last: 28, harm: 8 };
 
-/** Under so many of those a frontend must break the promise again. Bad luck alone leads it to the bugs that both builds have. */
-const RECURRENCES = 4;
+/** Under so many of those the target may end no worse than the base. */
+const MOST_RECOVERIES = 2;
 
 /** Examines with a base that runs. */
 export class LiveExaminer implements Examiner {
   readonly #pair: Pair;
   readonly #budget: Budget;
+  /** The divergences that have stood all schedules. */
+  readonly #changes = new Set<string>();
 
   constructor(pair: Pair, budget: Budget) {
     this.#pair = pair;
@@ -85,24 +92,48 @@ export class LiveExaminer implements Examiner {
   }
 
   async symptomOf(run: Run, found: Divergence): Promise<Symptom | undefined> {
-    if (await isWithinBase(this.#pair, found, schedules.first)) return undefined;
+    const isShrunk = this.#budget.executions > 0;
+    if (isShrunk && (await isWithinBase(this.#pair, found, schedules.first))) return undefined;
     const best = await shrunk(found, (candidate) => this.#divergingAs(found, candidate), this.#budget);
-    if (await isWithinBase(this.#pair, best, schedules.last)) return undefined;
-    return this.#told(run, best.scenario, best, best.step - 1);
+    if (!(await this.#isChange(best, ...(isShrunk ? [] : [schedules.first])))) return undefined;
+    return foundIn(run, await symptomIn(this.#pair, { scenario: best.scenario, found: best }, best.step - 1));
   }
 
   async accusationOf(run: Run, side: Side, promise: Broken): Promise<Accusation | undefined> {
-    if (isOver(this.#budget.endMs)) return undefined;
+    const [pair, start] = [this.#pair, cutAfter(run.scenario, promise.index)];
+    if (side === 'base' && !(await this.#mayBeFixed(promise, start))) return undefined;
     const show = async (candidate: Scenario) =>
-      breaking(side, promise, candidate, await this.#pair.both((build) => build.judge(this.#settling(candidate))));
-    const { scenario } = await shrunk({ scenario: cutAfter(run.scenario, promise.index) }, show, this.#budget);
-    const found = await this.#pair.diverge(scenario, []);
-    const isChange =
-      found !== undefined && !this.isTie(found) && !(await isWithinBase(this.#pair, found, schedules.last));
+      breaking(side, promise, candidate, await pair.both((build) => build.judge(pair.settled(candidate))));
+    const { scenario } = await shrunk({ scenario: start }, show, this.#budget);
+    const found = await pair.diverge(scenario, []);
+    const isChange = found !== undefined && !isPaused(scenario) && (await this.#isChange(found));
     if (!isChange && !(await this.#isUsual(side, promise, scenario))) return undefined;
-    const symptom = await this.#told(run, scenario, found, isChange ? found.step - 1 : 0);
+    const symptom = foundIn(run, await symptomIn(pair, { scenario, found }, isChange ? found.step - 1 : 0));
     if (!isAmong(side === 'target' ? symptom.breaks : symptom.fixes, promise)) return undefined;
-    return { symptom, after: isChange ? 'change' : found === undefined ? 'nothing' : 'choice' };
+    if (isChange) return { symptom, after: 'change' };
+    const isWording =
+      found === undefined && differsOnlyInWords(scenario, await pair.both((build) => build.run(scenario)));
+    return { symptom, after: isWording ? 'unknown' : 'choice' };
+  }
+
+  async recoveryAfter(scenario: Scenario): Promise<Recovery | undefined> {
+    return isOver(this.#budget.endMs) ? undefined : recoveryAfter(this.#pair, scenario);
+  }
+
+  async harmOf(run: Run, recovery: Recovery): Promise<Symptom | undefined> {
+    const rank = rankOf(consequencesFor('target', recovery));
+    const show = async (scenario: Scenario) => {
+      const again = await recoveryAfter(this.#pair, scenario);
+      return rankOf(consequencesFor('target', again)) <= rank ? { scenario, recovery: again } : undefined;
+    };
+    if (!(await this.#isHarmUsual(recovery, rank))) return undefined;
+    const short = await shrunk({ scenario: run.scenario, recovery }, show, this.#budget);
+    const isKept = short.recovery === recovery || (await this.#isHarmUsual(short.recovery, rank));
+    const scenario = isKept ? short.scenario : run.scenario;
+    const found = await this.#pair.diverge(isKept ? short.recovery.scenario : scenario, []);
+    if (found === undefined || this.isTie(found)) return undefined;
+    const shown = { scenario: found.step > scenario.commands.length ? found.scenario : scenario, found };
+    return foundIn(run, await symptomIn(this.#pair, shown, found.step - 1));
   }
 
   incidentOf(suspicion: Suspicion): Promise<Upheld | undefined> {
@@ -117,69 +148,65 @@ export class LiveExaminer implements Examiner {
     return found?.kind === kind && !this.isTie(found) ? found : undefined;
   }
 
-  /** A build that breaks the same promise a moment later does not keep it. */
-  #settling(scenario: Scenario): Scenario {
-    return followedBy(scenario, [{ do: 'advance', seconds: this.#pair.settlingSeconds }]);
+  async #isChange(found: Divergence, ...earlier: number[]): Promise<boolean> {
+    const key = `${found.kind} ${identityOf(found.scenario)}`;
+    if (this.#changes.has(key)) return true;
+    if (this.isTie(found) || (await isWithinBase(this.#pair, found, ...earlier, schedules.last))) return false;
+    this.#changes.add(key);
+    return true;
+  }
+
+  /** Asked before shrinking, since most bugs of the base that the target avoids are only not reached. */
+  async #mayBeFixed(promise: Broken, scenario: Scenario): Promise<boolean> {
+    const recovery = await this.recoveryAfter(scenario);
+    if (recovery === undefined) return false;
+    const found = await this.#pair.diverge(scenario, []);
+    return isAmong(await fixedIn(this.#pair, { scenario, found }, recovery), promise);
   }
 
   /** Bad luck can lead either build to a bug that both have. It does not under most schedules of one, and none of the other. */
-  async #isUsual(side: Side, promise: Broken, scenario: Scenario): Promise<boolean> {
-    if (!this.#pair.isStepped) return true;
-    const lists = await this.#pair.both((build) =>
-      brokenUnder(build, this.#settling(scenario), schedulesFor(0, schedules.last)),
-    );
-    const count = (of: Side): number => lists[of].filter((broken) => isAmong(broken, promise)).length;
-    return count(opposite[side]) === 0 && 2 * count(side) > schedules.last;
+  async #isUsual(side: Side, promise: Broken, given: Scenario): Promise<boolean> {
+    const [pair, scenario] = [this.#pair, this.#pair.settled(given)];
+    if (!pair.isStepped) return true;
+    if (!pair.base.hasSchedulesFor(scenario)) return false;
+    if (isPaused(scenario) && isAmong((await pair[opposite[side]].judge(holdingEach(scenario))).broken, promise))
+      return false;
+    const suspected = { side, scenario, promises: [promise] };
+    return (await recurring(pair, suspected, schedulesFor(0, schedules.last), schedules.last / 2 + 1)).length > 0;
   }
 
-  /** @param from the index of the command from which on other schedules may lead the other build to break the same promises */
-  async #told(
-    { number, source }: Run,
-    scenario: Scenario,
-    found: Divergence | undefined,
-    from: number,
-  ): Promise<Symptom> {
-    const whole = withEnding(this.#pair, scenario);
-    const traces = await this.#pair.both((build) => build.judge(whole));
-    await this.expectRepeatable(traces, scenario);
-    const upheld = async (side: Side): Promise<Broken[]> => {
-      const own = accusing(this.#pair[side], scenario, brokenOnlyBy(side, traces, scenario.commands.length));
-      const tried =
-        own.length === 0
-          ? []
-          : schedulesFor(0, schedules.promise).map((each) => ({ ...each, from: Math.max(0, from) }));
-      const lists = await this.#pair.both((build) => brokenUnder(build, this.#settling(scenario), tried));
-      const count = (of: Side, promise: Broken): number =>
-        lists[of].filter((broken) => isAmong(broken, promise)).length;
-      const least = this.#pair.isStepped ? Math.min(RECURRENCES, lists[side].length) : 0;
-      return own.filter((each) => count(opposite[side], each) === 0 && count(side, each) >= least);
-    };
-    const promises = { breaks: await upheld('target'), fixes: await upheld('base') };
-    return {
-      ...labelled(found, promises),
-      run: number,
-      ...(source === undefined ? {} : { source }),
-      example: exampleOf(scenario, whole, traces, found?.ignored ?? []),
-    };
+  /** The same for a lasting harm, under schedules that begin where the builds part, or earlier. */
+  async #isHarmUsual(recovery: Recovery, rank: number): Promise<boolean> {
+    const { scenario } = recovery;
+    const parted = divergenceOf(scenario, recovery)?.step;
+    if (parted === undefined || !this.#pair.base.hasSchedulesFor(scenario)) return false;
+    const isHarmed = (target: Trace, base: Trace): boolean =>
+      rankOf(consequencesFor('target', { scenario, base, target })) <= rank;
+    let recoveries = 0;
+    for (const schedule of schedulesFor(Math.max(0, parted - 1), schedules.harm)) {
+      const { base, target } = await this.#pair.both((build) => build.run(scenario, schedule));
+      recoveries += Number(!isHarmed(target, base));
+      if (recoveries > MOST_RECOVERIES || isHarmed(base, recovery.base)) return false;
+    }
+    return true;
   }
+}
+
+function foundIn({ number, source }: Run, symptom: Omit<Symptom, 'run'>): Symptom {
+  return { ...symptom, run: number, ...(source && { source }) };
 }
 
 /** Examines with a base that was recorded: scenarios are only cut, and ties are told by the model alone. */
 export function recordedExaminer(target: Build): Examiner {
-  const told = (run: Run, scenario: Scenario, found: Divergence | undefined): Symptom => {
-    const only = (side: Side): Broken[] => brokenOnlyBy(side, run, scenario.commands.length);
-    const promises = { breaks: accusing(target, scenario, only('target')), fixes: only('base') };
-    return {
-      ...labelled(found, promises),
-      run: run.number,
-      example: exampleOf(scenario, scenario, run, found?.ignored ?? []),
-    };
-  };
+  const told = (run: Run, scenario: Scenario, found: Divergence | undefined): Symptom =>
+    foundIn(run, recordedSymptomIn(target, { scenario, found }, run));
   return {
     expectRepeatable: (run, start) => expectRepeatable(target, start, run.target),
     narrowed: async (found) => found,
     isTie: (found) => isTie(found, false),
     covers: () => true,
+    recoveryAfter: async () => undefined,
+    harmOf: async () => undefined,
     incidentOf: async (suspicion) => asRecorded(suspicion),
     symptomOf: async (run, found) => told(run, found.scenario, found),
     accusationOf: async (run, _, promise) => {
@@ -187,22 +214,7 @@ export function recordedExaminer(target: Build): Examiner {
       const found = divergenceOf(scenario, run);
       const symptom = told(run, scenario, found);
       // No other schedule can show here that a promise which is broken some steps later is more than bad luck.
-      return isAmong([...symptom.breaks, ...symptom.fixes], promise) ? { symptom, after: 'nothing' } : undefined;
+      return isAmong([...symptom.breaks, ...symptom.fixes], promise) ? { symptom, after: 'unknown' } : undefined;
     },
-  };
-}
-
-/** What a sound system fails alike is a mistake of the kit. */
-function accusing(build: Build, scenario: Scenario, broken: readonly Broken[]): Broken[] {
-  return broken.filter((each) => !failsOnSoundSystem(build, each, scenario));
-}
-
-function labelled(found: Divergence | undefined, promises: Pick<Symptom, 'breaks' | 'fixes'>): Omit<Symptom, 'run'> {
-  if (found === undefined)
-    return { ...promises, kind: [...promises.breaks, ...promises.fixes].map(findingKey).join(', '), aspects: [] };
-  return {
-    ...promises,
-    kind: found.kind,
-    aspects: [...new Set([...found.differences.map(aspectOf), ...found.passed])],
   };
 }

@@ -1,54 +1,64 @@
-import { carriesOut } from '../../../adapters/adapter.ts';
-import type { Command, Scenario } from '../../../model/scenario.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { Aliases } from '../../running/timeline/aliases.ts';
+import type { Alias } from '../../running/timeline/types.ts';
+import { consequencesFor } from '../recovery/consequences.ts';
+import { acknowledgedIn } from '../recovery/damage.ts';
+import type { Recovery } from '../recovery/recovery.ts';
 import { ANSWER } from '../traces/answers.ts';
+import { aspectOf } from '../traces/differences.ts';
 import { divergenceOf } from '../traces/divergence.ts';
-import type { Pair } from '../traces/pair.ts';
 import { digestOf } from '../traces/state.ts';
 import { type Trace, timelineOf } from '../traces/trace.ts';
-import { followedBy } from '../traces/waits.ts';
-import type { Both, CanonicalRow, Conduct, Example, State } from '../types.ts';
+import type { Both, CanonicalRow, Conduct, Difference, Example, State } from '../types.ts';
+import { shownOnlyBy } from './counterparts.ts';
 
 const MOST_DIFFERENCES = 12;
-/** The end of an example comes so long after its last step. */
-const ENDING_SECONDS = 60;
+const MOST_CONSEQUENCES = 6;
 
-/** The scenario, then a wait, and a query of each table. */
-export function withEnding({ base, target }: Pair, scenario: Scenario): Scenario {
-  const tables = new Set(scenario.commands.flatMap((command) => (command.do === 'createTable' ? command.table : [])));
-  const ending: Command[] = [
-    { do: 'advance', seconds: ENDING_SECONDS },
-    ...[...tables].map((table): Command => ({ do: 'query', table })),
-  ];
-  return followedBy(
-    scenario,
-    ending.filter((command) => carriesOut(base.adapter, command) && carriesOut(target.adapter, command)),
-  );
-}
-
-/**
- * What both builds did in a scenario.
- * @param whole the scenario with its ending, as far as the traces have one
- */
-export function exampleOf(
-  scenario: Scenario,
-  whole: Scenario,
-  traces: Both<Trace>,
-  ignored: readonly string[],
-): Example {
+/** What both builds did in a scenario, and in the recovery after it if they were given one. */
+export function exampleOf(scenario: Scenario, traces: Both<Trace> | Recovery, ignored: readonly string[]): Example {
+  const whole = 'seconds' in traces ? traces.scenario : scenario;
   const steps = scenario.commands.length;
   const { step = steps, differences = [] } = divergenceOf(scenario, traces, ignored) ?? {};
   const conduct = (trace: Trace): Conduct => ({
     timeline: timelineOf(trace, steps),
     ending: endingOf(trace, whole, steps),
     digest: digestOf(trace.at(steps)),
+    aliases: aliasesIn(trace),
   });
   return {
     scenario,
     step,
-    differences: differences.slice(0, MOST_DIFFERENCES),
+    differences: oneOfEachFirst(differences).slice(0, MOST_DIFFERENCES),
+    ...('seconds' in traces && {
+      recoverySeconds: traces.seconds,
+      consequences: consequencesFor('target', traces).slice(0, MOST_CONSEQUENCES),
+    }),
+    methods: methodsIn(traces.target, step),
+    exceptions: shownOnlyBy('target', whole, traces).flatMap(({ check, stacks = [] }) =>
+      check === 'exception' ? stacks : [],
+    ),
     base: conduct(traces.base),
     target: conduct(traces.target),
   };
+}
+
+/** Many rows that differ alike must not crowd out one that tells something else. */
+function oneOfEachFirst(differences: readonly Difference[]): Difference[] {
+  const aspects = differences.map(aspectOf);
+  return [...new Set([...differences.filter((each, nth) => aspects.indexOf(aspectOf(each)) === nth), ...differences])];
+}
+
+/** What first ran after the builds had parted is no cause. */
+function methodsIn({ reached = [] }: Trace, parted: number): string[] {
+  const before = reached.filter(({ step }) => step <= parted).sort((one, other) => other.step - one.step);
+  return [...new Set(before.map(({ method }) => method))];
+}
+
+function aliasesIn({ looks }: Trace): readonly Alias[] {
+  const names = new Aliases();
+  for (const { seen } of looks) names.learn(seen);
+  return names.all;
 }
 
 function endingOf(trace: Trace, { commands, topology }: Scenario, steps: number): string[] {
@@ -62,7 +72,7 @@ function endingOf(trace: Trace, { commands, topology }: Scenario, steps: number)
   if (tables.length === 0) return ['there is no table'];
   return tables.map(({ owners: [table = ''] }) => {
     const place = commands.findLastIndex((command) => command.do === 'query' && command.table === table);
-    return `${table} has ${healthOf(end, table)}${place < steps ? '' : readOf(trace.at(place + 1))}`;
+    return `${table} has ${healthOf(end, table)}${place < steps ? '' : readOf(trace, place + 1, table)}`;
   });
 }
 
@@ -73,9 +83,20 @@ function healthOf(state: State, table: string): string {
   return `${own('replica').filter(({ cells }) => cells.Status === 'OK' && !cells.IsBad).length} of ${wanted} replicas healthy`;
 }
 
-function readOf(state: State): string {
-  const content = state.get(ANSWER)?.cells.Content;
-  return content === undefined ? ', and a query fails' : `, and a query finds ${content}`;
+/** Tells a table without loads from one whose loads do not show. */
+function readOf({ looks, at }: Trace, step: number, table: string): string {
+  const outcome = looks[step]?.after?.outcome;
+  if (outcome?.kind !== 'answered') return ', and a query fails';
+  const own = looks.flatMap(({ after }) =>
+    after && 'load' in after.command && 'table' in after.command && after.command.table === table
+      ? after.command.load
+      : [],
+  );
+  const shown = outcome.contents.flatMap(({ loads }) => loads);
+  const unseen = [...acknowledgedIn(looks).keys()].filter((load) => own.includes(load) && !shown.includes(load));
+  if (shown.length + unseen.length === 0) return ', and is empty, as no load was committed';
+  const found = shown.length === 0 ? 'no rows' : at(step).get(ANSWER)?.cells.Content;
+  return `, and a query finds ${found}${unseen.length === 0 ? '' : ` (committed but not shown: ${unseen.join(' ')})`}`;
 }
 
 function rowsIn(state: State, subject: CanonicalRow['subject']): CanonicalRow[] {

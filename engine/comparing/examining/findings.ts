@@ -1,14 +1,20 @@
+import type { Scenario } from '../../../model/scenario.ts';
 import { findingKey } from '../../running/findings.ts';
+import { consequencesFor, rankOf } from '../recovery/consequences.ts';
+import { modelledPartOf, type Recovery } from '../recovery/recovery.ts';
 import { aspectOf, isGauge } from '../traces/differences.ts';
-import { type Divergence, divergenceOf, stepsBeforePause } from '../traces/divergence.ts';
+import { type Divergence, differsOnlyInWords, divergenceOf, isPaused, stepsBeforePause } from '../traces/divergence.ts';
 import { identicalLooks } from '../traces/trace.ts';
-import type { Acceptance, Broken, Symptom } from '../types.ts';
+import { type Acceptance, type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import type { Accusation, Examiner, Run } from './examiner.ts';
 import { IncidentFindings } from './incidentFindings.ts';
-import { brokenOnlyBy, opposite, type Side } from './promises.ts';
+import { brokenOnlyBy } from './promises.ts';
 
 /** So often a promise is followed up in vain, before it counts as one that both builds can break. */
 const ATTEMPTS = 3;
+
+/** So many runs with one kind of difference are all given a recovery. After that each wait for the next is twice as long. */
+const RECOVERIES = 4;
 
 const promisesOf = { base: 'fixes', target: 'breaks' } as const;
 
@@ -19,9 +25,9 @@ export class Findings {
   readonly #examiner: Examiner;
   readonly #accepted: readonly Acceptance[];
   readonly #symptoms: Symptom[] = [];
-  readonly #accusations: (Accusation & { side: Side; property: string })[] = [];
+  readonly #accusations: (Accusation & { side: Side; promise: Broken })[] = [];
   readonly #attempts = new Map<string, number>();
-  /** The properties that each build has failed in any run. */
+  /** The promises that each build has broken in any run. */
   readonly #failed = { base: new Set<string>(), target: new Set<string>() };
 
   /** @param accepted those that hold for these builds */
@@ -33,25 +39,34 @@ export class Findings {
 
   /** All that stand and are not accepted. */
   get symptoms(): readonly Symptom[] {
-    const upheld = this.#accusations.filter(({ after, side, property }) => this.#mayCount(after, side, property));
-    return [...this.incidents.symptoms, ...this.#symptoms, ...upheld.map(({ symptom }) => symptom)];
+    const upheld = this.#accusations.flatMap(({ after, side, promise, symptom }) => {
+      if (this.#mayCount(after, side, promise)) return [symptom];
+      // What is no fix after all is still a change.
+      const isTold = [...this.#accepted, ...this.#symptoms].some(({ kind }) => kind === symptom.kind);
+      return after === 'change' && !isTold ? [{ ...symptom, fixes: [] }] : [];
+    });
+    return [...this.incidents.symptoms, ...this.#symptoms, ...upheld];
   }
 
-  /** Looks into all that differs in a run. */
-  async add(run: Run): Promise<void> {
+  /**
+   * Looks into all that differs in a run.
+   * @param goesOn asked whenever there may be a new symptom
+   */
+  async add(run: Run, goesOn = (): boolean => true): Promise<void> {
     const first = divergenceOf(run.scenario, run);
     this.#count(run, first);
     await this.incidents.add(run);
-    if (first !== undefined && this.incidents.explains(run, first.step)) {
-      this.counts.compared += first.step;
+    if (!goesOn() || (first !== undefined && this.incidents.explains(run, first.step))) {
+      this.counts.compared += first?.step ?? Math.min(run.target.steps, stepsBeforePause(run.scenario));
       return;
     }
     if (first !== undefined) await this.#examiner.expectRepeatable(run, first.scenario);
-    const kinds = await this.#followDifferences(run, first);
-    const after = kinds.length > 0 ? 'change' : first === undefined ? 'nothing' : 'choice';
-    if (after === 'choice') this.counts.freeChoices += 1;
-    await this.#followPromises(run, 'target', after, kinds);
-    if (!this.#accepted.some(({ kind }) => kinds.includes(kind))) await this.#followPromises(run, 'base', after, kinds);
+    const kinds = await this.#followDifferences(run, first, goesOn);
+    if (first !== undefined && kinds.length === 0) this.counts.freeChoices += 1;
+    if (goesOn()) await this.#followPromises(run, 'target', kinds);
+    if (goesOn() && first !== undefined) await this.#followRecovery(run, first, kinds);
+    if (goesOn() && !this.#accepted.some(({ kind }) => kinds.includes(kind)))
+      await this.#followPromises(run, 'base', kinds);
   }
 
   #count(run: Run, first: Divergence | undefined): void {
@@ -62,17 +77,22 @@ export class Findings {
       identicalLooks(run) < Math.min(run.base.looks.length, stepsBeforePause(run.scenario) + 1)
     )
       this.counts.cosmetic += 1;
+    this.#noteBroken(run);
+  }
+
+  #noteBroken(run: Run): void {
     for (const side of ['base', 'target'] as const)
-      for (const { property } of run[side].broken) this.#failed[side].add(property);
+      for (const promise of run[side].broken) this.#failed[side].add(findingKey(promise));
   }
 
   /** Goes on beyond each gauge that differs, so that it hides nothing. Gives the kinds of the changes. */
-  async #followDifferences(run: Run, coarse: Divergence | undefined): Promise<string[]> {
+  async #followDifferences(run: Run, coarse: Divergence | undefined, goesOn: () => boolean): Promise<string[]> {
     const found = coarse && (await this.#examiner.narrowed(coarse));
     const kinds = found !== undefined && (await this.#isChange(run, found)) ? [found.kind] : [];
     // A gauge that differs by a free choice shows that the builds have parted, unless it is only an answer.
     if (
       found === undefined ||
+      !goesOn() ||
       this.#isViolation(found) ||
       !isGauge(found.differences[0]) ||
       (kinds.length === 0 && found.differences[0].subject !== 'listing')
@@ -81,7 +101,7 @@ export class Findings {
       return kinds;
     }
     const next = divergenceOf(run.scenario, run, [...found.ignored, aspectOf(found.differences[0])]);
-    return [...kinds, ...(await this.#followDifferences(run, next))];
+    return [...kinds, ...(await this.#followDifferences(run, next, goesOn))];
   }
 
   /** A difference of a known kind is still new if it does without a command that the known one needs. */
@@ -102,30 +122,77 @@ export class Findings {
     return this.symptoms.some(({ kind, breaks }) => kind === found.kind && breaks.length > 0);
   }
 
-  /** Follows up the first promise that only this side breaks, unless the changes of the run are known to break one. */
-  async #followPromises(run: Run, side: Side, after: Accusation['after'], kinds: readonly string[]): Promise<void> {
+  /** The example of a change ends with its first difference. Its worst consequence may need the whole run, and time after that. */
+  async #followRecovery(run: Run, first: Divergence, kinds: readonly string[]): Promise<void> {
+    const times = this.#attempt(`recovery ${kinds[0] ?? 'after a choice'}`);
+    const own = (): Symptom[] => this.symptoms.filter((each) => kinds.includes(each.kind) || each.run === run.number);
+    const isOpen = (): boolean => own().every(({ breaks }) => breaks.length === 0);
+    const worstKnown = (): number => Math.min(rankOf(), ...own().map(({ example }) => rankOf(example?.consequences)));
+    const follow = async (scenario: Scenario | undefined) =>
+      scenario !== undefined && isOpen() ? this.#followPromisesAfter(run, scenario, kinds) : undefined;
+    if (isPaused(run.scenario) || (times > RECOVERIES && !Number.isInteger(Math.log2(times)))) return;
+    if (worstKnown() < rankOf()) await follow(modelledPartOf(first.scenario));
+    const recovery = await follow(run.scenario);
+    const rank = rankOf(recovery && consequencesFor('target', recovery));
+    if (rank < rankOf()) await follow(modelledPartOf(run.scenario));
+    if (
+      recovery === undefined ||
+      !isOpen() ||
+      rank >= worstKnown() ||
+      this.#accepted.some(({ kind }) => kinds.includes(kind))
+    )
+      return;
+    const symptom = await this.#examiner.harmOf(run, recovery);
+    if (symptom !== undefined) this.#symptoms.push(symptom);
+  }
+
+  async #followPromisesAfter(run: Run, given: Scenario, kinds: readonly string[]): Promise<Recovery | undefined> {
+    const recovery = await this.#examiner.recoveryAfter(given);
+    if (recovery === undefined) return undefined;
+    const { scenario, base, target } = recovery;
+    const longer = { ...run, scenario, base, target };
+    this.#noteBroken(longer);
+    await this.incidents.add(longer);
+    if (this.incidents.explains(longer, scenario.commands.length)) return undefined;
+    await this.#followPromises(longer, 'target', kinds, given === run.scenario ? given.commands.length : 0);
+    return recovery;
+  }
+
+  /**
+   * Follows up the first promise that only this side breaks, unless the changes of the run are known to break one.
+   * @param from the index of the first command that has not been looked at
+   */
+  async #followPromises(run: Run, side: Side, kinds: readonly string[], from = 0): Promise<void> {
     const known = this.symptoms.filter((symptom) => symptom[promisesOf[side]].length > 0);
-    if (known.some(({ kind }) => kinds.includes(kind))) return;
+    const own = brokenOnlyBy(side, run).filter(({ index }) => index >= from);
+    if (own.length === 0 || known.some(({ kind }) => kinds.includes(kind))) return;
+    const after = kinds.length > 0 ? 'change' : differsOnlyInWords(run.scenario, run) ? 'unknown' : 'choice';
     const told = known.flatMap((symptom) => symptom[promisesOf[side]].map(({ property }) => property));
     const keyOf = (promise: Broken): string => `${side} ${findingKey(promise)}`;
-    const attempts = (promise: Broken): number => this.#attempts.get(keyOf(promise)) ?? 0;
-    const promise = brokenOnlyBy(side, run).find(
-      (each) => this.#mayCount(after, side, each.property) && attempts(each) < ATTEMPTS,
+    const promise = own.find(
+      (each) => this.#mayCount(after, side, each) && (this.#attempts.get(keyOf(each)) ?? 0) < ATTEMPTS,
     );
     if (promise === undefined || told.includes(promise.property)) return;
-    this.#attempts.set(keyOf(promise), attempts(promise) + 1);
+    this.#attempt(keyOf(promise));
     const accusation = await this.#examiner.accusationOf(run, side, promise);
-    if (accusation !== undefined) this.#accusations.push({ ...accusation, side, property: promise.property });
+    if (accusation !== undefined) this.#accusations.push({ ...accusation, side, promise });
+  }
+
+  /** Counts one, and tells how many there were. */
+  #attempt(key: string): number {
+    const times = (this.#attempts.get(key) ?? 0) + 1;
+    this.#attempts.set(key, times);
+    return times;
   }
 
   /**
    * A free choice can lead to a bug that both builds have, and other wording can keep a property from excusing one. So without a change,
-   * the other build must never have failed that property; and without any difference, none at all. Nor is anything fixed that the
+   * the other build must never have broken that promise; and after other wording, none at all. Nor is anything fixed that the
    * target still fails elsewhere.
    */
-  #mayCount(after: Accusation['after'], side: Side, property: string): boolean {
+  #mayCount(after: Accusation['after'], side: Side, promise: Broken): boolean {
     const failed = this.#failed[opposite[side]];
-    if (after === 'nothing') return failed.size === 0;
-    return (after === 'change' && side === 'target') || !failed.has(property);
+    if (after === 'unknown') return failed.size === 0;
+    return (after === 'change' && side === 'target') || !failed.has(findingKey(promise));
   }
 }

@@ -1,10 +1,9 @@
 import { isAboutReplay } from '../../../properties/incidents.ts';
 import { failureOf, type StepIncident } from '../../running/checker/incidents.ts';
-import type { Broken, Symptom } from '../types.ts';
+import { type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import { covers, incidentKey, shownOnlyBy } from './counterparts.ts';
 import type { Examiner, Run } from './examiner.ts';
 import type { Upheld } from './incidents.ts';
-import { opposite, type Side } from './promises.ts';
 
 /** So often an incident is followed up in vain, before it counts as one that both builds can show. */
 const ATTEMPTS = 3;

@@ -2,16 +2,16 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { blocksForGood, failureOf, type StepIncident } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
+import { isFixed } from '../recovery/fixes.ts';
+import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import { aspectOf } from '../traces/differences.ts';
-import { stepsBeforePause } from '../traces/divergence.ts';
+import { isPaused } from '../traces/divergence.ts';
 import { holdingEach, likelyMethods, movedPauses, refusedPauses } from '../traces/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
-import { followedBy } from '../traces/waits.ts';
-import type { Both, Example, Symptom } from '../types.ts';
+import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
 import { covers, distinct, hasCounterpart, shownOnlyBy, stepsAlike } from './counterparts.ts';
-import { exampleOf, withEnding } from './example.ts';
-import { opposite, type Side } from './promises.ts';
+import { exampleOf } from './example.ts';
 import { schedulesFor } from './schedules.ts';
 import { type Budget, shrunk } from './shrink.ts';
 
@@ -40,10 +40,7 @@ export interface Upheld {
 
 /** Shrinks the scenario of an incident, and tries to make the other build show it. Undefined if that may have the same bug. */
 export async function examined(pair: Pair, budget: Budget, given: Suspicion): Promise<Upheld | undefined> {
-  const show = (candidate: Scenario) => shownIn(pair, given, candidate);
-  const met = await show(cutAfter(given.scenario, given.incident.index));
-  if (met === undefined || (await recurrences(pair, met, schedules.first)) === undefined) return undefined;
-  const best = await show((await shrunk(met, show, budget)).scenario);
+  const best = await shortest(pair, budget, given);
   if (best === undefined) return undefined;
   const { scenario, incident, traces } = best;
   const chances = await otherChances(pair, best);
@@ -55,15 +52,28 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   if (times < RECURRENCES && (incident.isHarmless === true || !isFair)) return undefined;
   const isUnmatched = chances.every((trace) => refusedPauses(trace).length > 0);
   if (isUnmatched && best.side === 'base') return undefined;
-  return { ...told(best, await exampleFor(pair, best), isUnmatched), isUsual: times >= RECURRENCES };
+  const recovery = await recoveryFor(pair, best);
+  if (best.side === 'base' && !(recovery === undefined ? isFair : isFixed(incident, recovery, isFair)))
+    return undefined;
+  const example = exampleOf(scenario, recovery ?? (await pair.both((build) => build.measure(scenario))), []);
+  return { ...told(best, example, isUnmatched), isUsual: times >= RECURRENCES };
+}
+
+async function shortest(pair: Pair, budget: Budget, given: Suspicion): Promise<Suspicion | undefined> {
+  const show = (candidate: Scenario) => shownIn(pair, given, candidate);
+  const met = await show(cutAfter(given.scenario, given.incident.index));
+  if (met === undefined || budget.executions === 0) return met;
+  if ((await recurrences(pair, met, schedules.first)) === undefined) return undefined;
+  return show((await shrunk(met, show, budget)).scenario);
 }
 
 /** The same where the base cannot be run again. */
-export function asRecorded(suspicion: Suspicion): Upheld {
+export function asRecorded(suspicion: Suspicion): Upheld | undefined {
   const { incident, traces } = suspicion;
   const scenario = cutAfter(suspicion.scenario, incident.index);
+  if (suspicion.side === 'base' && stepsAlike(scenario, traces) < incident.index) return undefined;
   return {
-    ...told({ ...suspicion, scenario }, exampleOf(scenario, scenario, traces, []), false),
+    ...told({ ...suspicion, scenario }, exampleOf(scenario, traces, []), false),
     isUsual: stepsAlike(scenario, traces) > incident.index,
   };
 }
@@ -90,7 +100,7 @@ async function recurrences(pair: Pair, suspicion: Suspicion, most: number): Prom
 /** What the other build does with a little more time, and with pauses that may suit it better. */
 async function otherChances(pair: Pair, { side, incident, scenario, traces }: Suspicion): Promise<readonly Trace[]> {
   const other = pair[opposite[side]];
-  const patient = followedBy(scenario, [{ do: 'advance', seconds: pair.settlingSeconds }]);
+  const patient = pair.settled(scenario);
   const refused = refusedPauses(traces[opposite[side]]);
   const moved =
     refused.length === 0 ? [] : movedPauses(patient, refused, await likelyMethods(incident, pair[side], other));
@@ -105,16 +115,10 @@ function isSharedBy(other: Trace, { side, incident, traces }: Suspicion, beside?
   return hasCounterpart(incident, [...traces[side].incidents, ...(beside?.incidents ?? [])], distinct(other.incidents));
 }
 
-function isPaused(scenario: Scenario): boolean {
-  return stepsBeforePause(scenario) < scenario.commands.length;
-}
-
 /** The kit frees a lock that would stay taken, so what follows on such an incident is not what a cluster would do. */
-async function exampleFor(pair: Pair, { scenario, incident, traces }: Suspicion): Promise<Example> {
-  if (blocksForGood(incident) || Math.min(traces.base.steps, traces.target.steps) < scenario.commands.length)
-    return exampleOf(scenario, scenario, traces, []);
-  const whole = withEnding(pair, scenario);
-  return exampleOf(scenario, whole, await pair.both((build) => build.inspect(whole)), []);
+async function recoveryFor(pair: Pair, { scenario, incident, traces }: Suspicion): Promise<Recovery | undefined> {
+  const hasEnded = Math.min(traces.base.steps, traces.target.steps) < scenario.commands.length;
+  return blocksForGood(incident) || hasEnded ? undefined : recoveryAfter(pair, scenario);
 }
 
 /** @param isUnmatched the base could not be held anywhere, so nobody knows whether it keeps the promise. */

@@ -5,8 +5,7 @@ import type { Schedule } from '../traces/execute.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { endingWith, followedBy, lastWait } from '../traces/waits.ts';
-import type { Both, Difference, State } from '../types.ts';
-import type { Side } from './promises.ts';
+import type { Both, Difference, Side, State } from '../types.ts';
 
 /**
  * Other schedules for a choice that shows after the command with this index. Half of them begin there, so that all before stays as it is.
@@ -36,8 +35,10 @@ interface Mark {
  * schedules. The same rows are looked at again a little later, or else "never" would pass for "one round later".
  * A frontend has more outcomes than can be tried. So it also counts if the target itself seldom does it again, or if chance decides
  * how many rows have each value and the target often has numbers that the base has too.
+ *
+ * @param counts after so many schedules the target's luck is weighed. The highest ends the search.
  */
-export async function isWithinBase(pair: Pair, found: Divergence, count: number): Promise<boolean> {
+export async function isWithinBase(pair: Pair, found: Divergence, ...counts: number[]): Promise<boolean> {
   if (!pair.base.hasSchedulesFor(found.scenario) || found.step === 0) return false;
   const scenario = followedBy(withLastSecond(pair, found.scenario), [{ do: 'advance', seconds: pair.settlingSeconds }]);
   const step = scenario.commands.length - 1;
@@ -54,16 +55,30 @@ export async function isWithinBase(pair: Pair, found: Divergence, count: number)
     if (totalsOf(other.at(step), found) !== totalsOf(found.target, found)) return [];
     return open.filter(({ cell, at }) => cellOf(other.at(at), cell) === cell.target);
   };
-  const repeats: Mark[][] = [];
-  for (const schedule of schedulesFor(step - 1, count)) {
+  const [marks, repeats]: [number, Mark[][]] = [open.length, []];
+  for (const schedule of schedulesFor(step - 1, Math.max(...counts))) {
     const isOnBoth = pair.isStepped && schedule.number % 2 === 1;
     const others = isOnBoth ? await pair.both((build) => build.run(scenario, schedule)) : undefined;
     const shown = shownBy('base', others?.base ?? (await pair.base.run(scenario, schedule)));
     open = open.filter((mark) => !shown.includes(mark));
     if (open.length === 0) return true;
     if (others !== undefined) repeats.push(shownBy('target', others.target));
+    if (counts.includes(schedule.number) && isLuck(open, repeats, totals)) return true;
+    if (isUnanimous(marks, repeats, totals)) break;
   }
+  return false;
+}
+
+type Repeats = readonly (readonly Mark[])[];
+
+function isLuck(open: readonly Mark[], repeats: Repeats, totals: Both<readonly string[]>): boolean {
   return (repeats.length >= ENOUGH_SAMPLES && overlap(totals)) || open.every((mark) => isSeldom(mark, repeats));
+}
+
+/** No schedule so far has had any effect on either build, and they differ in how many rows have a value, so more would tell little. */
+function isUnanimous(marks: number, repeats: Repeats, { base, target }: Both<readonly string[]>): boolean {
+  const isSteady = repeats.every(({ length }) => length === marks) && new Set(base).size === 1;
+  return repeats.length >= ENOUGH_SAMPLES && isSteady && base[0] !== target[0];
 }
 
 /** A few in common say nothing: under another order of daemons, neither build has decided yet. */
@@ -72,7 +87,7 @@ function overlap({ base, target }: Both<readonly string[]>): boolean {
   return new Set(base).size > 1 && common.length >= RECURRING_SHARE * target.length;
 }
 
-function isSeldom(mark: Mark, repeats: readonly (readonly Mark[])[]): boolean {
+function isSeldom(mark: Mark, repeats: Repeats): boolean {
   return repeats.filter((marks) => marks.includes(mark)).length < Math.floor(RECURRING_SHARE * (repeats.length + 1));
 }
 

@@ -12,6 +12,7 @@ import { walkOptionsOf } from '../../campaign/underway.ts';
 import { campaignDefaults } from '../../scenarios/defaults.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
 import { cutAfter } from '../../scenarios/edits.ts';
+import { oneIn } from '../../scenarios/random.ts';
 import { seededFor } from '../../scenarios/seeded.ts';
 import { type Change, type Drawing, sourcesFor, turnOf } from '../../scenarios/sources.ts';
 import { topicsOf } from '../../scenarios/swarm/topics.ts';
@@ -23,6 +24,8 @@ import { seedsToward } from './seeds.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
+/** A source that keeps missing the change gets one in so many of its turns. */
+const ASTRAY_TURNS = 3;
 
 /** What is known of the code in which two builds differ. */
 export interface Guide {
@@ -31,6 +34,8 @@ export interface Guide {
   readonly otherFiles: readonly string[];
   /** The steps of earlier runs that have reached a rare part of it. */
   prefixes(): readonly Prefix[];
+  /** Whether the scenarios of a source keep missing it. */
+  isAstray?(source: string): boolean;
 }
 
 /** The scenario of a run. */
@@ -58,7 +63,8 @@ export function scenariosFor({ adapter, profile }: Build, search: SearchOptions)
   return (guide) => {
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
     const { scenario, ...drawn } = scenarios.next().value;
-    const cut = corpus === undefined ? scenario : cutAfter(scenario, length - 1);
+    // A script that is cut loses the end at which its promise is judged.
+    const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
     return { ...drawn, scenario: { ...cut, profile: profile.name, suite: options.suite } };
   };
 }
@@ -77,6 +83,7 @@ export function* guidedScenarios(
   });
   for (let turn = 1; ; turn += 1) {
     const { source, nth } = turnOf(sources, turn);
+    if (guide?.isAstray?.(source.name) === true && !oneIn(seededFor(seed, 'astray', turn), ASTRAY_TURNS)) continue;
     const scenario = source.draw(nth, seededFor(seed, source.name, nth));
     if (scenario !== undefined) yield { scenario, source: source.name };
   }

@@ -36,3 +36,18 @@ test('variations leave a line rare, and the shortest of them are varied next', (
   for (let run = 0; run < 20; run += 1) edits.add({ scenario }, new Map([[2, 9]]));
   expect(lengthsIn(edits)).toEqual([]);
 });
+
+test('the nearer a rare line is to a changed one that has not run, the more its way weighs', () => {
+  const edits = new Edits(codeOf(1, 2, 3, 7), codeOf(1, 2, 3, 4));
+  for (let run = 0; run < 10; run += 1) edits.add({ scenario }, new Map(run < 3 ? [[run, run]] : []));
+  const heaviestFirst = edits.prefixes().toSorted((one, other) => other.weight - one.weight);
+  expect(heaviestFirst.map(({ length }) => length)).toEqual([2, 1, 0]);
+});
+
+test('a source is astray until it enters a changed method, as others do', () => {
+  const edits = edited();
+  for (let run = 0; run < 3; run += 1) edits.add({ scenario, source: 'statements' }, new Map());
+  expect(edits.isAstray('statements')).toBe(true);
+  edits.add({ scenario, source: 'statements' }, new Map([[0, 1]]));
+  expect(edits.isAstray('statements')).toBe(false);
+});

@@ -5,21 +5,27 @@ import {
   type Hits,
   type SourceLine,
 } from '../../../adapters/adapter.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import type { Prefix } from '../../scenarios/edits.ts';
+import type { MethodCoverage } from '../types.ts';
 import type { Drawn } from './draw.ts';
 
 /** After fewer runs all code still looks rare. */
-const UNSTEERED_RUNS = 6;
+const UNSTEERED_RUNS = 4;
 /** Code needs no help if it runs in more than this share of the scenarios. */
 const COMMON_SHARE = 0.6;
 /** So many prefixes are kept for a probe. */
 const SHORTEST = 4;
-/** A changed line weighs so much more than another one of its method. */
+/** A changed line weighs so much more than a distant one of its method. */
 const AIM_WEIGHT = 16;
+/** And so much more again while one of its branches has not been taken. */
+const OPEN_WEIGHT = 4;
+/** After so many runs in vain a source counts as astray. */
+const TRIALS = 3;
 
 /** How a probe has been reached. */
 interface Reach {
-  /** By how many scenarios. That a variation reaches it again does not make it less rare. */
+  /** By how many scenarios. That one reaches it which was made for that does not make it less rare. */
   readonly runs: number;
   readonly prefixes: readonly Omit<Prefix, 'weight'>[];
 }
@@ -27,16 +33,17 @@ interface Reach {
 /** The methods of one build that the other lacks or has otherwise, and the shortest ways to them. */
 export class Edits {
   readonly changed: readonly ChangedMethod[];
-  /** The probes of the changed lines. */
-  readonly #aims: readonly number[];
-  /** Those of their whole methods, which lead toward a line that has not run yet. */
+  /** The probes of the whole methods, which lead toward a line that has not run yet. */
   readonly #probes: readonly number[];
   readonly #reached = new Map<number, Reach>();
+  readonly #atStart: ReadonlySet<number>;
+  /** By source, whether each run has entered one of the methods. */
+  readonly #entries = new Map<string | undefined, boolean[]>();
   #runs = 0;
 
   constructor(own: Code, other: Code) {
     this.changed = changedMethods(own, other);
-    this.#aims = this.changed.flatMap(({ lines }) => lines.flatMap(probesOf));
+    this.#atStart = new Set(own.atStart);
     this.#probes = this.changed.flatMap(({ method }) => method.lines.flatMap(probesOf));
   }
 
@@ -48,7 +55,8 @@ export class Edits {
   /** Notes what a run has hit. Views are not compared after a pause, so a run with one does not count. */
   add({ scenario, source }: Drawn, hits: Hits): void {
     if (scenario.commands.some((command) => command.do === 'pause')) return;
-    const counted = source === 'variation' ? 0 : 1;
+    this.#entries.set(source, [...(this.#entries.get(source) ?? []), this.#probes.some((probe) => hits.has(probe))]);
+    const counted = source === 'variation' || source === 'aimed' ? 0 : 1;
     this.#runs += counted;
     for (const probe of this.#probes) {
       const length = hits.get(probe);
@@ -59,15 +67,50 @@ export class Edits {
     }
   }
 
-  /** The ways to what is rare. The rarer it is, the more they weigh together. */
+  /** Whether no run of a source has entered these methods, although another has. */
+  isAstray(source: string): boolean {
+    const entries = this.#entries.get(source) ?? [];
+    return this.#reached.size > 0 && entries.length >= TRIALS && !entries.includes(true);
+  }
+
+  /** The ways to what is rare. The rarer it is, and the nearer to a changed branch that is still to be taken, the more they weigh together. */
   prefixes(): readonly Prefix[] {
     if (this.#runs < UNSTEERED_RUNS) return [];
-    const isAllHit = this.#aims.every((probe) => this.isHit(probe));
-    return (isAllHit ? this.#aims : this.#probes).flatMap((probe) => {
-      const { runs = 0, prefixes = [] } = this.#reached.get(probe) ?? {};
-      const weight =
-        (this.#aims.includes(probe) ? AIM_WEIGHT : 1) * Math.ceil(this.#runs / (1 + runs) / prefixes.length);
-      return runs > COMMON_SHARE * this.#runs ? [] : prefixes.map((prefix) => ({ ...prefix, weight }));
+    return this.changed.flatMap(({ method, lines }) => {
+      const open = lines.filter((line) => !probesOf(line).every((probe) => this.isHit(probe)));
+      const places = open.map((line) => method.lines.indexOf(line));
+      return method.lines.flatMap((line, place) => {
+        const distance = Math.min(...places.map((other) => Math.abs(other - place)));
+        const near = distance === 0 ? OPEN_WEIGHT * AIM_WEIGHT : Math.ceil(AIM_WEIGHT / distance);
+        const worth = Math.max(near, lines.includes(line) ? AIM_WEIGHT : 0);
+        return worth === 0 ? [] : probesOf(line).flatMap((probe) => this.#waysTo(probe, worth));
+      });
+    });
+  }
+
+  #waysTo(probe: number, worth: number): readonly Prefix[] {
+    const { runs = 0, prefixes = [] } = this.#reached.get(probe) ?? {};
+    const weight = worth * Math.ceil(this.#runs / (1 + runs) / prefixes.length);
+    return runs > COMMON_SHARE * this.#runs ? [] : prefixes.map((prefix) => ({ ...prefix, weight }));
+  }
+
+  /** What has not run of each method. Overloads count as one. */
+  coverage(): Omit<MethodCoverage, 'side'>[] {
+    const namesakes = grouped(this.changed, ({ method }) => `${method.file} ${method.name}`);
+    return [...namesakes.values()].flatMap((group) => {
+      const [method, all] = [group[0]?.method, group.flatMap(({ lines }) => lines)];
+      const numbers = (isMeant: (line: SourceLine) => boolean): number[] =>
+        [...new Set(all.filter(isMeant).map(({ number }) => number))].sort((one, other) => one - other);
+      const ran = new Set(numbers(({ probe }) => this.isHit(probe)));
+      if (method === undefined || all.length === 0) return [];
+      return {
+        file: method.file,
+        method: method.name,
+        lines: numbers(() => true),
+        neverRan: numbers(({ number }) => !ran.has(number)),
+        atStart: numbers(({ number, probe }) => !ran.has(number) && this.#atStart.has(probe)),
+        untaken: numbers(({ branches }) => !branches.every((probe) => this.isHit(probe))),
+      };
     });
   }
 }

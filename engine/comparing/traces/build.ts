@@ -1,4 +1,4 @@
-import { type Adapter, type Hits, TargetError } from '../../../adapters/adapter.ts';
+import { type Adapter, type ChangedMethod, type Hits, TargetError } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
@@ -11,6 +11,8 @@ export class Build {
   readonly adapter: Adapter;
   readonly profile: Profile;
   readonly properties: readonly Property[];
+  /** Its methods that the other build lacks or has otherwise, once they are known. */
+  changed: readonly ChangedMethod[] = [];
   readonly #checked: readonly string[];
 
   /** @throws TargetError if its time passes by itself, so that no two runs are alike */
@@ -45,13 +47,27 @@ export class Build {
   }
 
   /** The same as `judge`, and tells what has run of its code if it has probes. */
-  measure(scenario: Scenario, onHits: (hits: Hits) => void): Promise<Trace> {
+  measure(scenario: Scenario, onHits?: (hits: Hits) => void): Promise<Trace> {
     return this.#trace({ scenario, checked: this.#checked, isMeasured: true }, onHits);
   }
 
+  /** The same as `judge`, on a fresh process if it is stepped. */
+  judgeAfresh(scenario: Scenario): Promise<Trace> {
+    return this.#trace({ scenario, checked: this.#checked, isFresh: true });
+  }
+
   async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
-    const { looks, broken, incidents, hits } = await execute(this.adapter, { ...order, profile: this.profile });
+    const { looks, broken, incidents, hits, logged } = await execute(this.adapter, { ...order, profile: this.profile });
     if (hits !== undefined) onHits?.(hits);
-    return traceOf(looks, broken, incidents);
+    return { ...traceOf(looks, broken, incidents), logged, reached: hits && this.#reached(hits) };
+  }
+
+  #reached(hits: Hits): Trace['reached'] {
+    return this.changed.flatMap(({ method, lines }) =>
+      lines
+        .flatMap(({ probe, branches }) => [probe, ...branches])
+        .flatMap((probe) => hits.get(probe) ?? [])
+        .map((step) => ({ method: method.name, step })),
+    );
   }
 }

@@ -47,8 +47,23 @@ export function statesAt({ base, target }: Both<Trace>, step: number): Both<Stat
   return { base: base.at(step), target: target.at(step) };
 }
 
-/** From a pause on, the threads of two builds may interleave differently, so only their incidents are compared. */
+/** From a pause on, the threads of two builds may interleave differently, so only their incidents and promises are compared. */
 export function stepsBeforePause({ commands }: Scenario): number {
   const index = commands.findIndex((command) => command.do === 'pause');
   return index < 0 ? commands.length : index;
+}
+
+/** Whether a scenario holds a thread. */
+export function isPaused(scenario: Scenario): boolean {
+  return stepsBeforePause(scenario) < scenario.commands.length;
+}
+
+/** Whether a message differs, and nothing that is compared. */
+export function differsOnlyInWords(scenario: Scenario, { base, target }: Both<Trace>): boolean {
+  if (divergenceOf(scenario, { base, target }) !== undefined) return false;
+  const steps = scenario.commands.length;
+  for (let step = identicalLooks({ base, target }); step <= steps; step += 1)
+    for (const { name, cells } of base.at(step).values())
+      if (cells.Error !== target.at(step).get(name)?.cells.Error) return true;
+  return false;
 }

@@ -1,6 +1,6 @@
 import { type Adapter, type AsyncAdapter, type Details, type Hits, TargetError } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
 import { propertiesWithSafety } from '../../../properties/catalog.ts';
 import { checkOf } from '../../../properties/incidents.ts';
 import { type Property, suites } from '../../../properties/questions/index.ts';
@@ -34,6 +34,8 @@ export interface ExecutionOrder {
   readonly checked: readonly string[];
   readonly schedule?: Schedule | undefined;
   readonly isMeasured?: boolean;
+  /** A stepped build runs it on a process that has run nothing before. */
+  readonly isFresh?: boolean;
 }
 
 /** What it has shown, as plain data. */
@@ -44,6 +46,8 @@ export interface Execution {
   readonly incidents: readonly StepIncident[];
   /** What has run of the code, if that was asked for and the build has probes. */
   readonly hits?: Hits | undefined;
+  /** The exceptions that a fresh process has logged. */
+  readonly logged?: readonly string[];
 }
 
 /** Stands for an adapter in another thread. */
@@ -54,6 +58,13 @@ export interface RemoteAdapter extends AsyncAdapter {
 /** Runs a scenario on a build. */
 export async function execute(adapter: Adapter | RemoteAdapter, order: ExecutionOrder): Promise<Execution> {
   if ('execute' in adapter) return adapter.execute(order);
+  if (order.isFresh !== true || adapter.mode === 'sync' || adapter.stepping === undefined)
+    return executeOn(adapter, order);
+  const { result, exceptions } = await adapter.stepping.afresh((open) => executeOn({ ...adapter, open }, order));
+  return { ...result, logged: exceptions };
+}
+
+async function executeOn(adapter: Adapter, order: ExecutionOrder): Promise<Execution> {
   const { profile, schedule } = order;
   const options = { adapter, profile, properties: propertiesWith(new Set(order.checked)) };
   const judge = newJudge(judgedOf(options), profile);
@@ -67,15 +78,15 @@ export async function execute(adapter: Adapter | RemoteAdapter, order: Execution
   const measured: Hits[] = [];
   const details: Details[] = [];
   const used = order.isMeasured === true ? probed(adapter, (hits) => measured.push(hits)) : adapter;
-  const scenario = schedule === undefined ? order.scenario : withOtherChoices(order.scenario, schedule);
+  const marked = adapter.stepping === undefined ? order.scenario : withMarkedSettings(order.scenario);
+  const scenario = schedule === undefined ? marked : withOtherChoices(marked, schedule);
   if (used.mode === 'sync') runSync(used, scenario, judge, onStep);
   else {
     const watched = detailed(rescheduled(used, schedule), compared, details);
     await runAsync(watched, scenario, judge, onStep, undefined, true).catch(blaming(used));
   }
   const broken = judge.failures
-    .filter((failure) => checkOf(failure) === undefined && failure.index < compared)
-    .filter((failure) => tolerate(options, failure) === undefined && isUnderProfile(looks.slice(0, failure.index + 1)))
+    .filter((failure) => checkOf(failure) === undefined && tolerate(options, failure) === undefined)
     .map(({ property, kind, message, index }) => ({ property, kind, message, index }));
   return {
     looks: looks.map((look, step) => ({ ...look, details: details[step] })),
@@ -89,9 +100,12 @@ function propertiesWith(ids: ReadonlySet<string>): readonly Property[] {
   return ids.size === 0 ? [] : propertiesWithSafety(suites).filter(({ id }) => ids.has(id));
 }
 
-/** After a setting that properties do not follow, they no longer know what is promised. */
-function isUnderProfile(looks: readonly Look[]): boolean {
-  return !looks.some(({ after }) => after?.outcome.kind === 'done' && isUnfollowedSetting(after.command));
+/** Tells the checks which settings the reference does not model, as the scenarios of a campaign do themselves. */
+function withMarkedSettings(scenario: Scenario): Scenario {
+  const commands = scenario.commands.map(
+    (each): Command => (each.do === 'setConfig' && isUnfollowedSetting(each) ? { ...each, isUnmodelled: true } : each),
+  );
+  return { ...scenario, commands };
 }
 
 /** A message must say which of the two builds it is about. */

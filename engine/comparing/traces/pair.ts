@@ -4,7 +4,7 @@ import type { Both } from '../types.ts';
 import type { Build } from './build.ts';
 import { type Divergence, divergenceOf } from './divergence.ts';
 import type { Trace } from './trace.ts';
-import { divided, endingWith, joined, lastWait } from './waits.ts';
+import { divided, endingWith, followedBy, joined, lastWait } from './waits.ts';
 
 /** On a stepped system so many looks cost less than another run. */
 const LOOKS_IN_A_WAIT = 30;
@@ -24,6 +24,11 @@ export class Pair implements Both<Build> {
   /** Within so many seconds each daemon has had a few rounds. */
   get settlingSeconds(): number {
     return this.isStepped ? 8 : 60;
+  }
+
+  /** The scenario and that time. A build that breaks the same promise a moment later does not keep it. */
+  settled(scenario: Scenario): Scenario {
+    return followedBy(scenario, [{ do: 'advance', seconds: this.settlingSeconds }]);
   }
 
   /** Does the same with both. If one fails, the other still ends first. */

@@ -105,7 +105,8 @@ export function recoveryMs({ behaviour }: Adapter, scenario: Scenario, profile: 
   return Math.max(...[profile, behaviour ?? profile].map(inquiryInto(scenario).recoveryMs));
 }
 
-function inquiryInto({ topology }: Scenario): Inquiry {
+/** The inquiry for the kind of cluster that a scenario has. */
+export function inquiryInto({ topology }: Scenario): Inquiry {
   return topology.sharedData === undefined ? tabletInquiry : sharedDataInquiry;
 }
 
@@ -121,7 +122,8 @@ function continued(adapter: Adapter, scenario: Scenario, waitsMs: readonly numbe
   return { scenario: { ...scenario, commands }, waited: recovery.length - 1 };
 }
 
-function labelsAfter({ commands }: Scenario): () => string {
+/** Gives labels that no load of the scenario has. */
+export function labelsAfter({ commands }: Scenario): () => string {
   const used = new Set(commands.flatMap((command) => ('load' in command ? [command.load] : [])));
   let nth = used.size;
   return () => {

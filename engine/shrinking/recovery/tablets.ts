@@ -60,7 +60,7 @@ function ofHealth(seen: Observation, copies: Copies): readonly Symptom[] {
 }
 
 /** A balancer may work for ever, and each of its moves gives a whole tablet one replica more for a while. */
-function isMoving(tablet: TabletView, seen: Observation): boolean {
+export function isMoving(tablet: TabletView, seen: Observation): boolean {
   const hasMove = Tasks.allIn(seen).some(({ Type, TabletId }) => Type === 'BALANCE' && TabletId === tablet.tabletId);
   const { replicas, replicationNum } = tablet;
   return hasMove && replicas.length === replicationNum + 1 && Tablets.completeRows(tablet).length >= replicationNum;

@@ -1,0 +1,147 @@
+import { TargetError } from '../../adapters/adapter.ts';
+import {
+  type Acceptance,
+  type ClusterKind,
+  type ComparisonOptions,
+  type ComparisonResult,
+  changeCoverageOf,
+  clustersFor,
+  compareBuilds,
+  mergedResults,
+  type RecordedBase,
+  verdictOf,
+} from '../../engine/comparing/index.ts';
+import { isSharedDataSuite } from '../../engine/index.ts';
+import type { Profile } from '../../model/profile.ts';
+import type { CommandKind } from '../../model/scenario.ts';
+import { suites as allSuites, type Suite } from '../../properties/questions/index.ts';
+import { counted } from '../../reports/text.ts';
+import type { Io } from '../context.ts';
+import type { TargetSpec } from '../targets/target.ts';
+import { Builds, isFrontend } from './builds.ts';
+import type { Progress } from './progress.ts';
+
+/**
+ * Of `--time`, so much is for starting this program, ending the builds and writing the report. However long they take to start, the
+ * search gets its least. Where snapshots follow, replicas end after their share.
+ */
+const shares = { ending: 0.04, least: 0.3, replicas: 0.55 };
+
+/** What the command line asks for. */
+export interface Request
+  extends Pick<ComparisonOptions, 'seed' | 'runs' | 'length' | 'bail' | 'confirm' | 'shrinkExecutions'> {
+  readonly base: TargetSpec | RecordedBase;
+  readonly target: TargetSpec;
+  readonly profile: Profile;
+  /** Undefined if they are left to the kit. */
+  readonly suites: readonly Suite[] | undefined;
+  readonly accepted: readonly Acceptance[];
+  readonly without: readonly CommandKind[];
+  readonly timeMs: number | undefined;
+  readonly out: string;
+  readonly env: Io['env'];
+}
+
+type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
+
+/** How long a search may take that must end so long after the command began. */
+export function timeLeft(endMs: number | undefined, { elapsedMs }: Progress): number | undefined {
+  return endMs && Math.max(shares.least * endMs, (1 - shares.ending) * endMs - elapsedMs);
+}
+
+/** One run of `compare`. It starts two frontends once for each kind of cluster that their change concerns. */
+export class Session {
+  /** Within the folder of the report. */
+  readonly logs: string[] = [];
+  readonly #request: Request;
+  readonly #progress: Progress;
+  readonly #remarks: string[] = [];
+
+  constructor(request: Request, progress: Progress) {
+    this.#request = request;
+    this.#progress = progress;
+  }
+
+  /** @throws TargetError if the builds do not start */
+  async run(): Promise<ComparisonResult> {
+    const { base, target, suites } = this.#request;
+    const hasSharedData = suites?.every(isSharedDataSuite) === true;
+    const mayChoose = 'open' in base && isFrontend(base) && isFrontend(target) && !hasSharedData;
+    const result = await (mayChoose ? this.#byCluster() : this.#with(hasSharedData, (opened) => this.#compare(opened)));
+    return { ...result, remarks: [...new Set([...result.remarks, ...this.#remarks])] };
+  }
+
+  async #byCluster(): Promise<ComparisonResult> {
+    const { kinds, first } = await this.#with(false, async (opened) => {
+      const kinds = await this.#clustersOf(opened);
+      const share = kinds.length > 1 ? shares.replicas : 1;
+      return { kinds, first: kinds.includes('replicas') ? await this.#compare(opened, 'replicas', share) : undefined };
+    });
+    const snapshots = () => this.#with(true, (opened) => this.#compare(opened, 'snapshots'));
+    if (first === undefined) return snapshots();
+    if (!kinds.includes('snapshots')) return first;
+    if (first.reason !== undefined || (this.#request.bail === true && first.changes.length > 0)) {
+      this.#remarks.push('the search ended before snapshots were compared');
+      return first;
+    }
+    try {
+      return mergedResults(first, await snapshots());
+    } catch (error) {
+      if (!(error instanceof TargetError)) throw error;
+      const reason = `with shared data, ${error.message}`;
+      return { ...first, reason, verdict: verdictOf(first.changes, reason) };
+    }
+  }
+
+  async #clustersOf(opened: Opened): Promise<readonly ClusterKind[]> {
+    const { suites } = this.#request;
+    if (suites !== undefined) return suites.some(isSharedDataSuite) ? ['replicas', 'snapshots'] : ['replicas'];
+    const files = (await changeCoverageOf(opened))?.files ?? [];
+    const kinds = clustersFor(files);
+    const choice = `chosen from ${counted(files.length, 'changed file')}: scenarios with ${kinds.join(' and with ')}`;
+    this.#progress.say(choice);
+    this.#remarks.push(`${choice}; --suite chooses others`);
+    return kinds;
+  }
+
+  async #with<T>(hasSharedData: boolean, work: (opened: Opened) => Promise<T>): Promise<T> {
+    const { base: given, target: spec, profile, without, out, env } = this.#request;
+    const builds = new Builds(profile, { without, hasSharedData, terminal: this.#progress.ofBuilds }, out);
+    this.#progress.show(
+      `starting ${'open' in given ? 'both builds' : 'the target'}${hasSharedData ? ' with shared data' : ''}`,
+    );
+    try {
+      return await builds.during(async () => {
+        const [base, target] =
+          'open' in given ? await builds.openBoth(given, spec, env) : [given, await builds.open(spec, 'target')];
+        return work({ base, target });
+      });
+    } finally {
+      this.logs.push(...builds.logs);
+      this.#remarks.push(...(await builds.remarks()));
+    }
+  }
+
+  /** @param kind keeps to its suites and accepted changes */
+  #compare(opened: Opened, kind?: ClusterKind, share = 1): Promise<ComparisonResult> {
+    const [{ suites = allSuites, accepted, timeMs, ...options }, progress] = [this.#request, this.#progress];
+    const fits = (hasSharedData: boolean): boolean => kind === undefined || hasSharedData === (kind === 'snapshots');
+    let number = 1;
+    const onProgress = (done: number): void => {
+      number = done + 1;
+      progress.show(`running scenario ${number}`);
+    };
+    onProgress(0);
+    return compareBuilds({
+      ...{ ...options, ...opened, onProgress },
+      suites: suites.filter((suite) => fits(isSharedDataSuite(suite))),
+      accepted: accepted.filter(({ example }) => fits(example?.scenario.topology.sharedData !== undefined)),
+      timeLimitMs: timeLeft(timeMs && share * timeMs, progress),
+      onFinding: (finding) => progress.found(finding),
+      onActivity: (activity) =>
+        progress.show(
+          activity === 'examining' ? `examining scenario ${number}` : 'running a finding again on fresh JVMs',
+        ),
+    });
+  }
+}

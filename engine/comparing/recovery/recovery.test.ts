@@ -1,0 +1,106 @@
+import { describe, expect, test } from 'vitest';
+import type { SyncAdapter } from '../../../adapters/adapter.ts';
+import { memoryAdapter } from '../../../adapters/memory.ts';
+import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { plainCluster } from '../../../model/plainCluster.ts';
+import { profiles } from '../../../model/profile.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { propertiesWithSafety } from '../../../properties/catalog.ts';
+import { shrinking } from '../../shrinking/candidates/shrink.ts';
+import { changesOf } from '../examining/causes.ts';
+import { LiveExaminer } from '../examining/examiner.ts';
+import { Findings } from '../examining/findings.ts';
+import { Build } from '../traces/build.ts';
+import { Pair } from '../traces/pair.ts';
+
+const profile = profiles['documented-3.4'];
+const reference = memoryAdapter(profile);
+const stuck = memoryAdapter(profile, mutantNamed('leaving-backend-never-emptied') ?? expect.unreachable());
+const table: Command = { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 2 };
+const load: Command = { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] };
+const query: Command = { do: 'query', table: 't1' };
+const decommission: Command[] = [
+  table,
+  load,
+  { do: 'decommissionBackend', backend: 'b1' },
+  { do: 'advance', seconds: 300 },
+];
+
+async function changesIn(
+  commands: Command[],
+  base: SyncAdapter,
+  target: SyncAdapter,
+  properties = propertiesWithSafety(['replication']),
+) {
+  const pair = new Pair(new Build(base, profile, properties), new Build(target, profile, properties));
+  const findings = new Findings(
+    new LiveExaminer(pair, { strategy: shrinking, executions: 0, endMs: Number.POSITIVE_INFINITY }),
+    [],
+  );
+  const scenario = {
+    profile: profile.name,
+    suite: 'replication',
+    topology: plainCluster(4),
+    commands,
+    choices: commands.map(() => []),
+  };
+  await findings.add({ number: 1, scenario, ...(await pair.both((build) => build.judge(scenario))) });
+  return changesOf(findings.symptoms);
+}
+
+/** The same system, whose queries find nothing once it has had a command of this kind. */
+function forgettingAfter(kind: Command['do'], adapter = reference): SyncAdapter {
+  const open: SyncAdapter['open'] = (topology) => {
+    const [session, seen] = [adapter.open(topology), new Set<string>()];
+    return {
+      observe: () => session.observe(),
+      apply: (command, choices) => {
+        const outcome = session.apply(command, choices);
+        if (!seen.add(command.do).has(kind) || outcome.kind !== 'answered') return outcome;
+        return { ...outcome, contents: outcome.contents.map((each) => ({ ...each, loads: [] })) };
+      },
+    };
+  };
+  return { ...adapter, open };
+}
+
+test('a promise that falls due only after the scenario is a violation, and the example goes on to it', async () => {
+  const [
+    {
+      severity,
+      symptoms: [{ breaks, example }],
+    } = expect.unreachable(),
+  ] = await changesIn(decommission, reference, stuck);
+  expect([severity, example?.consequences?.[0]?.text]).toEqual([
+    'violation',
+    expect.stringContaining('the decommission of b1 is stuck'),
+  ]);
+  expect(breaks[0]?.index).toBeGreaterThanOrEqual(decommission.length);
+  expect(example?.scenario.commands.length).toBe(1 + Math.max(...breaks.map(({ index }) => index)));
+});
+
+test('the worst consequence leads, even if it needs later steps and no property knows it', async () => {
+  const [change] = await changesIn(
+    [...decommission, { do: 'changeLeader' }],
+    reference,
+    forgettingAfter('changeLeader', stuck),
+    [],
+  );
+  expect(change?.symptoms.map(({ example }) => example?.consequences?.[0]?.harm)).toEqual(['rows', 'decommission']);
+  expect(change?.symptoms[0].example?.target.ending.join()).toContain('finds no rows (committed but not shown: l1 l2)');
+});
+
+describe('a promise that only the base breaks', () => {
+  const fixesBy = async (target: SyncAdapter) =>
+    (await changesIn([...decommission, query], forgettingAfter('decommissionBackend'), target)).flatMap(
+      ({ symptoms }) => symptoms.flatMap(({ fixes }) => fixes),
+    );
+
+  test('is fixed by a target that keeps it in the same state', async () => {
+    expect(await fixesBy(reference)).toContainEqual(expect.objectContaining({ property: 'DU-1' }));
+  });
+
+  test('is not fixed by one that is stuck before', async () => {
+    expect(await fixesBy(stuck)).toEqual([]);
+  });
+});

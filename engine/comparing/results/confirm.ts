@@ -1,0 +1,68 @@
+import { type Stack, TargetError } from '../../../adapters/adapter.ts';
+import { blocksForGood, failureOf } from '../../running/checker/incidents.ts';
+import { findingKey } from '../../running/findings.ts';
+import type { Sides } from '../bases.ts';
+import { isAmong } from '../examining/promises.ts';
+import { Pair } from '../traces/pair.ts';
+import type { Trace } from '../traces/trace.ts';
+import type { Broken, Symptom } from '../types.ts';
+
+/** So many exceptions stay with an example. */
+const MOST_EXCEPTIONS = 3;
+
+/** Fresh processes do not show a violation that the search has found. */
+export class UnconfirmedError extends TargetError {
+  constructor({ breaks }: Symptom) {
+    super(
+      'nonsense',
+      `'${breaks.map(findingKey).join(', ')}' does not show on fresh processes, so the reset between scenarios cannot be trusted`,
+    );
+  }
+}
+
+/**
+ * Runs the example of a symptom on fresh processes, so that a faulty reset cannot accuse the target, and adds what only that has logged.
+ * @throws UnconfirmedError if the target then keeps the promises, or the base breaks them too
+ */
+export async function triedAfresh(symptom: Symptom, sides: Sides): Promise<Symptom> {
+  const { example } = symptom;
+  if (example === undefined) return symptom;
+  const { base, target } =
+    sides.base === undefined
+      ? { base: undefined, target: await sides.target.judgeAfresh(example.scenario) }
+      : await new Pair(sides.base, sides.target).both((build) => build.judgeAfresh(example.scenario));
+  const breaks = symptom.breaks.filter((each) => isAmong(failuresIn(target), each) && !isAmong(failuresIn(base), each));
+  if (symptom.breaks.length > 0 && breaks.length === 0) throw new UnconfirmedError(symptom);
+  const thrown = example.exceptions ?? [];
+  const exceptions = [...thrown, ...(base === undefined ? [] : loggedOnlyBy(target, [...thrown, ...loggedBy(base)]))];
+  return {
+    ...symptom,
+    breaks,
+    ...(breaks.length > 0 && { isConfirmed: true }),
+    example: { ...example, exceptions: exceptions.slice(0, MOST_EXCEPTIONS) },
+  };
+}
+
+function failuresIn(trace: Trace | undefined): Broken[] {
+  return trace === undefined
+    ? []
+    : [...trace.broken, ...trace.incidents.filter(({ isHarmless }) => !isHarmless).map(failureOf)];
+}
+
+/** What is logged once the kit has freed a lock is the kit's doing. */
+function loggedOnlyBy(trace: Trace, known: readonly Stack[]): Stack[] {
+  const types = known.map(typeOf);
+  return trace.incidents.some(blocksForGood) ? [] : loggedBy(trace).filter((each) => !types.includes(typeOf(each)));
+}
+
+function loggedBy({ logged = [] }: Trace): Stack[] {
+  return logged.map((entry) => {
+    const [head = '', ...frames] = entry.split(/\n\s+at /);
+    return { title: head.replace(/^\d{4}-.*\n/, ''), frames: frames.map((frame) => frame.replace(/ ~?\[.*/s, '')) };
+  });
+}
+
+/** The class and the message without its numbers. A method may have been renamed. */
+function typeOf({ title }: Stack): string {
+  return title.replace(/[\da-f-]*\d[\da-f-]*/g, '#');
+}

@@ -1,0 +1,46 @@
+import { grouped } from '../../../model/util/lists.ts';
+import { codeChangeOf } from '../changeCoverage.ts';
+import { type CodeChange, type ComparisonResult, type MethodCoverage, severities } from '../types.ts';
+import { verdictOf } from './verdict.ts';
+
+/** Two comparisons of the same builds as one, such as those with replicas and with shared data. */
+export function mergedResults(one: ComparisonResult, other: ComparisonResult): ComparisonResult {
+  const changes = [...one.changes, ...other.changes].sort(
+    (left, right) => severities.indexOf(left.severity) - severities.indexOf(right.severity),
+  );
+  const [reason, cycles] = [one.reason ?? other.reason, [...(one.cycles ?? []), ...(other.cycles ?? [])]];
+  return {
+    ...one,
+    verdict: verdictOf(changes, reason),
+    ...(reason !== undefined && { reason }),
+    runs: one.runs + other.runs,
+    commands: one.commands + other.commands,
+    compared: one.compared + other.compared,
+    cosmetic: one.cosmetic + other.cosmetic,
+    freeChoices: one.freeChoices + other.freeChoices,
+    changes,
+    accepted: [...one.accepted, ...other.accepted],
+    ...(one.code && other.code && { code: mergedCode(one.code, other.code) }),
+    ...(cycles.length > 0 && { cycles }),
+    remarks: [...new Set([...one.remarks, ...other.remarks])],
+  };
+}
+
+/** Each has its probes in other classes. */
+function mergedCode(one: CodeChange, other: CodeChange): CodeChange {
+  const groups = grouped(
+    [...(one.byMethod ?? []), ...(other.byMethod ?? [])],
+    ({ side, file, method }) => `${side} ${file} ${method}`,
+  );
+  return codeChangeOf(
+    [...new Set([...one.methods, ...other.methods])],
+    one.otherFiles.filter((file) => other.otherFiles.includes(file)),
+    [...groups.values()].map((group) => group.reduce(leftByBoth)),
+  );
+}
+
+function leftByBoth(one: MethodCoverage, other: MethodCoverage): MethodCoverage {
+  const common = (list: 'neverRan' | 'atStart' | 'untaken'): number[] =>
+    one[list].filter((line) => other[list].includes(line));
+  return { ...one, neverRan: common('neverRan'), atStart: common('atStart'), untaken: common('untaken') };
+}

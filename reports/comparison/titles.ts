@@ -1,0 +1,92 @@
+import {
+  type Both,
+  type Broken,
+  type Change,
+  type Example,
+  type Side,
+  type State,
+  type Symptom,
+  statesOf,
+} from '../../engine/comparing/index.ts';
+import { kindsOfLostRows } from '../../properties/questions/index.ts';
+import { naming } from '../story/names.ts';
+import { sentenceOf } from './sentences.ts';
+
+/** So many changed methods and further consequences are named. */
+const MOST_NAMED = 3;
+
+/** What stands before a title. */
+export const labels: Record<Change['severity'], string> = { violation: 'Violation', change: 'Change', fix: 'Fixed' };
+
+/** The worst that is known of a symptom: what the target does not recover from, an incident, a promise, or else the first difference. */
+export function titleOf(symptom: Symptom): string {
+  const { example, incident, breaks, fixes } = symptom;
+  const side = breaks.length === 0 && fixes.length > 0 ? 'base' : 'target';
+  const promise = worstOf(side === 'base' ? fixes : breaks);
+  const [worst] = example?.consequences ?? [];
+  const isLossHidden = promise !== undefined && kindsOfLostRows.has(promise.kind) && worst?.harm !== 'rows';
+  if (worst !== undefined && !isLossHidden)
+    return `only on the target, ${worst.text}${incident === undefined ? '' : `, after ${incident.kind}`}`;
+  if (incident !== undefined) return `${incident.kind} (${incident.property}), only on the ${side}`;
+  if (promise === undefined) return (example && firstDifference(example)) ?? symptom.kind;
+  const title = `only the ${side} breaks ${promise.property} (${promise.kind})`;
+  return example === undefined ? title : `${title}: ${named(promise.message, example, side)}`;
+}
+
+function worstOf(promises: readonly Broken[]): Broken | undefined {
+  return promises.find(({ kind }) => kindsOfLostRows.has(kind)) ?? promises[0];
+}
+
+/** What a reader needs right after the title, one sentence each. */
+export function summaryOf(symptom: Symptom): string[] {
+  const { example, isConfirmed, incident, fixes } = symptom;
+  if (example === undefined) return [];
+  const { methods = [], step } = example;
+  const [title, first] = [titleOf(symptom), firstDifference(example)];
+  return [
+    incident !== undefined &&
+      named(incident.message, example, fixes.length > 0 ? 'base' : 'target').replace(`${incident.kind} `, 'It '),
+    first !== undefined && first !== title && `${step === 0 ? 'From the start' : `After step ${step}`} ${first}.`,
+    methods.length > 0 && `Changed code that ran: ${some(methods, ', ')}.`,
+    recoveryOf(example, title),
+    isConfirmed !== undefined && (isConfirmed ? 'Confirmed on a fresh JVM.' : 'Not tried on a fresh JVM.'),
+  ].filter((line) => line !== false);
+}
+
+function recoveryOf({ consequences = [], recoverySeconds }: Example, title: string): string | false {
+  if (consequences.length === 0) return false;
+  const others = consequences.map(({ text }) => text).filter((text) => !title.includes(text));
+  return `The target has not recovered ${recoverySeconds} s after the faults ended${others.length === 0 ? '' : `: ${some(others, '; ')}`}.`;
+}
+
+function some(texts: readonly string[], separator: string): string {
+  return [...texts.slice(0, MOST_NAMED), ...(texts.length > MOST_NAMED ? ['and more'] : [])].join(separator);
+}
+
+/** That a command takes longer is mostly the effect of what else differs, and a further task that of one which has failed. */
+function firstDifference(example: Example): string | undefined {
+  const { differences, scenario, step } = example;
+  const first = differences.find(({ column }) => column !== 'Duration') ?? differences[0];
+  const state = differences.find(({ subject, column }) => subject === 'task' && column === 'State');
+  return (
+    first &&
+    sentenceOf(first.subject === 'task' ? (state ?? first) : first, partedStates(example), scenario.commands[step - 1])
+  );
+}
+
+/** The states in which the builds first differ, with names for the ids in their messages. */
+export function partedStates(example: Example): Both<State> {
+  const at = (side: Side): State =>
+    new Map(
+      [...(statesOf(example[side].timeline)[example.step] ?? [])].map(([name, row]) => [
+        name,
+        row.cells.Error ? { ...row, cells: { ...row.cells, Error: named(row.cells.Error, example, side) } } : row,
+      ]),
+    );
+  return { base: at('base'), target: at('target') };
+}
+
+/** A message about one build, with the scenario's names for its ids. */
+export function named(message: string, example: Example | undefined, side: Side): string {
+  return naming(example?.[side].aliases ?? [])(message);
+}
