@@ -55,6 +55,7 @@ import { statementProperties } from './snapshots/statements.ts';
 import { switchingProperties } from './snapshots/switching.ts';
 import { volumeProperties } from './snapshots/volumes.ts';
 import { durabilityProperties } from './writeQuorum/durability.ts';
+import { preparedLoadProperties } from './writeQuorum/preparedLoads.ts';
 import { publishingProperties } from './writeQuorum/publishing.ts';
 import { quorumValueProperties } from './writeQuorum/quorumValues.ts';
 import { refusalProperties } from './writeQuorum/refusals.ts';
@@ -65,6 +66,7 @@ export const replicationProperties: readonly Property[] = [
   ...writeQuorumProperties,
   ...quorumValueProperties,
   ...publishingProperties,
+  ...preparedLoadProperties,
   ...healthProperties,
   ...healthLaws,
   ...checkerProperties,

@@ -70,6 +70,7 @@ function commandBlock(nth: number, command: Command, choices: readonly number[],
 function sessionOf(command: Command): string {
   switch (command.do) {
     case 'beginLoad':
+    case 'prepareLoad':
     case 'commitLoad':
     case 'abortLoad':
       return ` (in the session of ${plain(command.load)})`;

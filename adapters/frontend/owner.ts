@@ -40,6 +40,7 @@ export function ownerOf(keeper: Keeper, shaper: Shaper, login: Login): Owner {
       return `${host}:${port}`;
     },
     beginLoad: (load) => keeper.order('beginLoad', { ...load, ...login }),
+    prepareLoad: (database, label) => keeper.order('prepareLoad', { database, label }),
     endLoad: (database, label, how) => keeper.order('endLoad', { database, label, how }),
     sightings: (tabletIds) => keeper.order('sightings', tabletIds),
     vouch: () => vouchBy(keeper.notOffered),

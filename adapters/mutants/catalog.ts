@@ -10,6 +10,7 @@ import { laggingMutants } from './lagging.ts';
 import type { Mutant } from './mutant.ts';
 import { operationMutants } from './operations.ts';
 import { operatorMutants } from './operators.ts';
+import { preparedLoadMutants } from './preparedLoads.ts';
 import { progressMutants } from './progress.ts';
 import { queueMutants } from './queue.ts';
 import { rareEventMutants } from './rareEvents.ts';
@@ -62,6 +63,7 @@ export const mutants: readonly Mutant[] = [
   ...restoreFileMutants,
   ...editionMutants,
   ...denseMutants,
+  ...preparedLoadMutants,
 ];
 
 /** The planted fault of that name, or undefined. */

@@ -1,12 +1,13 @@
-import { partitionWith } from '../../model/replication/change.ts';
-import { type Draft, putPartition, tabletAt } from '../../model/replication/draft.ts';
+import { partitionWith, withVersions } from '../../model/replication/change.ts';
+import { type Draft, putPartition, putReplica, tabletAt } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
-import type { LoadTransaction, Table, TabletWrite } from '../../model/replication/state.ts';
-import { acknowledgementsOf, targetsOf } from '../../model/writeQuorum/loads.ts';
+import type { LoadTransaction, Table, Tablet, TabletWrite } from '../../model/replication/state.ts';
+import { versionIn } from '../../model/writeQuorum/counting.ts';
+import { acknowledgementsOf, commitLoad, targetsOf } from '../../model/writeQuorum/loads.ts';
 import { lostReplicas } from '../../model/writeQuorum/messages.ts';
 import { holdersOf, publishOnBackends, showTablet } from '../../model/writeQuorum/publication.ts';
 
-/** Loads that are refused earlier than the reference refuses them, or that show although they have failed. */
+/** Loads that are refused earlier than the reference refuses them, or that show where they must not. */
 export const loadEffects: Effects<Draft> = {
   quorumForUnknown: ({ planted }) => planted.unknownWriteQuorum(),
   refusalOfWrite: ({ state, planted }, tablet, written, quorum) =>
@@ -16,7 +17,22 @@ export const loadEffects: Effects<Draft> = {
       ? undefined
       : 'intolerable failure of a backend',
   afterFailedCommit: publishInPart,
+  afterPrepare(draft, label) {
+    if (draft.planted.commitsWhenPrepared()) commitLoad(draft, label);
+  },
+  afterVisibleCommit: creditLatecomers,
 };
+
+/** Only the records change: no backend gets the rows. Ids rise, so a replica that came later has a higher one than the load. */
+function creditLatecomers(draft: Draft, load: LoadTransaction, former: Tablet): void {
+  if (load.preparedMs === undefined) return;
+  for (const replica of former.replicas.filter(({ id }) => id > load.id)) {
+    const clone = draft.state.history.find(({ replicaId, state }) => replicaId === replica.id && state === 'FINISHED');
+    const versions = draft.planted.versionsOfLatecomer(replica, versionIn(load, former), clone?.type);
+    const tablet = tabletAt(draft, former.ordinal);
+    if (versions !== undefined && tablet !== undefined) putReplica(draft, tablet, withVersions(replica, versions));
+  }
+}
 
 function failedBackends(draft: Draft, writes: readonly TabletWrite[]): number {
   const failed = new Set<number>();

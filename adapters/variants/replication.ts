@@ -25,6 +25,18 @@ export const replicationVariants: readonly SoundVariant[] = [
     rules: { countsAsSuccess: ({ lastFailedVersion, state }) => lastFailedVersion < 0 && state !== 'CLONE' },
   },
   {
+    name: 'quorum-checked-in-both-phases',
+    clauses: ['R03'],
+    story: 'the commit of a prepared load fails if it has lost its quorum since',
+    rules: { checksQuorumAt: () => true },
+  },
+  {
+    name: 'prepared-loads-expire-in-rounds',
+    clauses: ['R03'],
+    story: 'prepared loads that have timed out are aborted every 30 seconds',
+    rules: { preparedUntilMs: (preparedMs, timeoutMs) => 30_000 * Math.ceil((preparedMs + timeoutMs) / 30_000) },
+  },
+  {
     name: 'refusals-in-other-words',
     clauses: ['R03', 'R04'],
     story: 'refusals begin with words of their own',

@@ -19,6 +19,7 @@ async function judgedWith(refusals: number) {
     startBackend: unused,
     beginLoad: unused,
     endLoad: unused,
+    prepareLoad: unused,
     enlist: async () => undefined,
     sightings: async () => [],
     vouch: () => vouchBy(notOffered),

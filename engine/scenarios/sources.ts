@@ -19,7 +19,7 @@ import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } f
 import { dataLoss, duringCooldown, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
 import { settledSwarm } from './swarm/settled.ts';
 import { type Topic, topicsOf } from './swarm/topics.ts';
-import { walk, walkDrill } from './walk.ts';
+import { walk, walkDrill, walkPrepared } from './walk.ts';
 import type { WalkOptions } from './walking/plan.ts';
 import { drawSuite, isSharedDataSuite, suitesOf } from './walking/suites.ts';
 
@@ -75,6 +75,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   const hasTablets = suites.some((suite) => !isSharedDataSuite(suite));
   const hasSnapshots = suites.includes('snapshot');
   const isStepped = hasTablets && options.isDense === true;
+  const prepares = suites.includes('replication') && options.capabilities.has('prepareLoad');
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
@@ -87,6 +88,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
     ['stepped-drill',  isStepped,                   share(1, 2, steppedDrillCount), (nth, random) => steppedDrill(nth, options, random)],
     ['swarm',          isStepped,                   share(1, 2),                    (nth, random) => settledSwarm(options, random, nth)],
     ['faults',         isStepped,                   share(1, 2),                    (_, random) => chosenWalk(withEveryFault, random)],
+    ['prepared',       ownsCluster && prepares,     share(1, 10),                   (nth, random) => walkPrepared(options, random, nth)],
     ['walk',           true,                        share(1, 1),                    (_, random) => chosenWalk(drawing, random)],
   ]);
 }

@@ -1,7 +1,10 @@
+import { plainCluster } from '../../model/plainCluster.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Random } from './random.ts';
 import { drillOf } from './scripts/drills.ts';
 import { walkSharedData } from './sharedData/walk.ts';
+import { prepareLoad } from './tablets/draws/loads.ts';
+import { aroundPreparedLoad } from './tablets/openings/preparedLoads.ts';
 import { drawPlan } from './tablets/plan.ts';
 import { walkTablets } from './tablets/walk.ts';
 import type { WalkOptions } from './walking/plan.ts';
@@ -37,5 +40,19 @@ export function walkDrill(options: WalkOptions, random: Random, turn: number): S
   const drawn = drawPlan(suite, options, random);
   const length = Math.min(options.length, Math.max(opening.length, isAll ? 0 : drawn.length));
   const plan = { ...drawn, topology, opening, length, settles: drawn.settles && !isAll };
+  return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
+}
+
+/**
+ * A scenario that opens with a prepared load, and goes on as a walk that prepares loads as often as it commits them.
+ *
+ * @param turn counts these scenarios of a campaign.
+ */
+export function walkPrepared(options: WalkOptions, random: Random, turn: number): Scenario {
+  const opening = aroundPreparedLoad(turn, options.profile, random);
+  const drawn = drawPlan('replication', options, random);
+  const letters = drawn.letters.flatMap((letter) => (letter.kind === 'commitLoad' ? [letter, prepareLoad] : [letter]));
+  const length = Math.min(options.length, Math.max(opening.length, drawn.length));
+  const plan = { ...drawn, topology: plainCluster(3), opening, letters, length };
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
 }

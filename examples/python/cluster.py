@@ -27,6 +27,7 @@ class Cluster:
         self.backends = {}
         self.tables = {}
         self.loads = {}  # begun, or committed and not visible yet
+        self.prepared_timeout_ms = 86_400_000
         self.labels = set()
         self.has_news = False  # Without any, what has waited so far goes on waiting, and hours pass quickly.
         self.scheduler = Scheduler(self)
@@ -40,6 +41,9 @@ class Cluster:
         return self.COMMANDS[name](self, **arguments)
 
     def set_config(self, name, value):
+        if name == "prepared_transaction_default_timeout_second" and value.isdigit():
+            self.prepared_timeout_ms = 1_000 * int(value)
+            return DONE
         is_slots = name in ("tablet_sched_slot_num_per_path", "schedule_slot_num_per_path")
         self._check(is_slots and value.isdigit() and int(value) > 0, f"{name} cannot be set to {value}")
         self.slots = int(value)
@@ -91,6 +95,15 @@ class Cluster:
         self.loads[load] = self._begin(load, table, partitions)
         return DONE
 
+    def prepare_load(self, load):
+        """Checks the quorum ahead of the commit. This system checks it again then, which is allowed."""
+        begun = self._take_begun(load)
+        if begun.prepared_ms is None:
+            self._check_quorum(begun)
+            begun.prepared_ms = self.now_ms
+        self.loads[load] = begun
+        return DONE
+
     def commit_load(self, load):
         return self._commit(self._take_begun(load))
 
@@ -116,11 +129,21 @@ class Cluster:
         }
         return Load(label, self.tables[table], written, stored_on)
 
-    def _commit(self, load):
+    def _check_quorum(self, load):
         tablets = [tablet for partition in load.partitions for tablet in partition.tablets]
         short = [tablet for tablet in tablets if not self._reaches_quorum(tablet, self._storing(load, tablet))]
         if short:
             raise Refused(f"commit of {load.label} failed: tablet {short[0].id} has too few replicas that stored it")
+
+    def _abort_expired(self):
+        for load in [load for load in self.loads.values() if load.prepared_ms is not None and not load.versions]:
+            if self.now_ms - load.prepared_ms > self.prepared_timeout_ms:
+                del self.loads[load.label]
+                self.has_news = True
+
+    def _commit(self, load):
+        self._check_quorum(load)
+        tablets = [tablet for partition in load.partitions for tablet in partition.tablets]
         for partition in load.partitions:
             partition.committed += 1
             load.versions[partition.name] = partition.committed
@@ -300,6 +323,7 @@ class Cluster:
                 for backend in self.backends.values():
                     self.has_news |= backend.alive != backend.running
                     backend.alive = backend.running
+            self._abort_expired()
             self.scheduler.tick()
             if self.has_news:
                 self.has_news = False
@@ -378,6 +402,7 @@ class Cluster:
         "alterReplicationNum": alter_replication_num,
         "load": load,
         "beginLoad": begin_load,
+        "prepareLoad": prepare_load,
         "commitLoad": commit_load,
         "abortLoad": abort_load,
         "query": query,

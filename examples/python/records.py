@@ -102,6 +102,7 @@ class Load:
     partitions: List[Partition]
     stored_on: Set[int]  # ids of replicas
     versions: Dict[str, int] = field(default_factory=dict)  # by partition, once it is committed
+    prepared_ms: Optional[int] = None
 
 
 @dataclass(eq=False)

@@ -82,7 +82,7 @@ export const commandKinds: readonly CommandKind[] = [
 
 export type DenseKind = DenseCommand['do'];
 
-/** The kinds of commands that only dense scenarios hold. */
+/** The kinds of commands that only dense scenarios hold, and `prepareLoad`, which has a source of its own. */
 export const denseKinds: readonly DenseKind[] = definedKinds.filter(
   (kind): kind is DenseKind => typeof definitionOf(kind).weight === 'number',
 );

@@ -17,6 +17,10 @@ export interface LoadInFlight {
   disturbed: boolean;
   /** Whether its quorum has been checked ahead of the commit. */
   isPrepared?: true;
+  /** When that was answered. */
+  preparedMs?: number;
+  /** Whether it has been prepared for so long that the system may have aborted it. */
+  mayHaveExpired?: true;
   /** Whether another FE has become the leader before it was prepared, so that it may have ended with the former one. */
   sawLeaderChange?: true;
   /** Whether a clone has ended on one of the unreachable backends since then, which may have brought its data there. */

@@ -1,3 +1,4 @@
+import { PREPARED_TIMEOUT_SECONDS, preparedTimeout } from '../replication/configItems.ts';
 import type { TabletRef } from '../scenario.ts';
 import { where } from './faults.ts';
 import type { History, Seen } from './history.ts';
@@ -18,6 +19,19 @@ export function begun({ ledger, seen }: History, { table, partitions }: Destinat
     disturbed: false,
   };
 }
+
+/** How long a prepared load waits for its commit. */
+export function preparedTimeoutMs({ config }: Ledger): number {
+  return 1000 * Number(config.get(preparedTimeout.name) ?? PREPARED_TIMEOUT_SECONDS);
+}
+
+/** Whether a prepared load may have timed out by now. Its time ran from a little before the answer. */
+export function mayBeExpired(ledger: Ledger, { preparedMs, mayHaveExpired }: LoadInFlight, nowMs: number): boolean {
+  if (preparedMs === undefined) return false;
+  return mayHaveExpired === true || nowMs - preparedMs >= preparedTimeoutMs(ledger) - ANSWER_MS;
+}
+
+const ANSWER_MS = 1_000;
 
 /** Enters a load that was answered as visible, or as committed and visible later. */
 export function enterLoad({ ledger, outcome, seen }: History, label: string, into: Destination): void {

@@ -3,6 +3,7 @@ import { nextReportMs, progressClones } from '../clones/running.ts';
 import { hasOtherSlots, takeOverSlots } from '../slots/slots.ts';
 import { isCommitted } from '../writeQuorum/counting.ts';
 import { publishCommitted } from '../writeQuorum/publication.ts';
+import { abortExpired, nextExpiryMs } from '../writeQuorum/timeouts.ts';
 import { canDismiss, dismissEmptied, hasNews, heartbeat } from './backends.ts';
 import { checkTablets, hasToCheck } from './checker.ts';
 import type { Draft } from './draft.ts';
@@ -32,6 +33,7 @@ function tick(draft: Draft, mayGoOn: boolean): void {
   const { nowMs, config } = draft.state;
   const before = draft.changes;
   if (nowMs % config.heartbeatIntervalMs === 0 && hasNews(draft)) heartbeat(draft);
+  abortExpired(draft);
   if (draft.state.loads.length > 0 && (mayGoOn || draft.changes !== before)) publishCommitted(draft);
   if (draft.state.running.length > 0 || draft.state.abandoned.length > 0) progressClones(draft);
   if (nowMs % config.checkerIntervalMs === 0 && hasToCheck(draft.state)) checkTablets(draft);
@@ -51,7 +53,7 @@ function nextEventMs(draft: Draft, mayGoOn: boolean): number {
   const heartbeatMs = hasNews(draft) ? after(nowMs, config.heartbeatIntervalMs) : never;
   const dismissalMs = canDismiss(draft) ? after(nowMs, config.statisticsIntervalMs) : never;
   const checkerMs = hasToCheck(draft.state) ? after(nowMs, config.checkerIntervalMs) : never;
-  const taskMs = Math.min(nextReportMs(draft), nextAgingMs(draft));
+  const taskMs = Math.min(nextReportMs(draft), nextAgingMs(draft), nextExpiryMs(draft));
   const schedulerMs =
     taskMs === never
       ? never

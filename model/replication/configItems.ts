@@ -38,6 +38,11 @@ const usual = { isMutable: true, least: Number.NEGATIVE_INFINITY, isOurs: false 
 const hardShare = kept('storage_usage_hard_limit_percent', 'int', 95);
 const hardReserve = kept('storage_usage_hard_limit_reserve_bytes', 'long', 107_374_182_400);
 
+/** How long a prepared load waits for its commit by default: one day. */
+export const PREPARED_TIMEOUT_SECONDS = 86_400;
+/** The item that changes this. */
+export const preparedTimeout = kept('prepared_transaction_default_timeout_second', 'int', PREPARED_TIMEOUT_SECONDS);
+
 /**
  * By name; an item is one line, and who reads the configuration of a target goes by the same lines. What has no effect in the
  * model is kept and shown all the same, as in a release.
@@ -55,6 +60,7 @@ export const configItems: readonly ConfigItem[] = [
   // Releases ask every 5 s whatever the timeout; here it is one number.
   gives('heartbeat_timeout_second', 'int', times('heartbeatIntervalMs', SECOND_MS), { least: 1 }),
   gives('max_historical_automated_cluster_snapshot_jobs', 'int', times('jobHistoryLimit')),
+  preparedTimeout,
   // The scheduler of releases has a period of its own (scheduler.md#one-round); here it publishes as well.
   gives('publish_version_interval_ms', 'int', times('schedulerIntervalMs'), {
     isMutable: false,

@@ -69,7 +69,7 @@ export interface Config extends Profile {
   readonly disableBalance: boolean;
   /** A replica goes to no other medium than its table's, unless it replaces a lost one. */
   readonly strictMedium: boolean;
-  /** Items without an effect, by name. */
+  /** Items that the profile does not have, by name. */
   readonly others: ReadonlyMap<string, string>;
 }
 
@@ -233,6 +233,8 @@ export interface LoadTransaction {
   readonly writes: readonly TabletWrite[];
   /** Versions it will make visible, by position in `partitions`; empty until it is committed. */
   readonly versions: readonly number[];
+  /** When it was prepared; absent for a load that commits in one phase. */
+  readonly preparedMs?: number;
 }
 
 export type TaskState = 'PENDING' | 'RUNNING' | 'FINISHED' | 'CANCELLED' | 'TIMEOUT' | 'UNEXPECTED';

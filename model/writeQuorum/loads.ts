@@ -6,6 +6,9 @@
  * 3. Publication (`publication.ts`): enough replicas must hold that version. The load becomes visible.
  *
  * A load that fails in the first two stages is refused and changes no replica. In the third it can only wait.
+ *
+ * A client may split the commit (loads.md#prepared-loads). The quorum is then checked when the load is prepared, and the version
+ * is given when it is committed. A replica that is cloned in between lacks the rows, and lags from the commit on.
  */
 
 import type { Obeys } from '../commands/switches.ts';
@@ -110,35 +113,58 @@ function takesWrites(backend: Backend): boolean {
   return backend.running && !suffers(backend, 'writes fail');
 }
 
-/** Checks the quorum ahead of the commit. Unlike a release, the reference checks it again then (loads.md#prepared-loads). */
+/** Checks the quorum ahead of the commit. The load gets no version yet, and a second time changes nothing. */
 export function prepareLoad(draft: Draft, label: string): Outcome {
-  const checked = checkQuorum(draft, label);
-  return typeof checked === 'string' ? refused(checked) : done;
+  const open = openLoad(draft, label);
+  if (open === undefined) return refused(`There is no load '${label}' that can be prepared`);
+  if (open.begun.preparedMs !== undefined) return done;
+  if (!isStored(draft, open, draft.rules.checksQuorumAt('prepare'))) return fail(draft, open);
+  putLoad(draft, { ...open.begun, preparedMs: draft.state.nowMs });
+  draft.planted.afterPrepare?.(draft, label);
+  return done;
 }
 
 /** Commits a load, and tries at once to publish it. The answer is VISIBLE if that succeeds, and COMMITTED if it has to wait. */
 export function commitLoad(draft: Draft, label: string): Outcome {
-  const checked = checkQuorum(draft, label);
-  if (typeof checked === 'string') return refused(checked);
-  const committed = giveVersions(draft, checked.table, checked.begun);
-  for (const count of checked.counts) markOthersAsLagging(draft, committed, count);
-  return { kind: 'loaded', status: publish(draft, committed) ? 'VISIBLE' : 'COMMITTED' };
+  const open = openLoad(draft, label);
+  if (open === undefined) return refused(`There is no load '${label}' that can be committed`);
+  const { begun, table, counts } = open;
+  const needsQuorum = begun.preparedMs === undefined || draft.rules.checksQuorumAt('commit');
+  if (!isStored(draft, open, needsQuorum)) return fail(draft, open);
+  const committed = giveVersions(draft, table, begun);
+  for (const count of counts) markOthersAsLagging(draft, committed, count);
+  if (!publish(draft, committed)) return { kind: 'loaded', status: 'COMMITTED' };
+  for (const { tablet } of counts) draft.planted.afterVisibleCommit?.(draft, committed, tablet);
+  return { kind: 'loaded', status: 'VISIBLE' };
 }
 
-/** An open load with its acknowledgements, or why it is refused. One that lacks its quorum is aborted. */
-function checkQuorum(draft: Draft, label: string): { begun: LoadTransaction; table: Table; counts: Count[] } | string {
+/** A load that is written and not committed, with its acknowledgements. */
+interface OpenLoad {
+  readonly begun: LoadTransaction;
+  readonly table: Table;
+  readonly counts: readonly Count[];
+}
+
+function openLoad(draft: Draft, label: string): OpenLoad | undefined {
   const begun = labelled(draft, label);
   const table = begun && tableById(draft.state, begun.tableId);
-  if (begun === undefined || table === undefined || isCommitted(begun)) {
-    return `There is no load '${label}' that can be committed`;
-  }
-  const counts = acknowledgementsOf(draft, table, begun);
-  if (!draft.rules.loadSucceeds(counts)) {
-    forgetLoad(draft, begun);
-    draft.planted.afterFailedCommit?.(draft, table, begun);
-    return quorumFailure(draft.state, table, begun, counts);
-  }
-  return { begun, table, counts };
+  if (begun === undefined || table === undefined || isCommitted(begun)) return undefined;
+  return { begun, table, counts: acknowledgementsOf(draft, table, begun) };
+}
+
+/** Where no quorum is needed, each tablet still needs one replica from which the others can clone the rows. */
+function isStored({ rules }: Draft, { counts }: OpenLoad, needsQuorum: boolean): boolean {
+  return needsQuorum ? rules.loadSucceeds(counts) : counts.every(({ acknowledged }) => acknowledged > 0);
+}
+
+function fail(draft: Draft, { begun, table, counts }: OpenLoad): Outcome {
+  forgetLoad(draft, begun);
+  draft.planted.afterFailedCommit?.(draft, table, begun);
+  return refused(quorumFailure(draft.state, table, begun, counts));
+}
+
+function putLoad({ state }: Draft, load: LoadTransaction): void {
+  state.loads = state.loads.map((other) => (other.id === load.id ? load : other));
 }
 
 /** A replica that has missed an earlier load does not count, although it has stored this one. */
@@ -157,7 +183,7 @@ function giveVersions(draft: Draft, table: Table, begun: LoadTransaction): LoadT
     return version;
   });
   const committed = copyWith(begun, { versions });
-  draft.state.loads = draft.state.loads.map((other) => (other.id === begun.id ? committed : other));
+  putLoad(draft, committed);
   return committed;
 }
 

@@ -35,6 +35,10 @@ export interface WriteRules {
   countsAsSuccess(replica: Replica): boolean;
   /** Whether the load succeeds, given every tablet that it wrote. */
   loadSucceeds(tablets: readonly Acknowledgements[]): boolean;
+  /** Whether a load that commits in two phases needs its quorum in this one. */
+  checksQuorumAt(phase: 'prepare' | 'commit'): boolean;
+  /** When a prepared load is aborted, unless it is committed before. */
+  preparedUntilMs(preparedMs: number, timeoutMs: number): number;
   /** Whether a committed load may become visible now, given the version it follows. */
   mayPublish(visibleVersion: number, version: number): boolean;
   /** The versions of a replica once a load is visible; `published` says whether it has the data. */
@@ -56,6 +60,8 @@ export const referenceWriteRules: Cited<WriteRules> = {
     (replica) => replica.lastFailedVersion < 0 && !replica.bad && replica.state !== 'CLONE',
   ),
   loadSucceeds: cited(['R03'], (tablets) => tablets.every((tablet) => tablet.acknowledged >= tablet.quorum)),
+  checksQuorumAt: cited(['R03'], (phase) => phase === 'prepare'),
+  preparedUntilMs: cited(['R02', 'R03'], (preparedMs, timeoutMs) => preparedMs + timeoutMs),
   mayPublish: cited(['R02'], (visibleVersion, version) => version === visibleVersion + 1),
   afterPublish: cited(['R05'], (versions, version, published) =>
     published ? updateVersion(versions, version) : markFailed(versions, version),

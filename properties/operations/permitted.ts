@@ -9,6 +9,7 @@ import {
   hasRoomOnEveryDisk,
   implied,
   Limits,
+  Loads,
   mayFailToCreate,
   type Property,
   roomsIn,
@@ -279,10 +280,10 @@ function canBegin(step: Step): boolean {
   );
 }
 
-/** A load that was open when the leader was lost may have ended with it. */
-function canAbort({ command, ledger }: Step): boolean {
+/** A load that was open when the leader was lost may have ended with it, and a prepared one with its timeout. */
+function canAbort({ command, ledger, after }: Step): boolean {
   const load = command.do === 'abortLoad' ? ledger.inFlight.get(command.load) : undefined;
-  return load !== undefined && load.sawLeaderChange !== true;
+  return load !== undefined && load.sawLeaderChange !== true && !Loads.mayBeExpired(ledger, load, after.nowMs);
 }
 
 /** Healthy, and not only in what the system has noticed so far. */

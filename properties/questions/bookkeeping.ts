@@ -1,6 +1,7 @@
 import type { Observation } from '../../adapters/adapter.ts';
 import { definitionOf, generalized } from '../../model/commands/definitions.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
+import { mayBeExpired } from '../../model/history/loads.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
 import * as Cluster from './cluster.ts';
@@ -20,6 +21,8 @@ export function enter(ledger: Ledger, issued: Command, outcome: Outcome, after: 
   if (ledger.inFlight.size > 0 && !Faults.isQuiet(command) && command.do !== 'prepareLoad')
     for (const load of ledger.inFlight.values()) load.disturbed = true;
   enterClones(ledger, after);
+  // A timeout that is raised later brings no load back.
+  for (const load of ledger.inFlight.values()) if (mayBeExpired(ledger, load, after.nowMs)) load.mayHaveExpired = true;
   const definition = definitionOf(command.do);
   const history = { ledger, outcome, seen: new SeenIn(after), profile };
   if (outcome.kind === 'refused') definition.recordRefused?.(command, history);

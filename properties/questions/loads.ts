@@ -2,7 +2,7 @@ import type { Observation, TableView } from '../../adapters/adapter.ts';
 import * as Cluster from './cluster.ts';
 import type { Step } from './property.ts';
 
-export { waitingIn } from '../../model/history/loads.ts';
+export { mayBeExpired, preparedTimeoutMs, waitingIn } from '../../model/history/loads.ts';
 
 /** Which loads were unfinished when a step began. A committed one is so until its versions are shown, whether or not anybody reads it. */
 

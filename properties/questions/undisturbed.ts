@@ -12,7 +12,7 @@ export const LONGEST_MOMENT_MS = 5_000;
  */
 export function isUndisturbedLoad({ command, before, after }: Step): boolean {
   return (
-    (command.do === 'load' || command.do === 'beginLoad' || command.do === 'commitLoad') &&
+    ['load', 'beginLoad', 'prepareLoad', 'commitLoad'].includes(command.do) &&
     after.nowMs - before.nowMs <= LONGEST_MOMENT_MS &&
     hasSameBackends(before, after) &&
     after.ended.every(({ State }) => State !== 'FINISHED') &&

@@ -183,6 +183,8 @@ function isWritingTo(
 }
 
 const mayGoUnderLoad = excuses<[Step, TabletView, ReplicaStatusRow, LoadInFlight]>({
+  'the load may have timed out': ({ ledger, after }, _tablet, _row, load) =>
+    Loads.mayBeExpired(ledger, load, after.nowMs),
   'the replica may be lost': (step, tablet, row) => !isPresent(step, tablet, row),
   // Such a one is as good as lost, and may make room at once under a task whose status has changed since.
   'the replica may be too far behind': (step, tablet, row) =>

@@ -9,6 +9,7 @@ import {
   type Facts,
   Faults,
   hasRoomOnEveryDisk,
+  Loads,
   type Step,
   Tablets,
 } from '../questions/index.ts';
@@ -127,7 +128,7 @@ function mayFailWithPrimary(step: Step, { before }: Loading): boolean {
 }
 
 /** Whether the replica was there when the load was written. */
-function wasThere(step: Step, replicaId: string): boolean {
+export function wasThere(step: Step, replicaId: string): boolean {
   return !continuesLoad(step.command) || step.ledger.inFlight.get(step.command.load)?.replicas.has(replicaId) === true;
 }
 
@@ -166,12 +167,19 @@ function isSure(step: Step, backend: BackendView): boolean {
   );
 }
 
+/** Whether the load was prepared, and may have been aborted for its timeout by the end of the step. */
+export function mayHaveTimedOut({ ledger, after }: Step, { label }: Loading): boolean {
+  const load = ledger.inFlight.get(label);
+  return load !== undefined && Loads.mayBeExpired(ledger, load, after.nowMs);
+}
+
 /** Why a load may fail. `needed` gives the replicas of each of its tablets that must store it. */
 export const mayFail = excuses<[step: Step, loading: Loading, needed: (tablet: TabletView) => number]>({
   'the label was used before': ({ command, ledger }, { label }) => command.do === 'load' && ledger.labels.has(label),
   'the load names no partition': (_, { partitions }) => partitions.length === 0,
   'the cluster has changed since the load was written': ({ command, ledger }, { label }) =>
     continuesLoad(command) && ledger.inFlight.get(label)?.disturbed !== false,
+  'the load may have timed out': mayHaveTimedOut,
   'a disk is so full that it may refuse loads; free some space': meetsFullDisk,
   'too few replicas are certain to store the load': (_, loading, needed) => lacksSure(loading, needed),
   'the primary replica may have failed': mayFailWithPrimary,
@@ -191,7 +199,8 @@ export function factsOfRefusal(step: Step, { before }: Loading): Facts {
   };
 }
 
-function lacksSure({ before, sure }: Loading, needed: (tablet: TabletView) => number): boolean {
+/** Whether some tablet has fewer replicas that must succeed than it needs. */
+export function lacksSure({ before, sure }: Loading, needed: (tablet: TabletView) => number): boolean {
   return before.some((tablet, nth) => (sure()[nth] ?? 0) < needed(tablet));
 }
 

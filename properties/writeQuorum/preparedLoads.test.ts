@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { newJudge } from '../../engine/index.ts';
+import { crash, markBad, noBalance, replicate, setting, wait } from '../../model/commands/script.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
@@ -52,7 +53,10 @@ test('the reference does not prepare a load without a quorum, and aborts it', ()
 
 test('neither phase may be refused with a quorum', () => {
   expect(run([create, begin, prepare], refusal).failures).toEqual(['WQ-12 refused with quorum']);
-  expect(run([create, begin, prepare, commit], refusal).failures).toEqual(['WQ-12 refused with quorum']);
+  expect(run([create, begin, prepare, commit], refusal).failures).toEqual([
+    'WQ-12 refused with quorum',
+    'WQ-23 prepared load lost',
+  ]);
 });
 
 test('only a load that is not prepared may end with its leader', () => {
@@ -73,4 +77,42 @@ test('gaps are counted when a load is prepared, and need not be again', () => {
   expect(failuresOf([...gap, prepare], { kind: 'done' })).toEqual(['WQ-10 gap counted']);
   expect(failuresOf([...gap, commit], committed)).toEqual(['WQ-10 gap counted']);
   expect(failuresOf([prepare, ...gap, commit], committed)).toEqual([]);
+});
+
+test('the quorum is not checked again, but a load that no replica has any more is refused', () => {
+  const losses = [markBad('b1'), markBad('b2')];
+  expect(run([create, begin, ...losses, commit]).outcomes.at(-1)).toBe('refused');
+  expect(run([create, begin, prepare, ...losses, commit]).outcomes.at(-1)).toBe('loaded');
+  expect(run([create, begin, prepare, ...losses, markBad('b3'), commit]).outcomes.at(-1)).toBe('refused');
+});
+
+test('a commit may be refused while the cluster is down, but not once it is back', () => {
+  const down = [create, begin, prepare, crash('b1'), crash('b2')];
+  expect(run([...down, commit], refusal).failures).toEqual([]);
+  expect(run([...down, { do: 'heal' }, wait(10_000), commit], refusal).failures).toEqual(['WQ-23 prepared load lost']);
+});
+
+const timeout = (seconds: number): Command => setting('prepared_transaction_default_timeout_second', seconds);
+
+test('the timeout runs from the first prepare, and a longer one brings no load back', () => {
+  const start = [timeout(10), create, begin, wait(60_000), prepare, wait(8_000), prepare];
+  expect(run([...start, commit]).outcomes.at(-1)).toBe('loaded');
+  const { outcomes, failures } = run([...start, wait(3_000), timeout(600), commit]);
+  expect([outcomes.at(-1), failures]).toEqual(['refused', []]);
+});
+
+test('a load that has timed out keeps no replica, and need not be aborted', () => {
+  const abort: Command = { do: 'abortLoad', load: 'l1' };
+  const { outcomes, failures } = run([
+    noBalance,
+    timeout(100),
+    create,
+    begin,
+    prepare,
+    replicate('t1', 2),
+    wait(90_000),
+    wait(90_000),
+    abort,
+  ]);
+  expect([outcomes.at(-1), failures]).toEqual(['refused', []]);
 });

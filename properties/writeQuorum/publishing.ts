@@ -22,7 +22,7 @@ import {
   type Watcher,
   whileRepairing,
 } from '../questions/index.ts';
-import { type Contents, clonesLeaveOpenLoads, couldStore, loadingOf, visibleLoadOf } from './loading.ts';
+import { type Contents, clonesLeaveOpenLoads, couldStore, loadingOf, visibleLoadOf, wasThere } from './loading.ts';
 import { watchPublished } from './published.ts';
 import { quorumOf } from './quorum.ts';
 
@@ -152,7 +152,7 @@ function judgeLatecomers(step: Step, say: Say): void {
 }
 
 function judgeLatecomer(
-  { before, after }: Step,
+  { before, after, ledger }: Step,
   say: Say,
   label: string,
   tablet: TabletView,
@@ -160,7 +160,9 @@ function judgeLatecomer(
 ): void {
   if (after.nowMs !== before.nowMs) return void say.skipped?.('it may have been repaired meanwhile');
   say.exercised();
-  if (Tablets.isComplete(row, tablet.visibleVersion))
+  // The last success becomes the version when the clone ends (loads.md#replica-versions).
+  const isCredited = ledger.inFlight.get(label)?.isPrepared === true && row.LastSuccessVersion >= tablet.visibleVersion;
+  if (isCredited || Tablets.isComplete(row, tablet.visibleVersion))
     about(say, row).violated(
       'data that never came',
       `the replica of ${Tablets.describe(tablet)} on ${Cluster.backendName(after, row.BackendId)} came after ${label} was written, but counts as having it`,
@@ -172,6 +174,8 @@ interface Committed {
   readonly table: string;
   readonly partitions: readonly string[];
   readonly holders: ReadonlySet<string>;
+  /** Of a prepared load, all finished replicas that there were when it was written. */
+  readonly present?: ReadonlySet<string>;
 }
 
 /** Whether a load can become visible, given how many of its holders are left of each tablet. */
@@ -283,10 +287,16 @@ function note(step: Step, waiting: Map<string, Committed>): void {
   const loading = outcome.kind === 'loaded' && outcome.status === 'COMMITTED' ? loadingOf(step) : undefined;
   if (loading === undefined) return;
   const rows = Tablets.rowsOf(loading.after);
+  // A replica that came after a load was prepared need not be marked before the publication.
   const holders = rows.filter(
-    (row) => hasMissedNothing(row) && couldStore(step, Cluster.backendName(step.after, row.BackendId)),
+    (row) =>
+      hasMissedNothing(row) &&
+      wasThere(step, row.ReplicaId) &&
+      couldStore(step, Cluster.backendName(step.after, row.BackendId)),
   );
+  const begun = step.ledger.inFlight.get(loading.label);
   waiting.set(loading.label, {
+    ...(begun?.isPrepared && { present: begun.present }),
     table: loading.table,
     partitions: loading.partitions,
     holders: new Set(holders.map((row) => row.ReplicaId)),
@@ -314,15 +324,31 @@ function judgeWaiting(step: Step, say: Say, waiting: ReadonlyMap<string, Committ
   for (const [label, load] of waiting) {
     if (mayBeHeldUp(say, step, load.table, waiting, canPublish)) continue;
     say.exercised();
+    const isHeldByClone = [...waiting.values()].some(
+      (each) => each.table === load.table && needsUnmarkedClone(step, each),
+    );
     about(say, subjectOfLoad(step.after, label, load.table)).violated(
       'never visible',
       `${label} was answered as committed, enough of the replicas that stored it live, but ${load.table} does not show it`,
       {
         ...Faults.factsOfLoss(step.ledger, soundLookingIn(step, load.table)),
         ...Faults.factsOfDrop(step.ledger, load.table),
+        ...(isHeldByClone && { needsUnmarkedClone: true }),
       },
     );
   }
+}
+
+/** Whether a prepared load lacks its quorum in a tablet where a later clone lacks the load, and is not marked (loads.md#prepared-loads). */
+function needsUnmarkedClone({ after }: Step, { table, partitions, present, holders }: Committed): boolean {
+  const view = Cluster.table(after, table);
+  if (present === undefined || view === undefined) return false;
+  return (Cluster.tabletsIn(after, table, partitions) ?? []).some(({ replicas, replicationNum, visibleVersion }) => {
+    const unmarked = replicas.filter(hasMissedNothing);
+    const having = unmarked.filter((row) => holders.has(row.ReplicaId) || row.Version > visibleVersion);
+    const hasClone = unmarked.some((row) => !present.has(row.ReplicaId) && !having.includes(row));
+    return hasClone && having.length < quorumOf(replicationNum, view.writeQuorum);
+  });
 }
 
 /** The ids of the replicas of a table that are recorded as having missed nothing. */

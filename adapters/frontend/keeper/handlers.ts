@@ -36,6 +36,7 @@ export function handlersFor(
     heal: () => backends.heal().then(nothing),
     sightings: async (tabletIds) => backends.witness.handOver(tabletIds),
     beginLoad: ({ user, password, ...load }) => backends.loads.begin(load, { user, password }),
+    prepareLoad: ({ database, label }) => backends.loads.prepare(database, label),
     endLoad: ({ database, label, how }) => backends.loads.end(database, label, how),
   };
 }

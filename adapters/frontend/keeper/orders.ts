@@ -55,6 +55,7 @@ export interface Orders {
   heal(nothing: null): null;
   sightings(tabletIds: readonly string[]): readonly Sighting[];
   beginLoad(load: TwoStepLoad & Login): Outcome;
+  prepareLoad(load: Pick<TwoStepLoad, 'database' | 'label'>): Outcome;
   endLoad(load: Pick<TwoStepLoad, 'database' | 'label'> & { readonly how: 'commitLoad' | 'abortLoad' }): Outcome;
 }
 

@@ -123,6 +123,7 @@ export class SteppedSession {
       {
         startBackend: () => started(backends, [plainDisk]),
         beginLoad: (load) => jvm.simulation.until(backends.loads.begin(load, { user, password })),
+        prepareLoad: (database, label) => jvm.simulation.until(backends.loads.prepare(database, label)),
         endLoad: (database, label, how) => jvm.simulation.until(backends.loads.end(database, label, how)),
         sightings: async (tabletIds) => backends.witness.handOver(tabletIds),
         vouch: () => vouchBy(notOffered),
@@ -239,8 +240,6 @@ export class SteppedSession {
     switch (command.do) {
       case 'advance':
         return this.#advanceTo(this.#nowMs + Math.round(1000 * command.seconds));
-      case 'prepareLoad':
-        return this.#jvm.simulation.until(this.#backends.loads.prepare(SCENARIO_DATABASE, command.load));
       case 'recycle':
         return this.#recycle(command);
       case 'unmodelled':

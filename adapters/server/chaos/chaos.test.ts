@@ -102,7 +102,7 @@ describe('procedures', () => {
   test('tell what they can do', async () => {
     const { columns, rows } = await client.query('CALL chaos.capabilities()');
     expect(columns).toEqual(['Capability']);
-    const lacking = ['dropBackendWithoutForce', 'recycle', 'prepareLoad'];
+    const lacking = ['dropBackendWithoutForce', 'recycle'];
     expect(rows.map((row) => row[0])).toEqual(allCapabilities.filter((name) => !lacking.includes(name)));
   });
 

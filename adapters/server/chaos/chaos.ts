@@ -9,16 +9,15 @@ import { ok, refusal, textRows } from '../replies/index.ts';
 import { enterCluster } from '../session/enterCluster.ts';
 import type { Session } from '../session/session.ts';
 import type { SessionStatement } from '../sql/index.ts';
+import { prepareTransaction } from '../statements/loads.ts';
 import { argumentTexts, choicesOf, secondsOf } from './chaosArguments.ts';
 import { command, done, type Procedure } from './chaosProcedure.ts';
 import { faults } from './faults.ts';
 
 type Call = Extract<SessionStatement, { kind: 'call' }>;
 
-/** Without FORCE, the server's statements follow recordings of a release, and not the model. No statement prepares a load. */
-const capabilities = allCapabilities.filter(
-  (name) => !['recycle', 'dropBackendWithoutForce', 'prepareLoad'].includes(name),
-);
+/** Without FORCE, the server's statements follow recordings of a release, and not the model. */
+const capabilities = allCapabilities.filter((name) => !['recycle', 'dropBackendWithoutForce'].includes(name));
 
 /** The stored procedures of the schema `chaos`: faults, virtual time and private clusters. */
 const procedures: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
@@ -42,6 +41,7 @@ const procedures: ReadonlyMap<string, Procedure> = new Map<string, Procedure>([
   ['now', { parameters: [], run: ({ cluster }) => textRows(['NowMs'], [[String(nowIn(cluster))]]) }],
   ['advance', command(['seconds'], (_session, [seconds = '']) => ({ do: 'advance', seconds: secondsOf(seconds) }))],
   ...faults,
+  ['prepare_load', { parameters: [], run: prepareTransaction }],
   ['choices', { parameters: ['decisions'], run: setChoices }],
   ['law', { parameters: ['name', 'args_json'], run: (session, [name = '', args = '']) => askLaw(session, name, args) }],
 ]);

@@ -34,6 +34,16 @@ export function beginTransaction(session: Session): Reply {
   return ok;
 }
 
+/** Prepares the load of the transaction, for which StarRocks has no statement. A refusal ends the transaction. */
+export function prepareTransaction(session: Session): Reply {
+  const load = session.transaction?.load;
+  if (load === undefined) throw refusal('This session has no load to prepare; send BEGIN and an INSERT first');
+  const outcome = run(session.cluster, { do: 'prepareLoad', load: load.key }, takeChoices(session));
+  if (outcome.kind === 'refused') abandonTransaction(session);
+  accept(outcome, loadRefusal);
+  return ok;
+}
+
 /** COMMIT: the other half of the load that the transaction has begun. */
 export function commitTransaction(session: Session): Reply {
   const load = session.transaction?.load;

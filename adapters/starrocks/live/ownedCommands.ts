@@ -26,6 +26,8 @@ export class OwnedCommands {
     switch (command.do) {
       case 'beginLoad':
         return this.#begin(command);
+      case 'prepareLoad':
+        return this.#owner.prepareLoad(this.#names.home, command.load);
       case 'commitLoad':
       case 'abortLoad':
         this.#open.delete(command.load);

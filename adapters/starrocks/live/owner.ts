@@ -5,6 +5,7 @@ import type { Wire } from '../connection/wire.ts';
 /** What only the owner of the backends can have in a scenario, beside faults. */
 export const ownerKinds: readonly CommandKind[] = [
   'beginLoad',
+  'prepareLoad',
   'commitLoad',
   'abortLoad',
   'addBackend',
@@ -33,6 +34,8 @@ export interface Owner {
   startBackend(): Promise<string>;
   /** Writes a load, which keeps its label. */
   beginLoad(load: TwoStepLoad): Promise<Outcome>;
+  /** Prepares it. If that is refused, it is aborted. */
+  prepareLoad(database: string, label: string): Promise<Outcome>;
   /** Commits or aborts it. */
   endLoad(database: string, label: string, how: 'commitLoad' | 'abortLoad'): Promise<Outcome>;
   /** What the backends have seen of these tablets since they were last asked, in order. */

@@ -83,9 +83,10 @@ class StarrocksSession implements AsyncSession {
     switch (command.do) {
       case 'beginLoad':
         return this.#beginLoad(command, choices);
+      case 'prepareLoad':
       case 'commitLoad':
       case 'abortLoad':
-        return this.#endLoad(command, choices);
+        return this.#continueLoad(command, choices);
       default:
         return this.#send(command, choices);
     }
@@ -126,15 +127,16 @@ class StarrocksSession implements AsyncSession {
     return outcome;
   }
 
-  async #endLoad(
-    command: Extract<Command, { do: 'commitLoad' | 'abortLoad' }>,
+  async #continueLoad(
+    command: Extract<Command, { do: 'prepareLoad' | 'commitLoad' | 'abortLoad' }>,
     choices: readonly number[],
   ): Promise<Outcome> {
     const wire = this.#loads.get(command.load);
     if (wire === undefined) return { kind: 'refused', message: `no session has begun a load '${command.load}'` };
     this.#loads.delete(command.load);
     const outcome = await this.#send(command, choices, wire);
-    if (wire.isOpen()) this.#pool.give(wire);
+    if (command.do === 'prepareLoad' && outcome.kind === 'done') this.#loads.set(command.load, wire);
+    else if (wire.isOpen()) this.#pool.give(wire);
     return outcome;
   }
 }

@@ -112,7 +112,7 @@ function statementOf(command: Command, places: Places): string {
     case 'beginLoad':
       return insertStatement(command, places.keys(command.table, command.partitions), places.home);
     case 'prepareLoad':
-      return '-- No statement does this. Load by /api/transaction/begin, load, prepare and commit';
+      return chaosCall(command.do);
     case 'commitLoad':
       return 'COMMIT';
     case 'abortLoad':

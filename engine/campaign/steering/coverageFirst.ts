@@ -56,6 +56,8 @@ export function coverageFirst(
   const sought: Sought = new Map(
     worthSeeking
       .filter((each) => each.check === undefined && drawable.includes(each.suite))
+      // No opening run prepares a load.
+      .filter(({ needs }) => !needs.includes('prepareLoad'))
       .map((each) => [each, patience[each.level]]),
   );
   const stock = new Set<Preview>();

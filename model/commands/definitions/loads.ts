@@ -51,12 +51,15 @@ export const loadCommands: Definitions<
     description: 'Prepares a load that was begun, as the transaction interface of Stream Load does.',
     members: { load: name },
     traits: [],
+    // It has a source of scenarios of its own.
     weight: 0,
     words: (command) => `prepare load ${command.load}`,
     simpler: none,
-    record: ({ load }, { ledger }) => {
+    record: ({ load }, { ledger, seen }) => {
       const begunLoad = ledger.inFlight.get(load);
-      if (begunLoad !== undefined) begunLoad.isPrepared = true;
+      if (begunLoad === undefined) return;
+      begunLoad.isPrepared = true;
+      begunLoad.preparedMs ??= seen.nowMs;
     },
     recordRefused: recordEnd,
     probe: (table) => [table, begin, { do: 'prepareLoad', load: 'l1' }, { do: 'commitLoad', load: 'l1' }],

@@ -36,6 +36,9 @@ export interface Effects<Step> {
   /** Why a load ends once all tablets are written. */
   refusalOfLoad?(draft: Step, table: Table, writes: readonly TabletWrite[]): string | undefined;
   afterFailedCommit?(draft: Step, table: Table, load: LoadTransaction): void;
+  afterPrepare?(draft: Step, label: string): void;
+  /** A commit has made a load visible at once; `former` is one of its tablets before that. */
+  afterVisibleCommit?(draft: Step, load: LoadTransaction, former: Tablet): void;
 
   /** What the choice of a destination takes a backend to be. */
   backendAsKnown?(draft: Step, backend: Backend): Backend;

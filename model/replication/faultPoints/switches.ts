@@ -2,7 +2,8 @@ import { type Cited, cited } from '../../clauses.ts';
 import type { Command } from '../../scenario.ts';
 import type { Acknowledgements } from '../../writeQuorum/rules.ts';
 import type { WriteQuorum } from '../decisions/quorum.ts';
-import type { Backend, CloneKind, Replica, Rowset, State } from '../state.ts';
+import type { ReplicaVersions } from '../decisions/versions.ts';
+import type { Backend, CloneKind, Replica, Rowset, State, Task } from '../state.ts';
 
 /**
  * Fault points that switch on behaviour which the reference does not have. The model never asks them. The code that does, and
@@ -23,6 +24,13 @@ export interface Switches {
   awaitsCommit(written: number, quorum: number): boolean;
   /** Whether a tablet of a failed load becomes visible all the same. */
   publishesFailedLoad(tablet: Acknowledgements): boolean;
+  /** Whether a load is committed as soon as it is prepared. */
+  commitsWhenPrepared(): boolean;
+  /**
+   * The versions of a replica that was made after a prepared load was written, once that is visible; undefined when it lags.
+   * `madeBy` is undefined if this leader has finished no clone to it.
+   */
+  versionsOfLatecomer(replica: Replica, version: number, madeBy: Task['type'] | undefined): ReplicaVersions | undefined;
   /** Whether a report brings back a task that has ended. */
   revivesTask(): boolean;
   /** What the report of a task that has ended does to the next task of its tablet, which is running. */
@@ -93,6 +101,8 @@ export const referenceSwitches: Cited<Switches> = {
   toleratesFailures: cited(['R03', 'R13'], () => true),
   awaitsCommit: cited(['R02', 'R03'], () => true),
   publishesFailedLoad: cited(['R03'], () => false),
+  commitsWhenPrepared: cited(['R02'], () => false),
+  versionsOfLatecomer: cited(['R05'], () => undefined),
   revivesTask: cited(['R09', 'R11'], () => false),
   lateReportEffect: cited(['R10', 'R11'], () => 'none'),
   takesRepeatedReport: cited(['R10', 'R11'], () => false),

@@ -35,7 +35,7 @@ const sameness: Sameness<Model.State> = {
   backends,
   tables: list(whole<Model.Table>({ requiredLocation: exact, partitions: list(whole<Model.Partition>({})) })),
   tablets: vector(whole<Model.Tablet>({ replicas: list(whole<Model.Replica>({})), copies: list(copy) })),
-  loads: list(whole<Model.LoadTransaction>({ partitions: values, versions: values, writes })),
+  loads: list(whole<Model.LoadTransaction>({ partitions: values, versions: values, writes, preparedMs: exact })),
   pending: tasks,
   running: tasks,
   history: tasks,

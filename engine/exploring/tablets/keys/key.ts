@@ -177,6 +177,7 @@ const load = allBut<Model.LoadTransaction>({
   id: ownId,
   label,
   tableId,
+  preparedMs: optional(age),
   writes: list(allBut<Model.TabletWrite>({ written: replicaList })),
 });
 
@@ -236,6 +237,8 @@ const loadsInFlight = list(
     leaving: replicaIds,
     unreachable: backendNames,
     isPrepared: exact,
+    preparedMs: optional(age),
+    mayHaveExpired: exact,
     sawLeaderChange: exact,
     mayBeCloned: exact,
   }),

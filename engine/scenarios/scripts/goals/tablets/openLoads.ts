@@ -19,6 +19,13 @@ const begin = (label: string, name: string): Command => ({
   partitions: ['p1'],
 });
 
+const inTwoPhases: readonly Command[] = [
+  begin('l5', 't1'),
+  { do: 'prepareLoad', load: 'l5' },
+  query,
+  { do: 'commitLoad', load: 'l5' },
+];
+
 /** Loads stay open while one table gets a replica, whose clone is reported twice, and another is told to give one up. */
 export function openLoads(cast: Cast): Script {
   const { all, profile } = cast;
@@ -45,6 +52,7 @@ export function openLoads(cast: Cast): Script {
     { do: 'abortLoad', load: 'l4' },
     { do: 'commitLoad', load: 'l3' },
     query,
+    ...(cast.capabilities.has('prepareLoad') ? inTwoPhases : []),
     heal,
     ...untilRest(neglectMs(profile), profile),
     ...readEverywhere('t1', cast),
