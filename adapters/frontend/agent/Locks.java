@@ -91,11 +91,6 @@ final class Locks {
         }
     }
 
-    /** Whether a thread that sleeps in this class is between two rounds. */
-    static boolean isOutsideRounds(String site) {
-        return Scheduler.isBetweenRounds(site) || site.endsWith(".LeaderDaemon");
-    }
-
     /** Some daemons have a single round, in which they take their work from a queue. */
     static void noteParking(Actor me, String site) {
         if (!me.held.isEmpty() && site.equals(me.thread.getClass().getName())) {

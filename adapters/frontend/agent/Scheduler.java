@@ -97,8 +97,9 @@ final class Scheduler {
         }
     }
 
+    /** Whether this class has the loop of daemons, so that a thread which sleeps in it is between two rounds. */
     static boolean isBetweenRounds(String site) {
-        return site != null && site.endsWith(".Daemon");
+        return site != null && (site.endsWith(".Daemon") || site.endsWith(".LeaderDaemon"));
     }
 
     /** Lets the others run until this actor is woken and has its turn again. */

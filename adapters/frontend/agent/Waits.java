@@ -28,7 +28,7 @@ public final class Waits {
             Thread.sleep(ms);
             return;
         }
-        if (Locks.isOutsideRounds(site)) {
+        if (Scheduler.isBetweenRounds(site)) {
             Locks.endWork(me);
         }
         throwIfInterrupted();
