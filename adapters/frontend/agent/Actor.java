@@ -24,6 +24,9 @@ final class Actor extends Timer {
     volatile boolean hasTurn;
     /** The class in which it waits; null while it runs or is ready to. */
     String site;
+    /** What it has last parked for, and in which class. */
+    Object lastBlocker;
+    String siteOfBlocker;
     boolean isParked;
     boolean hasPermit;
     boolean awaitsFirstTurn;
@@ -41,8 +44,8 @@ final class Actor extends Timer {
     boolean isObserver;
     /** Lets whoever waits for its work go on without it, when a pause holds it. */
     Runnable whenHeld = () -> { };
-    /** Its locks, in the order in which it took them. */
-    final List<Claim> held = new ArrayList<>(0);
+    /** Its locks, in the order in which it took them. Calls through List would not be inlined. */
+    final ArrayList<Claim> held = new ArrayList<>(0);
     /** The method that has last called anything about locks. */
     String taker = "unknown";
     /** The lock that it is about to get, or waits for. */

@@ -50,13 +50,17 @@ final class Difference {
     }
 
     private static void collectWithin(Tree expected, Tree actual, List<Object> path, List<Difference> found) {
+        boolean hasSameKeys = expected.keys == actual.keys;
         int last = path.size();
         path.add(null);
         for (int i = 0; i < expected.keys.length; i++) {
-            path.set(last, expected.keys[i]);
-            collect(expected.values[i], Tree.child(actual, expected.keys[i], i), path, found);
+            Object value = hasSameKeys ? actual.values[i] : Tree.child(actual, expected.keys[i], i);
+            if (value != expected.values[i]) {
+                path.set(last, expected.keys[i]);
+                collect(expected.values[i], value, path, found);
+            }
         }
-        for (int i = 0; i < actual.keys.length; i++) {
+        for (int i = 0; !hasSameKeys && i < actual.keys.length; i++) {
             if (expected.placeOf(actual.keys[i], i) < 0) {
                 path.set(last, actual.keys[i]);
                 collect(null, actual.values[i], path, found);

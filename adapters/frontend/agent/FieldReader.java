@@ -18,7 +18,7 @@ final class FieldReader {
         offset = UNSAFE.objectFieldOffset(field);
     }
 
-    /** Nothing checks that the owner has the field. A long that equals `likely` is not boxed again. */
+    /** Nothing checks that the owner has the field. A number that equals `likely` is not boxed again. */
     Object read(Object owner, Object likely) throws IllegalAccessException {
         if (isReference) {
             return References.get(owner, offset);
@@ -26,7 +26,8 @@ final class FieldReader {
             long value = UNSAFE.getLong(owner, offset);
             return likely instanceof Long && (Long) likely == value ? likely : (Object) value;
         } else if (type == int.class) {
-            return UNSAFE.getInt(owner, offset);
+            int value = UNSAFE.getInt(owner, offset);
+            return likely instanceof Integer && (Integer) likely == value ? likely : (Object) value;
         }
         return type == boolean.class ? (Object) UNSAFE.getBoolean(owner, offset) : field.get(owner);
     }

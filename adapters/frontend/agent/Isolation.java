@@ -22,6 +22,7 @@ public final class Isolation {
     private static boolean isCheckpoint;
     private static boolean hasWaited;
     private static List<Field> settings;
+    private static SavedField[] values;
 
     /** A twin has come to wait for another thread or for the network. Then it proves nothing. */
     static final class Stuck extends Error {
@@ -94,7 +95,7 @@ public final class Isolation {
 
     /** Runs some work with this catalog as the current one, and with the clock at that moment. */
     static <T> T run(Object catalog, boolean asCheckpoint, long ms, Callable<T> work) throws Exception {
-        List<SavedField> saved = savedSettings();
+        SavedField[] saved = savedSettings();
         Runnable putClockBack = Clock.pretend(ms);
         enter(catalog, asCheckpoint);
         try {
@@ -102,7 +103,9 @@ public final class Isolation {
             runsTasks();
             return result;
         } finally {
-            saved.forEach(SavedField::restore);
+            for (SavedField setting : saved) {
+                setting.restore();
+            }
             putClockBack.run();
             leave();
         }
@@ -131,15 +134,19 @@ public final class Isolation {
     }
 
     /** Some global variables are static, so a replay sets the leader's. */
-    private static List<SavedField> savedSettings() throws ReflectiveOperationException {
+    private static SavedField[] savedSettings() throws ReflectiveOperationException {
         if (settings == null) {
             settings = new ArrayList<>(List.of(Member.GLOBAL_VARIABLE.owner().getDeclaredFields()));
             settings.removeIf(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) != Modifier.STATIC);
             settings.add(metaFolder());
             settings.forEach(field -> Scheduler.UNSAFE.ensureClassInitialized(field.getDeclaringClass()));
+            values = new SavedField[settings.size()];
         }
-        List<SavedField> saved = new ArrayList<>();
-        settings.forEach(field -> saved.add(new SavedField(null, field)));
-        return saved;
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == null || !values[i].isCurrent()) {
+                values[i] = new SavedField(null, settings.get(i));
+            }
+        }
+        return values;
     }
 }

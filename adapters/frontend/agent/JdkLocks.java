@@ -1,5 +1,6 @@
 package tabletproof;
 
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,20 @@ public final class JdkLocks {
 
         Identity(String name) {
             this.name = name;
+        }
+    }
+
+    /** Under Java's first compiler, making a lambda that captures something is a native call. */
+    private static final class Unlocking implements AutoCloseable {
+        final Lock lock;
+
+        Unlocking(Lock lock) {
+            this.lock = lock;
+        }
+
+        @Override
+        public void close() {
+            lock.unlock();
         }
     }
 
@@ -53,7 +68,7 @@ public final class JdkLocks {
     private static Claim claimOn(Lock lock) {
         Identity identity = identityOf(lock);
         Claim claim = new Claim(identity, identity.name, modeOf(lock));
-        claim.release = lock::unlock;
+        claim.release = new Unlocking(lock);
         claim.isUncontested = identity.creator == Scheduler.running();
         identity.creator = null;
         return claim;
@@ -123,7 +138,13 @@ public final class JdkLocks {
     public static void unlock(Lock lock) {
         lock.unlock();
         if (Scheduler.isMyTurn()) {
-            Locks.release(identityOf(lock), modeOf(lock));
+            ArrayList<Claim> held = Scheduler.running().held;
+            for (int i = held.size() - 1; i >= 0; i--) {
+                if (held.get(i).release instanceof Unlocking && ((Unlocking) held.get(i).release).lock == lock) {
+                    held.remove(i);
+                    return;
+                }
+            }
         }
     }
 }

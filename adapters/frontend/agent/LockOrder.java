@@ -3,7 +3,6 @@ package tabletproof;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The orders in which actors have taken locks in this scenario. Only a new one costs a stack. */
@@ -15,7 +14,7 @@ final class LockOrder {
 
     /** Sorts of locks with their modes, each taken while those before it were held. */
     static final class Chain {
-        private final List<Chain> longer = new ArrayList<>(0);
+        private final ArrayList<Chain> longer = new ArrayList<>(0);
         private Claim last;
         private boolean isKnown;
 

@@ -1,15 +1,14 @@
 package tabletproof;
 
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Notes what each actor holds and asks for, whatever the kind of lock. Tells of upgrades and leaks. */
 final class Locks {
     /** A stack for each lock would cost a search too much. It keeps them only for the sorts that have leaked before. */
     private static final boolean TRACES_ALL = Boolean.getBoolean("tabletproof.tracesLocks");
-    private static final Set<String> LEAKED = new HashSet<>();
+    private static final HashSet<String> LEAKED = new HashSet<>();
 
     private Locks() {}
 
@@ -45,7 +44,7 @@ final class Locks {
 
     /** It gives a lock back. It may have taken that before it took turns. */
     static void release(Object lock, Claim.Mode mode) {
-        List<Claim> held = Scheduler.running().held;
+        ArrayList<Claim> held = Scheduler.running().held;
         for (int i = held.size() - 1; i >= 0; i--) {
             if (held.get(i).lock == lock && held.get(i).mode == mode) {
                 held.remove(i);

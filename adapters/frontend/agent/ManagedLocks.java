@@ -19,10 +19,20 @@ public final class ManagedLocks {
     public static void requesting(Object manager, long id, Object locker, Object type) {
         if (isWatched()) {
             Claim.Mode mode = Claim.Mode.valueOf(type.toString());
-            Claim first = FIRST.computeIfAbsent(id, each -> new Claim(new Object(), nameBy(mode), mode));
+            Claim first = FIRST.get(id);
+            if (first == null) {
+                first = new Claim(new Object(), nameBy(mode), mode);
+                FIRST.put(id, first);
+            }
             Claim claim = new Claim(first.lock, first.name, mode);
-            claim.release = () -> manager.getClass().getMethod("release", long.class, locker.getClass(), type.getClass())
-                    .invoke(manager, id, locker, type);
+            // Not a lambda, which is dearer to make.
+            claim.release = new AutoCloseable() {
+                @Override
+                public void close() throws ReflectiveOperationException {
+                    manager.getClass().getMethod("release", long.class, locker.getClass(), type.getClass())
+                            .invoke(manager, id, locker, type);
+                }
+            };
             Locks.request(claim);
         }
     }
@@ -43,8 +53,9 @@ public final class ManagedLocks {
 
     /** For LockManager.release. */
     public static void releasing(Object manager, long id, Object locker, Object type) {
-        if (isWatched() && FIRST.containsKey(id)) {
-            Locks.release(FIRST.get(id).lock, Claim.Mode.valueOf(type.toString()));
+        Claim first = isWatched() ? FIRST.get(id) : null;
+        if (first != null) {
+            Locks.release(first.lock, Claim.Mode.valueOf(type.toString()));
         }
     }
 
@@ -54,8 +65,13 @@ public final class ManagedLocks {
     }
 
     private static String nameBy(Claim.Mode mode) {
-        boolean isForTable = Frames.methods(Frames.here()).stream().anyMatch(each -> each.matches("Locker\\..*Table.*"));
+        boolean isForTable = StackWalker.getInstance().walk(frames -> frames.dropWhile(frame -> !isOfLocker(frame))
+                .takeWhile(ManagedLocks::isOfLocker).anyMatch(frame -> frame.getMethodName().contains("Table")));
         return isForTable && !mode.isIntention() ? TABLE : DATABASE;
+    }
+
+    private static boolean isOfLocker(StackWalker.StackFrame frame) {
+        return frame.getClassName().endsWith(".Locker");
     }
 
     static void forget() {

@@ -1,15 +1,14 @@
 package tabletproof;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The frontend's `synchronized`. With the JVM's monitors, whoever met one that a sleeper holds would stop everybody. */
 public final class Monitors {
     private static final String ENTERING = "synchronized";
     /** In the order of entering. There are only a few at a time. */
-    private static final List<Hold> HOLDS = new ArrayList<>();
-    private static final List<Waiter> WAITERS = new ArrayList<>();
+    private static final ArrayList<Hold> HOLDS = new ArrayList<>();
+    private static final ArrayList<Waiter> WAITERS = new ArrayList<>();
 
     /** A monitor is named after its class if that is the frontend's, and otherwise after the class that takes it. */
     private static final ClassValue<String> NAMES = new ClassValue<>() {

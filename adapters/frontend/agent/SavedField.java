@@ -27,6 +27,11 @@ final class SavedField {
         bits = readBits();
     }
 
+    /** Whether the field still has that value. */
+    boolean isCurrent() {
+        return bytes == REFERENCE ? References.get(owner, offset) == reference : readBits() == bits;
+    }
+
     private long readBits() {
         switch (bytes) {
             case Long.BYTES:

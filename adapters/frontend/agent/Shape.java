@@ -34,6 +34,8 @@ final class Shape {
     private static final Map<String, String> VIEWS = Map.of("Multimap", "asMap", "Table", "rowMap");
     private static final Set<String> IDS = Set.of("id", "transactionId", "jobId", "backendId");
     private static final Map<Class<?>, Shape> ALL = new IdentityHashMap<>();
+    /** By the hash of the class's name. Under Java's first compiler, the hash of a class is a native call. */
+    private static final Shape[] RECENT = new Shape[1 << 12];
     private static final Map<Class<?>, List<Slot>> DECLARED = new HashMap<>();
 
     final String name;
@@ -43,7 +45,7 @@ final class Shape {
     final Slot[] savedSlots;
     /** What tells its objects apart in a list or a set. A replica may keep its id on another backend. */
     final Slot[] ids;
-    private final Class<?> type;
+    final Class<?> type;
 
     /** A field. */
     static final class Slot {
@@ -88,12 +90,15 @@ final class Shape {
     }
 
     static Shape of(Object object) throws ReflectiveOperationException {
-        Shape shape = ALL.get(object.getClass());
-        if (shape == null) {
-            shape = new Shape(object.getClass());
-            ALL.put(object.getClass(), shape);
+        Class<?> type = object.getClass();
+        int place = type.getName().hashCode() & (RECENT.length - 1);
+        if (RECENT[place] == null || RECENT[place].type != type) {
+            if (!ALL.containsKey(type)) {
+                ALL.put(type, new Shape(type));
+            }
+            RECENT[place] = ALL.get(type);
         }
-        return shape;
+        return RECENT[place];
     }
 
     /** Whether one class extends the other, and both save the same fields. */

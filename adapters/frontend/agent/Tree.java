@@ -24,7 +24,7 @@ final class Tree {
 
     /** Where a key is, or -1. It is mostly where it is in a similar tree. */
     int placeOf(Object key, int guess) {
-        if (guess < keys.length && (key == keys[guess] || key.equals(keys[guess]))) {
+        if (guess < keys.length && areEqual(key, keys[guess])) {
             return guess;
         }
         if (places == null) {
@@ -34,6 +34,16 @@ final class Tree {
             }
         }
         return places.getOrDefault(key, -1);
+    }
+
+    /** As Objects.equals, but without a virtual call for the most frequent classes. */
+    static boolean areEqual(Object one, Object other) {
+        if (one == other || one == null || one instanceof Tree) {
+            return one == other;
+        } else if (one instanceof Long) {
+            return ((Long) one).equals(other);
+        }
+        return one instanceof String ? ((String) one).equals(other) : one.equals(other);
     }
 
     /** Null if the parent is no tree, or lacks the key. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 
 /** Sleeping and parking. A wait inside a library is real and keeps the turn: it is just a slow call. */
 public final class Waits {
@@ -109,11 +110,16 @@ public final class Waits {
         return time == 0 ? Scheduler.FOREVER : wholeMs(time, TimeUnit.NANOSECONDS);
     }
 
+    /** A walk of the stack is dear, and a daemon waits for the same queue again and again. */
     private static String siteOf(Actor me) {
-        me.isInAgent = true;
-        String site = Frontend.caller();
-        me.isInAgent = false;
-        return site;
+        Object blocker = LockSupport.getBlocker(me.thread);
+        if (blocker != me.lastBlocker || !(blocker instanceof Condition)) {
+            me.isInAgent = true;
+            me.siteOfBlocker = Frontend.caller();
+            me.lastBlocker = blocker;
+            me.isInAgent = false;
+        }
+        return me.siteOfBlocker;
     }
 
     private static void parkFor(Actor me, long ms, String site) {

@@ -17,6 +17,7 @@ import { watched } from './watched.ts';
 const NEWS_MS = 500;
 /** A frontend that is kept gets its time in such steps. */
 const TICK_MS = 50;
+const unverified = ['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
 
 /** How a scenario is observed: inside the JVM; so, and compared with SQL at its end; or by SQL alone. */
 export type Reading = 'inside' | 'compared' | 'sql';
@@ -36,13 +37,14 @@ export class Instance {
 
   /**
    * Starts a JVM in place of the keeper's last one.
-   * @param isLogged frontend and backends log all that they do, which costs a search too much
+   * @param isLogged frontend and backends log all that they do, and Java verifies each class, which costs a search too much
    */
   static async start(keeper: Keeper, boot: Boot, isLogged: boolean): Promise<Instance> {
     const configuration = [...(isLogged ? [] : ['sys_log_level = ERROR']), ...boot.configuration];
-    const javaOptions = [...(boot.javaOptions ?? []), `-Dtabletproof.tracesLocks=${isLogged}`];
-    const jvm = await explained(keeper, startJvm(keeper, { ...boot, configuration, javaOptions }));
-    return new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, { ...boot, configuration });
+    const options = isLogged ? ['-Dtabletproof.tracesLocks=true'] : unverified;
+    const own = { ...boot, configuration, javaOptions: [...(boot.javaOptions ?? []), ...options] };
+    const jvm = await explained(keeper, startJvm(keeper, own));
+    return new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own);
   }
 
   private constructor(keeper: Keeper, jvm: Jvm, whyReadBySql: string | undefined, isLogged: boolean, boot: Boot) {

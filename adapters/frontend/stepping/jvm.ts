@@ -70,6 +70,8 @@ export function agentOptions(jar: string, bootMs: number, hangSeconds: number): 
     ...['-XX:-UseG1GC', '-XX:+UseSerialGC', '-Xms500m', '-Xmn200m', '-XX:ReservedCodeCacheSize=200m'],
     // Each time that the classes outgrow their space, the whole heap is collected.
     '-XX:MetaspaceSize=400m',
+    // The table of their names would grow only when it is far too full.
+    ...['-XX:+UnlockExperimentalVMOptions', '-XX:SymbolTableSize=1048576'],
     // Time is spread over thousands of methods, and probes make some of them huge.
     ...['-XX:CompileThresholdScaling=0.3', '-XX:-DontCompileHugeMethods'],
     ...(process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : []),
