@@ -1,6 +1,7 @@
 package tabletproof;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,30 @@ final class Difference {
 
     /** Whether an image is meant to hold this place. */
     boolean isSaved() {
-        return path.stream().allMatch(key -> !(key instanceof Shape.Slot) || ((Shape.Slot) key).isSaved);
+        return path.stream().allMatch(Difference::isSavedKey);
+    }
+
+    private static boolean isSavedKey(Object key) {
+        return !(key instanceof Shape.Slot) || ((Shape.Slot) key).isSaved;
+    }
+
+    /** Of a place that is not saved, the path to the first field that no image holds. */
+    List<Object> toFirstDerived() {
+        return path.subList(0, 1 + (int) path.stream().takeWhile(Difference::isSavedKey).count());
+    }
+
+    /** The same for the same values in the same object with an id, wherever that is kept. */
+    Object withinItsObject() {
+        int start = path.size() - 1;
+        while (start > 0 && !(path.get(start) instanceof Long)) {
+            start--;
+        }
+        return Arrays.asList(path.subList(start, path.size()), expected, actual);
+    }
+
+    /** Whether the collection at this path lacks a member. */
+    boolean isLossFrom(List<Object> collection) {
+        return actual == null && path.subList(0, path.size() - 1).equals(collection);
     }
 
     /** Whether one of these collections lacks a member. */

@@ -22,6 +22,8 @@ final class ReplayChecks {
     private final Findings findings = new Findings();
     /** How leader and follower differed last time. Only what is new is told. */
     private Set<Object> standing = Set.of();
+    /** The differences that came while it was unsettled. They are no news when their objects leave the recycle bin. */
+    private final Set<Object> untold = new HashSet<>();
     /** The first command since then. */
     private int uncompared = Integer.MAX_VALUE;
     private Follower follower;
@@ -127,7 +129,12 @@ final class ReplayChecks {
         Set<Object> present = new HashSet<>();
         for (Difference difference : Difference.between(leader, replayed)) {
             Object key = List.of(difference.path, difference.how());
-            if (present.add(key) && !standing.contains(key) && !isUnsettled) {
+            if (!present.add(key) || standing.contains(key)) {
+                continue;
+            }
+            if (isUnsettled) {
+                untold.add(difference.withinItsObject());
+            } else if (!untold.contains(difference.withinItsObject())) {
                 tell("follower", difference, leader, replayed, uncompared, step);
             }
         }
@@ -179,8 +186,12 @@ final class ReplayChecks {
             Tree replayed = follower.twin.copy(withDerived, null);
             Tree loaded = started.copy(withDerived, replayed);
             Tree led = withDerived ? Copier.copy(Member.STATE.call(), true, replayed) : replayed;
+            Set<Object> derived = new HashSet<>();
             for (Difference difference : Difference.between(replayed, loaded)) {
                 judge(difference, led, replayed, loaded);
+                if (!difference.isSaved() && derived.add(difference.toFirstDerived())) {
+                    judgeMembers(difference.toFirstDerived(), led, replayed, loaded);
+                }
             }
         }
         findings.checked.add("image");
@@ -196,6 +207,19 @@ final class ReplayChecks {
             Difference reversed = new Difference(path, difference.actual, difference.expected);
             tell("follower", reversed, led, replayed);
         }
+    }
+
+    /** A list that all three fill, and in which the follower differs from an image, must be as long as on the leader. */
+    private void judgeMembers(List<Object> path, Tree led, Tree replayed, Tree loaded) {
+        int length = lengthOf(replayed.at(path));
+        if (length > 0 && lengthOf(loaded.at(path)) > 0 && length < lengthOf(led.at(path))) {
+            Difference.between(led, replayed).stream().filter(each -> each.isLossFrom(path)).limit(1)
+                    .forEach(each -> tell("follower", each, led, replayed));
+        }
+    }
+
+    private static int lengthOf(Object list) {
+        return list instanceof Tree && ((Tree) list).isOrdered ? ((Tree) list).keys.length : 0;
     }
 
     private static boolean isSet(Object value) {

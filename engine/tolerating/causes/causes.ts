@@ -4,7 +4,7 @@ import { Folders, type Subject } from '../../../properties/questions/index.ts';
 import { DisplacedDatabases } from './displaced.ts';
 import { watchHandOvers } from './handOver.ts';
 import { watchMiscounted } from './miscounted.ts';
-import { watchReplaced } from './replaced.ts';
+import { watchForgottenWriters, watchLeavingClones, watchReplaced } from './replaced.ts';
 import { watchRevived } from './revived.ts';
 
 /** The causes of known deviations that show in the course of a run. Other facts are noted by the property that fails. */
@@ -12,6 +12,8 @@ export const causeNames = [
   'revivedReplica',
   'onlySourceRevived',
   'replacedUnderLoad',
+  'writersForgotten',
+  'leavingCloneCredited',
   'afterDoubtfulRestore',
   'databaseDisplaced',
   'leaderLostInHandOver',
@@ -50,6 +52,7 @@ export function watchCauses(): (
   outcome?: Outcome,
 ) => Causes {
   const [revivedIn, replacedIn, miscountedIn] = [watchRevived(), watchReplaced(), watchMiscounted()];
+  const [forgottenIn, leavingIn] = [watchForgottenWriters(), watchLeavingClones()];
   const lostIn = watchHandOvers();
   const displaced = new DisplacedDatabases();
   let wasDamaged = false;
@@ -63,6 +66,8 @@ export function watchCauses(): (
       revivedReplica: revived.withOne.map(ofTablet),
       onlySourceRevived: revived.withoutSource.map(ofTablet),
       replacedUnderLoad: replacedIn(before, after, command, outcome).map(ofTablet),
+      writersForgotten: forgottenIn(before, after, command, outcome).map(ofTablet),
+      leavingCloneCredited: leavingIn(before, after, command, outcome).map(ofTablet),
       afterDoubtfulRestore: isAfterDoubtfulRestore ? [wholeCluster] : [],
       databaseDisplaced: displaced.subjects,
       leaderLostInHandOver: lostIn(before, command),

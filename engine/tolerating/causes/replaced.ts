@@ -5,60 +5,78 @@ import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts'
 
 /** The tablets of a load, with the replicas that it was written to and the versions that were visible before its commit. */
 interface Written {
-  readonly tablets: readonly TabletView[];
-  readonly isOpen: boolean;
+  tablets: readonly TabletView[];
+  isOpen: boolean;
+  isPrepared: boolean;
+  hasOutlivedLeader: boolean;
 }
 
-/**
- * Follows the replicas that loads were written to until these are visible. A commit knows a replica only by its backend, and so takes a
- * successor on that backend for the one that has the rows (loads.md#commit).
- *
- * @returns to be told of each step; gives the ids of the tablets in which a successor has been credited with such a load.
- */
-export function watchReplaced(): (
-  before: Observation,
-  after: Observation,
-  command?: Command,
-  outcome?: Outcome,
-) => readonly string[] {
+/** To be told of each step. Gives the ids of the tablets in which a replica has been credited with a load that it lacks. */
+type Watch = (before: Observation, after: Observation, command?: Command, outcome?: Outcome) => readonly string[];
+
+/** A commit knows a replica only by its backend, and so takes a successor on that backend for the one that has the rows (loads.md#commit). */
+export function watchReplaced(): Watch {
+  return watchCredited((row, was) => Tablets.rowOn(was, row.BackendId) !== undefined);
+}
+
+/** A new leader does not know who has written a prepared load, and takes any clone for a writer (loads.md#prepared-loads). */
+export function watchForgottenWriters(): Watch {
+  return watchCredited((_, __, load) => load.isPrepared && load.hasOutlivedLeader);
+}
+
+/** Nobody asks whether a clone that is marked DECOMMISSION has written a prepared load (loads.md#prepared-loads). */
+export function watchLeavingClones(): Watch {
+  return watchCredited((row, _, load) => load.isPrepared && row.State === 'DECOMMISSION');
+}
+
+/** Follows the replicas that loads were written to until these are visible. */
+function watchCredited(isMistaken: (newcomer: ReplicaStatusRow, was: TabletView, load: Written) => boolean): Watch {
   const written = new Map<string, Written>();
   const tabletIds = new Set<string>();
   return (before, after, command, outcome) => {
-    const isRefused = outcome?.kind === 'refused';
-    if ((command?.do === 'load' || command?.do === 'beginLoad') && !isRefused) {
-      const tablets = Cluster.tabletsIn(before, command.table, command.partitions) ?? [];
-      written.set(command.load, { tablets, isOpen: command.do === 'beginLoad' });
-    }
-    if (command?.do === 'abortLoad' || command?.do === 'commitLoad') {
-      const load = written.get(command.load);
-      const isCommitted = command.do === 'commitLoad' && !isRefused;
-      if (load?.isOpen === true && isCommitted) written.set(command.load, committed(load, before));
-      else if (load?.isOpen === true) written.delete(command.load);
-    }
+    if (command !== undefined) follow(written, command, outcome?.kind === 'refused', before);
     for (const [label, load] of written) {
       if (load.isOpen) continue;
-      for (const was of load.tablets) if (hasCreditedSuccessor(was, after)) tabletIds.add(was.tabletId);
+      for (const was of load.tablets)
+        if (unmarkedNewcomers(was, after).some((row) => isMistaken(row, was, load))) tabletIds.add(was.tabletId);
       if (!isUnpublished(load.tablets, after)) written.delete(label);
     }
     return [...tabletIds].filter((id) => Cluster.tabletWithId(before, id) !== undefined);
   };
 }
 
-/** Other loads may have become visible while this one was open. */
-function committed({ tablets }: Written, before: Observation): Written {
-  const versionOf = (was: TabletView): number => (Cluster.tabletWithId(before, was.tabletId) ?? was).visibleVersion;
-  return { tablets: tablets.map((was) => ({ ...was, visibleVersion: versionOf(was) })), isOpen: false };
+function follow(written: Map<string, Written>, command: Command, isRefused: boolean, before: Observation): void {
+  if (command.do === 'changeLeader') for (const load of written.values()) load.hasOutlivedLeader = true;
+  else if ((command.do === 'load' || command.do === 'beginLoad') && !isRefused) {
+    const tablets = Cluster.tabletsIn(before, command.table, command.partitions) ?? [];
+    const isOpen = command.do === 'beginLoad';
+    written.set(command.load, { tablets, isOpen, isPrepared: false, hasOutlivedLeader: false });
+  } else if (command.do === 'prepareLoad' || command.do === 'commitLoad' || command.do === 'abortLoad') {
+    const load = written.get(command.load);
+    if (load?.isOpen !== true) return;
+    if (command.do === 'prepareLoad') load.isPrepared ||= !isRefused;
+    else if (command.do === 'commitLoad' && !isRefused) commit(load, before);
+    else written.delete(command.load);
+  }
 }
 
-/** Whether a replica that has taken the place of another is not marked as lacking the load, although no clone has brought that. */
-function hasCreditedSuccessor(was: TabletView, seen: Observation): boolean {
+/** Other loads may have become visible while this one was open. */
+function commit(load: Written, before: Observation): void {
+  const versionOf = (was: TabletView): number => (Cluster.tabletWithId(before, was.tabletId) ?? was).visibleVersion;
+  load.tablets = load.tablets.map((was) => ({ ...was, visibleVersion: versionOf(was) }));
+  load.isOpen = false;
+}
+
+/** The replicas that have come since, and are not marked as lacking the load, although no clone has brought that. */
+function unmarkedNewcomers(was: TabletView, seen: Observation): readonly ReplicaStatusRow[] {
   const { replicas = [] } = Cluster.tabletWithId(seen, was.tabletId) ?? {};
-  const isSuccessor = (row: ReplicaStatusRow): boolean =>
-    !Tablets.has(was, row.ReplicaId) && Tablets.rowOn(was, row.BackendId) !== undefined;
-  const clones = Tasks.endedFor(seen, was.tabletId).filter(Tasks.isFinishedClone);
   const isBrought = ({ BackendId }: ReplicaStatusRow): boolean =>
-    clones.some(({ DestBe, VisibleVer }) => DestBe === BackendId && VisibleVer > was.visibleVersion);
-  return replicas.some((row) => isSuccessor(row) && row.LastFailedVersion <= was.visibleVersion && !isBrought(row));
+    Tasks.endedFor(seen, was.tabletId)
+      .filter(Tasks.isFinishedClone)
+      .some(({ DestBe, VisibleVer }) => DestBe === BackendId && VisibleVer > was.visibleVersion);
+  return replicas.filter(
+    (row) => !Tablets.has(was, row.ReplicaId) && row.LastFailedVersion <= was.visibleVersion && !isBrought(row),
+  );
 }
 
 /** Whether no version has become visible since. */
