@@ -75,6 +75,11 @@ function fileOf(path: string): string {
 
 /** The step to which a turn belongs, by the last turn of the setup and of each step. */
 export function stepAt(turn: number, ends: readonly number[]): number {
-  const step = ends.findIndex((end) => end >= turn);
-  return step < 0 ? ends.length - 1 : step;
+  let [first, last] = [0, ends.length - 1];
+  while (first < last) {
+    const middle = (first + last) >> 1;
+    if ((ends[middle] ?? 0) >= turn) last = middle;
+    else first = middle + 1;
+  }
+  return last;
 }
