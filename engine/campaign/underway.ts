@@ -255,7 +255,8 @@ function gather(underway: Underway, played: Played, judge: Judge, steps: readonl
   for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
   addUnjudged(gathered, judge.unjudged);
   // Only what is shrunk gets a worst case.
-  const harm = isStill && judge.failures.some(({ isKnown }) => isKnown !== true) ? harmOf(played.scenario, steps) : undefined;
+  const harm =
+    isStill && judge.failures.some(({ isKnown }) => isKnown !== true) ? harmOf(played.scenario, steps) : undefined;
   const worst =
     harm !== undefined && harm.lostLoads + harm.outageMs > 0
       ? { worst: { scenario: played.scenario, run: played.run, harm } }

@@ -96,13 +96,13 @@ final class Difference {
         return path.subList(0, 1 + (int) path.stream().takeWhile(Difference::isSavedKey).count());
     }
 
-    /** The same for the same values in the same object with an id, wherever that is kept. */
+    /** The same for the same values in one field of an object with an id, wherever that is kept. */
     Object withinItsObject() {
         int start = path.size() - 1;
         while (start > 0 && !(path.get(start) instanceof Long)) {
             start--;
         }
-        return Arrays.asList(path.subList(start, path.size()), expected, actual);
+        return Arrays.asList(path.get(start), path.get(path.size() - 1), expected, actual);
     }
 
     /** Whether the collection at this path lacks a member. */
