@@ -263,7 +263,7 @@ function gather(underway: Underway, played: Played, judge: Judge, steps: readonl
       : {};
   for (const failure of judge.failures) {
     const met = { failure, ...played, ...worst };
-    const found = weigh(isOver(endByTime(underway)) ? met : asChecked(options, met));
+    const found = weigh(failure.isKnown === true || isOver(endByTime(underway)) ? met : asChecked(options, met));
     keep(options, gathered, found);
     addFound(gathered, found);
   }

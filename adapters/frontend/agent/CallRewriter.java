@@ -81,6 +81,10 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         withSite("java/lang/Math.random()D", "Dice", "random");
         withSite("java/util/UUID.randomUUID()Ljava/util/UUID;", "Dice", "uuid");
         withSite(CONCURRENT + "ThreadLocalRandom.current()L" + CONCURRENT + "ThreadLocalRandom;", "Dice", "current");
+        replace("java/lang/String.format(Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/String;",
+                "Formats", "ofValues", Hooks.OWN);
+        replace("java/time/format/DateTimeFormatter.format(Ljava/time/temporal/TemporalAccessor;)Ljava/lang/String;",
+                "Formats", "ofTime", Hooks.OWN);
         SUBSTITUTES.put(THRIFT_SOCKET, Map.of());
     }
 

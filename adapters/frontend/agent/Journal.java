@@ -70,6 +70,8 @@ public final class Journal {
             Member.SAVE_IMAGE.of(state);
             Baseline.restore(nowMs);
             Images.load(state);
+            // No image holds that. A real leader begins its heartbeats before it opens its ports.
+            Member.IS_ALIVE.field().set(Member.OWN_RECORD.of(Member.NODES.of(state)), true);
             before.restore();
         }
     }

@@ -35,6 +35,8 @@ enum Member {
     ROLE(TWINS, STATE, "feType"),
     FOLLOWER(TWINS, ROLE, "FOLLOWER"),
     NODES(TWINS, STATE, "nodeMgr"),
+    OWN_RECORD(SHARED_NOTHING, NODES, "getMySelf()"),
+    IS_ALIVE(SHARED_NOTHING, OWN_RECORD, "isAlive"),
     OWN_ADDRESS(TWINS, NODES, "selfNode"),
     OWN_NAME(TWINS, NODES, "nodeName"),
     EDIT_LOG(TWINS, STATE, "editLog"),

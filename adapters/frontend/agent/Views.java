@@ -14,6 +14,8 @@ final class Views {
     private static final String NULL = "\\N";
     private static final String UNCHANGED = "=";
     private static final String FAILED = "!";
+    /** On average, at most. */
+    private static final int CELL_LENGTH = 16;
     private static final String PROC = "SHOW PROC '";
 
     private static final Map<String, String> SHOWN = new HashMap<>();
@@ -85,7 +87,7 @@ final class Views {
     }
 
     private static String textOf(List<?> names, List<?> rows) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(CELL_LENGTH * names.size() * (rows.size() + 1));
         appendRow(text, names);
         for (Object row : rows) {
             appendRow(text, (List<?>) row);
@@ -96,7 +98,7 @@ final class Views {
     private static void appendRow(StringBuilder text, List<?> cells) {
         text.append(ROW_START);
         for (Object cell : cells) {
-            text.append(CELL_START).append(cell == null ? NULL : cell);
+            text.append(CELL_START).append(cell == null ? NULL : cell instanceof String ? (String) cell : cell.toString());
         }
     }
 }
