@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AsyncAdapter, Details } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
@@ -17,9 +18,9 @@ interface Quirks {
 }
 
 /** The reference in the place of a stepped frontend. */
-function stepped({ details, outcome = (same) => same }: Quirks): AsyncAdapter {
+function stepped({ details, outcome = (same) => same }: Quirks, system = reference): AsyncAdapter {
   const open: AsyncAdapter['open'] = async (topology) => {
-    const session = reference.open(topology);
+    const session = system.open(topology);
     const now: { schedule: number; command?: Command } = { schedule: 0 };
     return {
       apply: async (command) => outcome(session.apply(Object.assign(now, { command }).command, []), now.schedule),
@@ -142,4 +143,16 @@ test('a stepped build tries no other schedules where each would boot a JVM', () 
     });
   expect(hasSchedules({ do: 'restartFrontend' })).toBe(true);
   expect(hasSchedules({ do: 'restore', source: { from: 'meta' } })).toBe(false);
+});
+
+test('with shared data, other ids of a stepped build are not counted', async () => {
+  const target = stepped(
+    {},
+    variedAdapter(
+      profile,
+      soundVariants.filter(({ name }) => name === 'job-ids-at-random'),
+    ),
+  );
+  const result = await compareBuilds({ base: stepped({}), target, suites: ['snapshot'], runs: 2, length: 20 });
+  expect(result).toMatchObject({ verdict: 'unchanged', cosmetic: 0 });
 });

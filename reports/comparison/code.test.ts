@@ -51,7 +51,7 @@ test('"no change" says which changed lines have not run, also against a recorded
     );
     expect(scopeLines(result).slice(2, 5)).toEqual([
       'changed code: A.run',
-      expect.stringMatching(/^A.run: new line 2 never branched both ways; new line 4 never ran/),
+      expect.stringMatching(/^A.run: new line 2 ran with a branch untaken; new line 4 never ran/),
       'other files that differ, and are not measured: B.java',
     ]);
   }
@@ -65,7 +65,7 @@ test('a deleted guard that never struck is named, although all changed lines of 
   expect(verdictLine(result)).toBe(
     'no change; 1 of 1 changed line ran, but 1 edited or deleted condition never went both ways',
   );
-  expect(scopeLines(result)).toContain('A.run: old line 2 never branched both ways; old lines 3-4 never ran');
+  expect(scopeLines(result)).toContain('A.run: old line 2 ran with a branch untaken; old lines 3-4 never ran');
 });
 
 test('what runs only at the start is named apart', async () => {
@@ -74,7 +74,7 @@ test('what runs only at the start is named apart', async () => {
     target: build({ ...codeOf(1, 2, 7), atStart: [2] }),
     ...search,
   });
-  expect(scopeLines(result).slice(3)).toEqual(['ran only while the frontend started: A.run']);
+  expect(scopeLines(result).slice(3)).toEqual(['ran at most while the frontend started: A.run']);
 });
 
 test('a scenario that has reached rare code is varied only if that code has changed', { tags: 'long' }, async () => {

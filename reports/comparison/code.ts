@@ -41,9 +41,7 @@ function byMethod(all: readonly MethodCoverage[]): string[] {
   const isUnrun = (sides: readonly MethodCoverage[]): boolean =>
     sides.every(({ lines, neverRan }) => neverRan.length === lines.length);
   const unrun = (isAtStart: boolean): string[] =>
-    groups.flatMap(([name, sides]) =>
-      isUnrun(sides) && sides.some(({ atStart }) => atStart.length > 0) === isAtStart ? name : [],
-    );
+    groups.flatMap(([name, sides]) => (isUnrun(sides) && sides.some(isOfStart) === isAtStart ? name : []));
   const gaps = groups.flatMap(([name, sides]) => {
     const own = isUnrun(sides) ? [] : sides.flatMap(gapsOf);
     return own.length === 0 ? [] : `${plain(name)}: ${own.join('; ')}`;
@@ -54,8 +52,13 @@ function byMethod(all: readonly MethodCoverage[]): string[] {
       ? [`comparison.json has ${counted(gaps.length - MOST_NAMED, 'more such method')}`]
       : []),
     ...listed('no changed line ran in', unrun(false)),
-    ...listed('ran only while the frontend started', unrun(true)),
+    ...listed('ran at most while the frontend started', unrun(true)),
   ];
+}
+
+/** The managers of a frontend are built by a static initialiser, in which no probe counts. */
+function isOfStart({ method, atStart }: MethodCoverage): boolean {
+  return atStart.length > 0 || method.endsWith('.<init>');
 }
 
 function gapsOf({ side, lines, neverRan, atStart, untaken }: MethodCoverage): string[] {
@@ -66,7 +69,7 @@ function gapsOf({ side, lines, neverRan, atStart, untaken }: MethodCoverage): st
   return [
     ...told(
       untaken.filter((line) => !neverRan.includes(line)),
-      'never branched both ways',
+      'ran with a branch untaken',
     ),
     ...told(
       neverRan.filter((line) => !atStart.includes(line)),

@@ -23,6 +23,13 @@ export function sentenceOf(difference: Difference, states: Both<State>, command:
   return `the base ${base}; the target ${target}`;
 }
 
+/** The same for a row that both builds had, and only one still has. */
+export function removalOf({ name }: Difference, { base, target }: Both<State>): string {
+  return target.has(name)
+    ? `the target keeps ${name}${aside(target.get(name))}, which the base removes`
+    : `the target removes ${name}, which the base keeps${aside(base.get(name))}`;
+}
+
 function predicates(difference: Difference, states: Both<State>, command: Command | undefined): [string, string] {
   const { subject, name, column } = difference;
   const [base, target] = [states.base.get(name), states.target.get(name)];

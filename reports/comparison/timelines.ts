@@ -45,7 +45,10 @@ function columnsOf({ scenario, step, base, target }: Example): Column[] {
 }
 
 function lanesOf(columns: readonly Column[]): string[] {
-  const differing = columns.flatMap(({ differences }) => differences.map(({ name }) => name));
+  // Whole rows of views are wide, and mostly repeat the other lanes.
+  const differing = columns.flatMap(({ differences }) =>
+    differences.filter(({ subject }, nth) => subject !== 'detail' || nth === 0).map(({ name }) => name),
+  );
   const rows = columns.flatMap(({ base }) => [...base.values()].filter(({ subject }) => background.has(subject)));
   const isEventful = ({ name, subject, cells }: CanonicalRow): boolean =>
     subject !== 'backend' || cells.State !== 'alive' || !columns[0]?.base.has(name);

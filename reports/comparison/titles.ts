@@ -1,7 +1,9 @@
 import {
+  ANSWER,
   type Both,
   type Broken,
   type Change,
+  EXISTS,
   type Example,
   type Side,
   type State,
@@ -9,8 +11,9 @@ import {
   statesOf,
 } from '../../engine/comparing/index.ts';
 import { kindsOfLostRows } from '../../properties/questions/index.ts';
-import { naming } from '../story/names.ts';
-import { sentenceOf } from './sentences.ts';
+import { narrate } from '../narrate.ts';
+import { mentions, naming } from '../story/names.ts';
+import { removalOf, sentenceOf } from './sentences.ts';
 
 /** So many changed methods and further consequences are named. */
 const MOST_NAMED = 3;
@@ -45,16 +48,24 @@ export function summaryOf(symptom: Symptom): string[] {
   const [title, first] = [titleOf(symptom), firstDifference(example)];
   return [
     incident !== undefined &&
-      named(incident.message, example, fixes.length > 0 ? 'base' : 'target').replace(`${incident.kind} `, 'It '),
-    first !== undefined && first !== title && `${step === 0 ? 'From the start' : `After step ${step}`} ${first}.`,
+      named(incident.message, example, fixes.length > 0 ? 'base' : 'target').replace(
+        /^\w+ in \S+ (?=ends |is caught )/,
+        'It ',
+      ),
+    first !== undefined && first !== title && `${step === 0 ? 'From the start' : `At step ${step}`} ${first}.`,
     methods.length > 0 && `Changed code that ran: ${some(methods, ', ')}.`,
     recoveryOf(example, title),
     isConfirmed !== undefined && (isConfirmed ? 'Confirmed on a fresh JVM.' : 'Not tried on a fresh JVM.'),
   ].filter((line) => line !== false);
 }
 
-function recoveryOf({ consequences = [], recoverySeconds }: Example, title: string): string | false {
-  if (consequences.length === 0) return false;
+function recoveryOf({ consequences = [], recoverySeconds, base, target }: Example, title: string): string | false {
+  if (consequences.length === 0)
+    return (
+      recoverySeconds !== undefined &&
+      base.ending.join() === target.ending.join() &&
+      `${recoverySeconds} s after the faults ended, queries and the health of tables are as on the base.`
+    );
   const others = consequences.map(({ text }) => text).filter((text) => !title.includes(text));
   return `The target has not recovered ${recoverySeconds} s after the faults ended${others.length === 0 ? '' : `: ${some(others, '; ')}`}.`;
 }
@@ -68,10 +79,24 @@ function firstDifference(example: Example): string | undefined {
   const { differences, scenario, step } = example;
   const first = differences.find(({ column }) => column !== 'Duration') ?? differences[0];
   const state = differences.find(({ subject, column }) => subject === 'task' && column === 'State');
-  return (
-    first &&
-    sentenceOf(first.subject === 'task' ? (state ?? first) : first, partedStates(example), scenario.commands[step - 1])
-  );
+  if (first === undefined) return undefined;
+  const [told, states] = [first.subject === 'task' ? (state ?? first) : first, partedStates(example)];
+  const wasThere = statesOf(example.base.timeline)[step - 1]?.has(told.name) === true;
+  const sentence =
+    told.column === EXISTS && wasThere && told.subject !== 'listing' && told.subject !== 'answer'
+      ? removalOf(told, states)
+      : sentenceOf(told, states, scenario.commands[step - 1]);
+  const occasion = occasionOf(example, (states.base.get(told.name) ?? states.target.get(told.name))?.owners ?? []);
+  return occasion === undefined ? sentence : `${sentence}, following "${occasion}"`;
+}
+
+/** The last step that was carried out and names all that a row belongs to, such as the tablet and the backend of a replica. */
+function occasionOf({ scenario, step, target }: Example, owners: readonly string[]): string | undefined {
+  const states = statesOf(target.timeline);
+  return scenario.commands
+    .filter((_, nth) => nth < step && states[nth + 1]?.get(ANSWER)?.cells.Outcome !== 'refused')
+    .map((command) => narrate(command))
+    .findLast((words) => owners.length > 0 && owners.every((owner) => mentions(words, owner)));
 }
 
 /** The states in which the builds first differ, with names for the ids in their messages. */

@@ -3,8 +3,14 @@ import { findingKey } from '../../running/findings.ts';
 import { consequencesFor, rankOf } from '../recovery/consequences.ts';
 import { modelledPartOf, type Recovery } from '../recovery/recovery.ts';
 import { aspectOf, isGauge } from '../traces/differences.ts';
-import { type Divergence, differsOnlyInWords, divergenceOf, isPaused, stepsBeforePause } from '../traces/divergence.ts';
-import { identicalLooks } from '../traces/trace.ts';
+import {
+  type Divergence,
+  differsCosmetically,
+  differsOnlyInWords,
+  divergenceOf,
+  isPaused,
+  stepsBeforePause,
+} from '../traces/divergence.ts';
 import { type Acceptance, type Broken, opposite, type Side, type Symptom } from '../types.ts';
 import type { Accusation, Examiner, Run } from './examiner.ts';
 import { IncidentFindings } from './incidentFindings.ts';
@@ -72,11 +78,7 @@ export class Findings {
   #count(run: Run, first: Divergence | undefined): void {
     this.counts.runs += 1;
     this.counts.commands += run.target.steps;
-    if (
-      first === undefined &&
-      identicalLooks(run) < Math.min(run.base.looks.length, stepsBeforePause(run.scenario) + 1)
-    )
-      this.counts.cosmetic += 1;
+    if (first === undefined && differsCosmetically(run.scenario, run)) this.counts.cosmetic += 1;
     this.#noteBroken(run);
   }
 

@@ -53,10 +53,15 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   const isUnmatched = chances.every((trace) => refusedPauses(trace).length > 0);
   if (isUnmatched && best.side === 'base') return undefined;
   const recovery = await recoveryFor(pair, best);
-  if (best.side === 'base' && !(recovery === undefined ? isFair : isFixed(incident, recovery, isFair)))
-    return undefined;
+  if (best.side === 'base' && !(await isFixedIn(pair, best, recovery))) return undefined;
   const example = exampleOf(scenario, recovery ?? (await pair.both((build) => build.measure(scenario))), []);
   return { ...told(best, example, isUnmatched), isUsual: times >= RECURRENCES };
+}
+
+async function isFixedIn(pair: Pair, suspicion: Suspicion, recovery: Recovery | undefined): Promise<boolean> {
+  const found = await pair.diverge(suspicion.scenario, []);
+  const parted = found && (await shownIn(pair, suspicion, found.scenario)) === undefined ? found : undefined;
+  return recovery === undefined ? parted === undefined : isFixed(suspicion.incident, recovery, parted);
 }
 
 async function shortest(pair: Pair, budget: Budget, given: Suspicion): Promise<Suspicion | undefined> {

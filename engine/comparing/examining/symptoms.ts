@@ -57,7 +57,7 @@ export async function symptomIn(pair: Pair, shown: Shown, from: number): Promise
 export async function fixedIn({ base }: Pair, { scenario, found }: Shown, recovery: Recovery): Promise<Broken[]> {
   const own = brokenOnlyBy('base', recovery, scenario.commands.length);
   const byThen = found === undefined || own.length === 0 ? own : (await base.judge(found.scenario)).broken;
-  return own.filter((each) => isFixed(each, recovery, isAmong(byThen, each)));
+  return own.filter((each) => isFixed(each, recovery, isAmong(byThen, each) ? undefined : found));
 }
 
 /** The symptom that the start of a run shows, where the base cannot be run again. */

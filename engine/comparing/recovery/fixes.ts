@@ -1,22 +1,28 @@
-import { ANSWER } from '../traces/answers.ts';
-import type { Trace } from '../traces/trace.ts';
-import type { Broken } from '../types.ts';
+import { differencesOf, isGauge } from '../traces/differences.ts';
+import type { Divergence } from '../traces/divergence.ts';
+import type { Broken, CanonicalRow } from '../types.ts';
 import { consequencesFor } from './consequences.ts';
 import type { Recovery } from './recovery.ts';
 
+/** What a cluster has, as opposed to what it tries. */
+const substance: ReadonlySet<CanonicalRow['subject']> = new Set([
+  'table',
+  'tablet',
+  'replica',
+  'copy',
+  'folder',
+] as const);
+
 /**
- * Whether the target has met the situation in which the base breaks a promise, and has done better. A target that is stuck earlier
- * breaks nothing either. So it must end no worse, and be in the state of the base up to that moment; or else it has given the same
- * answers until then, and recovers where the base does not.
+ * Whether the target has met the situation in which the base breaks a promise, and ends no worse. A target that stops earlier breaks
+ * nothing either. So the base must break it in the last state that they share: at once, or by staying in it for good.
  *
- * @param isSameState the builds have not parted before the base breaks it
+ * @param parted where the builds have parted, if that was before the base broke it
  */
-export function isFixed({ index }: Pick<Broken, 'index'>, recovery: Recovery, isSameState: boolean): boolean {
+export function isFixed({ index }: Pick<Broken, 'index'>, recovery: Recovery, parted: Divergence | undefined): boolean {
   if (consequencesFor('target', recovery).length > 0) return false;
-  const answersOf = (trace: Trace): string =>
-    Array.from({ length: index }, (_, nth) => trace.at(nth + 1).get(ANSWER)?.cells.Outcome).join();
-  return (
-    isSameState ||
-    (consequencesFor('base', recovery).length > 0 && answersOf(recovery.base) === answersOf(recovery.target))
-  );
+  if (parted === undefined) return true;
+  const progress = differencesOf({ base: parted.before, target: recovery.base.at(index + 1) });
+  const hasStayed = progress.every((each) => !substance.has(each.subject) || isGauge(each));
+  return hasStayed && consequencesFor('base', recovery).length > 0;
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { SyncAdapter } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
+import { soundVariants, variedAdapter } from '../../../adapters/variants/catalog.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command } from '../../../model/scenario.ts';
@@ -98,6 +99,16 @@ describe('a promise that only the base breaks', () => {
 
   test('is fixed by a target that keeps it in the same state', async () => {
     expect(await fixesBy(reference)).toContainEqual(expect.objectContaining({ property: 'DU-1' }));
+  });
+
+  test('is fixed by one that leaves the state in which the base stays', async () => {
+    const [change] = await changesIn([...decommission, { do: 'advance', seconds: 3_000 }], stuck, reference);
+    expect(change?.severity).toBe('fix');
+  });
+
+  test('is not fixed by one that has taken another way, even if it ends better', async () => {
+    const faster = soundVariants.filter(({ name }) => name === 'clones-take-1-second');
+    expect(await fixesBy(variedAdapter(profile, faster))).toEqual([]);
   });
 
   test('is not fixed by one that is stuck before', async () => {

@@ -3,6 +3,7 @@ import { blocksForGood, failureOf } from '../../running/checker/incidents.ts';
 import { findingKey } from '../../running/findings.ts';
 import type { Sides } from '../bases.ts';
 import { isAmong } from '../examining/promises.ts';
+import { wordsOf } from '../traces/divergence.ts';
 import { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import type { Broken, Symptom } from '../types.ts';
@@ -64,5 +65,5 @@ function loggedBy({ logged = [] }: Trace): Stack[] {
 
 /** The class and the message without its numbers. A method may have been renamed. */
 function typeOf({ title }: Stack): string {
-  return title.replace(/[\da-f-]*\d[\da-f-]*/g, '#');
+  return wordsOf(title);
 }

@@ -51,3 +51,16 @@ test('a source is astray until it enters a changed method, as others do', () => 
   edits.add({ scenario, source: 'statements' }, new Map([[0, 1]]));
   expect(edits.isAstray('statements')).toBe(false);
 });
+
+test('the rethrow at the end of a finally block is no line that should have run', () => {
+  const lines = [1, 3, 1, 3, 4].map((number, probe) => ({
+    number,
+    digest: probe,
+    targets: [],
+    probe,
+    branches: [],
+    ...(number === 3 && { call: 'Lock.unlock' }),
+  }));
+  const edits = new Edits({ methods: [{ file: 'A.java', name: 'A.get', digest: 1, lines }], others: {} }, codeOf());
+  expect(edits.coverage()).toMatchObject([{ neverRan: [1, 3] }]);
+});

@@ -98,7 +98,7 @@ export class Edits {
   coverage(): Omit<MethodCoverage, 'side'>[] {
     const namesakes = grouped(this.changed, ({ method }) => `${method.file} ${method.name}`);
     return [...namesakes.values()].flatMap((group) => {
-      const [method, all] = [group[0]?.method, group.flatMap(({ lines }) => lines)];
+      const [method, all] = [group[0]?.method, group.flatMap(withoutRethrows)];
       const numbers = (isMeant: (line: SourceLine) => boolean): number[] =>
         [...new Set(all.filter(isMeant).map(({ number }) => number))].sort((one, other) => one - other);
       const ran = new Set(numbers(({ probe }) => this.isHit(probe)));
@@ -117,4 +117,16 @@ export class Edits {
 
 function probesOf({ probe, branches }: SourceLine): readonly number[] {
   return [probe, ...branches];
+}
+
+/** The compiler copies a `finally` block for exceptions, and gives their rethrow the line of its closing brace. Nobody has written that. */
+function withoutRethrows({ method, lines }: ChangedMethod): readonly SourceLine[] {
+  return lines.filter((line) => {
+    const earlier = method.lines.slice(0, method.lines.indexOf(line));
+    const copy = earlier.pop();
+    const isBare = line.call === undefined && line.targets.length === 0;
+    const isCopied =
+      copy?.call !== undefined && earlier.some(({ number, call }) => number === copy.number && call !== undefined);
+    return !(isBare && isCopied && line.number === copy.number + 1);
+  });
 }

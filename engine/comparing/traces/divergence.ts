@@ -61,9 +61,25 @@ export function isPaused(scenario: Scenario): boolean {
 /** Whether a message differs, and nothing that is compared. */
 export function differsOnlyInWords(scenario: Scenario, { base, target }: Both<Trace>): boolean {
   if (divergenceOf(scenario, { base, target }) !== undefined) return false;
-  const steps = scenario.commands.length;
+  const steps = stepsBeforePause(scenario);
   for (let step = identicalLooks({ base, target }); step <= steps; step += 1)
     for (const { name, cells } of base.at(step).values())
-      if (cells.Error !== target.at(step).get(name)?.cells.Error) return true;
+      if (wordsOf(cells.Error) !== wordsOf(target.at(step).get(name)?.cells.Error)) return true;
   return false;
+}
+
+/** A message without its numbers and UUIDs. */
+export function wordsOf(message = ''): string {
+  return message.replace(/[\da-f-]+/g, (run) => (/\d/.test(run) ? '#' : run));
+}
+
+/**
+ * Whether builds that have not parted differ in ids, wording, columns or order. With shared data the store of a frontend differs even
+ * between two starts of one build, so only its wording counts.
+ */
+export function differsCosmetically(scenario: Scenario, traces: Both<Trace>): boolean {
+  const { looks } = traces.base;
+  if (scenario.topology.sharedData !== undefined && looks[0]?.details !== undefined)
+    return differsOnlyInWords(scenario, traces);
+  return identicalLooks(traces) < Math.min(looks.length, stepsBeforePause(scenario) + 1);
 }

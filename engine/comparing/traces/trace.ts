@@ -1,8 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Details, Observation } from '../../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
-import type { SharedDataView } from '../../../model/views/sharedData.ts';
-import { Folders } from '../../../properties/questions/index.ts';
 import type { StepIncident } from '../../running/checker/incidents.ts';
 import { Aliases } from '../../running/timeline/aliases.ts';
 import type { Both, Broken, Delta, RecordedRun, State } from '../types.ts';
@@ -85,25 +83,14 @@ export function identicalLooks({ base, target }: Both<Trace>): number {
 function news({ looks }: Trace, step: number, look: Look | undefined): unknown {
   const before = new Map(Object.entries(looks[step - 1]?.seen ?? {}));
   const isNew = ([key, value]: [string, unknown]): boolean =>
-    key !== 'indices' && key !== 'touched' && key !== 'sharedData' && value !== before.get(key);
+    key !== 'indices' && key !== 'touched' && value !== before.get(key);
   const known = new Set(looks[step - 1]?.details?.views.map(({ answer }) => answer));
   const views = look?.details?.views.filter(({ answer }) => !known.has(answer));
-  const shared = look?.seen.sharedData;
   return [
     look?.after?.outcome,
-    shared && withoutImages(shared),
+
     Object.entries(look?.seen ?? {}).filter(isNew),
     views,
     look?.details?.orders,
   ];
-}
-
-/** An image holds the ports of its process, so its bytes differ even between two starts of one build. */
-function withoutImages({ bucket, ...rest }: SharedDataView): unknown {
-  const folders = bucket.folders.map((folder) => ({
-    ...folder,
-    files: folder.files.map(({ path }) => path),
-    isRestorable: Folders.isRestorable(folder),
-  }));
-  return { ...rest, bucket: { ...bucket, folders } };
 }
