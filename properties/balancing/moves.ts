@@ -5,6 +5,7 @@ import { concatMap, grouped } from '../../model/util/lists.ts';
 import type { LoadRow, TaskRow } from '../../model/views/replication.ts';
 import {
   about,
+  adoptedReplicas,
   Cluster,
   cases,
   excuses,
@@ -131,6 +132,11 @@ export const hasUnknownPlacement = excuses<[Step]>({
   'other tasks ran meanwhile': (step) => !hasOnlyNewMoves(step),
   'a new leader may still wait for a tablet report': Faults.mayLackFirstReport,
   'a destination has lost a replica': (step) => newMoves(step).some((move) => goesToLoss(step, move)),
+  'a report has added a replica': ({ isReal, before, after }) =>
+    isReal === true &&
+    Cluster.allTablets(after).some(
+      (is) => adoptedReplicas(Cluster.tabletWithId(before, is.tabletId), is, after).length > 0,
+    ),
 });
 
 /** A real balancer does not count a replica on a failed disk, or one that a report has taken away since the last observation. */

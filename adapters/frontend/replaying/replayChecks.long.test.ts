@@ -73,6 +73,9 @@ test('a follower that differs or throws is reported once, with the command that 
   expect((await played(toy, 'staleTitle')).incidents).toMatchObject([
     { check: 'follower', message: expect.stringMatching(/title is t1@2 on the leader, but empty .* step 5/) },
   ]);
+  expect((await played(toy, 'lostOrder')).incidents).toMatchObject([
+    { check: 'follower', kind: 'Database.orders missing' },
+  ]);
   expect(await played(toy, 'unjournaledDrop')).toEqual(first);
 });
 

@@ -5,7 +5,7 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import { type Rules, referenceRules } from '../../../model/replication/rules.ts';
 import type { Command } from '../../../model/scenario.ts';
-import { watchReplaced } from './replaced.ts';
+import { watchForgottenWriters, watchLeavingClones, watchReplaced } from './replaced.ts';
 
 const load = { load: 'l1', table: 't1', partitions: ['p1'] };
 /** Every backend has a replica, so the successor of a bad one can only go to the same backend. */
@@ -20,9 +20,12 @@ const crediting = withFault({
 });
 
 function hasHappenedIn(rules: Rules, ...commands: readonly Command[]): boolean {
+  return isSeenBy(watchReplaced(), rules, commands);
+}
+
+function isSeenBy(watch: ReturnType<typeof watchReplaced>, rules: Rules, commands: readonly Command[]): boolean {
   const session = memoryAdapter(profiles['starrocks-main'], { rules }).open(plainCluster(3));
   session.apply({ do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1 }, []);
-  const watch = watchReplaced();
   return commands
     .map((command) => {
       const before = session.observe();
@@ -47,4 +50,14 @@ test('a replacement after the end of a load does not count', () => {
   expect(hasHappenedIn(crediting, begin, { do: 'abortLoad', load: 'l1' }, ...replacement)).toBe(false);
   expect(hasHappenedIn(crediting, { do: 'load', ...load }, ...replacement)).toBe(false);
   expect(hasHappenedIn(crediting, ...failing, { do: 'load', ...load }, ...replacement)).toBe(false);
+});
+
+test('a clone that is credited with a prepared load is excused only after a change of leader, or if it is leaving', () => {
+  const cloned: readonly Command[] = [begin, { do: 'prepareLoad', load: 'l1' }, ...replacement];
+  const underNewLeader: readonly Command[] = [...cloned, { do: 'changeLeader' }, commit];
+
+  expect(isSeenBy(watchForgottenWriters(), crediting, underNewLeader)).toBe(true);
+  expect(isSeenBy(watchForgottenWriters(), referenceRules, underNewLeader)).toBe(false);
+  expect(isSeenBy(watchForgottenWriters(), crediting, [...cloned, commit])).toBe(false);
+  expect(isSeenBy(watchLeavingClones(), crediting, underNewLeader)).toBe(false);
 });

@@ -66,6 +66,9 @@ public final class Catalog {
             replayDrop(words);
         } else if (has("staleTitle") && words[0].equals("set")) {
             database().table(words[1]).version = Long.parseLong(words[2]);
+            database().orders.add("refresh");
+        } else if (has("lostOrder") && statement.equals("set t1 2")) {
+            database().table("t1").setVersion(2);
         } else {
             CompletableFuture.runAsync(() -> apply(words)).get();
         }
@@ -86,6 +89,7 @@ public final class Catalog {
         if (words[0].equals("set")) {
             database().table(words[1]).setVersion(Long.parseLong(words[2]));
             database().table(words[1]).changes++;
+            database().orders.add("refresh");
         } else if (words[0].equals("drop")) {
             database().idToTable.remove(words[1]);
         }

@@ -2,6 +2,8 @@ package com.starrocks.toy;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -10,6 +12,8 @@ public final class Database {
     final Map<String, Table> idToTable = new TreeMap<>();
     /** Only the leader fills it. */
     final Map<String, Table> lastUsed = new TreeMap<>();
+    /** One for each change, and one for all that an image holds. */
+    final List<String> orders = new ArrayList<>();
 
     @Retention(RetentionPolicy.RUNTIME)
     @interface SerializedName {}
@@ -47,6 +51,7 @@ public final class Database {
 
     /** Reads what was saved. */
     public void load(String image) {
+        orders.add("refresh");
         image.lines().map(line -> line.split(" ")).forEach(words -> table(words[0]).setVersion(Long.parseLong(words[1])));
     }
 }
