@@ -81,6 +81,8 @@ export interface Stepping {
   repeated(): number;
   /** Its code, where it measures coverage. */
   code?(): Promise<Code>;
+  /** The switches that this code reads. */
+  readonly switches?: readonly ConfigSwitch[];
   /** Scenarios that are known to reach the rare parts of that code. */
   seeds?(): SeedCorpus;
   /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile, and what it was sent. */
@@ -89,6 +91,15 @@ export interface Stepping {
   ): Promise<{ result: T; exceptions: readonly string[]; transcript?: Transcript }>;
   /** Lends a process that has the system's own intervals and timeouts, in place of the kit's shorter ones. Absent if it has those already. */
   withDefaultTimings?(use: (adapter: AsyncAdapter) => Promise<void>): Promise<void>;
+}
+
+/** A boolean item of the configuration that can be set while the system runs. */
+export interface ConfigSwitch {
+  readonly name: string;
+  /** When a scenario begins. */
+  readonly isOn: boolean;
+  /** The methods that read it, as `package/Class.method`. */
+  readonly readers: readonly string[];
 }
 
 /** Whether the new leader of a stepped system starts from an image, and not from its journal: it does in every odd second. */

@@ -54,6 +54,7 @@ export { isTabletKind, probeOf, sharedDataTopology, tabletTopology } from './sce
 export { seeded, seededFor } from './scenarios/seeded.ts';
 export { OPENING_RUNS, type Source, sourcesFor } from './scenarios/sources.ts';
 export { exploringSwarm, variation } from './scenarios/swarm/exploring.ts';
+export { overlapScenario } from './scenarios/swarm/overlaps/overlap.ts';
 export { isUnfollowedSetting } from './scenarios/swarm/settled.ts';
 export { type Topic, topicsOf } from './scenarios/swarm/topics.ts';
 export { emphases } from './scenarios/tablets/emphasis.ts';

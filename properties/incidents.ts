@@ -11,6 +11,9 @@ const common = {
   needs: ['inspection'],
 } as const;
 
+/** The core promises go by what simulated backends hold. They take over where the model ends. */
+const core = { ...common, suite: 'replication', needs: ['inspection', 'unmodelled'] } as const;
+
 /** The property that each check inside a target speaks for. */
 export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { readonly check: Name } } = {
   exception: {
@@ -57,6 +60,15 @@ export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { r
     needs: ['inspection', 'restore'],
     title: 'a restored cluster has the metadata that the cluster had at the snapshot',
   },
+  rows: { ...core, id: 'CP-1', check: 'rows', title: 'acknowledged rows stay readable, whatever the commands were' },
+  credit: { ...core, id: 'CP-2', check: 'credit', title: 'no replica is credited with rows that its backend lacks' },
+  visibility: {
+    ...core,
+    id: 'CP-3',
+    check: 'visibility',
+    title: 'committed loads become visible once the faults have ended',
+  },
+  recovery: { ...core, id: 'CP-4', check: 'recovery', title: 'the cluster heals once the faults have ended' },
 };
 
 /** The properties that need no model, but a target that is watched from inside. */
@@ -80,4 +92,9 @@ export function isListedFor(adapter: Pick<Adapter, 'capabilities'>, property: Pr
 /** Whether the check compares the leader's metadata with a copy, so that the leader itself does not suffer from what it finds. */
 export function isAboutReplay(check: Check | undefined): boolean {
   return check === 'follower' || check === 'image' || check === 'restore';
+}
+
+/** Whether the check holds the leader against what its backends have. */
+export function isCorePromise(check: Check | undefined): boolean {
+  return check === 'rows' || check === 'credit' || check === 'visibility' || check === 'recovery';
 }

@@ -2,7 +2,7 @@ import type { CampaignResult } from '../engine/index.ts';
 import { reachedText } from './situations.ts';
 import { counted, plain } from './text.ts';
 
-type Extent = Pick<CampaignResult, 'situations' | 'reach' | 'branches' | 'leftOut' | 'remarks' | 'bailed'>;
+type Extent = Pick<CampaignResult, 'situations' | 'reach' | 'overlaps' | 'branches' | 'leftOut' | 'remarks' | 'bailed'>;
 
 /** How far a run went, in short phrases that stand beside its verdict; none when there is nothing to add to that. */
 export function extentPhrases(result: Extent): readonly string[] {
@@ -10,6 +10,7 @@ export function extentPhrases(result: Extent): readonly string[] {
   return [
     ...(bailed ? ['ended early by --bail'] : []),
     ...reachedText(result),
+    ...overlapLines(result),
     ...(branches === undefined ? [] : [`reached ${branches.reached} of ${branches.total} branches`]),
     ...(leftOut === undefined ? [] : [`not checked: ${leftOut.suites.join(', ')}`]),
     ...(remarks.length === 0 ? [] : [counted(remarks.length, 'remark')]),
@@ -28,4 +29,11 @@ export function remarkLines({ leftOut, remarks = [] }: Extent): readonly string[
     ...(leftOut === undefined ? [] : [`not checked: ${leftOut.suites.join(', ')}; ${leftOut.reason}`]),
     ...remarks.map((remark) => `remark: ${plain(remark)}`),
   ];
+}
+
+function overlapLines({ overlaps }: Extent): readonly string[] {
+  if (overlaps === undefined) return [];
+  const { pairs, triples } = overlaps;
+  const met = `${pairs.met} of ${pairs.total} pairs of an event and an activity, and ${triples.met} of ${triples.total} triples`;
+  return [`met ${met}; report.json lists the others`];
 }

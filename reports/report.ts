@@ -79,6 +79,7 @@ export interface Report extends Pick<CampaignResult, 'bailed' | 'leftOut' | 'rem
   /** What became of the plan of core promises; only a running cluster has one. */
   readonly situations?: readonly SituationResult[];
   readonly reach?: CampaignResult['reach'];
+  readonly overlaps?: CampaignResult['overlaps'];
   readonly branches?: CampaignResult['branches'];
 }
 
@@ -117,6 +118,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(result.session === undefined ? {} : { session: result.session }),
     ...(result.situations === undefined ? {} : { situations: result.situations }),
     ...(result.reach === undefined ? {} : { reach: result.reach }),
+    ...(result.overlaps && { overlaps: result.overlaps }),
     ...(result.branches === undefined ? {} : { branches: result.branches }),
     ...(bailed === undefined ? {} : { bailed }),
     ...(leftOut === undefined ? {} : { leftOut }),

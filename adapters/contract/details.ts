@@ -3,7 +3,7 @@ import type { ResultSet } from '../../model/scenario.ts';
 /** A view with all its columns. An answer that did not change is the same object as before. */
 export interface DetailedView {
   /** What each row is about. */
-  readonly of: 'backends' | 'databases' | 'loads' | 'partitions' | 'replicas';
+  readonly of: 'backends' | 'databases' | 'groups' | 'loads' | 'partitions' | 'replicas';
   /** Whose partitions they are. */
   readonly table?: string;
   readonly answer: ResultSet;

@@ -1,7 +1,21 @@
 import type { Point } from '../../model/commands/pause.ts';
+import type { Activity } from '../../model/commands/unmodelled.ts';
 
 /** What a system that is watched from inside is checked for. None of it needs a model, so it holds whatever the commands were. */
-export const checks = ['exception', 'leak', 'upgrade', 'deadlock', 'cycle', 'follower', 'image', 'restore'] as const;
+export const checks = [
+  'exception',
+  'leak',
+  'upgrade',
+  'deadlock',
+  'cycle',
+  'follower',
+  'image',
+  'restore',
+  'rows',
+  'credit',
+  'visibility',
+  'recovery',
+] as const;
 export type Check = (typeof checks)[number];
 
 /** Where a thread was. */
@@ -38,4 +52,6 @@ export interface Inspection {
   /** Those that had something to check. */
   readonly checked: readonly Check[];
   readonly incidents: readonly Incident[];
+  /** What the last command was, and what was under way when it began. */
+  readonly overlap?: { readonly event: string; readonly during: readonly Activity[] };
 }

@@ -49,6 +49,8 @@ export const steppedConfiguration: readonly string[] = [
   'tablet_collect_interval_seconds = 5',
   'tablet_stat_update_interval_second = 20',
   'tablet_sched_consecutive_full_clone_delay_sec = 14',
+  'tablet_sched_colocate_balance_wait_system_stable_time_s = 10',
+  'tablet_sched_colocate_be_down_tolerate_time_s = 20',
   // A load stays open until its scenario ends it, which may be after more than ten minutes.
   'stream_load_default_timeout_second = 86400',
   // The agent keeps the journal, and makes the images.
@@ -85,6 +87,7 @@ const timings: ReadonlySet<string> = new Set([
   ...['tablet_sched_checker_interval_seconds', 'tablet_sched_repair_delay_factor_second'],
   ...['tablet_sched_be_down_tolerate_time_s', 'tablet_sched_min_clone_task_timeout_sec'],
   ...['tablet_sched_max_not_being_scheduled_interval_ms', 'tablet_sched_consecutive_full_clone_delay_sec'],
+  ...['tablet_sched_colocate_balance_wait_system_stable_time_s', 'tablet_sched_colocate_be_down_tolerate_time_s'],
   ...['tablet_collect_interval_seconds', 'tablet_stat_update_interval_second'],
   ...['alter_scheduler_interval_millisecond', 'quorum_publish_wait_time_ms'],
   ...['lake_autovacuum_grace_period_minutes', 'lake_autovacuum_partition_naptime_seconds'],

@@ -1,5 +1,6 @@
-import type { CampaignOptions, CampaignResult, Finding } from '../../engine/index.ts';
+import type { CampaignOptions, CampaignResult, EarlierCase, Finding } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
+import { regressions } from '../../fixtures/regressions.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { earlierCases } from '../../reports/history.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
@@ -30,7 +31,13 @@ export type JudgeOptions = ProfileOptions &
   Custom &
   OutputOptions &
   Verbosity &
-  DrawOptions & { readonly time?: number; readonly out: string; readonly history?: boolean; readonly bail?: true };
+  DrawOptions & {
+    readonly time?: number;
+    readonly out: string;
+    readonly history?: boolean;
+    readonly regressions?: boolean;
+    readonly bail?: true;
+  };
 
 /** What is known before the campaign begins. */
 export interface Circumstances {
@@ -94,6 +101,7 @@ export async function judge(
     const remembers = options.history !== false && options.writeDeviations === undefined;
     const judged = { target: target.redact(target.adapter.target), profile: campaign.profile.name, isKnown };
     const earlier = remembers ? earlierCases(options.out, judged, (line) => stderr.write(`${plain(line)}\n`)) : [];
+    earlier.push(...fixedBugsFor(target, options));
     // The first finding replaces the report.
     const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
     const result = await watchCampaign({ ...campaign, earlier, onScenario: () => recorder?.startScenario() }, watching);
@@ -112,6 +120,14 @@ export async function judge(
     saving.cancel();
     calm();
   }
+}
+
+function fixedBugsFor({ adapter }: OpenTarget, options: JudgeOptions): readonly EarlierCase[] {
+  if (adapter.stepping?.seeds === undefined || options.regressions === false || options.writeDeviations !== undefined)
+    return [];
+  return regressions().flatMap(({ id: source, properties, scenario }) =>
+    properties.map((property) => ({ property, scenario, source })),
+  );
 }
 
 function withRemarks(result: CampaignResult, target: OpenTarget): CampaignResult {

@@ -3,6 +3,7 @@ import { type Command, Option } from 'commander';
 import { type ComparisonResult, type RecordedBase, recordBase } from '../../engine/comparing/index.ts';
 import { isSharedDataSuite } from '../../engine/index.ts';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
+import { regressions } from '../../fixtures/regressions.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { suites } from '../../properties/questions/index.ts';
 import {
@@ -44,6 +45,7 @@ interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOpti
   readonly time?: number;
   readonly bail?: true;
   readonly confirm: boolean;
+  readonly regressions: boolean;
   readonly without?: readonly CommandKind[];
 }
 
@@ -79,6 +81,7 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
     .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
+    .option('--no-regressions', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
@@ -123,7 +126,10 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
   const chosen =
     'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
   const request = { ...options, ...chosen, base: given, target, accepted, without, shrinkExecutions, timeMs };
-  const session = new Session({ ...request, env: context.env }, progress);
+  const session = new Session(
+    { ...request, fixedBugs: options.regressions ? regressions() : [], env: context.env },
+    progress,
+  );
   const found = await progress.during(() => session.run());
   const result = {
     ...found,

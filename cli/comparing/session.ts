@@ -29,7 +29,7 @@ const shares = { ending: 0.04, least: 0.3, replicas: 0.55 };
 
 /** What the command line asks for. */
 export interface Request
-  extends Pick<ComparisonOptions, 'seed' | 'runs' | 'length' | 'bail' | 'confirm' | 'shrinkExecutions'> {
+  extends Pick<ComparisonOptions, 'seed' | 'runs' | 'length' | 'bail' | 'confirm' | 'fixedBugs' | 'shrinkExecutions'> {
   readonly base: TargetSpec | RecordedBase;
   readonly target: TargetSpec;
   readonly profile: Profile;

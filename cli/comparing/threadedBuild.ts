@@ -31,7 +31,7 @@ export async function openInThread(order: BuildOrder): Promise<OpenBuild> {
 
 async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter> {
   const beganMs = performance.now();
-  const described = valueIn(await thread.run('openBuild', order));
+  const { switches, ...described } = valueIn(await thread.run('openBuild', order));
   const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
   const code = async () => valueIn(await thread.run('codeOfBuild', undefined));
   return {
@@ -42,6 +42,7 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
       repeated: () => 0,
       afresh: refuse,
       code,
+      switches,
       seeds: readSeedCorpus,
     },
     execute: async (execution) => valueIn(await thread.run('executeOnBuild', execution)),

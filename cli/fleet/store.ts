@@ -163,8 +163,17 @@ export class CampaignStore {
       commands = 0,
       ...exercised
     } = Object.fromEntries(counts.filter(([name]) => !name.includes(SKIPPED)));
-    const { [UNJUDGED]: unjudged = {}, ...skipped } = skippedIn(counts);
-    const tally = { ...nothing, runs, commands, exercised, skipped, unjudged, ...(await this.#reach()) };
+    const { [UNJUDGED]: unjudged = {}, [OVERLAPS]: met, ...skipped } = skippedIn(counts);
+    const tally = {
+      ...nothing,
+      runs,
+      commands,
+      exercised,
+      skipped,
+      unjudged,
+      ...(met && { overlaps: Object.keys(met).sort() }),
+      ...(await this.#reach()),
+    };
     return expectValue(this.#key('counts'), checkTally(tally));
   }
 
@@ -193,11 +202,17 @@ const SKIPPED = ' skipped: ';
 
 /** Stands in the place of a property for the subjects that known deviations have left unjudged. */
 const UNJUDGED = 'subjects';
+/** The same for the events that have happened during activities. */
+const OVERLAPS = 'overlaps';
 
 /** How often each property declined for each reason, as counts that can be added up by their names. */
-function skipCounts({ skipped = {}, unjudged = {} }: Tally): Readonly<Record<string, number>> {
+function skipCounts({ skipped = {}, unjudged = {}, overlaps = [] }: Tally): Readonly<Record<string, number>> {
   return Object.fromEntries(
-    Object.entries({ ...skipped, [UNJUDGED]: unjudged }).flatMap(([id, reasons]) =>
+    Object.entries({
+      ...skipped,
+      [UNJUDGED]: unjudged,
+      [OVERLAPS]: Object.fromEntries(overlaps.map((goal) => [goal, 1])),
+    }).flatMap(([id, reasons]) =>
       Object.entries(reasons).map(([reason, count]) => [`${id}${SKIPPED}${reason}`, count] as const),
     ),
   );

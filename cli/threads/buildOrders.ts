@@ -1,4 +1,10 @@
-import { type AsyncAdapter, type Code, TargetError, UnreliableError } from '../../adapters/adapter.ts';
+import {
+  type AsyncAdapter,
+  type Code,
+  type ConfigSwitch,
+  TargetError,
+  UnreliableError,
+} from '../../adapters/adapter.ts';
 import { type Execution, type ExecutionOrder, execute } from '../../engine/comparing/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Io } from '../context.ts';
@@ -18,7 +24,9 @@ export interface BuildOrder {
 }
 
 /** The plain data of an adapter. */
-type Description = Pick<AsyncAdapter, 'target' | 'profile' | 'capabilities' | 'topology' | 'inForce' | 'behaviour'>;
+type Description = Pick<AsyncAdapter, 'target' | 'profile' | 'capabilities' | 'topology' | 'inForce' | 'behaviour'> & {
+  readonly switches: readonly ConfigSwitch[];
+};
 
 /** An error would lose its class on the way back. */
 export type Reply<T> =
@@ -34,7 +42,7 @@ export function openBuild({ target, env, profile, wishes, cores }: BuildOrder): 
   return replyOf(async ({ adapter }) => {
     const { capabilities, topology, inForce, behaviour } = adapter;
     const optional = { ...(topology && { topology }), ...(inForce && { inForce }), ...(behaviour && { behaviour }) };
-    return { target, profile: adapter.profile, capabilities, ...optional };
+    return { target, profile: adapter.profile, capabilities, switches: adapter.stepping?.switches ?? [], ...optional };
   });
 }
 

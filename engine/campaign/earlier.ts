@@ -73,10 +73,13 @@ function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
 async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gathered, untilMs: EndMs): Promise<void> {
   const { adapter } = options;
   const judge = judgeOf(options, judgedOf(options));
+  const [source] = (options.earlier ?? []).flatMap((each) =>
+    'scenario' in each && each.scenario === scenario ? (each.source ?? []) : [],
+  );
   if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
   else await runAsync(adapter, scenario, judge, undefined, untilMs);
   for (const failure of judge.failures) {
-    const found = { failure, scenario, run: 0 };
+    const found = { failure, scenario, run: 0, ...(source !== undefined && { source }) };
     const hasComeAgain = options.earlier?.some(({ property }) => property === failure.property) === true;
     keep(options, again, hasComeAgain ? found : asDoubted(options, found));
   }

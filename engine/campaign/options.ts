@@ -102,6 +102,6 @@ export interface Progress {
 
 /** What once broke a property. */
 export type EarlierCase = { readonly property: string } & (
-  | { readonly scenario: Scenario }
+  | { readonly scenario: Scenario; readonly source?: string }
   | { readonly calls: readonly LawCall[] }
 );

@@ -56,6 +56,7 @@ export function walkOptionsOf({
     ...(refusalOf && { refusalOf }),
     ...(topology && { topology }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
+    ...(adapter.stepping?.switches && { switches: adapter.stepping.switches }),
   };
   const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
   return { profile, suite: suites.join(','), length, ...target, ...played };
@@ -254,6 +255,7 @@ function gather(underway: Underway, played: Played, judge: Judge, steps: readonl
   for (const [nth, { id }] of judged.entries()) addExercised(gathered, id, judge.exercised[nth] ?? 0);
   for (const [id, reasons] of judge.skipped) addSkipped(gathered, id, reasons);
   addUnjudged(gathered, judge.unjudged);
+  for (const goal of judge.overlaps ?? []) gathered.overlaps.add(goal);
   // Only what is shrunk gets a worst case.
   const harm =
     isStill && judge.failures.some(({ isKnown }) => isKnown !== true) ? harmOf(played.scenario, steps) : undefined;

@@ -56,7 +56,7 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   return {
     ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),
-    run: runsOn(pair, scenariosFor(base, options), new Pauses(target.adapter, seed)),
+    run: runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed)),
   };
 }
 

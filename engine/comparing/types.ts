@@ -200,6 +200,8 @@ export interface SearchOptions {
   readonly length?: number | undefined;
   /** A difference that has been met is still checked after this time, though no longer shrunk. */
   readonly timeLimitMs?: number | undefined;
+  /** Scenarios of bugs that were fixed. Stepped frontends run them first. */
+  readonly fixedBugs?: readonly { readonly id: string; readonly scenario: Scenario }[] | undefined;
   /** Called after each scenario. */
   readonly onProgress?: (runs: number) => void;
 }

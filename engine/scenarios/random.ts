@@ -29,3 +29,9 @@ export function oneByWeight<T extends { readonly weight: number }>(random: Rando
   }
   throw new RangeError('nothing to choose from');
 }
+
+/** The values in any order. */
+export function shuffled<T>(random: Random, values: readonly T[]): T[] {
+  const left = [...values];
+  return values.flatMap(() => left.splice(random.below(left.length), 1));
+}

@@ -17,6 +17,7 @@ import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
 import { monitoredScenario } from './swarm/inspected/monitored.ts';
 import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
 import { dataLoss, duringCooldown, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
+import { overlapScenario } from './swarm/overlaps/overlap.ts';
 import { settledSwarm } from './swarm/settled.ts';
 import { type Topic, topicsOf } from './swarm/topics.ts';
 import { walk, walkDrill, walkPrepared } from './walk.ts';
@@ -98,6 +99,7 @@ function forInspection({ options, change }: Drawing): readonly Row[] {
   const can = (kind: CommandKind): boolean => options.capabilities.has('inspection') && options.capabilities.has(kind);
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return [
+    ['overlap',    can('monitor') && can('unmodelled'),    share(1, 3),  (nth, random) => overlapScenario(nth, options, random)],
     ['monitored',  can('monitor'),                         share(1, 16), (_, random) => monitoredScenario(options, random)],
     ['data-loss',  can('monitor'),                         share(1, 24), (nth, random) => dataLoss(nth, options, random)],
     ['cooldown',   can('monitor'),                         share(1, 24), (_, random) => duringCooldown(options, random)],

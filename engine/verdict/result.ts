@@ -3,6 +3,7 @@ import { holdsIn } from '../../model/editions.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { isSafety, missingFor, type Property, type Verdict } from '../../properties/questions/index.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
+import { overlapCoverage } from '../scenarios/swarm/overlaps/goals.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
 import { basisOfFinding, levelIn } from '../tolerating/notes.ts';
@@ -25,6 +26,8 @@ export interface Gathered {
   readonly skipped: Map<string, Map<string, number>>;
   /** How many subjects each known deviation has left unjudged, by its name. */
   readonly unjudged: Map<string, number>;
+  /** The events that have happened during one or two activities. */
+  readonly overlaps: Set<string>;
   /** The first failure of each property and kind. */
   readonly found: Map<string, Found>;
   readonly counterexamples: Counterexample[];
@@ -44,7 +47,15 @@ export interface Gathered {
 /** Nothing gathered yet. */
 export function nothingGathered(): Gathered {
   const found = { exercised: new Map(), found: new Map(), counterexamples: [], unanswered: new Map() };
-  return { ...found, skipped: new Map(), unjudged: new Map(), runs: 0, commands: 0, interrupted: undefined };
+  return {
+    ...found,
+    skipped: new Map(),
+    unjudged: new Map(),
+    overlaps: new Set(),
+    runs: 0,
+    commands: 0,
+    interrupted: undefined,
+  };
 }
 
 /** What the campaign says of the target. */
@@ -77,6 +88,7 @@ export function resultOf(
     ...(gathered.bailed ? { bailed: true } : {}),
     ...(gathered.reach === undefined ? {} : { reach: gathered.reach }),
     ...(coverage === undefined ? {} : { branches: { reached: coverage.reached.size, total: coverage.branches } }),
+    ...(gathered.overlaps.size === 0 ? {} : { overlaps: overlapCoverage(gathered.overlaps) }),
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };

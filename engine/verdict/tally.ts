@@ -16,6 +16,7 @@ export function tallyOf(gathered: Gathered): Tally {
     exercised: Object.fromEntries(gathered.exercised),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(gathered.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries(gathered.unjudged) }),
+    ...(gathered.overlaps.size === 0 ? {} : { overlaps: [...gathered.overlaps].sort() }),
     unanswered: Object.fromEntries(gathered.unanswered),
     found: [...gathered.found.values()],
     counterexamples: [...gathered.counterexamples],
@@ -36,6 +37,7 @@ export function addTally(gathered: Gathered, tally: Tally): void {
   for (const [id, times] of Object.entries(tally.exercised)) addExercised(gathered, id, times);
   for (const [id, reasons] of Object.entries(tally.skipped ?? {})) addSkipped(gathered, id, Object.entries(reasons));
   addUnjudged(gathered, Object.entries(tally.unjudged ?? {}));
+  for (const goal of tally.overlaps ?? []) gathered.overlaps.add(goal);
   for (const [id, why] of Object.entries(tally.unanswered)) gathered.unanswered.set(id, why);
   for (const found of tally.found) addFound(gathered, found);
   addReach(gathered, tally.reach);

@@ -2,6 +2,7 @@ import type { Capability, Stack } from '../../adapters/adapter.ts';
 import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { Counterexample, Found } from '../running/findings.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
+import type { OverlapCoverage } from '../scenarios/swarm/overlaps/goals.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
@@ -18,6 +19,8 @@ export interface CampaignResult {
   readonly setAside?: readonly Counterexample[];
   /** How many subjects each known deviation has left unjudged, by its name. */
   readonly unjudged?: Readonly<Record<string, number>>;
+  /** Which events have happened during which activities; only on a stepped frontend with replicas. */
+  readonly overlaps?: OverlapCoverage;
   /** Why the campaign ended before its time, when the target broke the conversation. */
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the plan of core promises; only a running cluster has one. */
@@ -90,6 +93,8 @@ export interface Tally {
   readonly skipped?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** How many subjects each known deviation has left unjudged, by its name. */
   readonly unjudged?: Readonly<Record<string, number>>;
+  /** The events that have happened during one or two activities. */
+  readonly overlaps?: readonly string[];
   /** Why laws could not be judged, by their properties. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The first failure of each property and kind, not shrunk yet. */

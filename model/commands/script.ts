@@ -6,6 +6,7 @@ import type { ClusterObject, Restore } from '../snapshot/commands.ts';
 import type { FaultSwitch } from './switches.ts';
 
 export const heal: Command = { do: 'heal' };
+export const settle: Command = { do: 'unmodelled', action: 'settle' };
 export const changeLeader: Command = { do: 'changeLeader' };
 export const query: Command = { do: 'query', table: 't1' };
 export const showHistory = { do: 'showProc', path: '/cluster_balance/history_tablets' } as const;

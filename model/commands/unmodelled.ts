@@ -9,6 +9,17 @@ export const tableActions = [
   'moveToSsd',
   'moveToHdd',
   'disableReplicatedStorage',
+  'overwrite',
+  'dropPartitionByForce',
+  'addTemporaryPartition',
+  'replacePartition',
+  'recreateAutomatic',
+  'recreateRandom',
+  'colocate',
+  'changeSchema',
+  'addColumn',
+  'addRollup',
+  'cancelAlter',
 ] as const;
 export type TableAction = (typeof tableActions)[number];
 
@@ -21,12 +32,47 @@ export const backendActions = [
   'loseHeartbeat',
   'removeDisk',
   'rejoin',
+  'timeOutCall',
+  'delayTasks',
+  'delayAnswers',
+  'stallAlters',
+  'endDelays',
+  'sweepVersions',
 ] as const;
 export type BackendAction = (typeof backendActions)[number];
 
 /** The same for the whole cluster. */
-export const clusterActions = ['cleanQueue', 'recycleDatabase'] as const;
+export const clusterActions = [
+  'cleanQueue',
+  'recycleDatabase',
+  'replaceDatabase',
+  'repeatCommit',
+  'killLeader',
+  'await',
+  'settle',
+] as const;
 export type ClusterAction = (typeof clusterActions)[number];
+
+/** What can be under way in a cluster while something else happens. */
+export const activities = [
+  'open load',
+  'prepared load',
+  'publication',
+  'full clone',
+  'incremental clone',
+  'move',
+  'removal',
+  'decommission',
+  'outage',
+  'schema change',
+  'rollup',
+  'stay in the recycle bin',
+  'temporary partition',
+  'delay of reports',
+  'delay of tasks',
+  'delay of answers',
+] as const;
+export type Activity = (typeof activities)[number];
 
 /**
  * What is done only to stepped frontends. The reference refuses it, and only the checks that need no model go on after it.
@@ -38,6 +84,15 @@ export interface Unmodelled {
   readonly table?: string;
   /** For an action on a backend. */
   readonly backend?: string;
+  /** For `await`. */
+  readonly activity?: Activity;
+  /** For `killLeader`: so many more entries it writes to its journal. */
+  readonly entries?: number;
+}
+
+/** What happens in a command: its action, or else its kind. */
+export function eventOf(command: { readonly do: string; readonly action?: string }): string {
+  return command.action ?? command.do;
 }
 
 /** Whether an action is one of these. */

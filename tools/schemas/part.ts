@@ -183,6 +183,7 @@ const tally = named(
     found: listOf(found),
     counterexamples: listOf(counterexample),
     skipped: optional(mapOf(mapOf(natural))),
+    overlaps: optional(texts),
     unjudged: optional(mapOf(natural)),
     interrupted: optional(open({ fault: words, message: words })),
     reach: optional(open({ known: natural, missed: texts })),

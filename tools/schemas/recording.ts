@@ -12,6 +12,7 @@ import {
 } from '../../adapters/adapter.ts';
 import type * as Format from '../../fixtures/runs/format.ts';
 import { medium } from '../../model/commands/members.ts';
+import { activities } from '../../model/commands/unmodelled.ts';
 import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
 import {
   anything,
@@ -30,6 +31,7 @@ import {
   open,
   optional,
   orNull,
+  record,
   ref,
   type SchemaOf,
   text,
@@ -252,7 +254,11 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
   inspected: described(
     'What the checks inside a stepped frontend have found after a command.',
     open<Format.InspectedLine>({
-      inspected: open({ checked: listOf(oneOf(checks)), incidents: listOf(open<Pick<Incident, Stored>>(incident)) }),
+      inspected: open({
+        overlap: optional(record({ event: words, during: listOf(oneOf(activities)) })),
+        checked: listOf(oneOf(checks)),
+        incidents: listOf(open<Pick<Incident, Stored>>(incident)),
+      }),
       run,
     }),
   ),

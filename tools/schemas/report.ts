@@ -23,7 +23,9 @@ import {
   natural,
   oneOf,
   optional,
+  record,
   text,
+  texts,
 } from '../../model/util/schema.ts';
 import type { Basis } from '../../properties/questions/index.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
@@ -237,6 +239,14 @@ const report = described(
     reach: optional(
       'How many combinations of commands, conditions and faults the reference has shown to exist, and those that the target has not met.',
       closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
+    ),
+    overlaps: optional(
+      'How many events have happened during one activity and during two, and for each of those the events that have not.',
+      record({
+        pairs: record({ met: count, total: count }),
+        triples: record({ met: count, total: count }),
+        empty: mapOf(texts),
+      }),
     ),
     branches: optional(
       'How many branches the scenarios have reached in those classes of a stepped frontend that the kit is about.',

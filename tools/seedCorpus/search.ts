@@ -8,6 +8,7 @@ import {
   OPENING_RUNS,
   oneByWeight,
   oneOf,
+  overlapScenario,
   seededFor,
   topicsOf,
   variation,
@@ -33,12 +34,13 @@ const MOST_TABLETS = 40;
 const CERTIFYING_RUNS = 90;
 const counterexamples = join(import.meta.dirname, '../../examples/found');
 
-/** Searches by coverage, beginning with the known counterexamples and the scenarios of `certify`. */
+/** Searches by coverage, beginning with the present corpus, the known counterexamples and the scenarios of `certify`. */
 export async function* search(adapter: Adapter, runs: number): AsyncGenerator<Sample> {
   const [corpus, profile] = [new Corpus(), adapter.behaviour ?? profiles[adapter.profile]];
   const options = walkOptionsOf({ adapter, profile, suites, length: lengths.most });
   const chooser = coverageFirst(options, [], SEED);
   const given = [
+    ...(adapter.stepping?.seeds?.().scenarios ?? []),
     ...readdirSync(counterexamples)
       .filter((name) => name.endsWith('.json'))
       .map((name) => readFixture(join(counterexamples, name)).scenario),
@@ -47,7 +49,8 @@ export async function* search(adapter: Adapter, runs: number): AsyncGenerator<Sa
   const drawn = (run: number): Scenario => {
     const random = seededFor(SEED, 'corpus', run);
     const topic = oneOf(random, topicsOf([]));
-    if (run % 2 === 0) return exploringSwarm(topic, { ...options, length: lengths.swarm }, random);
+    if (run % 2 === 1) return overlapScenario((run - 1) / 2, options, random);
+    if (run % 4 === 0) return exploringSwarm(topic, { ...options, length: lengths.swarm }, random);
     const prefix = oneByWeight(
       random,
       corpus.prefixes(run).filter(({ length }) => length <= lengths.prefix),

@@ -13,11 +13,23 @@ public final class Journal {
     /** Of the last entry before the baseline. */
     private static long baseId;
     private static boolean isInMemory;
+    /** So many more entries the leader writes before it dies; negative if it lives on. */
+    private static int entriesLeft = -1;
 
     private Journal() {}
 
+    static void dieAfter(int entries) {
+        entriesLeft = entries;
+    }
+
+    /** Its threads go on until the kit makes a new leader, but neither the journal nor a backend hears of them. */
+    static boolean hasDied() {
+        return entriesLeft == 0;
+    }
+
     static void beginAnew() {
         isInMemory = true;
+        entriesLeft = -1;
         ENTRIES.clear();
     }
 
@@ -32,7 +44,8 @@ public final class Journal {
         if (!isInMemory) {
             baseId = id;
             Entries.note(id, entry);
-        } else if (!Network.isCut()) {
+        } else if (!Network.isCut() && !hasDied()) {
+            entriesLeft--;
             ENTRIES.add(entry);
             Entries.note(lastId(), entry);
         }
@@ -62,6 +75,7 @@ public final class Journal {
         long nowMs = Clock.millis();
         Object state = Member.STATE.call();
         Baseline.restore(nowMs);
+        entriesLeft = -1;
         persist();
         replayedId(state).set(baseId);
         Member.REPLAY.of(state, lastId());

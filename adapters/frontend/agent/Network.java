@@ -63,7 +63,7 @@ final class Network {
     private static void send(int id, String host, int port, byte[] request) {
         if (host.equals(OWN_HOST)) {
             Scheduler.spawn("thrift", () -> answered(id, ownReply(request)));
-        } else if (isCut) {
+        } else if (isCut || Journal.hasDied()) {
             OPEN.remove(id);
         } else {
             Driver.send(Driver.Kind.CALL, id, headed(host + ":" + port, request));
@@ -77,7 +77,11 @@ final class Network {
 
     /** Hands a request to the frontend's service for its protocol. */
     static byte[] serve(byte[] request) throws Exception {
-        return request[0] == Grpc.FIRST_BYTE ? Grpc.serve(request) : Thrift.serve(request);
+        byte[] reply = request[0] == Grpc.FIRST_BYTE ? Grpc.serve(request) : Thrift.serve(request);
+        if (Journal.hasDied()) {
+            throw new ConnectException("the leader has died");
+        }
+        return reply;
     }
 
     /** The frontend calls itself where a follower would call the leader. */

@@ -21,14 +21,28 @@ final class Orders {
                 return Views.show(parts[1].split("\n"));
             case "monitor":
                 return Monitoring.read(parts[1].split("\n"));
-            case "listing":
-                return Listing.text();
             case "replay":
                 return ReplayChecks.obey(parts[1]);
+            default:
+                return tell(parts[0], parts[1]);
+        }
+    }
+
+    /** The orders that only read. */
+    private static String tell(String order, String argument) throws Exception {
+        switch (order) {
+            case "listing":
+                return Listing.text();
+            case "switches":
+                return Switches.text();
             case "hits":
                 return Coverage.hits();
+            case "catalog":
+                return Catalog.text();
+            case "hasDied":
+                return String.valueOf(Journal.hasDied());
             default:
-                change(parts[0], parts[1]);
+                change(order, argument);
                 return "";
         }
     }
@@ -57,6 +71,9 @@ final class Orders {
                 break;
             case "schedule":
                 Schedule.change(Long.parseLong(argument));
+                break;
+            case "dieAfter":
+                Journal.dieAfter(Integer.parseInt(argument));
                 break;
             case "changeLeader":
                 Journal.changeLeader(argument.equals("image"));

@@ -3,6 +3,9 @@ package tabletproof;
 /** The classes that implement what the kit judges. Only they get probes. A name that a release lacks does no harm. */
 final class Subjects {
     private static final String[] PREFIXES = {"clone/", "transaction/", "alter/SystemHandler",
+        "alter/AlterHandler", "alter/AlterJobV2", "alter/RollupJobV2", "alter/SchemaChangeJobV2", "task/AlterReplicaTask",
+        "catalog/Colocate", "catalog/Recycle", "catalog/TempPartitions", "consistency/ConsistencyChecker",
+        "load/InsertOverwriteJob",
         "catalog/CatalogRecycleBin", "catalog/DiskInfo", "catalog/LocalTablet", "catalog/MaterializedIndex",
         "catalog/MetadataViewer", "catalog/OlapTable", "catalog/PartitionInfo", "catalog/PhysicalPartition",
         "catalog/Replica", "catalog/Tablet",

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
 
 /** A client's socket on the {@link Network}. What was written goes out as one request when the reply is read. */
 public final class VirtualSocket extends Socket {
@@ -16,6 +17,7 @@ public final class VirtualSocket extends Socket {
     private final boolean isPooled;
     private ByteArrayInputStream reply = new ByteArrayInputStream(new byte[0]);
     private InetSocketAddress peer;
+    private int patienceMs;
 
     /** For `new Socket()`. */
     public VirtualSocket(String site) {
@@ -45,7 +47,13 @@ public final class VirtualSocket extends Socket {
     private void exchange() throws IOException {
         byte[] sent = request.toByteArray();
         request.reset();
-        reply = new ByteArrayInputStream(Network.call(peer.getHostString(), peer.getPort(), sent));
+        long sentMs = Clock.millis();
+        try {
+            reply = new ByteArrayInputStream(Network.call(peer.getHostString(), peer.getPort(), sent));
+        } catch (IOException e) {
+            // The frontend repeats a call after a broken connection, but not after a timeout.
+            throw patienceMs > 0 && Clock.millis() - sentMs >= patienceMs ? new SocketTimeoutException("Read timed out") : e;
+        }
     }
 
     @Override
@@ -87,7 +95,9 @@ public final class VirtualSocket extends Socket {
 
     // Setting any option would open a real socket.
     @Override
-    public void setSoTimeout(int ms) {}
+    public void setSoTimeout(int ms) {
+        patienceMs = ms;
+    }
 
     @Override
     public void setSoLinger(boolean on, int seconds) {}

@@ -1,6 +1,14 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
-import { type CreateRequest, type Report, type Task, type TaskResult, taskTypes } from '../messages/agent.ts';
+import {
+  type AlterRequest,
+  type CreateRequest,
+  type Report,
+  type Task,
+  type TaskResult,
+  taskTypes,
+} from '../messages/agent.ts';
 import { ok, type Status, statusCodes } from '../messages/common.ts';
+import { alter } from './alter.ts';
 import { wait } from './clock.ts';
 import { clone, migrate } from './clone.ts';
 import type { Life } from './machine.ts';
@@ -21,7 +29,12 @@ export type Finished = TaskResult & Pick<Task, 'type' | 'signature'> & { readonl
 /** So often a backend tries to tell of a task, with this pause (agent/finish_task.cpp). */
 const telling = { tries: 3, pauseMs: 1_000 };
 /** The tasks whose answers carry the report version, also when they have failed. */
-const versioned: readonly number[] = [taskTypes.create, taskTypes.publish];
+const versioned: readonly number[] = [taskTypes.create, taskTypes.publish, taskTypes.alter];
+/**
+ * How late the tasks or answers of a busy backend are, in turn. Each type of task has its own threads, so they overtake each other. No
+ * delay reaches a timeout of the frontend (`tablet_create_timeout_second`).
+ */
+const delaysMs = [3_000, 0, 4_500, 1_500, 0];
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
 const MOST = 100_000;
 
@@ -32,6 +45,7 @@ export class Agent {
   /** The signatures of the tasks that run, by their types. */
   readonly #running = new Map<number, Set<number>>();
   #reportVersion: number;
+  #delays = 0;
 
   /** @param tell calls the leader, and rejects when it cannot be reached */
   constructor(life: Life, bootSeconds: number, tell: (finished: Finished) => Promise<unknown>) {
@@ -40,7 +54,7 @@ export class Agent {
     this.#reportVersion = bootSeconds * 10_000;
   }
 
-  /** Rises when a tablet is created on a disk, so that the frontend knows an older report. Publications and clones leave it (agent/agent_task.cpp). */
+  /** Rises when a tablet is created on a disk or altered, so that the frontend knows an older report. Publications and clones leave it (agent/agent_task.cpp). */
   get reportVersion(): number {
     return this.#reportVersion;
   }
@@ -74,11 +88,17 @@ export class Agent {
       ...ended,
       ...(versioned.includes(type) && { reportVersion: this.#reportVersion }),
     };
+    if (this.#life.machine.switches.has('answers late')) await this.#delay();
     await this.#tellPatiently(finished);
     // As when the answer to the first call was lost.
     if (type !== taskTypes.clone || !this.#life.machine.switches.has('clone answers repeated', signature)) return;
     await wait(this.#life.surroundings.clock, telling.pauseMs);
     await this.#tellPatiently(finished);
+  }
+
+  #delay(): Promise<void> {
+    this.#delays += 1;
+    return wait(this.#life.surroundings.clock, delaysMs[(this.#delays - 1) % delaysMs.length] ?? 0);
   }
 
   async #tellPatiently(finished: Finished): Promise<void> {
@@ -112,7 +132,10 @@ export class Agent {
 
   async #carryOut(task: Task): Promise<TaskResult> {
     const life = this.#life;
+    if (life.machine.switches.has('tasks late')) await this.#delay().then(() => life.signal.throwIfAborted());
     switch (task.type) {
+      case taskTypes.alter:
+        return this.#alter(given(task.alter, 'a tablet to alter'));
       case taskTypes.create: {
         const [request, { worker }] = [given(task.create, 'a tablet to create'), life.machine];
         if (worker === undefined) return this.#create(request);
@@ -136,13 +159,23 @@ export class Agent {
     }
   }
 
-  #create({ tabletId, partitionId, schema, version, medium }: CreateRequest): TaskResult {
+  async #alter(request: AlterRequest): Promise<TaskResult> {
+    if (this.#life.machine.worker !== undefined) throw new NotOffered('a schema change with shared data');
+    const result = await alter(this.#life, request);
+    this.#reportVersion += 1;
+    return result;
+  }
+
+  #create({ tabletId, partitionId, schema, version, medium, baseTabletId = 0 }: CreateRequest): TaskResult {
     const { storage } = this.#life.machine;
     if (storage.tablets.size >= MOST) throw new NotOffered(`more than ${MOST} tablets`);
     const identity = { tabletId, partitionId, schemaHash: schema.hash };
     // One that stands in for a lost tablet begins with its version (storage/tablet_manager.cpp, _create_inital_rowset_unlocked).
     const empty = { backendId: 0, version, rowsets: [{ first: 1, last: version, loads: [] }] };
-    const tablet = storage.tablets.get(tabletId) ?? new Tablet(identity, storage.diskFor(medium), empty);
+    const [known, base] = [tabletId, baseTabletId].map((id) => storage.tablets.get(id));
+    if (baseTabletId > 0 && (known ?? base) === undefined) throw new Refusal('base tablet not exist');
+    const tablet = known ?? new Tablet(identity, base?.disk ?? storage.diskFor(medium), empty);
+    tablet.isReady = known?.isReady ?? base === undefined;
     storage.tablets.set(tabletId, tablet);
     this.#life.surroundings.witness.holds(this.#life.machine, tablet);
     this.#reportVersion += 1;

@@ -9,7 +9,7 @@ import { type BrpcHandler, serveBrpc } from '../wire/brpc.ts';
 import type { Address } from '../wire/network.ts';
 import { handler, serveThrift, type ThriftHandler, whenReady } from '../wire/thriftCalls.ts';
 import { Agent } from './agent.ts';
-import { every } from './clock.ts';
+import { every, wait } from './clock.ts';
 import type { ById, Exchange } from './exchange.ts';
 import { Fragments } from './fragments.ts';
 import { callOn, type Life, type Machine, type Surroundings } from './machine.ts';
@@ -29,6 +29,9 @@ type Service = (typeof services)[number];
 export const BACKEND_VERSION = 'tabletproof';
 
 const hardware = { version: BACKEND_VERSION, cores: 2, memoryBytes: 8 * 2 ** 30 };
+
+/** `thrift_rpc_timeout_ms` of the frontend. */
+const CALL_TIMEOUT_MS = 10_000;
 
 interface Process {
   readonly life: Life;
@@ -54,6 +57,7 @@ export class Backend implements Machine {
   #leader: Messages.Leader | undefined;
   #bootSeconds = 0;
   #losesHeartbeat = false;
+  #timesOut = false;
   #starletPort: number | undefined;
 
   /** @param worker makes it a compute node */
@@ -130,6 +134,11 @@ export class Backend implements Machine {
     this.#losesHeartbeat = true;
   }
 
+  /** The next call that hands over tasks takes effect, but is not answered. */
+  timeOutCall(): void {
+    this.#timesOut = true;
+  }
+
   get #identity() {
     return { host: this.host, agentPort: this.ports.agent, httpPort: this.ports.http };
   }
@@ -178,7 +187,9 @@ export class Backend implements Machine {
     return [
       handler(Messages.submitTasks, ({ argument: tasks }) => {
         for (const task of tasks) agent.submit(task);
-        return { status: ok };
+        if (!this.#timesOut) return { status: ok };
+        this.#timesOut = false;
+        return wait(life.surroundings.clock, CALL_TIMEOUT_MS).then(() => Promise.reject(new Error('no answer')));
       }),
       handler(Messages.getTabletsInfo, () =>
         whenReady(this.#tablets(life, agent), (report) => ({ status: ok, ...report })),

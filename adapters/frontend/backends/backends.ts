@@ -4,7 +4,7 @@ import type { Address } from '../wire/network.ts';
 import { Backend } from './backend.ts';
 import { ById, type Exchange } from './exchange.ts';
 import { type Aim, disturb, injectInto, type UnmodelledFault } from './faults.ts';
-import { callOn, type Surroundings } from './machine.ts';
+import { callOn, type Machine, type Surroundings } from './machine.ts';
 import { Refusal } from './refusal.ts';
 import { Storage } from './storage.ts';
 import { StreamLoads } from './streamLoads.ts';
@@ -113,7 +113,7 @@ export class Backends {
     return injectInto(this.#at(host), command, aim);
   }
 
-  /** The same for one that only comparisons know. */
+  /** The same for one that the model does not know. */
   disturb(action: UnmodelledFault, host: string): void {
     disturb(this.#at(host), action);
   }
@@ -126,6 +126,17 @@ export class Backends {
         this.witness.note(backend, identity.tabletId, { saw: 'recovered', version: copy.version });
       await backend.start();
     }
+  }
+
+  /** Gives each broken disk a successor, and removes the files of other programs. */
+  renewDisks(): void {
+    for (const { storage } of this.#all.values())
+      for (const disk of storage.disks) Object.assign(disk, { isOnline: true, usedBytes: 0, isData: false });
+  }
+
+  /** All of them, also those that have left the cluster. */
+  get machines(): readonly Machine[] {
+    return [...this.#all.values()];
   }
 
   #at(host: string): Backend {

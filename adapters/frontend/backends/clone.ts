@@ -48,6 +48,7 @@ export async function migrate(life: Life, tabletId: number, disk: Disk): Promise
 function movable({ storage }: Machine, tabletId: number, disk: Disk): Tablet {
   const tablet = storage.tablets.get(tabletId);
   if (tablet === undefined) throw new Refusal(`Not found tablet: ${tabletId}`);
+  if (!tablet.isReady) throw new Refusal('storage migrate failed, tablet is in schemachange process.');
   if (tablet.disk === disk) return tablet;
   if (tablet.pending.size > 0) throw new Refusal('could not migration because has unfinished txns.');
   if (!storage.hasRoom(disk, tablet.bytes)) throw new Refusal(`No space left to migration. tablet_id: ${tabletId}`);

@@ -10,8 +10,8 @@ import {
   termTypes,
 } from '../messages/plans.ts';
 import type { Life } from './machine.ts';
+import type { Row, Value } from './partitioning.ts';
 import { given, NotOffered, Refusal } from './refusal.ts';
-import type { Row, Value } from './sink.ts';
 import { viewRows } from './views.ts';
 
 /** No switch does anything to reads. */

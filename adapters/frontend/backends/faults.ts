@@ -65,6 +65,12 @@ export function disturb(backend: Backend, action: UnmodelledFault): void {
     failPublications: () => switches.turn('failPublications', true),
     resumePublications: () => switches.turn('failPublications', false),
     loseHeartbeat: () => backend.loseHeartbeat(),
+    timeOutCall: () => backend.timeOutCall(),
+    delayTasks: () => switches.turn('delayTasks', true),
+    delayAnswers: () => switches.turn('delayAnswers', true),
+    stallAlters: () => switches.turn('stallAlters', true),
+    endDelays: () => (['delayTasks', 'delayAnswers', 'stallAlters'] as const).map((name) => switches.turn(name, false)),
+    sweepVersions: () => tablets.map((tablet) => tablet.sweep()),
     removeDisk: () => storage.removeDisk(),
   };
   effects[action]();

@@ -5,8 +5,9 @@ import { decode, encode } from '../wire/thrift.ts';
 import { evaluate, tuplesOf } from './evaluate.ts';
 import { ById, Exchange, textOf } from './exchange.ts';
 import type { Life } from './machine.ts';
+import { type Value, withNewPartitions } from './partitioning.ts';
 import { given, NotOffered, Refusal, refusalOf, statusOf } from './refusal.ts';
-import { type Value, type Written, write, writeToStore } from './sink.ts';
+import { type Written, write, writeToStore } from './sink.ts';
 
 /** What has come of an instance. */
 interface Ended extends Partial<Written> {
@@ -92,7 +93,8 @@ export class Fragments {
     if (type === Plans.sinkTypes.result) return { rows };
     if (type !== Plans.sinkTypes.table) throw new NotOffered(`a sink of type ${type}`);
     const [{ machine, surroundings }, into] = [this.#life, given(table, 'a table')];
-    if (machine.worker === undefined) return { rows, ...write(surroundings, into, rows) };
+    if (machine.worker === undefined)
+      return { rows, ...write(surroundings, await withNewPartitions(this.#life, into, rows), rows) };
     return { rows, ...(await writeToStore(machine.worker, into, rows)) };
   }
 

@@ -1,5 +1,6 @@
 import type { Order } from '../../adapter.ts';
 import type { Protocols, Worker } from '../computeNodes/worker.ts';
+import type { Replicas } from '../messages/common.ts';
 import type { Address, Network } from '../wire/network.ts';
 import { callThrift, type ThriftMethod } from '../wire/thriftCalls.ts';
 import type { Clock } from './clock.ts';
@@ -17,6 +18,14 @@ export interface Machine {
   readonly switches: Switches;
   /** Present on a compute node, whose tablets lie in an object store. */
   readonly worker?: Worker | undefined;
+}
+
+/** What the backends have stored for a transaction. */
+export interface Write {
+  readonly transactionId: number;
+  /** For each bucket of each physical partition, by the id of that. */
+  readonly rows: ReadonlyMap<number, readonly (readonly string[])[]>;
+  readonly stored: Replicas;
 }
 
 /** What all backends share. They hand each other rows and rowsets in memory. */
@@ -37,6 +46,8 @@ export interface Surroundings {
   log(line: string): void;
   /** Told of all that the frontend asks of them. */
   onOrder?(order: Order): void;
+  /** Told of the rows of each load that they have stored. */
+  onWrite?(write: Write): void;
   /** Told of each plan and task that was refused because the backends do not know it. */
   onNotOffered(what: string): void;
 }
@@ -74,4 +85,4 @@ export async function callOn<Argument, Result>(
 }
 
 /** Those who are told what a node does. */
-export type Listeners = Pick<Surroundings, 'log' | 'onNotOffered' | 'onOrder'>;
+export type Listeners = Pick<Surroundings, 'log' | 'onNotOffered' | 'onOrder' | 'onWrite'>;

@@ -4,10 +4,10 @@ import { quorums, type TableSink } from '../messages/plans.ts';
 
 /** A task as a comparison sees it. The ends of a clone show in the scheduler's views. */
 export function orderOf(task: Task, backendId: number | undefined): Order {
-  const { create, drop, clone, migrate, publish, clearTransaction } = task;
+  const { create, drop, clone, migrate, publish, clearTransaction, alter } = task;
   const [kind = `do a task of type ${task.type}`] =
     Object.entries(taskTypes).find(([, type]) => type === task.type) ?? [];
-  const [onTablet, onLoad] = [create ?? drop ?? clone ?? migrate, publish ?? clearTransaction];
+  const [onTablet, onLoad] = [create ?? drop ?? clone ?? migrate ?? alter, publish ?? clearTransaction];
   const versions = publish?.partitions.map(({ version }) => version).sort((one, other) => one - other);
   return {
     verb: kind === 'clearTransaction' ? 'clear' : kind,
@@ -15,8 +15,9 @@ export function orderOf(task: Task, backendId: number | undefined): Order {
     ...(onTablet && { tabletId: String(onTablet.tabletId) }),
     ...(onLoad && { transactionId: String(onLoad.transactionId) }),
     terms: {
-      Version: (create ?? clone)?.version ?? versions?.join(', '),
+      Version: (create ?? clone ?? alter)?.version ?? versions?.join(', '),
       Medium: media[(create ?? clone ?? migrate)?.medium ?? -1],
+      SchemaVersion: create?.schema.version || undefined,
       Force: drop?.isForced,
       Local: clone?.isLocal,
       Timeout: clone?.timeoutSeconds,

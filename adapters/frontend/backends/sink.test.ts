@@ -13,10 +13,12 @@ type Harm = keyof typeof harms;
 
 function sinkWith(quorum: (typeof quorums)[number]): TableSink {
   return {
+    databaseId: 1,
+    tableId: 1,
     transactionId: 5,
     replicationNum: 3,
     schema: { slots: [{ id: 0, tuple: 0, column: 'k' }] },
-    layout: { bucketColumns: ['k'], partitions: [{ indexes: [{ tabletIds: [7] }] }] },
+    layout: { bucketColumns: ['k'], partitions: [{ id: 1, indexes: [{ id: 1, tabletIds: [7] }] }] },
     location: { tablets: [{ tabletId: 7, backendIds: [1, 2, 3] }] },
     quorum: quorums.indexOf(quorum),
     hasPrimaries: true,

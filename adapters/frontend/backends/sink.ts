@@ -1,23 +1,18 @@
 import type { Obeys } from '../../../model/commands/switches.ts';
 import { quorumSize } from '../../../model/replication/decisions/quorum.ts';
-import { bucketOfKey } from '../../starrocks/statements/bucketKeys.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import { storeRows } from '../computeNodes/load.ts';
 import type { Worker } from '../computeNodes/worker.ts';
 import { type Replicas, statusCodes } from '../messages/common.ts';
-import { quorums, type TableSink, type Term } from '../messages/plans.ts';
+import { quorums, type TableSink } from '../messages/plans.ts';
 import type { Machine, Surroundings } from './machine.ts';
 import { ordersIn } from './orders.ts';
-import { given, NotOffered, Refusal } from './refusal.ts';
+import { type SortedRows, sortedRows, type Value } from './partitioning.ts';
+import { given, Refusal } from './refusal.ts';
 import type { Tablet } from './tablet.ts';
 
 /** What switches do to writes. */
 export type Obeyed = Obeys<'write', { 'writes fail': true }>;
-
-/** A cell. */
-export type Value = string | number | null;
-
-/** A row of a table, by the names of its columns. */
-export type Row = Readonly<Record<string, Value>>;
 
 /** How the writing of a load has ended. */
 export interface Written {
@@ -36,16 +31,45 @@ interface Writer {
   readonly isReached: boolean;
 }
 
+interface Sent extends Written {
+  readonly stored: readonly Writer[];
+}
+
 /**
  * Sorts rows into tablets and writes them to the replicas that the frontend has named (exec/tablet_sink.cpp). Every tablet of a partition
  * that gets a row takes part, also one that gets none (runtime/local_tablets_channel.cpp, _commit_tablets).
  */
 export function write(surroundings: Surroundings, sink: TableSink, values: readonly (readonly Value[])[]): Written {
-  const { peers, clock, onOrder } = surroundings;
+  const { peers, clock, onOrder, onWrite } = surroundings;
   if (onOrder !== undefined) ordersIn(sink).forEach(onOrder);
-  const rows = rowsByTablet(sink, values);
-  if (rows instanceof Refusal) return { stored: [], failed: [], refusal: rows };
-  const writers = writersOf(sink, [...peers.values()], rows);
+  const sorted = sortedRows(sink, values);
+  if (sorted instanceof Refusal) return { stored: [], failed: [], refusal: sorted };
+  const rows = rowsByTablet(sorted);
+  const indexes = byIndex(sink, writersOf(sink, [...peers.values()], rows)).map((each) => sent(sink, each, rows));
+  const failure = indexes.find(({ refusal }) => refusal !== undefined);
+  if (failure !== undefined) return failure;
+  const stored = indexes.flatMap((index) => index.stored);
+  const writtenMs = clock.now();
+  const ageMs = (): number => clock.now() - writtenMs;
+  for (const { tabletId, opened } of stored) {
+    if (!(opened instanceof Refusal)) opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], ageMs });
+  }
+  onWrite?.({
+    transactionId: sink.transactionId,
+    stored,
+    rows: new Map([...sorted].map(([{ id }, each]) => [id, each])),
+  });
+  return { stored, failed: indexes.flatMap((index) => index.failed) };
+}
+
+/** Each index of a table has its own channels to the backends. */
+function byIndex({ layout }: TableSink, writers: readonly Writer[]): readonly (readonly Writer[])[] {
+  const indexes = layout.partitions.flatMap((partition) => partition.indexes);
+  const indexOf = new Map(indexes.flatMap(({ id, tabletIds }) => tabletIds.map((tabletId) => [tabletId, id] as const)));
+  return [...grouped(writers, ({ tabletId }) => indexOf.get(tabletId)).values()];
+}
+
+function sent(sink: TableSink, writers: readonly Writer[], rows: ReadonlyMap<number, unknown>): Sent {
   const broken = writers.filter((writer) => breaksChannel(sink, writer));
   const channels = new Set(broken.map(({ backendId }) => backendId));
   // Without a tablet, the frontend blocklists the backend (exec/tablet_sink_index_channel.cpp, _open_wait).
@@ -54,14 +78,9 @@ export function write(surroundings: Surroundings, sink: TableSink, values: reado
   const failure = isIntolerable(sink, broken, channels.size)
     ? failing(broken, failed)
     : failureToReplicate(sink, touched);
-  if (failure !== undefined) return failure;
-  const stored = touched.filter((writer) => !hasFailed(writer) && !channels.has(writer.backendId));
-  const writtenMs = clock.now();
-  const ageMs = (): number => clock.now() - writtenMs;
-  for (const { tabletId, opened } of stored) {
-    if (!(opened instanceof Refusal)) opened.pending.set(sink.transactionId, { rows: rows.get(tabletId) ?? [], ageMs });
-  }
-  return { stored, failed };
+  return (
+    failure ?? { stored: touched.filter((writer) => !hasFailed(writer) && !channels.has(writer.backendId)), failed }
+  );
 }
 
 /** The same on a compute node: each tablet is written once, to the store (runtime/lake_tablets_channel.cpp). */
@@ -70,46 +89,20 @@ export async function writeToStore(
   sink: TableSink,
   values: readonly (readonly Value[])[],
 ): Promise<Written> {
-  const rows = rowsByTablet(sink, values);
-  if (rows instanceof Refusal) throw rows;
+  const sorted = sortedRows(sink, values);
+  if (sorted instanceof Refusal) throw sorted;
+  const rows = rowsByTablet(sorted);
   await storeRows(worker, { id: sink.transactionId, hasCombinedLog: sink.hasCombinedLog }, rows);
   const touched = sink.location.tablets.filter(({ tabletId }) => rows.has(tabletId));
   return { stored: touched.map(({ tabletId, backendIds: [backendId = 0] }) => ({ tabletId, backendId })), failed: [] };
 }
 
-function rowsByTablet(
-  sink: TableSink,
-  values: readonly (readonly Value[])[],
-): ReadonlyMap<number, readonly string[]> | Refusal {
-  const { partitionColumns = [], bucketColumns = [] } = sink.layout;
-  const rows = new Map<number, string[]>();
-  for (const cells of values) {
-    const row: Row = Object.fromEntries(sink.schema.slots.map(({ column = '' }, nth) => [column, cells[nth] ?? null]));
-    const tablets = tabletsFor(sink, partitionColumns.length === 0 ? 0 : keyOf(row, partitionColumns));
-    if (tablets === undefined) return new Refusal('The row is out of partition ranges');
-    for (const id of tablets) if (!rows.has(id)) rows.set(id, []);
-    const bucket = bucketOfKey(keyOf(row, bucketColumns), tablets.length);
-    rows.get(given(tablets[bucket], 'tablets'))?.push(JSON.stringify(row));
-  }
-  return rows;
-}
-
-function keyOf(row: Row, [column = '', ...others]: readonly string[]): number {
-  const key = row[column];
-  if (others.length > 0 || typeof key !== 'number') throw new NotOffered('a table that is not divided by one INT');
-  return key;
-}
-
-/** exec/tablet_info.cpp, find_tablets */
-function tabletsFor({ layout }: TableSink, key: number): readonly number[] | undefined {
-  const bound = (terms: readonly Term[] | undefined, open: number): number => terms?.[0]?.integer?.value ?? open;
-  const partition = layout.partitions.find(
-    ({ from, below }) => bound(from, Number.NEGATIVE_INFINITY) <= key && key < bound(below, Number.POSITIVE_INFINITY),
+function rowsByTablet(sorted: SortedRows): ReadonlyMap<number, readonly string[]> {
+  return new Map(
+    [...sorted].flatMap(([{ indexes }, buckets]) =>
+      indexes.flatMap(({ tabletIds }) => tabletIds.map((id, bucket) => [id, buckets[bucket] ?? []] as const)),
+    ),
   );
-  if (partition === undefined) return undefined;
-  const [index, ...rollups] = partition.indexes;
-  if (rollups.length > 0) throw new NotOffered('a table with several indexes');
-  return given(index, 'an index').tabletIds;
 }
 
 function writersOf(
@@ -166,7 +159,7 @@ function isIntolerable(sink: TableSink, broken: readonly Writer[], channels: num
 }
 
 /** A primary replica counts the quorum among the replicas that it was told of (storage/segment_replicate_executor.cpp). */
-function failureToReplicate(sink: TableSink, writers: readonly Writer[]): Written | undefined {
+function failureToReplicate(sink: TableSink, writers: readonly Writer[]): Sent | undefined {
   for (const { tabletId } of writers.filter(({ isPrimary }) => isPrimary)) {
     const replicas = writers.filter((writer) => writer.tabletId === tabletId);
     const failed = replicas.filter(hasFailed);
@@ -175,7 +168,7 @@ function failureToReplicate(sink: TableSink, writers: readonly Writer[]): Writte
   return undefined;
 }
 
-function failing([first]: readonly Writer[], failed: Replicas): Written | undefined {
+function failing([first]: readonly Writer[], failed: Replicas): Sent | undefined {
   return first?.opened instanceof Refusal ? { stored: [], failed, refusal: first.opened } : undefined;
 }
 

@@ -9,8 +9,10 @@ import {
   loadTxnRollback,
   streamLoadPut,
 } from '../messages/frontendService.ts';
+import type { TableSink } from '../messages/plans.ts';
 import type { Life, Surroundings } from './machine.ts';
-import { given } from './refusal.ts';
+import { withNewPartitions } from './partitioning.ts';
+import { given, NotOffered, Refusal } from './refusal.ts';
 import { type Written, write } from './sink.ts';
 
 /** Who loads. */
@@ -42,6 +44,8 @@ export class StreamLoads {
   readonly #inTurn = turns();
   /** By database and label. */
   readonly #open = new Map<string, Transaction>();
+  readonly #unanswered: Transaction[] = [];
+  #repeats = false;
   #begun = 0n;
 
   constructor(surroundings: Surroundings, call: Life['call']) {
@@ -66,13 +70,10 @@ export class StreamLoads {
     const { status, plan } = await this.#call(streamLoadPut, {
       ...transaction,
       ...input,
-      partitions: partitions.join(),
+      partitions: partitions.join() || undefined,
     });
     if (status.code !== statusCodes.ok) return this.#giveUp(transaction, refused(status));
-    const written = {
-      ...transaction,
-      ...write(this.#surroundings, given(plan?.fragment?.sink?.table, 'a sink'), rows),
-    };
+    const written = { ...transaction, ...(await this.#write(given(plan?.fragment?.sink?.table, 'a sink'), rows)) };
     if (written.refusal !== undefined)
       return this.#giveUp(written, { kind: 'refused', message: written.refusal.message });
     this.#open.set(`${database}.${label}`, written);
@@ -88,7 +89,10 @@ export class StreamLoads {
     const transaction = this.#open.get(key);
     if (transaction === undefined) return notBegun(label);
     this.#open.delete(key);
-    const { status } = await this.#call(loadTxnPrepare, { ...transaction, waits: true, timeoutMs: COMMIT_MS });
+    const { status } = await this.#noting(
+      transaction,
+      this.#call(loadTxnPrepare, { ...transaction, waits: true, timeoutMs: COMMIT_MS }),
+    );
     if (status.code !== statusCodes.ok) return this.#giveUp(transaction, refused(status));
     this.#open.set(key, { ...transaction, stored: [], failed: [] });
     return { kind: 'done' };
@@ -100,19 +104,58 @@ export class StreamLoads {
     if (transaction === undefined) return notBegun(label);
     this.#open.delete(`${database}.${label}`);
     if (how === 'commitLoad') return this.#commit(transaction);
-    const { status } = await this.#call(loadTxnRollback, { ...transaction, reason: 'the client aborts it' });
+    const { status } = await this.#noting(
+      transaction,
+      this.#call(loadTxnRollback, { ...transaction, reason: 'the client aborts it' }),
+    );
     return status.code === statusCodes.ok ? { kind: 'done' } : refused(status);
   }
 
+  /** The next commit takes effect, but its answer is lost, so it is sent again (stream_load_executor.cpp, commit_txn). */
+  repeatCommit(): void {
+    this.#repeats = true;
+  }
+
+  /** Ends every load of a database that was begun. One whose last call has failed is aborted, as its client would do. */
+  async endAll(database: string): Promise<void> {
+    for (const key of [...this.#open.keys()])
+      await this.end(database, key.slice(database.length + 1), 'commitLoad').catch(() => {});
+    for (const each of this.#unanswered.splice(0))
+      await this.#call(loadTxnRollback, { ...each, reason: 'no answer' }).catch(() => {});
+  }
+
+  async #write(planned: TableSink, rows: TwoStepLoad['rows']): Promise<Written> {
+    const surroundings = this.#surroundings;
+    try {
+      return write(surroundings, await withNewPartitions({ surroundings, call: this.#call }, planned, rows), rows);
+    } catch (refusal) {
+      if (refusal instanceof Refusal && !(refusal instanceof NotOffered)) return { stored: [], failed: [], refusal };
+      throw refusal;
+    }
+  }
+
+  /** Notes a transaction whose call gets no answer. */
+  #noting<T>(transaction: Transaction, call: Promise<T>): Promise<T> {
+    call.catch(() => this.#unanswered.push(transaction));
+    return call;
+  }
+
   async #commit(transaction: Transaction): Promise<Outcome> {
-    const { status } = await this.#call(loadTxnCommit, { ...transaction, waits: true, timeoutMs: COMMIT_MS });
+    if (this.#repeats) {
+      this.#repeats = false;
+      await this.#noting(transaction, this.#call(loadTxnCommit, { ...transaction, waits: true, timeoutMs: COMMIT_MS }));
+    }
+    const { status } = await this.#noting(
+      transaction,
+      this.#call(loadTxnCommit, { ...transaction, waits: true, timeoutMs: COMMIT_MS }),
+    );
     if (status.code === statusCodes.ok) return { kind: 'loaded', status: 'VISIBLE' };
     if (status.code === statusCodes.publishTimeout) return { kind: 'loaded', status: 'COMMITTED' };
     return this.#giveUp(transaction, refused(status));
   }
 
   async #giveUp(transaction: Transaction, refusal: Extract<Outcome, { kind: 'refused' }>): Promise<Outcome> {
-    await this.#call(loadTxnRollback, { ...transaction, reason: refusal.message });
+    await this.#noting(transaction, this.#call(loadTxnRollback, { ...transaction, reason: refusal.message }));
     return refusal;
   }
 }

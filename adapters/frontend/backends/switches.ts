@@ -4,12 +4,23 @@ import { type Effect, type FaultSwitch, switches } from '../../../model/commands
 /** In place of a tablet: all that a backend has or will have. */
 const ALL = -1;
 
-/** A command of scenarios, or the one switch that only comparisons turn. */
-type Name = FaultSwitch | 'failPublications';
-type AnyEffect = Effect | 'publish fails';
+/** The effect of each switch that the model does not know. */
+const unmodelled = {
+  failPublications: 'publish fails',
+  stallAlters: 'alters stall',
+  delayTasks: 'tasks late',
+  delayAnswers: 'answers late',
+} as const;
+
+type Name = FaultSwitch | keyof typeof unmodelled;
+type AnyEffect = Effect | (typeof unmodelled)[keyof typeof unmodelled];
+
+function isModelled(name: Name): name is FaultSwitch {
+  return !(name in unmodelled);
+}
 
 function effectsOf(name: Name): readonly AnyEffect[] {
-  return name === 'failPublications' ? ['publish fails'] : switches[name].effects;
+  return isModelled(name) ? switches[name].effects : [unmodelled[name]];
 }
 
 /** The faults of a backend that last until they are switched off. They outlast a crash. */

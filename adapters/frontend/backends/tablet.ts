@@ -35,6 +35,8 @@ export class Tablet {
   disk: Disk;
   copy: Copy;
   rowBytes = ROW_BYTES;
+  /** False from its creation for a schema change or rollup until its rows are converted (`TABLET_NOTREADY`). */
+  isReady = true;
   /** Rows that are written but not published, by their transaction. They outlast a crash. */
   readonly pending = new Map<number, { readonly rows: readonly string[]; ageMs(): number }>();
   /** Queries can still read what a compaction has replaced (`tablet_rowset_stale_sweep_time_sec`). */
@@ -80,6 +82,12 @@ export class Tablet {
   compact(): void {
     this.#stale.push(this.copy);
     this.copy = compacted(this.copy, this.copy.version);
+  }
+
+  /** Compacts, so long ago that the merged versions cannot be read any more (delete_expired_stale_rowset). */
+  sweep(): void {
+    if (this.isReady) this.compact();
+    this.#stale.length = 0;
   }
 
   /**

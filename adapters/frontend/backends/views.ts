@@ -3,8 +3,8 @@ import type { PlanNode } from '../messages/plans.ts';
 import * as Views from '../messages/views.ts';
 import { RemoteFailure } from '../wire/thriftCalls.ts';
 import type { Life } from './machine.ts';
+import type { Row, Value } from './partitioning.ts';
 import { NotOffered, Refusal } from './refusal.ts';
-import type { Row, Value } from './sink.ts';
 
 type View = Pick<NonNullable<PlanNode['view']>, 'name' | 'user'>;
 type Caller = Pick<Life, 'call'>;

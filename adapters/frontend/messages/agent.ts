@@ -9,7 +9,15 @@ import { addressType, outcomeType, statusType } from './common.ts';
 export const media = ['HDD', 'SSD'] as const;
 
 /** The types of the tasks that the backends carry out. */
-export const taskTypes = { create: 0, drop: 1, clone: 3, migrate: 4, publish: 16, clearTransaction: 18 } as const;
+export const taskTypes = {
+  create: 0,
+  drop: 1,
+  clone: 3,
+  migrate: 4,
+  publish: 16,
+  clearTransaction: 18,
+  alter: 22,
+} as const;
 
 const backendType = struct({ host: needed(1, text), agentPort: needed(2, i32), httpPort: needed(3, i32) });
 
@@ -73,9 +81,11 @@ export type DiskInfo = ValueOf<typeof diskType>;
 
 const createType = struct({
   tabletId: needed(1, i64),
-  schema: needed(2, struct({ hash: needed(2, i32) })),
+  schema: needed(2, struct({ hash: needed(2, i32), version: optional(12, i32) })),
   version: needed(3, i64),
   medium: optional(5, i32),
+  /** For a schema change or a rollup. */
+  baseTabletId: optional(7, i64),
   partitionId: needed(10, i64),
   /** In an object store, one object is the first version of all tablets of the partition. */
   sharesFirstVersion: optional(22, bool),
@@ -100,6 +110,9 @@ const publishType = struct({
 });
 export type PublishRequest = ValueOf<typeof publishType>;
 
+const alterType = struct({ baseTabletId: needed(1, i64), tabletId: needed(2, i64), version: needed(5, i64) });
+export type AlterRequest = ValueOf<typeof alterType>;
+
 const taskType = struct({
   type: needed(2, i32),
   signature: needed(3, i64),
@@ -109,6 +122,7 @@ const taskType = struct({
   migrate: optional(12, struct({ tabletId: needed(1, i64), medium: needed(3, i32) })),
   publish: optional(19, publishType),
   clearTransaction: optional(21, struct({ transactionId: needed(1, i64) })),
+  alter: optional(24, alterType),
 });
 export type Task = ValueOf<typeof taskType>;
 

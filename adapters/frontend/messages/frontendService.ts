@@ -1,8 +1,8 @@
-import { needed, optional } from '../wire/fields.ts';
+import { needed, optional, type ValueOf } from '../wire/fields.ts';
 import { bool, i32, i64, list, opaque, struct, text } from '../wire/thrift.ts';
 import { method } from '../wire/thriftCalls.ts';
 import { outcomeType, replicasType, statusType, uniqueIdType } from './common.ts';
-import { deploymentType } from './plans.ts';
+import { deploymentType, locationsType, sinkPartitionType } from './plans.ts';
 
 /** What backends ask of the frontend for their clients: FrontendService in StarRocks' `gensrc/thrift`. */
 
@@ -65,6 +65,28 @@ export const loadTxnRollback = method(
     stored: needed(12, replicasType),
   }),
   outcomeType,
+);
+
+const writer = { transactionId: needed(1, i64), databaseId: needed(2, i64), tableId: needed(3, i64) };
+const newPartitionsType = struct({
+  status: needed(1, statusType),
+  partitions: optional(2, list(sinkPartitionType)),
+  tablets: optional(3, locationsType),
+});
+export type NewPartitions = ValueOf<typeof newPartitionsType>;
+
+/** A load asks for the automatic partitions of these values. */
+export const createPartition = method(
+  'createPartition',
+  struct({ ...writer, keys: needed(4, list(list(text))) }),
+  newPartitionsType,
+);
+
+/** A load asks for sub-partitions in place of those that are full. */
+export const updateImmutablePartition = method(
+  'updateImmutablePartition',
+  struct({ ...writer, full: needed(4, list(i64)) }),
+  newPartitionsType,
 );
 
 /** The fields are named as the columns of the view. */

@@ -54,30 +54,41 @@ const nodeType = struct({
 });
 export type PlanNode = ValueOf<typeof nodeType>;
 
-const partitionType = struct({
-  indexes: needed(5, list(struct({ tabletIds: needed(2, list(i64)) }))),
+/** A physical partition that a load may write to. */
+export const sinkPartitionType = struct({
+  id: needed(1, i64),
+  indexes: needed(5, list(struct({ id: needed(1, i64), tabletIds: needed(2, list(i64)) }))),
   from: optional(6, list(termType)),
   below: optional(7, list(termType)),
+  among: optional(8, list(list(termType))),
+  /** A table with automatic partitions has one that takes no rows. */
+  isTemplate: optional(9, bool),
 });
+export type SinkPartition = ValueOf<typeof sinkPartitionType>;
+
+/** The backends to which the rows of each tablet go. */
+export const locationsType = list(struct({ tabletId: needed(1, i64), backendIds: needed(2, list(i64)) }));
 
 const tableSinkType = struct({
   transactionId: needed(2, i64),
+  databaseId: needed(3, i64),
+  tableId: needed(4, i64),
   replicationNum: needed(6, i32),
   schema: needed(10, struct({ slots: needed(4, list(slotType)) })),
   layout: needed(
     11,
     struct({
       bucketColumns: optional(5, list(text)),
-      partitions: needed(6, list(partitionType)),
+      partitions: needed(6, list(sinkPartitionType)),
       partitionColumns: optional(7, list(text)),
+      isAutomatic: optional(9, bool),
     }),
   ),
-  location: needed(
-    12,
-    struct({ tablets: needed(4, list(struct({ tabletId: needed(1, i64), backendIds: needed(2, list(i64)) }))) }),
-  ),
+  location: needed(12, struct({ tablets: needed(4, locationsType) })),
   quorum: optional(18, i32),
   hasPrimaries: optional(19, bool),
+  /** With random bucketing, a partition with a larger tablet is full. */
+  bucketBytes: optional(28, i64),
   /** In an object store, the tablets of a partition share the log of the transaction. */
   hasCombinedLog: optional(29, bool),
 });

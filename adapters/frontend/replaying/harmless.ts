@@ -1,10 +1,12 @@
 import type { Harmless } from './harmlessEntry.ts';
 import { harmlessOfStatements } from './harmlessOfStatements.ts';
+import { harmlessOfTables } from './harmlessOfTables.ts';
 import { type Difference, fieldOf, ownerOf } from './report.ts';
 
 /** The reviewed list. The reasons come from reading StarRocks' source, and are model-labelled. */
 const harmless: readonly Harmless[] = [
   ...harmlessOfStatements,
+  ...harmlessOfTables,
   {
     reason: 'Each frontend measures sizes, row counts and the times of heartbeats again.',
     of: 'follower',
@@ -46,6 +48,7 @@ const harmless: readonly Harmless[] = [
     of: 'follower',
     kinds: [
       'PartitionCommitInfo.versionTime',
+      'TableCommitInfo.idToPartitionCommitInfo extra',
       'TransactionState.finishState',
       'TransactionState.errorReplicas',
       'TransactionState.unknownReplicas',

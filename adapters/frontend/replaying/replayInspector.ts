@@ -11,6 +11,8 @@ const nothing: Inspection = { checked: [], incidents: [] };
 export interface Replayed {
   /** The process that leads; undefined while none does. */
   leading(): Simulation | undefined;
+  /** How often another leader has taken over within that process. */
+  readonly leaderChanges?: number;
   nameOfBackend?(id: string): string;
   /** Those that are in the store now. */
   snapshots?(): Parameters<Journals['noteSnapshots']>[0];
@@ -42,12 +44,14 @@ export class ReplayInspector {
   /** Has a command carried out. A process that it may end hands over its journal first. */
   async around(command: Command, apply: () => Promise<Outcome>): Promise<Outcome> {
     const before = this.#cluster.leading();
+    const { leaderChanges } = this.#cluster;
     this.#commands.push(command);
     if (before !== undefined && (command.do === 'crashFrontend' || command.do === 'restore'))
       this.#journals.keep(await before.order('replay', 'journal'));
     const outcome = await apply();
     const after = this.#cluster.leading();
-    this.#hasNewLeader ||= command.do === 'changeLeader' || after !== before;
+    this.#hasNewLeader ||=
+      command.do === 'changeLeader' || after !== before || leaderChanges !== this.#cluster.leaderChanges;
     this.#isRestored = command.do === 'restore' && after !== before;
     if (this.#isRestored && after === undefined) this.#journals.loseTrack();
     return outcome;

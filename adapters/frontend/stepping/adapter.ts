@@ -29,6 +29,7 @@ import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
 import { steppedRefusalOf } from './refusals.ts';
 import { Repeats } from './repeats.ts';
+import { switchesIn } from './switches.ts';
 import { Transcriber } from './transcriber.ts';
 
 const capabilities: ReadonlySet<Capability> = new Set<Capability>([
@@ -95,6 +96,7 @@ export async function startStepped({
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,
     code: () => coverage.code(pool),
+    switches: switchesIn(await latest.jvm.simulation.order('switches')),
     seeds: readSeedCorpus,
     afresh: async (use) => {
       let instance = await pool.takeAsItIs();

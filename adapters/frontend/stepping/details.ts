@@ -18,6 +18,7 @@ export async function detailedViews(wire: Wire, tables: readonly string[]): Prom
 const ofCluster: readonly Source[] = [
   { of: 'backends', sql: "SHOW PROC '/backends'" },
   { of: 'databases', sql: "SHOW PROC '/statistic'" },
+  { of: 'groups', sql: "SHOW PROC '/colocation_group'" },
   { of: 'loads', sql: `SHOW PROC '/transactions/${SCENARIO_DATABASE}/running'` },
   { of: 'loads', sql: `SHOW PROC '/transactions/${SCENARIO_DATABASE}/finished'` },
 ];

@@ -7,5 +7,10 @@ export type Inspector = (isLast: boolean) => Promise<Inspection>;
 export async function inspectAll(inspectors: readonly Inspector[], isLast: boolean): Promise<Inspection> {
   const all: Inspection[] = [];
   for (const inspect of inspectors) all.push(await inspect(isLast));
-  return { checked: all.flatMap(({ checked }) => checked), incidents: all.flatMap(({ incidents }) => incidents) };
+  const { overlap } = all.find((each) => each.overlap !== undefined) ?? {};
+  return {
+    ...(overlap && { overlap }),
+    checked: all.flatMap(({ checked }) => checked),
+    incidents: all.flatMap(({ incidents }) => incidents),
+  };
 }

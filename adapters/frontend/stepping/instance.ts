@@ -2,11 +2,13 @@ import { appendFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command, Topology } from '../../../model/scenario.ts';
 import { type AsyncSession, GoneError, TargetError } from '../../adapter.ts';
+import { configOf } from '../../starrocks/live/discovery.ts';
 import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { ReplayInspector } from '../replaying/replayInspector.ts';
 import type { Leader } from '../steppedSharedData/leader.ts';
 import { SharedDataSession } from '../steppedSharedData/session.ts';
+import { type Inspector, inspectAll } from './inspectors.ts';
 import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
 import { type Setting, SteppedSession } from './session.ts';
@@ -32,6 +34,7 @@ export class Instance {
   isSpent = false;
   readonly #isLogged: boolean;
   readonly #boot: Boot;
+  #config: Setting['config'] = new Map();
   /** Of the latest scenario with shared data. */
   #leader: Leader | undefined;
 
@@ -44,7 +47,9 @@ export class Instance {
     const options = isLogged ? ['-Dtabletproof.tracesLocks=true'] : unverified;
     const own = { ...boot, configuration, javaOptions: [...(boot.javaOptions ?? []), ...options] };
     const jvm = await explained(keeper, startJvm(keeper, own));
-    return new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own);
+    const instance = new Instance(keeper, jvm, await obstacleToViews(jvm), isLogged, own);
+    instance.#config = await configOf(jvm.readingWire);
+    return instance;
   }
 
   private constructor(keeper: Keeper, jvm: Jvm, whyReadBySql: string | undefined, isLogged: boolean, boot: Boot) {
@@ -60,6 +65,7 @@ export class Instance {
     const { keeper, jvm } = this;
     const setting = {
       jvm,
+      config: this.#config,
       readsBySql: reading === 'sql' || this.whyReadBySql !== undefined,
       log: (line: string) => this.#log(line),
       notOffered: keeper.notOffered,
@@ -67,12 +73,15 @@ export class Instance {
     };
     const session = await explained(keeper, this.#session(setting, topology, reading === 'sql')).catch(withCure);
     const replay = await explained(keeper, ReplayInspector.open(session)).catch(withCure);
-    const apply = (command: Command) => replay.around(command, () => session.apply(command));
+    const apply = (command: Command) => replay.around(command, () => session.apply(this.#known(command)));
+    const audit: Inspector[] = session instanceof SteppedSession ? [async () => session.inspect()] : [];
+    const inspectors = [...audit, (isLast: boolean) => replay.inspect(isLast)];
     const opened: AsyncSession = {
       apply: (command) => explained(keeper, apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),
       details: () => explained(keeper, session.details()).catch(withCure),
-      inspect: (isLast) => explained(keeper, replay.inspect(isLast)).catch((error) => withCure(error, 'a check')),
+      inspect: (isLast) =>
+        explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
       reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
@@ -86,6 +95,14 @@ export class Instance {
   /** What has run in the processes that the latest scenario has started. */
   async otherHits(): Promise<readonly string[]> {
     return this.#leader?.hits() ?? [];
+  }
+
+  /** Of two builds only one may have a switch. The other sets an item to the value that it has, which takes the same time. */
+  #known(command: Command): Command {
+    const isLacking = command.do === 'setConfig' && command.isUnmodelled === true && !this.#config.has(command.name);
+    return isLacking
+      ? { ...command, name: 'qe_slow_log_ms', value: this.#config.get('qe_slow_log_ms') ?? '' }
+      : command;
   }
 
   #leading(): Jvm['simulation'] {

@@ -35,11 +35,11 @@ const bootStep = { realMs: 20, virtualMs: 100 };
 const LOGIN_MS = 20_000;
 /** Daemons that have nothing to do with replicas, and would cost a tenth of the time. */
 const UNCONCERNED =
-  '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load.?scheduler|backup|export|ConnectScheduler|materialized|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
+  '(?i).*(profile.?coll|replication.?mgr|history.?syncer|mv.?job|pipe.?(listener|scheduler)|routine.?load.?scheduler|backup|export|ConnectScheduler|materialized(?! view$)|task.?run|TaskManager|LeaderTaskExecutor|load.?(etl|loading).?check|config.?refresh|domain.?resolver|dictionary|es.?repository|key.?rotation|warehouse.?idle|deadlock).*';
 
 /** With shared data, also those of replicas, statistics and loads, and of compaction, which the nodes do not do. */
 const BESIDE_SNAPSHOTS =
-  '.*(tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
+  '.*(materialized|tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
 const sessionSettings = ["SET time_zone = '+08:00'", 'SET query_timeout = 28', 'SET insert_timeout = 3'];
 
 /** Java has ended before any code of the frontend ran. */

@@ -3,29 +3,43 @@ import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, DiskSpec, Outcome, Recycle, Topology } from '../../../model/scenario.ts';
-import { type Details, mayStayOpen, type Observation, type Order, startsFromImage } from '../../adapter.ts';
+import {
+  type Details,
+  type Inspection,
+  mayStayOpen,
+  type Observation,
+  type Order,
+  startsFromImage,
+} from '../../adapter.ts';
 import { wholeOf } from '../../observing/parts.ts';
 import { newMemory, remember } from '../../observing/remember.ts';
 import { mustDo } from '../../starrocks/connection/ask.ts';
 import type { Wire } from '../../starrocks/connection/wire.ts';
 import { openIfBlocked } from '../../starrocks/live/blocklist.ts';
 import { OwnedCommands } from '../../starrocks/live/ownedCommands.ts';
+import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import { Names } from '../../starrocks/names.ts';
 import { carryOut } from '../../starrocks/outcomes/carryOut.ts';
 import { recycleStatements } from '../../starrocks/statements/tables.ts';
 import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
 import { Reader } from '../../starrocks/views/reader.ts';
+import { Auditor } from '../auditing/auditor.ts';
+import { History } from '../auditing/history.ts';
 import { Backends } from '../backends/backends.ts';
+import type { Listeners } from '../backends/machine.ts';
 import { Refusal } from '../backends/refusal.ts';
 import { vouchBy } from '../owner.ts';
+import { carryOutUnmodelled } from '../unmodelled/actions.ts';
+import { Layouts } from '../unmodelled/layouts.ts';
+import type { Scene } from '../unmodelled/scene.ts';
+import { Settings } from '../unmodelled/settings.ts';
 import { detailedViews } from './details.ts';
 import { type Jvm, START_MS } from './jvm.ts';
 import { monitor } from './monitoring.ts';
 import { carryOutPause } from './pause.ts';
-import { sparesBackends, viewsOfBackends } from './shortcuts.ts';
+import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
 import { runStatement } from './statements.ts';
-import { carryOutUnmodelled } from './unmodelled.ts';
 import { Views } from './views.ts';
 
 /** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
@@ -38,6 +52,8 @@ const SETUP_MS = 22_000;
 const FIRST_HEARTBEAT_MS = 1_000;
 /** A wait is observed so often at most. A long one may have hundreds of rounds that order a clone, and each observation slows the run. */
 const MOST_PARTS = 5;
+/** StarRocks' default timings are so many times slower than the kit's, at most. */
+const DEFAULT_SLOWNESS = 12;
 const done: Outcome = { kind: 'done' };
 
 /** What a scenario is run with. */
@@ -50,6 +66,8 @@ export interface Setting {
   /** Counts what they refuse because they do not know it. */
   readonly notOffered: Map<string, number>;
   readonly hasDefaultTimings?: boolean;
+  /** With which each scenario begins. */
+  readonly config: ReadonlyMap<string, string>;
 }
 
 /** How the frontend is observed, and what that has shown first. */
@@ -59,11 +77,14 @@ interface Sight {
   readonly look: SqlLook;
   /** It grows as the backends get them. */
   readonly orders: Order[];
+  readonly history: History;
 }
 
 /** One scenario on a stepped frontend. */
 export class SteppedSession {
-  readonly #commands: Command[] = [];
+  /** How often the leader has changed. */
+  leaderChanges = 0;
+  readonly #scene: Scene;
   readonly #jvm: Jvm;
   readonly #backends: Backends;
   readonly #views: Views | undefined;
@@ -91,7 +112,16 @@ export class SteppedSession {
     const onNotOffered = (what: string): void => void notOffered.set(what, (notOffered.get(what) ?? 0) + 1);
     const { clock } = simulation;
     const orders: Order[] = [];
-    const listeners = { log: setting.log, onNotOffered, onOrder: (order: Order) => void orders.push(order) };
+    const history = new History();
+    const listeners: Listeners = {
+      log: setting.log,
+      onNotOffered,
+      onOrder: (order) => {
+        orders.push(order);
+        history.noteOrder(order);
+      },
+      onWrite: (write) => history.noteWrite(write),
+    };
     const timings = setting.hasDefaultTimings === true ? realPace : pace;
     const backends = new Backends({ ...timings, ...listeners, network: simulation.newNetwork(), clock });
     await simulation.order('reset', START_MS - SETUP_MS);
@@ -102,15 +132,16 @@ export class SteppedSession {
     const views = setting.readsBySql ? undefined : new Views(simulation);
     const reader = new Reader(SCENARIO_DATABASE, async () => 0, inOrderOfPaths);
     const look = await reader.look(views ?? readingWire);
-    return new SteppedSession(setting, backends, { views, reader, look, orders }, topology);
+    return new SteppedSession(setting, backends, { views, reader, look, orders, history }, topology);
   }
 
   private constructor(
-    { jvm, notOffered }: Setting,
+    setting: Setting,
     backends: Backends,
-    { views, reader, look, orders }: Sight,
+    { views, reader, look, orders, history }: Sight,
     topology: Topology,
   ) {
+    const { jvm, notOffered } = setting;
     this.#jvm = jvm;
     this.#backends = backends;
     this.#views = views;
@@ -118,11 +149,11 @@ export class SteppedSession {
     this.#orders = orders;
     this.#reader = reader;
     this.#names = new Names(topology, look);
-    const { user, password } = jvm.access;
+    this.#scene = this.#sceneOf(setting, history);
     this.#owned = new OwnedCommands(
       {
         startBackend: () => started(backends, [plainDisk]),
-        beginLoad: (load) => jvm.simulation.until(backends.loads.begin(load, { user, password })),
+        beginLoad: (load) => this.#begin(load),
         prepareLoad: (database, label) => jvm.simulation.until(backends.loads.prepare(database, label)),
         endLoad: (database, label, how) => jvm.simulation.until(backends.loads.end(database, label, how)),
         sightings: async (tabletIds) => backends.witness.handOver(tabletIds),
@@ -133,17 +164,26 @@ export class SteppedSession {
   }
 
   /** Carries out a command, and reads the views after it. */
-  async apply(command: Command): Promise<Outcome> {
+  apply(command: Command): Promise<Outcome> {
+    return this.#scene.auditor.around(command, () => this.#apply(command));
+  }
+
+  /** What the backends say against the leader. */
+  inspect(): Inspection {
+    return this.#scene.auditor.inspect();
+  }
+
+  async #apply(command: Command): Promise<Outcome> {
     const { simulation } = this.#jvm;
     const { turns } = simulation;
-    this.#commands.push(command);
     this.#isPaused ||= command.do === 'pause';
-    const outcome = await (command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
+    const outcome = await this.#outliving(command.do === 'advance' ? this.#waitInParts(command) : this.#act(command));
     const isChange = simulation.turns > turns && command.do !== 'advance' && ['done', 'loaded'].includes(outcome.kind);
     // No two changes happen in the same millisecond.
     await simulation.advanceTo(simulation.clock.nowMs + Number(isChange));
-    this.#nowMs += 1000 * Math.floor((simulation.clock.nowMs - START_MS - this.#nowMs) / 1000);
+    this.#catchUp();
     if (simulation.turns > turns) await this.#read(command);
+    if (command.do === 'createTable' && outcome.kind !== 'refused') this.#scene.layouts.noteCreation(command);
     if (command.do === 'createTable' && command.rowBytes !== undefined && outcome.kind === 'done')
       this.#backends.weigh(this.#tabletsOf(command.table), command.rowBytes);
     return outcome;
@@ -181,6 +221,50 @@ export class SteppedSession {
   /** @throws UnreliableError if SQL shows anything else than the last observation */
   async expectSameBySql(): Promise<void> {
     await this.#views?.expectSameBy(this.#jvm.wire);
+  }
+
+  #sceneOf({ jvm: { wire, simulation }, config, hasDefaultTimings }: Setting, history: History): Scene {
+    const parts = { wire, simulation, names: this.#names, backends: this.#backends };
+    const { notices } = simulation;
+    const catalog = () => (notices.isHolding || notices.blocksViews ? undefined : simulation.order('catalog'));
+    const auditor = new Auditor({ ...parts, look: () => this.#look, catalog }, history);
+    return {
+      ...parts,
+      auditor,
+      layouts: new Layouts(wire, this.#names, (load) => this.#begin(load)),
+      settings: new Settings(wire, config),
+      slowness: hasDefaultTimings === true ? DEFAULT_SLOWNESS : 1,
+      act: (command) => this.#act(command),
+      after: async (seconds) => {
+        this.#catchUp();
+        await this.#outliving(this.#act({ do: 'advance', seconds }));
+        await this.#read({ do: 'advance', seconds }, unauditedViews);
+        return auditor.audit();
+      },
+    };
+  }
+
+  #begin(load: TwoStepLoad): Promise<Outcome> {
+    const { user, password } = this.#jvm.access;
+    return this.#jvm.simulation.until(this.#backends.loads.begin(load, { user, password }));
+  }
+
+  /** Counts the whole seconds for which a command has blocked. */
+  #catchUp(): void {
+    this.#nowMs += 1000 * Math.floor((this.#jvm.simulation.clock.nowMs - START_MS - this.#nowMs) / 1000);
+  }
+
+  /** If the leader has died during some work, another takes over, and the client has had no answer. */
+  async #outliving(work: Promise<Outcome>): Promise<Outcome> {
+    if (!this.#scene.auditor.history.happened.has('killLeader')) return work;
+    await Promise.allSettled([work]);
+    if ((await this.#jvm.simulation.order('hasDied')) !== 'true') return work;
+    await this.#jvm.clients.settle();
+    await this.#changeLeader();
+    await mustDo(this.#jvm.wire, `CREATE DATABASE IF NOT EXISTS ${SCENARIO_DATABASE}`);
+    this.#reader.forgetDatabase();
+    this.#ticksAtLook = undefined;
+    return { kind: 'listed', results: [{ columns: ['Answer'], rows: [['none: the leader has died']] }] };
   }
 
   /** The last look as an observation. Without news from the backends it has the same list as the one before. */
@@ -221,15 +305,16 @@ export class SteppedSession {
     return done;
   }
 
-  async #read({ do: kind }: Command): Promise<void> {
+  async #read({ do: kind }: Command, unneeded?: RegExp): Promise<void> {
     if (['alterWriteQuorum', 'alterReplicationNum', 'changeLeader', 'recycle', 'unmodelled'].includes(kind))
       this.#reader.forgetProperties();
     if (kind === 'dropTable' || kind === 'unmodelled') this.#reader.forgetDatabase();
     this.#reader.forgetDisks();
+    this.#reader.takesAnyLayout = this.#scene.layouts.hasAny;
     const { ticks } = this.#jvm.simulation.clock;
     if (this.#isPaused) this.#ticksAtLook = undefined;
     if (this.#jvm.simulation.notices.blocksViews) return;
-    await this.#views?.refresh(sparesBackends.has(kind) && ticks === this.#ticksAtLook ? viewsOfBackends : undefined);
+    await this.#views?.refresh(sparesBackends.has(kind) && ticks === this.#ticksAtLook ? viewsOfBackends : unneeded);
     this.#ticksAtLook = ticks;
     this.#look = await this.#reader.look(this.#views ?? this.#jvm.readingWire);
     this.#names.update(this.#look);
@@ -250,6 +335,8 @@ export class SteppedSession {
         return monitor(command, this.#jvm);
       case 'statement':
         return runStatement(command, this.#jvm.wire);
+      case 'setConfig':
+        return this.#scene.settings.set(command);
       case 'heal':
         return this.#backends.heal().then(() => done);
       case 'changeLeader':
@@ -264,7 +351,10 @@ export class SteppedSession {
     if (command.do === 'readReplica' && !this.#names.hasReplica(command, command.backend))
       return { kind: 'refused', message: `${command.backend} has no replica of that tablet` };
     const { rowBytes: _, ...real } = { rowBytes: undefined, ...command };
-    const ended = (await this.#owned.carryOut(command)) ?? (await carryOut(wire, real, this.#names));
+    const ended =
+      (await this.#scene.layouts.carryOut(command)) ??
+      (await this.#owned.carryOut(command)) ??
+      (await carryOut(wire, real, this.#names));
     const outcome = await openIfBlocked(wire, command.do, ended, (id) => this.#backends.isUp(id));
     return outcome.kind === 'indefinite' && !mayStayOpen.has(command.do) && command.do !== 'beginLoad'
       ? { ...outcome, kind: 'refused' }
@@ -293,18 +383,17 @@ export class SteppedSession {
   async #unmodelled(command: Unmodelled): Promise<Outcome> {
     // In 3.5 a parsed statement keeps the partitions that its table had.
     if (command.table !== undefined) await this.#jvm.simulation.order('forgetViews');
-    const wait = (seconds: number) => this.#act({ do: 'advance', seconds });
-    const scene = { wire: this.#jvm.wire, names: this.#names, backends: this.#backends, wait };
-    return carryOutUnmodelled(command, scene).catch(refusedBy(command.backend));
+    return carryOutUnmodelled(command, this.#scene).catch(refusedBy(command.backend));
   }
 
-  /** What was configured has reached all frontends of a cluster, so it is set again. */
   async #changeLeader(): Promise<void> {
-    const { simulation, wire } = this.#jvm;
+    const { simulation } = this.#jvm;
+    this.leaderChanges += 1;
+    this.#scene.auditor.history.noteNewLeader();
     await simulation.order('changeLeader', startsFromImage(this.#nowMs) ? 'image' : 'journal');
     this.#backends.forgetReports();
     simulation.clock.after(FIRST_HEARTBEAT_MS, () => this.#backends.report());
-    for (const each of this.#commands) if (each.do === 'setConfig') await carryOut(wire, each, this.#names);
+    await this.#scene.settings.repeat();
     await simulation.order('configured');
   }
 

@@ -10,3 +10,7 @@ export const sparesBackends: ReadonlySet<CommandKind> = new Set<CommandKind>([
   ...(['setReplicaStatus', 'repairTable', 'cancelRepair', 'alterWriteQuorum', 'alterReplicationNum'] as const),
   ...showKinds,
 ]);
+
+/** The views that an audit does not need. */
+export const unauditedViews =
+  /^SHOW PROC '\/(backends\/|cluster_balance\/(cluster_load_stat|history|working|priority))/;

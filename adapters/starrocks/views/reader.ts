@@ -20,6 +20,8 @@ const noSlots: SqlLook['slots'] = [];
 
 /** Reads a target through its documented statements; what did not change since the look before is the same object. */
 export class Reader {
+  /** Tables may have rollups and sub-partitions, and get new tablets at any time. All of them count as buckets of their partition. */
+  takesAnyLayout = false;
   readonly #backends = createRowReader(backendsView, neededOfBackends);
   readonly #tableRows = createRowReader(tablesView, ['TableId', 'TableName', 'State']);
   readonly #pending = createRowReader(tasksView, neededOfTasks);
@@ -149,7 +151,9 @@ export class Reader {
     const read = readingsOn(wire);
     const looks = rows.map(({ TableId, State }) =>
       read(async () =>
-        this.#tableReaders.get(TableId)?.[this.#isCrowded ? 'glimpse' : 'look'](wire, State !== 'NORMAL'),
+        this.#tableReaders
+          .get(TableId)
+          ?.[this.#isCrowded ? 'glimpse' : 'look'](wire, State !== 'NORMAL', this.takesAnyLayout),
       ),
     );
     const tables = (await Promise.all(looks)).filter((table) => table !== undefined);

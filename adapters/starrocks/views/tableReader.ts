@@ -1,5 +1,5 @@
 import type { Medium } from '../../../model/scenario.ts';
-import { sameElements } from '../../../model/util/lists.ts';
+import { grouped, sameElements } from '../../../model/util/lists.ts';
 import {
   type PartitionRow,
   partitionsView,
@@ -77,16 +77,20 @@ export class TableReader {
   /**
    * Looks at the table. Rejects with a TargetError when an answer cannot be understood.
    * @param altering whether its schema is being changed, which the list of tables says
+   * @param isAnyLayout a partition may have other tablets than at the last look, and more than its buckets
    */
-  async look(wire: Wire, altering: boolean): Promise<TableLook> {
-    const partitions = await this.#lookAtPartitions(wire);
-    const isKnown = partitions.every(({ PartitionId }) => this.#tabletIds.has(PartitionId));
-    if (!isKnown || partitions.length !== this.#tabletIds.size) {
-      this.#properties = undefined;
-      this.#tabletIds = await this.#lookAtTabletIds(wire, partitions);
-    }
+  async look(wire: Wire, altering: boolean, isAnyLayout = false): Promise<TableLook> {
+    const listed = await this.#lookAtPartitions(wire);
+    const partitions = isAnyLayout
+      ? [...grouped(listed, (row) => row.PartitionName).values()].map(([first]) => first)
+      : listed;
+    const isKnown =
+      partitions.length === this.#tabletIds.size &&
+      partitions.every(({ PartitionId }) => this.#tabletIds.has(PartitionId));
+    if (!isKnown) this.#properties = undefined;
+    if (!isKnown || isAnyLayout) this.#tabletIds = await this.#lookAtTabletIds(wire, partitions, isAnyLayout);
     this.#properties ??= await this.#lookAtProperties(wire);
-    this.#tablets = await this.#lookAtTablets(wire);
+    this.#tablets = await this.#lookAtTablets(wire, isAnyLayout);
     this.#mayBeTorn = true;
     return this.#assembled(partitions, this.#properties, altering);
   }
@@ -105,7 +109,13 @@ export class TableReader {
 
   async #lookAtPartitions(wire: Wire): Promise<PartitionRow[]> {
     const sql = `SHOW PARTITIONS FROM ${tableOf(this.#name, this.#home)}`;
-    const rows = this.#partitionRows(sql, await askRows(wire, sql));
+    const answer = await askRows(wire, sql);
+    // Automatic partitions have lists of values in the place of ranges.
+    const place = answer.columns.indexOf('List');
+    const rows = this.#partitionRows(
+      sql,
+      place < 0 ? answer : { ...answer, columns: answer.columns.with(place, 'Range') },
+    );
     return [...rows].sort(comparePartitions);
   }
 
@@ -121,13 +131,17 @@ export class TableReader {
   }
 
   /** Which tablet belongs to which partition is only to be had by asking for each partition alone. */
-  async #lookAtTabletIds(wire: Wire, partitions: readonly PartitionRow[]): Promise<Map<string, readonly string[]>> {
+  async #lookAtTabletIds(
+    wire: Wire,
+    partitions: readonly PartitionRow[],
+    isAnyLayout: boolean,
+  ): Promise<Map<string, readonly string[]>> {
     const ids = new Map<string, readonly string[]>();
     for (const { PartitionId, PartitionName, Buckets } of partitions) {
       const sql = `${this.#statusStatement()} ${partitionList([PartitionName])}`;
       const rows = this.#replicaRows(sql, await askStatus(wire, sql));
       const listed = [...new Set(rows.map((row) => row.TabletId))].sort(compareIds);
-      if (listed.length !== Buckets) {
+      if (listed.length !== Buckets && !isAnyLayout) {
         throw unreadable(sql, `it lists ${listed.length} tablets, expected one for each of the ${Buckets} buckets`);
       }
       ids.set(PartitionId, listed);
@@ -135,14 +149,17 @@ export class TableReader {
     return ids;
   }
 
-  async #lookAtTablets(wire: Wire): Promise<ReadonlyMap<string, TabletLook>> {
+  /** The statement also lists the hidden partition of a table with automatic partitions. */
+  async #lookAtTablets(wire: Wire, isAnyLayout = false): Promise<ReadonlyMap<string, TabletLook>> {
+    if (isAnyLayout && this.#tabletIds.size === 0) return new Map();
     const sql = this.#statusStatement();
     const groups = new Map<string, ReplicaStatusRow[]>();
     for (const ids of this.#tabletIds.values()) for (const id of ids) groups.set(id, []);
     for (const row of this.#replicaRows(sql, await askStatus(wire, sql))) {
       const group = groups.get(row.TabletId);
-      if (group === undefined) throw unreadable(sql, `tablet ${row.TabletId} belongs to no partition of the table`);
-      group.push(row);
+      if (group === undefined && !isAnyLayout)
+        throw unreadable(sql, `tablet ${row.TabletId} belongs to no partition of the table`);
+      group?.push(row);
     }
     const tablets = new Map<string, TabletLook>();
     for (const [id, rows] of groups) {

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { carriesOut } from '../../../adapters/adapter.ts';
 import { definitionOf } from '../../../model/commands/definitions.ts';
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
+import { settle } from '../../../model/commands/script.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { without } from '../../scenarios/edits.ts';
 import { isUnfollowedSetting } from '../../scenarios/swarm/settled.ts';
@@ -29,7 +30,14 @@ export async function recoveryAfter(pair: Pair, given: Scenario): Promise<Recove
   const seconds = Math.ceil((PATIENCE * recoveryMs(base.adapter, given, base.profile)) / 1000);
   const wait: Command = { do: 'advance', seconds };
   const queries = inquiry.reads(given).filter((command) => command.do !== 'readReplica');
-  const more = [...endsOf(given), wait, ...inquiry.loads(given, labelsAfter(given)), wait, ...queries];
+  const more = [
+    ...endsOf(given),
+    wait,
+    ...inquiry.loads(given, labelsAfter(given)),
+    wait,
+    ...queries,
+    ...(modelledPartOf(given) === undefined ? [] : [settle]),
+  ];
   const scenario = followedBy(
     given,
     more.filter((command) => carriesOut(base.adapter, command) && carriesOut(target.adapter, command)),

@@ -21,6 +21,7 @@ import { drawableSuites, isSharedDataSuite } from '../../scenarios/walking/suite
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
 import { seedsToward } from './seeds.ts';
+import { withFlips } from './switches.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
@@ -49,7 +50,11 @@ export interface Drawn {
  * Gives the scenario of each run in turn. Without a guide it depends on the base alone, so that a base can be recorded.
  * @throws TargetError if the base can do nothing of the suites
  */
-export function scenariosFor({ adapter, profile }: Build, search: SearchOptions): (guide?: Guide) => Drawn {
+export function scenariosFor(
+  { adapter, profile }: Build,
+  search: SearchOptions,
+  target?: Adapter,
+): (guide?: Guide) => Drawn {
   const { seed = campaignDefaults.seed, length = lengthFor(adapter) } = search;
   const suites = drawableSuites(search.suites ?? allSuites, adapter.capabilities);
   if (suites.length === 0) throw new TargetError('unable', `${adapter.target} can do nothing of these suites`);
@@ -60,12 +65,22 @@ export function scenariosFor({ adapter, profile }: Build, search: SearchOptions)
   const corpus =
     adapter.stepping && hasTablets ? (adapter.stepping.seeds?.() ?? { scenarios: [], ways: {} }) : undefined;
   let scenarios: Generator<Drawn, never> | undefined;
+  const switches = { base: options.switches ?? [], target: target?.stepping?.switches ?? [] };
+  const flipping = seededFor(seed, 'switches', 0);
+  const first = (adapter.stepping?.seeds === undefined ? [] : (search.fixedBugs ?? [])).filter(
+    ({ scenario }) => fits(scenario, options) && (scenario.topology.sharedData === undefined) === hasTablets,
+  );
   return (guide) => {
+    const fixed = first.shift();
+    if (fixed !== undefined) return { source: fixed.id, scenario: { ...fixed.scenario, profile: profile.name } };
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
     const { scenario, ...drawn } = scenarios.next().value;
     // A script that is cut loses the end at which its promise is judged.
     const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
-    return { ...drawn, scenario: { ...cut, profile: profile.name, suite: options.suite } };
+    return {
+      ...drawn,
+      scenario: { ...withFlips(cut, switches, codeOf(guide), flipping), profile: profile.name, suite: options.suite },
+    };
   };
 }
 

@@ -6,7 +6,7 @@ import { canonical, isIncidental } from './answers.ts';
 type Cells = Readonly<Record<string, string>>;
 
 /** Prose, ids, what names a row, and the backend that coordinates a load, which is a free choice. */
-const skipped = /^(Reason|Coordinator|Label|VersionEpoch|Status|IP|\w*(Port|Name)|Range|DistributionKey)$/;
+const skipped = /^(Reason|Coordinator|Label|VersionEpoch|Status|IP|\w*(Port|Name)|TableIds|Range|DistributionKey)$/;
 
 /** The rows of the last views, and of all orders so far. */
 export function detailRows(all: readonly Details[], names: Aliases): CanonicalRow[] {
@@ -37,6 +37,7 @@ function nameOf({ of, table }: DetailedView, cells: Cells, names: Aliases): stri
   const named: Record<DetailedView['of'], string | false> = {
     backends: backend,
     databases: DbId !== 'Total' && `database ${DbName}`,
+    groups: `colocate group ${cells.GroupName?.replace(/^\d+_/, '')}`,
     loads: `load ${Label}`,
     partitions: `partition ${table}.${PartitionName}`,
     replicas: backend !== BackendId && `${names.of('tablet', TabletId)} on ${backend}`,

@@ -16,6 +16,7 @@ import {
   subjectOfCommand,
   validUnderPauses,
 } from '../../../properties/questions/index.ts';
+import { goalsMetBy } from '../../scenarios/swarm/overlaps/goals.ts';
 import { failureOf, placesOfChecks, type StepIncident } from './incidents.ts';
 import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
 
@@ -60,6 +61,8 @@ export interface Judge {
   pass(before: Observation, after: Observation): void;
   /** All that the checks inside the target have reported, whether or not it fails a property. */
   readonly incidents: readonly StepIncident[];
+  /** The events that have happened during one or two activities, as goals of the search. */
+  readonly overlaps?: readonly string[];
   /** Judges what they have found after the command with this index. Absent if none of its properties is about that. */
   inspect?(inspection: Inspection, index: number): void;
 }
@@ -150,8 +153,10 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     enterStory(story, step);
   };
   const incidents: StepIncident[] = [];
+  const overlaps: string[] = [];
   const places = placesOfChecks(properties);
   const inspect: Judge['inspect'] = (inspection, at) => {
+    if (inspection.overlap) overlaps.push(...goalsMetBy(inspection.overlap.event, inspection.overlap.during));
     for (const [check, nth] of places)
       if (inspection.checked.includes(check)) exercised[nth] = (exercised[nth] ?? 0) + 1;
     for (const incident of inspection.incidents.map((each) => ({ ...each, index: at }))) {
@@ -166,6 +171,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
   };
   return {
     incidents,
+    overlaps,
     ...(places.size > 0 && { inspect }),
     failures,
     exercised,

@@ -1,8 +1,12 @@
+import { settle } from '../../../model/commands/script.ts';
+import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
 import type { Prefix } from '../edits.ts';
 import { oneByWeight, oneIn, oneOf, type Random } from '../random.ts';
 import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';
+import { Cast } from './overlaps/cast.ts';
+import { events } from './overlaps/events.ts';
 import { Stage } from './stage.ts';
 import { disturbed, openingOn, scenarioOn } from './swarm.ts';
 import { everyDisturbance, type Topic, topics } from './topics.ts';
@@ -74,6 +78,8 @@ const intruder: Disturbance = (stage) =>
     ? [[stage.load('load')]]
     : oneOf(stage.random, [...damages, everyDisturbance.newLeader])(stage);
 
+const anyEvent: Disturbance = (stage) => [oneOf(stage.random, events).commands(new Cast(stage))];
+
 /** What the journal lacks shows only under a new leader, and only until the backends have reported. */
 function underNewLeader(topic: Topic, kind: Disturbance): Disturbance {
   if (topic !== topics.journal) return kind;
@@ -101,7 +107,7 @@ export function variation(
   const last = kept.splice(-oneOf(random, leads));
   const lead = [...kept.filter((command, nth) => nth === 0 || isLasting(command)), ...last];
   const setting = oneIn(random, 4) ? settingAmong(topic.settings)(stage)[0] : [];
-  const kinds = [intruder, intruder, everyDisturbance[oneOf(random, topic.disturbances)]];
+  const kinds = [intruder, anyEvent, everyDisturbance[oneOf(random, topic.disturbances)]];
   for (let left = 1 + random.below(2); left > 0; left -= 1)
     lead.splice(Math.max(0, lead.length - 1 - random.below(6)), 0, ...oneOf(random, kinds)(stage)[0]);
   return scenarioOn(stage, [...opening, ...setting, ...lead, stage.wait(3, 8), ...sequelOn(stage, topic)], options);
@@ -119,13 +125,13 @@ export function variationAmong(
 }
 
 /** Later commands may need what it has made. */
-function isLasting({ do: kind }: Command): boolean {
-  return ['setConfig', 'createTable', 'addBackend', 'alterWriteQuorum'].includes(kind);
+function isLasting(command: Command): boolean {
+  return /^(setConfig|createTable|addBackend|alterWriteQuorum|colocate|recreate)/.test(eventOf(command));
 }
 
 function sequelOn(stage: Stage, topic: Topic): readonly Command[] {
   if (topic === topics.journal) return [{ do: 'changeLeader' }, stage.wait(3)];
-  return oneIn(stage.random, 2) ? [] : [stage.load('load'), { do: 'heal' }, stage.wait(12)];
+  return oneIn(stage.random, 2) ? [] : [stage.load('load'), settle];
 }
 
 /** The first steps of a scenario, a few more, and an ending. */

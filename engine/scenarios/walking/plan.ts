@@ -1,4 +1,4 @@
-import type { Abilities, Capability } from '../../../adapters/adapter.ts';
+import type { Abilities, Capability, ConfigSwitch } from '../../../adapters/adapter.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
 import type { Command, Topology } from '../../../model/scenario.ts';
@@ -108,4 +108,6 @@ export interface WalkOptions extends PlanOptions {
   readonly suite: string;
   /** The kit plays the backends of the target. */
   readonly sharesFaults?: boolean;
+  /** Those that the target's code reads. */
+  readonly switches?: readonly ConfigSwitch[];
 }

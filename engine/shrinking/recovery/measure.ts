@@ -5,7 +5,7 @@ import { wait } from '../../../model/commands/script.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
-import { checkOf, incidentProperties, isAboutReplay } from '../../../properties/incidents.ts';
+import { checkOf, incidentProperties, isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
 import { failureOf } from '../../running/checker/incidents.ts';
 import { type Judge, newJudge } from '../../running/checker/judge.ts';
 import { interruption, runAsync, runSync } from '../../running/execute.ts';
@@ -13,6 +13,7 @@ import { type Counterexample, type Finding, findingKey, harmLevels, type Lasting
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
 import type { Inquiry, Symptom } from './inquiry.ts';
 import { changedAnswers, restartAfter } from './restarts.ts';
+import { harmBySettling } from './settled.ts';
 import { sharedDataInquiry } from './sharedData.ts';
 import { tabletInquiry } from './tablets.ts';
 
@@ -93,6 +94,9 @@ async function harmOfRecovery(
   profile: Profile,
   incident?: Finding,
 ): Promise<LastingHarm | undefined> {
+  const isCore = incident !== undefined && isCorePromise(checkOf(incident));
+  if (isCore || (adapter.stepping !== undefined && scenario.commands.some((command) => command.do === 'unmodelled')))
+    return harmBySettling(adapter, scenario, profile, PATIENCE_MS);
   const usualMs = recoveryMs(adapter, scenario, profile);
   const after = (...waitsMs: readonly number[]) =>
     harmAfter(adapter, profile, { ...continued(adapter, scenario, waitsMs), incident }, waitsMs);

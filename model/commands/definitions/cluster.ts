@@ -7,7 +7,7 @@ import { name, tableName, word } from '../members.ts';
 import { aWhile, crashed, onT1 } from '../probes.ts';
 import { changeLeader, heal, slotsPerPath } from '../script.ts';
 import { lower, shorter } from '../simpler.ts';
-import { backendActions, clusterActions, tableActions, type Unmodelled } from '../unmodelled.ts';
+import { activities, backendActions, clusterActions, tableActions, type Unmodelled } from '../unmodelled.ts';
 
 /** Commands that concern a whole cluster of either kind. */
 export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advance' | 'heal' | 'unmodelled'> = {
@@ -84,11 +84,14 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     probe: (table) => [...crashed(table), heal, aWhile],
   },
   unmodelled: {
-    description: 'Does to a stepped frontend what the reference does not model. No property is checked after it.',
+    description:
+      'Does to a stepped frontend what the reference does not model. Only the checks that need no model go on after it.',
     members: {
       action: oneOf([...tableActions, ...backendActions, ...clusterActions]),
       table: optional(tableName),
       backend: optional(name),
+      activity: optional(oneOf(activities)),
+      entries: optional(between(1, 1000)),
     },
     traits: [],
     words: unmodelledWords,
@@ -104,7 +107,7 @@ function simplerConfig(command: SetConfig): Command[] {
 }
 
 /** In words, what the reference does not model. */
-function unmodelledWords({ action, table, backend }: Unmodelled): string {
+function unmodelledWords({ action, table, backend, activity, entries = 1 }: Unmodelled): string {
   const words: Record<Unmodelled['action'], string> = {
     truncate: `truncate ${table}`,
     addPartition: `add a partition to ${table}`,
@@ -115,6 +118,28 @@ function unmodelledWords({ action, table, backend }: Unmodelled): string {
     moveToSsd: `set the medium of ${table} to SSD`,
     moveToHdd: `set the medium of ${table} to HDD`,
     disableReplicatedStorage: `switch replicated storage off for ${table}`,
+    overwrite: `overwrite p1 of ${table}`,
+    dropPartitionByForce: `drop the last partition of ${table} with FORCE`,
+    addTemporaryPartition: `add a temporary partition to ${table}`,
+    replacePartition: `replace p1 of ${table} with its temporary partition`,
+    recreateAutomatic: `create ${table} anew, with automatic partitions`,
+    recreateRandom: `create ${table} anew, with random bucketing that adds a sub-partition after every second load`,
+    colocate: `put ${table} into a colocate group`,
+    changeSchema: `begin a schema change that rewrites ${table}`,
+    addColumn: `add the column w to ${table}, or drop it`,
+    addRollup: `begin to add a rollup to ${table}`,
+    cancelAlter: `cancel the schema change or rollup of ${table}`,
+    timeOutCall: `let the next call with tasks for ${backend} time out after it has taken effect`,
+    delayTasks: `let ${backend} begin its tasks late and out of order`,
+    delayAnswers: `let ${backend} answer its tasks late and out of order`,
+    stallAlters: `stall schema changes and rollups on ${backend}`,
+    endDelays: `end the delays of tasks and answers on ${backend}`,
+    sweepVersions: `compact all tablets on ${backend}, so that older versions cannot be read`,
+    replaceDatabase: 'drop the database without FORCE, and create an empty one',
+    repeatCommit: 'lose the answer to the next commit, so that it is sent again',
+    killLeader: `let the leader die after ${entries} more of its journal entries`,
+    await: `wait for the next ${activity}`,
+    settle: 'end every fault and load, and wait until the cluster is well',
     expireLoads: `let ${backend} report its unpublished loads as expired`,
     forgetLoads: `lose the unpublished rows on ${backend}`,
     failPublications: `let publications fail on ${backend}`,

@@ -4,6 +4,7 @@ import type { Command, Scenario } from '../../../../model/scenario.ts';
 import { inTurn, oneOf, type Random } from '../../random.ts';
 import type { WalkOptions } from '../../walking/plan.ts';
 import { exploringSwarm } from '../exploring.ts';
+import { unmodelledSetting } from '../overlaps/overlap.ts';
 import { isUnfollowedSetting } from '../settled.ts';
 import { Stage } from '../stage.ts';
 import { disturbed, scenarioOn } from '../swarm.ts';
@@ -11,13 +12,6 @@ import { everyDisturbance, topicsOf } from '../topics.ts';
 import { withMonitors } from './monitored.ts';
 
 const MOST_COMMANDS = 60;
-
-const unmodelledSetting = (name: string, value: string): Command => ({
-  do: 'setConfig',
-  name,
-  value,
-  isUnmodelled: true,
-});
 
 /** The nth swarm scenario of a comparison, for a campaign. Properties that need the model are not made for its faults, so its first command ends them. */
 export function unmodelledSwarm(nth: number, options: WalkOptions, random: Random): Scenario {

@@ -1,0 +1,49 @@
+package tabletproof;
+
+import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Finds the boolean items of the configuration that the {@link Subjects} read, and that a statement can set. */
+final class Switches {
+    private static final String CONFIG = Hooks.OWN + "common/Config";
+
+    private Switches() {}
+
+    /** A row for each reading: the item, its value, and the method. */
+    static String text() throws IOException, ReflectiveOperationException {
+        StringBuilder rows = new StringBuilder();
+        for (String type : Listing.types()) {
+            if (Subjects.include(type)) {
+                for (MethodNode method : ClassFiles.parse(type).methods) {
+                    appendReadings(rows, Digests.unnumbered(type + "." + method.name), method);
+                }
+            }
+        }
+        return rows.toString();
+    }
+
+    private static void appendReadings(StringBuilder rows, String name, MethodNode code) throws ReflectiveOperationException {
+        for (AbstractInsnNode each : code.instructions) {
+            if (each.getOpcode() == Opcodes.GETSTATIC && ((FieldInsnNode) each).owner.equals(CONFIG)) {
+                Field item = Frontend.type(CONFIG.replace('/', '.')).getField(((FieldInsnNode) each).name);
+                if (item.getType() == boolean.class && isMutable(item)) {
+                    rows.append(String.join("\t", item.getName(), item.get(null).toString(), name)).append('\n');
+                }
+            }
+        }
+    }
+
+    private static boolean isMutable(Field item) throws ReflectiveOperationException {
+        for (Annotation each : item.getAnnotations()) {
+            if (each.annotationType().getSimpleName().equals("ConfField")) {
+                return (Boolean) each.annotationType().getMethod("mutable").invoke(each);
+            }
+        }
+        return false;
+    }
+}

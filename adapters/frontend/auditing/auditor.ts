@@ -1,0 +1,130 @@
+import { isUnmodelled } from '../../../model/commands/kinds.ts';
+import { type Activity, eventOf } from '../../../model/commands/unmodelled.ts';
+import type { Command, Outcome } from '../../../model/scenario.ts';
+import type { Check, Incident, Inspection } from '../../adapter.ts';
+import type { Names } from '../../starrocks/names.ts';
+import type { SqlLook } from '../../starrocks/views/look.ts';
+import type { Backends } from '../backends/backends.ts';
+import { activitiesIn } from './activities.ts';
+import { type Catalog, catalogIn } from './catalog.ts';
+import type { Cluster, ScheduledTask } from './cluster.ts';
+import type { History } from './history.ts';
+import { auditCatalog, auditTablets } from './rows.ts';
+
+/** The events that take data from a backend, or tell the leader to do without it. */
+const destructive: ReadonlySet<string> = new Set([
+  ...['loseReplica', 'loseVersion', 'setReplicaStatus', 'failDisk', 'removeDisk', 'forgetLoads'],
+  ...['dropBackend', 'dropBackendWithoutForce', 'rejoin'],
+]);
+
+/** The events that take partitions out of their tables. */
+const dropping = /^(drop(Table|WithoutForce|Partition)|truncate|overwrite|replace|recycle|recreate|statement)/;
+
+/** What an audit reads. */
+export interface Audited {
+  readonly names: Names;
+  readonly backends: Backends;
+  /** The views as they were last read. */
+  look(): SqlLook;
+  /** The answer of `Catalog.java`; undefined while a thread is held in the middle of its work. */
+  catalog(): Promise<string> | undefined;
+}
+
+/** Holds what the leader believes against what the backends have. It takes over from the model at the first command that the model lacks. */
+export class Auditor {
+  readonly history: History;
+  readonly #audited: Audited;
+  readonly #checked = new Set<Check>();
+  readonly #incidents: Incident[] = [];
+  #isOn = false;
+  #last: { readonly text: string; readonly catalog: Catalog } | undefined;
+  #mayDrop = false;
+  #underWay: readonly Activity[] = [];
+  #overlap: Inspection['overlap'];
+
+  constructor(audited: Audited, history: History) {
+    this.#audited = audited;
+    this.history = history;
+  }
+
+  /** Has a command carried out, and audits the cluster after it. */
+  async around(command: Command, apply: () => Promise<Outcome>): Promise<Outcome> {
+    const [event, during, { history }] = [eventOf(command), this.#underWay, this];
+    const hit = destructive.has(event) ? this.#targetOf(command) : undefined;
+    this.#isOn ||= isUnmodelled(command);
+    this.#mayDrop ||= dropping.test(event);
+    history.happened.add(command.do === 'setConfig' && command.value !== 'false' ? command.name : event);
+    const outcome = await apply();
+    const isRefused = outcome.kind === 'refused';
+    if (hit !== undefined && !isRefused) history.noteDamage(...hit);
+    if (command.do === 'prepareLoad' && !isRefused) history.prepared.add(command.load);
+    if (!this.#isOn) return outcome;
+    if (outcome.kind === 'loaded' && 'load' in command) history.acknowledged.add(command.load);
+    // A release refuses much during a schema change or a load, and that is an answer too. A refused fault has not happened.
+    this.#overlap = isRefused && 'backend' in command ? undefined : { event, during };
+    await this.audit();
+    return outcome;
+  }
+
+  /** Checks the rows now, and gives the cluster; undefined while it cannot be read. */
+  async audit(): Promise<Cluster | undefined> {
+    const text = await this.#audited.catalog();
+    if (text === undefined) return void this.history.acknowledged.clear();
+    const catalog = text === this.#last?.text ? this.#last.catalog : catalogIn(text);
+    const kept = this.#mayDrop ? [] : (this.#last?.catalog.partitions ?? []);
+    const cluster = this.#clusterWith(catalog);
+    this.history.noteCatalog(catalog);
+    const found = [...auditCatalog(catalog, this.history, kept), ...auditTablets(cluster, this.history)];
+    this.report(this.history.committed.length > 0 ? ['rows', 'credit'] : [], found);
+    [this.#last, this.#mayDrop, this.#underWay] = [{ text, catalog }, false, activitiesIn(cluster)];
+    return cluster;
+  }
+
+  /** Notes the result of some checks for the next inspection. */
+  report(checked: readonly Check[], incidents: readonly Incident[]): void {
+    for (const check of checked) this.#checked.add(check);
+    this.#incidents.push(...incidents);
+  }
+
+  /** What has been found since the last call. */
+  inspect(): Inspection {
+    const [checked, overlap] = [[...this.#checked], this.#overlap];
+    this.#checked.clear();
+    this.#overlap = undefined;
+    return { checked, incidents: this.#incidents.splice(0), ...(overlap && { overlap }) };
+  }
+
+  #targetOf(command: Command): Parameters<History['noteDamage']> {
+    const { names, backends } = this.#audited;
+    const backendId = Number(names.backendId('backend' in command ? (command.backend ?? '') : ''));
+    if ('bucket' in command && 'partition' in command) return [backendId, [Number(names.tabletId(command))]];
+    return [backendId, [...(backends.machines.find(({ id }) => id === backendId)?.storage.tablets.keys() ?? [])]];
+  }
+
+  #clusterWith(catalog: Catalog): Cluster {
+    const { names, backends } = this.#audited;
+    const look = this.#audited.look();
+    const members = look.backends.flatMap(({ BackendId, IP, Alive, SystemDecommissioned, TabletNum }) => {
+      const machine = backends.machines.find(({ host }) => host === IP);
+      const row = {
+        name: names.nameOf(BackendId),
+        isAlive: Alive,
+        isDecommissioned: SystemDecommissioned,
+        replicaCount: TabletNum,
+      };
+      return machine === undefined ? [] : [[Number(BackendId), { ...row, machine }] as const];
+    });
+    return { catalog, members: new Map(members), tasks: tasksIn(look) };
+  }
+}
+
+function tasksIn({ scheduled, pending, running }: SqlLook): readonly ScheduledTask[] {
+  return scheduled.map((id) => {
+    const [waits, runs] = [pending, running].map((rows) => rows.find(({ TabletId }) => TabletId === id));
+    return {
+      tabletId: Number(id),
+      state: runs ? 'running' : waits ? 'pending' : 'lost',
+      isMove: (runs ?? waits)?.Type === 'BALANCE',
+    };
+  });
+}

@@ -1,0 +1,128 @@
+import type { Order } from '../../adapter.ts';
+import type { Write } from '../backends/machine.ts';
+import type { Catalog, ListedLoad, ListedReplica, Placed } from './catalog.ts';
+
+/** A committed load, as one tablet owes it. */
+export interface Owed {
+  readonly load: ListedLoad;
+  readonly version: number;
+  readonly rows: readonly string[];
+}
+
+/** What has really happened in a scenario: the rows that were written, what clients were told, and what faults have destroyed. */
+export class History {
+  /** The labels of the loads that were answered as committed, and are not checked yet. */
+  readonly acknowledged = new Set<string>();
+  /** The labels of the loads that were prepared in a step of their own. */
+  readonly prepared = new Set<string>();
+  /** The transactions that were written and not visible when the leader changed. */
+  readonly handedOver = new Set<number>();
+  /** The transactions that were committed while one of their partitions lay in the recycle bin. */
+  readonly #recycled = new Set<number>();
+  /** The tables that have lain in the recycle bin in the middle of a schema change or rollup. */
+  readonly droppedUnderAlter = new Set<number>();
+  /** For each tablet, the backends on which a fault or an operator has taken its data. The leader may not know yet. */
+  readonly damaged = new Map<number, Set<number>>();
+  /** The tablets that are not judged any more: faults have destroyed their rows, or a failure was reported. */
+  readonly writtenOff = new Set<number>();
+  /** Those of them for which a failure was reported. */
+  readonly failed = new Set<number>();
+  /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
+  readonly happened = new Set<string>();
+  readonly #writes = new Map<number, Write>();
+  readonly #everDamaged = new Set<number>();
+  /** For each copy whose last order was a drop, the newest replica that had been seen by then. */
+  readonly #drops = new Map<string, number>();
+  #newestReplica = 0;
+  /** The leader forgets old ones. */
+  readonly #committed = new Map<number, ListedLoad>();
+
+  /** Notes what the backends have stored. */
+  noteWrite(write: Write): void {
+    this.#writes.set(write.transactionId, write);
+  }
+
+  /** Notes what a backend was told. */
+  noteOrder({ verb, tabletId, backendId }: Order): void {
+    if (verb === 'drop') this.#drops.set(`${tabletId} ${backendId}`, this.#newestReplica);
+    else if (verb === 'clone' || verb === 'create') this.#drops.delete(`${tabletId} ${backendId}`);
+  }
+
+  /** Whether a replica has been added after its data was to be dropped, and without a clone: by a stale report. */
+  isRevived(tabletId: number, { id, backendId }: ListedReplica): boolean {
+    return id > (this.#drops.get(`${tabletId} ${backendId}`) ?? id);
+  }
+
+  /** Notes what the leader has now, and may forget. */
+  noteCatalog({ loads, partitions }: Catalog): void {
+    for (const { replicas } of partitions.flatMap(({ tablets }) => tablets))
+      this.#newestReplica = Math.max(this.#newestReplica, ...replicas.map(({ id }) => id));
+    for (const { table, place } of partitions)
+      if (
+        table.state !== 'NORMAL' &&
+        place !== 'LIVE' &&
+        !partitions.some((each) => each.table.id === table.id && each.place === 'LIVE')
+      )
+        this.droppedUnderAlter.add(table.id);
+    const inBin = new Set(partitions.flatMap(({ id, place }) => (place === 'RECYCLED' ? [id] : [])));
+    for (const load of loads.filter(({ status }) => status === 'COMMITTED' || status === 'VISIBLE')) {
+      const known = this.#committed.get(load.id);
+      const written = [...(this.#writes.get(load.id)?.rows.keys() ?? [])];
+      if (known?.status !== 'VISIBLE' && written.some((id) => inBin.has(id))) this.#recycled.add(load.id);
+      this.#committed.set(load.id, load);
+    }
+  }
+
+  /** Owes the rows of a transaction no longer. */
+  forget(transactionId: number): void {
+    this.#committed.delete(transactionId);
+  }
+
+  /** Notes that the leader changes. */
+  noteNewLeader(): void {
+    for (const id of this.#writes.keys()) if (this.#committed.get(id)?.status !== 'VISIBLE') this.handedOver.add(id);
+  }
+
+  /** Notes that these tablets may have lost data on a backend. */
+  noteDamage(backendId: number, tabletIds: Iterable<number>): void {
+    for (const id of tabletIds) {
+      this.damaged.set(id, (this.damaged.get(id) ?? new Set<number>()).add(backendId));
+      this.#everDamaged.add(id);
+    }
+  }
+
+  /** Whether a fault has ever taken data of this tablet. */
+  wasDamaged(tabletId: number): boolean {
+    return this.#everDamaged.has(tabletId);
+  }
+
+  /** All loads that have been seen committed. */
+  get committed(): readonly ListedLoad[] {
+    return [...this.#committed.values()];
+  }
+
+  /** The committed loads of a tablet, whichever replicas they were written to. */
+  owedBy({ partition, tablet }: Placed): readonly Owed[] {
+    return this.committed.flatMap((load) => {
+      const rows = this.#writes.get(load.id)?.rows.get(partition.id)?.[tablet.bucket];
+      const { version } = load.versions.find(({ partitionId }) => partitionId === partition.id) ?? {};
+      return rows === undefined || version === undefined ? [] : [{ load, version, rows }];
+    });
+  }
+
+  /** Whether a partition has lain in the recycle bin while a load for it was committed. */
+  wasDroppedUnderLoad(partitionId: number): boolean {
+    return [...this.#recycled].some((id) => this.hasWritten(id, partitionId));
+  }
+
+  /** Whether a transaction has had rows for this partition. */
+  hasWritten(transactionId: number, partitionId: number): boolean {
+    return this.#writes.get(transactionId)?.rows.has(partitionId) === true;
+  }
+
+  /** Whether a backend has stored the rows of a transaction for a tablet. */
+  wasStored(transactionId: number, tabletId: number, backendId: number): boolean {
+    const { stored = [] } = this.#writes.get(transactionId) ?? {};
+    return stored.some((each) => each.tabletId === tabletId && each.backendId === backendId);
+  }
+}

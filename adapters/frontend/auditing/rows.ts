@@ -1,0 +1,151 @@
+/** The checks `rows` and `credit`, which hold after every command. */
+import type { Incident } from '../../adapter.ts';
+import type { Tablet } from '../backends/tablet.ts';
+import { type Catalog, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
+import { type Cluster, copyOn } from './cluster.ts';
+import type { History, Owed } from './history.ts';
+
+/** Holds each tablet against what its backends have. One that fails, or whose rows a fault has destroyed, is written off. */
+export function auditTablets(cluster: Cluster, history: History): readonly Incident[] {
+  return tabletsIn(cluster.catalog).flatMap((placed) => {
+    const { id } = placed.tablet;
+    if (history.writtenOff.has(id)) return [];
+    const { isLost, incident } = examined(cluster, history, placed);
+    if (isLost || incident !== undefined) history.writtenOff.add(id);
+    if (incident !== undefined) history.failed.add(id);
+    forgetKnownDamage(history, placed);
+    return incident ?? [];
+  });
+}
+
+/** What is still wrong with the tablets that have failed. */
+export function lastingFailures(cluster: Cluster, history: History): readonly Incident[] {
+  const failed = tabletsIn(cluster.catalog).filter(({ tablet }) => history.failed.has(tablet.id));
+  return failed.flatMap((placed) => examined(cluster, history, placed).incident ?? []);
+}
+
+function examined(cluster: Cluster, history: History, placed: Placed) {
+  const [{ id, replicas }, owed] = [placed.tablet, history.owedBy(placed)];
+  const lost = owed.find((each) => !replicas.some(({ backendId }) => keeps(copyOn(cluster, backendId, id), each)));
+  const incident =
+    lost === undefined ? wrongCredit(cluster, history, placed, owed) : lossOf(cluster, history, placed, lost);
+  return { isLost: lost !== undefined, incident };
+}
+
+/** A load that was answered as committed stays so, and only a command takes a partition out of its table. */
+export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['partitions']): readonly Incident[] {
+  const committed = new Set(history.committed.map(({ label }) => label));
+  const undone = catalog.loads.filter(
+    ({ id, status }) =>
+      !['COMMITTED', 'VISIBLE'].includes(status) &&
+      history.committed.some((each) => each.id === id) &&
+      catalog.partitions.some((each) => each.place !== 'ERASED' && history.hasWritten(id, each.id)),
+  );
+  for (const { id } of undone) history.forget(id);
+  const forgotten = [
+    ...[...history.acknowledged].filter((label) => !committed.has(label)),
+    ...undone.map(({ label }) => label),
+  ];
+  history.acknowledged.clear();
+  const now = new Map(
+    catalog.partitions.flatMap(({ id, place, visibleVersion }) =>
+      place === 'LIVE' ? [[id, visibleVersion] as const] : [],
+    ),
+  );
+  const shrunk = kept.filter(
+    ({ id, place, visibleVersion }) => place === 'LIVE' && (now.get(id) ?? 1) < visibleVersion,
+  );
+  return [
+    ...forgotten.map(
+      (label): Incident => ({
+        check: 'rows',
+        kind: 'commit undone',
+        message: `${label} was committed, but the leader does not have it so`,
+      }),
+    ),
+    ...shrunk.map(
+      ({ id, table, name, visibleVersion }): Incident => ({
+        check: 'rows',
+        kind: now.has(id) ? 'visible version fell' : 'partition vanished',
+        message: `${table.name}.${name} had the visible version ${visibleVersion}, and ${now.has(id) ? `now has ${now.get(id)}` : 'is gone'}`,
+      }),
+    ),
+  ];
+}
+
+/** Whether a query of the copy can find these rows. */
+function holds(copy: Tablet | undefined, { version, rows }: Owed): boolean {
+  const rowset = copy?.copy.rowsets.find(({ first, last }) => first <= version && version <= last);
+  return rowset !== undefined && rows.every((row) => rowset.loads.includes(row));
+}
+
+function keeps(copy: Tablet | undefined, owed: Owed): boolean {
+  return holds(copy, owed) || copy?.pending.has(owed.load.id) === true;
+}
+
+/** Undefined if a fault may be to blame, or the operator has allowed empty tablets. */
+function lossOf(cluster: Cluster, history: History, placed: Placed, lost: Owed): Incident | undefined {
+  const { id, replicas } = placed.tablet;
+  if (history.damaged.has(id) || history.happened.has('recover_with_empty_tablet')) return undefined;
+  const others = [...cluster.members].filter(([backendId]) => keeps(copyOn(cluster, backendId, id), lost));
+  const where =
+    others.length === 0
+      ? 'no backend has them'
+      : `only ${others.map(([, { name }]) => name).join(', ')} has them, without a replica`;
+  return {
+    check: 'rows',
+    kind: others.length === 0 ? 'last copy dropped' : 'last copy removed',
+    message: `${lost.load.label} is ${lost.load.status}, and no fault has hit its rows in ${nameOf(placed)}, but ${where}`,
+    facts: factsOf(
+      history,
+      placed,
+      replicas.filter(({ version }) => version >= lost.version),
+      lost,
+    ),
+  };
+}
+
+function wrongCredit(cluster: Cluster, history: History, placed: Placed, owed: readonly Owed[]): Incident | undefined {
+  const { id, replicas } = placed.tablet;
+  for (const replica of replicas) {
+    const [member, copy] = [cluster.members.get(replica.backendId), copyOn(cluster, replica.backendId, id)];
+    if (member === undefined || replica.isBad || history.damaged.get(id)?.has(replica.backendId) === true) continue;
+    const lacking = owed.find((each) => each.version <= replica.version && !holds(copy, each));
+    if (lacking === undefined) continue;
+    const truth =
+      copy === undefined
+        ? 'has no data of that tablet'
+        : `has the version ${copy.copy.version}, without the rows of ${lacking.load.label}`;
+    return {
+      check: 'credit',
+      kind: copy === undefined ? 'replica without data' : 'credited with a load that it lacks',
+      message: `the ${replica.state} replica of ${nameOf(placed)} on ${member.name} is recorded with the version ${replica.version}, but ${member.name} ${truth}`,
+      facts: {
+        state: replica.state,
+        ...factsOf(history, placed, [replica], lacking),
+        isUnpublished: keeps(copy, lacking),
+      },
+    };
+  }
+  return undefined;
+}
+
+/** @param credited the replicas that are recorded with the load, and lack it */
+function factsOf(history: History, { tablet }: Placed, credited: readonly ListedReplica[], { load }: Owed) {
+  return {
+    isCredited: credited.length > 0,
+    wasStoredThere: credited.some(({ backendId }) => history.wasStored(load.id, tablet.id, backendId)),
+    wasPrepared: history.prepared.has(load.label),
+    outlivedItsLeader: history.handedOver.has(load.id),
+    isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
+  };
+}
+
+/** Damage excuses the leader only until it has given up that replica. */
+function forgetKnownDamage({ damaged }: History, { tablet: { id, replicas } }: Placed): void {
+  const left = [...(damaged.get(id) ?? [])].filter((backendId) =>
+    replicas.some((each) => each.backendId === backendId),
+  );
+  if (left.length === 0) damaged.delete(id);
+  else damaged.set(id, new Set(left));
+}

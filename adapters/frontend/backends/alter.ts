@@ -1,0 +1,30 @@
+import { blankCopy, cloned } from '../../../model/replication/copies.ts';
+import type { AlterRequest, TaskResult } from '../messages/agent.ts';
+import { wait } from './clock.ts';
+import type { Life } from './machine.ts';
+import { Refusal } from './refusal.ts';
+import type { Tablet } from './tablet.ts';
+
+/** Fills a tablet of a schema change or rollup from its base tablet on the same backend (storage/schema_change.cpp). */
+export async function alter(life: Life, { baseTabletId, tabletId, version }: AlterRequest): Promise<TaskResult> {
+  const { machine, surroundings, signal } = life;
+  await machine.switches.outwait('alters stall', [tabletId], signal);
+  const [base, tablet] = [baseTabletId, tabletId].map((id) => machine.storage.tablets.get(id));
+  if (base === undefined || tablet === undefined) throw new Refusal('alter failed: fail to find tablet');
+  if (!tablet.isReady) await convert(life, base, tablet, version);
+  if (tablet.copy.version < version) throw new Refusal('alter failed: version missed');
+  surroundings.witness.holds(machine, tablet);
+  return { tablets: [tablet.info()] };
+}
+
+/** All that the base has at the start is converted, and replaces what loads have written up to that version. */
+async function convert({ surroundings, signal }: Life, base: Tablet, tablet: Tablet, version: number): Promise<void> {
+  const { copy, newest } = base;
+  if (newest > copy.version) throw new Refusal('alter failed: capture consistent versions failed');
+  if (newest < version) throw new Refusal(`alter failed: max_version ${newest} is less than request_version`);
+  await wait(surroundings.clock, surroundings.cloneMs);
+  signal.throwIfAborted();
+  tablet.copy = [copy, tablet.copy].reduce((sum, part) => cloned(sum, part, Number.POSITIVE_INFINITY), blankCopy(0));
+  tablet.rowBytes = base.rowBytes;
+  tablet.isReady = true;
+}

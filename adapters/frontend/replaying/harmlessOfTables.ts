@@ -1,0 +1,46 @@
+import type { Harmless } from './harmlessEntry.ts';
+import type { Difference } from './report.ts';
+
+const jobStateOf = ({ path }: Difference): string =>
+  path.find(({ expected }) => expected?.jobState)?.expected?.jobState ?? '';
+
+/** Harmless differences of schema changes, rollups and partitions. The reasons are model-labelled. */
+export const harmlessOfTables: readonly Harmless[] = [
+  {
+    reason:
+      'A job that has ended is only shown. The leader forgets its tablets and columns, and a follower keeps them.',
+    below: ['AlterHandler.alterJobsV2'],
+    when: (difference) =>
+      /FINISHED|CANCELLED/.test(jobStateOf(difference)) && difference.path.at(-1)?.field !== 'AlterJobV2.jobState',
+  },
+  {
+    reason: 'A job holds the replicas of its new index a second time. They are compared where the table has them.',
+    below: ['AlterHandler.alterJobsV2'],
+    when: ({ path }) => path.some(({ type }) => type === 'Replica'),
+  },
+  {
+    reason: 'A new leader asks again whether the table is stable, and sends the tasks of the job again.',
+    of: 'follower',
+    kinds: [
+      'AlterJobV2.errMsg missing',
+      'AlterJobV2.jobState WAITING_TXN for RUNNING',
+      'OlapTable.state SCHEMA_CHANGE for WAITING_STABLE',
+      'OlapTable.state ROLLUP for WAITING_STABLE',
+    ],
+  },
+  {
+    reason:
+      'A load that is aborted because its database is gone has no time of its end, so its record expires at once.',
+    kinds: ['DatabaseTransactionMgr.finalStatusTransactionStateDeque missing ABORTED'],
+  },
+  {
+    reason: 'It only keeps the times of commits rising, and is derived from the records that have not expired.',
+    of: 'image',
+    kinds: ['DatabaseTransactionMgr.maxCommitTs lower'],
+  },
+  {
+    reason: 'The backends tell each load that a sub-partition is full, and that load tells a new leader.',
+    of: 'follower',
+    kinds: ['PhysicalPartition.isImmutable'],
+  },
+];
