@@ -1,4 +1,4 @@
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Option } from 'commander';
 import { type Io, print } from '../cli/context.ts';
 import { exitOfError, UsageError } from '../cli/errors.ts';
 import { exits } from '../cli/exits.ts';
@@ -10,7 +10,9 @@ import type { Profile } from '../model/profile.ts';
 import { bench } from './bench.ts';
 import { failuresIn } from './document.ts';
 import { gateAims, gateCost, gateTable } from './gate.ts';
+import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
 import { tablesOf } from './tables.ts';
+import { thisClone, usageOf } from './usage.ts';
 import { settingOf } from './variant.ts';
 
 interface Options {
@@ -29,6 +31,9 @@ interface Options {
   readonly frontend?: string;
   readonly gate?: string;
   readonly gateSeconds: number;
+  readonly history?: string;
+  readonly ways: readonly Way[];
+  readonly out: string;
 }
 
 const mostTablets = 1_000_000;
@@ -44,6 +49,7 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
   try {
     const command = commandFor(io).parse([...args], { from: 'user' });
     const options = command.opts<Options>();
+    if (options.history !== undefined) return scoreHistory(options.history, options, io);
     return await (options.gate === undefined ? measureAndPrint(options, io) : measureGate(options.gate, options, io));
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exits.conforms : exits.usage;
@@ -82,10 +88,16 @@ function commandFor(io: Io): Command {
     )
     .option(
       '--gate-seconds <n>',
-      'how long that gate runs',
+      'how long that gate runs, and each run of --history',
       integerValue('--gate-seconds', 1, 86_400),
       gateAims.seconds,
     )
+    .option(
+      '--history <folder>',
+      'only scores how many frontends with a bug are found: FOLDER/CLASS/NAME, beside FOLDER/main',
+    )
+    .addOption(new Option('--ways <ways...>', 'how --history looks for them').choices(ways).default(ways))
+    .option('--out <folder>', 'where --history keeps the reports', 'tabletproof-history')
     .exitOverride()
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) });
   return withProfile(withFormat(command));
@@ -100,6 +112,23 @@ function sizesValue(text: string): readonly number[] {
     );
   }
   return sizes;
+}
+
+function scoreHistory(folder: string, { format, gateSeconds, seed, runs, ...rest }: Options, io: Io): number {
+  const options = [
+    '--time',
+    `${gateSeconds}s`,
+    '--seed',
+    String(seed),
+    ...(runs === undefined ? [] : ['--runs', String(runs)]),
+  ];
+  const all: Attempt[] = [];
+  for (const each of attempts({ ...rest, folder, options }, (args) => usageOf(thisClone, args))) {
+    io.stderr.write(`${each.class}/${each.build}, ${each.way}: ${each.result} after ${each.seconds} s\n`);
+    all.push(each);
+  }
+  print(io, format, all, () => scoreTable(all));
+  return exits.conforms;
 }
 
 async function measureGate(frontend: string, { format, gateSeconds }: Options, io: Io): Promise<number> {
