@@ -25,7 +25,7 @@ inputs:
   seed:
     description: The seed of the scenarios.
   suite:
-    description: The suites, separated by commas, such as `snapshot,restore`.
+    description: The suites, separated by commas, such as `snapshot,restore`. Without it, `compare` chooses by what has changed.
   parameters:
     description: Parameters for each frontend, such as `release=3.5&confined`. The clock is virtual unless you add `clock=real`.
   report:
