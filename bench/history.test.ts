@@ -16,7 +16,7 @@ function scored(builds: readonly string[], statusOf: (line: string) => number) {
 test('a violation or a change counts, and a run without a verdict does not', () => {
   const all = scored(['main', 'plain/1', 'plain/2', 'snapshots/4'], (line) => {
     if (line.includes('plain/1')) return line.startsWith('compare') ? 3 : 2;
-    if (line.includes('plain/2')) return Number(!line.includes('--no-regressions'));
+    if (line.includes('plain/2')) return Number(!line.includes('--no-fixed-bugs'));
     return Number(/snapshots\/4.*--suite snapshot,restore/.test(line));
   });
   expect(scoreTable(all).replace(/ +/g, ' ').split('\n').slice(-3)).toEqual([

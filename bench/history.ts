@@ -98,7 +98,7 @@ function argumentsFor(
       : ['certify', '--no-history']),
     ...['--target', frontend(build), '--out', join(out, way, build), '--bail', '--shrink', '0', ...options],
     ...['--suite', hasSharedData ? 'snapshot,restore' : 'replication,operations,balancing'],
-    ...(way.endsWith('fixtures') ? [] : ['--no-regressions']),
+    ...(way.endsWith('fixtures') ? [] : ['--no-fixed-bugs']),
   ];
 }
 

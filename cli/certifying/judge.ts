@@ -1,6 +1,6 @@
 import type { CampaignOptions, CampaignResult, EarlierCase, Finding } from '../../engine/index.ts';
 import { OutputError } from '../../fixtures/errors.ts';
-import { regressions } from '../../fixtures/regressions.ts';
+import { fixedBugs } from '../../fixtures/fixedBugs.ts';
 import { writeReport } from '../../reports/folder.ts';
 import { earlierCases } from '../../reports/history.ts';
 import type { NamedTarget } from '../../reports/namedTarget.ts';
@@ -35,7 +35,7 @@ export type JudgeOptions = ProfileOptions &
     readonly time?: number;
     readonly out: string;
     readonly history?: boolean;
-    readonly regressions?: boolean;
+    readonly fixedBugs?: boolean;
     readonly bail?: true;
   };
 
@@ -123,9 +123,9 @@ export async function judge(
 }
 
 function fixedBugsFor({ adapter }: OpenTarget, options: JudgeOptions): readonly EarlierCase[] {
-  if (adapter.stepping?.seeds === undefined || options.regressions === false || options.writeDeviations !== undefined)
+  if (adapter.stepping?.seeds === undefined || options.fixedBugs === false || options.writeDeviations !== undefined)
     return [];
-  return regressions().flatMap(({ id: source, properties, scenario }) =>
+  return fixedBugs().flatMap(({ id: source, properties, scenario }) =>
     properties.map((property) => ({ property, scenario, source })),
   );
 }

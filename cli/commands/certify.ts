@@ -58,7 +58,7 @@ export function withCertifyOptions(command: Command): Command {
     .option('--list', 'say what would be checked on this target, and why the rest would not; run no scenario')
     .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first')
-    .option('--no-regressions', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first');
+    .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first');
   return withReporting(command);
 }
 

@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander';
 import { type ComparisonResult, type RecordedBase, recordBase } from '../../engine/comparing/index.ts';
 import { isSharedDataSuite } from '../../engine/index.ts';
 import { readAcceptedChanges } from '../../fixtures/comparison/accepted.ts';
-import { regressions } from '../../fixtures/regressions.ts';
+import { fixedBugs } from '../../fixtures/fixedBugs.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { suites } from '../../properties/questions/index.ts';
 import {
@@ -45,7 +45,7 @@ interface CompareOptions extends OutputOptions, ProfileOptions, Partial<DrawOpti
   readonly time?: number;
   readonly bail?: true;
   readonly confirm: boolean;
-  readonly regressions: boolean;
+  readonly fixedBugs: boolean;
   readonly without?: readonly CommandKind[];
 }
 
@@ -81,7 +81,7 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
     .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
-    .option('--no-regressions', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first')
+    .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
@@ -127,7 +127,7 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
   const request = { ...options, ...chosen, base: given, target, accepted, without, shrinkExecutions, timeMs };
   const session = new Session(
-    { ...request, fixedBugs: options.regressions ? regressions() : [], env: context.env },
+    { ...request, fixedBugs: options.fixedBugs ? fixedBugs() : [], env: context.env },
     progress,
   );
   const found = await progress.during(() => session.run());
@@ -154,6 +154,7 @@ async function record(file: string, options: CompareOptions, context: Context): 
     recordBase(await builds.open(spec, 'base'), {
       ...options,
       suites: options.suite,
+      fixedBugs: options.fixedBugs ? fixedBugs() : [],
       timeLimitMs: timeLeft(options.time, progress),
       onProgress,
     });

@@ -114,8 +114,8 @@ test('a version that was merged a moment ago can still be read', () => {
 
 test('a task of an unknown type fails with a message, and is named', async () => {
   const { carryOut, notOffered } = setting();
-  expect(whyOf(await carryOut({ type: 22, signature: 1 }))).toMatch(/do not know a task of type 22/);
-  expect(notOffered).toEqual(['a task of type 22']);
+  expect(whyOf(await carryOut({ type: 26, signature: 1 }))).toMatch(/do not know a task of type 26/);
+  expect(notOffered).toEqual(['a task of type 26']);
 });
 
 test('a fault for some tablets spares the others, and ends with all faults', async () => {

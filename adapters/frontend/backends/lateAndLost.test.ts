@@ -114,3 +114,33 @@ test('only a load that has expired is reported', () => {
   tablet.expirePending();
   expect(tablet.info().expiredTransactions).toEqual([5]);
 });
+
+test.each([
+  ['delayAnswers', [2, 1]],
+  ['delayTasks', [1, 2]],
+] as const)('with %s a later task is answered first, and the report versions come as %j', async (fault, versions) => {
+  const { life, switches, pass } = setting();
+  const told: Finished[] = [];
+  const agent = new Agent(life, 0, async (finished) => told.push(finished));
+  switches.turn(fault, true);
+  for (const tabletId of [8, 9]) {
+    agent.submit({
+      type: taskTypes.create,
+      signature: tabletId,
+      create: { tabletId, partitionId: 70, version: 1, schema: { hash: 0 } },
+    });
+    await pass(0);
+  }
+  await pass(4);
+  expect([told.map(({ signature }) => signature), told.map(({ reportVersion }) => reportVersion)]).toEqual([
+    [9, 8],
+    versions,
+  ]);
+});
+
+test('a sweep raises the oldest readable version', () => {
+  const { tablet } = setting();
+  tablet.sweep();
+  expect(tablet.info().minReadableVersion).toBe(3);
+  expect(() => tablet.rowsAt(2)).toThrow('already been compacted');
+});

@@ -12,7 +12,7 @@ export class Refusal extends Error {
 
 /** What a real backend can do, and these cannot. Nothing that follows from it is the frontend's fault. */
 export class NotOffered extends Refusal {
-  /** Such as `a task of type 22`. */
+  /** Such as `a task of type 26`. */
   readonly what: string;
 
   constructor(what: string) {

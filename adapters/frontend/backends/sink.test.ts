@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { quorums, type TableSink } from '../messages/plans.ts';
 import { holding, type TestMachine, threeMachines } from '../testing/machines.ts';
+import { withNewPartitions } from './partitioning.ts';
 import { write } from './sink.ts';
 
 const harms = {
@@ -52,4 +53,28 @@ test('a row that fits no partition fails the load, not the backend', () => {
   const sink = { ...sinkWith('ALL'), layout: { bucketColumns: ['k'], partitions: [] } };
 
   expect(write(threeMachines().surroundings, sink, [[4]]).refusal?.message).toBe('The row is out of partition ranges');
+});
+
+test('a load fails as a whole if one index lacks its quorum', () => {
+  const { machines, surroundings } = threeMachines();
+  const tablets = machines.map((machine) => holding(machine));
+  const layout = { partitions: [{ id: 1, indexes: [7, 8].map((id) => ({ id, tabletIds: [id] })) }] };
+  const location = { tablets: [7, 8].map((tabletId) => ({ tabletId, backendIds: [1, 2, 3] })) };
+
+  expect(write(surroundings, { ...sinkWith('ONE'), layout, location }, [[4]]).refusal?.message).toContain(
+    'tablet_id=8',
+  );
+  expect(tablets.map(({ pending }) => pending.size)).toEqual([0, 0, 0]);
+});
+
+test.each([
+  ['createPartition', { layout: { partitions: [], partitionColumns: ['k'], isAutomatic: true } }],
+  ['updateImmutablePartition', { bucketBytes: 1 }],
+])('a load that has no partition for its rows calls %s, and fails with that call', async (name, plan) => {
+  const { machines, surroundings } = threeMachines();
+  holding(machines[0], 2);
+  const life = { surroundings, call: (method: { readonly name: string }) => Promise.reject(new Error(method.name)) };
+
+  await expect(withNewPartitions(life, { ...sinkWith('ALL'), ...plan }, [[4]])).rejects.toThrow(name);
+  expect(await withNewPartitions(life, sinkWith('ALL'), [[4]])).toEqual(sinkWith('ALL'));
 });

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { backendActions, clusterActions, tableActions } from '../../../model/commands/unmodelled.ts';
+import { createTable, settle } from '../../../model/commands/script.ts';
+import { backendActions, clusterActions, type TableAction, tableActions } from '../../../model/commands/unmodelled.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command } from '../../../model/scenario.ts';
@@ -76,22 +77,36 @@ describe.skipIf(folder === undefined)('on the frontend in TABLETPROOF_TEST_FRONT
     expect(replayed).toEqual(restarted);
   });
 
-  test('it takes every unmodelled action, and its details agree with SQL', async () => {
-    const session = await (await started()).open(
-      plainCluster(4, () => [plainDisk, plainDisk]),
-      'compared',
-    );
+  test('it takes every unmodelled action and settles, and its details agree with SQL', async () => {
+    const instance = await started();
     const actions = [
       ...tableActions.map((action) => ({ action, table: 't1' })),
       ...backendActions.map((action) => ({ action, backend: 'b1' })),
-      ...clusterActions.map((action) => ({ action })),
+      ...clusterActions.filter((action) => action !== 'await').map((action) => ({ action })),
     ];
-    for (const command of history.slice(0, 2)) await session.apply(command, []);
-    for (const action of actions)
-      expect([action, await session.apply({ do: 'unmodelled', ...action }, [])]).toEqual([action, { kind: 'done' }]);
-    const details = await session.details?.();
-    expect(new Set(details?.views.map(({ of }) => of)).size).toBe(5);
-    expect(details?.orders.map(({ verb }) => verb)).toEqual(expect.arrayContaining(['create', 'write', 'publish']));
-    await session.confirm?.([]);
+    const first: Record<string, TableAction> = {
+      recover: 'dropWithoutForce',
+      recoverPartition: 'dropPartition',
+      replacePartition: 'addTemporaryPartition',
+      cancelAlter: 'changeSchema',
+    };
+    for (const action of actions) {
+      const session = await instance.open(
+        plainCluster(4, () => [plainDisk, plainDisk]),
+        'compared',
+      );
+      const commands: Command[] = [
+        createTable({ partitions: ['p1', 'p2'] }),
+        load('l1'),
+        { do: 'unmodelled', action: first[action.action] ?? 'cleanQueue', table: 't1' },
+      ];
+      for (const command of commands) await session.apply(command, []);
+      for (const command of [{ do: 'unmodelled', ...action } as const, settle])
+        expect.soft(await session.apply(command, []), action.action).toEqual({ kind: 'done' });
+      expect((await session.details?.())?.orders.map(({ verb }) => verb)).toEqual(
+        expect.arrayContaining(['create', 'write', 'publish']),
+      );
+      await session.confirm?.([]);
+    }
   });
 });

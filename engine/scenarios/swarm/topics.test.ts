@@ -4,6 +4,7 @@ import { backendActions, clusterActions, tableActions } from '../../../model/com
 import { profiles } from '../../../model/profile.ts';
 import { seeded } from '../seeded.ts';
 import { exploringSwarm } from './exploring.ts';
+import { overlapScenario } from './overlaps/overlap.ts';
 import { everyDisturbance, topics, topicsOf } from './topics.ts';
 
 test.each([
@@ -27,6 +28,7 @@ test('every unmodelled action is drawn, but only for a target that takes them', 
     const drawn = topicsOf([]).flatMap((topic) =>
       Array.from({ length: 60 }, (_, seed) => exploringSwarm(topic, drawing, seeded(seed)).commands).flat(),
     );
+    for (let nth = 0; nth < 100; nth += 1) drawn.push(...overlapScenario(nth, drawing, seeded(nth)).commands);
     return new Set(drawn.flatMap((command) => (command.do === 'unmodelled' ? command.action : [])));
   };
   expect(actionsFor('unmodelled')).toEqual(new Set([...tableActions, ...backendActions, ...clusterActions]));

@@ -20,11 +20,11 @@ function commandsOf(name: string, drawing: Drawing = { options }) {
 }
 
 test.each<[string, Drawing, string[]]>([
-  ['a campaign', { options }, ['monitored', 'data-loss', 'statements', 'unmodelled']],
-  ['a comparison', { options, change }, ['monitored', 'data-loss', 'statements']],
+  ['a campaign', { options }, ['overlap', 'monitored', 'data-loss', 'statements', 'unmodelled']],
+  ['a comparison', { options, change }, ['overlap', 'monitored', 'data-loss', 'statements']],
   ['shared data', shared, ['statements', 'statements-restore']],
 ])('in %s each source has an early turn', (_, drawing, names) => {
-  const turns = Array.from({ length: 10 }, (_, nth) => turnOf(sourcesFor(drawing), nth + 1).source.name);
+  const turns = Array.from({ length: 18 }, (_, nth) => turnOf(sourcesFor(drawing), nth + 1).source.name);
   expect(turns).toEqual(expect.arrayContaining(names));
 });
 

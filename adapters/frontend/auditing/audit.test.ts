@@ -1,0 +1,134 @@
+import { expect, test } from 'vitest';
+import { holding, threeMachines } from '../testing/machines.ts';
+import { activitiesIn } from './activities.ts';
+import { catalogIn } from './catalog.ts';
+import { symptomsOf } from './health.ts';
+import { History } from './history.ts';
+import { auditCatalog, auditTablets } from './rows.ts';
+
+/** A sound cluster whose tablet has two replicas and one load. A test plants its bug by changing the parts. */
+function sound() {
+  const { machines } = threeMachines();
+  const replicaOn = (id: number) => ({
+    id,
+    backendId: id,
+    state: 'NORMAL',
+    version: 2,
+    lastFailedVersion: -1,
+    isBad: false,
+  });
+  const memberOn = (nth: 0 | 1 | 2) => ({
+    name: `b${nth + 1}`,
+    isAlive: true,
+    isDecommissioned: false,
+    replicaCount: Number(nth < 2),
+    machine: machines[nth],
+  });
+  const [replica, member] = [replicaOn(1), memberOn(0)];
+  const tablet = { id: 7, bucket: 0, replicas: [replica, replicaOn(2)] };
+  const table = { id: 9, database: 'd1', name: 't1', state: 'NORMAL', group: '', writeQuorum: '' };
+  const partition = {
+    id: 70,
+    name: 'p1',
+    table,
+    place: 'LIVE',
+    replicationNum: 2,
+    visibleVersion: 2,
+    tablets: [tablet],
+    shadowTablets: [],
+  };
+  const load = { id: 5, label: 'l1', status: 'VISIBLE', versions: [{ partitionId: 70, version: 2 }] };
+  const history = new History();
+  history.noteWrite({
+    transactionId: 5,
+    rows: new Map([[70, [['v2']]]]),
+    stored: [1, 2].map((backendId) => ({ tabletId: 7, backendId })),
+  });
+  for (const machine of machines.slice(0, 2)) holding(machine, 2);
+  const cluster = () => ({
+    catalog: catalogIn(JSON.stringify({ partitions: [partition], loads: [load] })),
+    members: new Map([member, memberOn(1), memberOn(2)].map((each, nth) => [nth + 1, each])),
+    tasks: [],
+  });
+  return { machines, replica, member, tablet, table, partition, load, history, cluster };
+}
+
+type Plant = (parts: ReturnType<typeof sound>) => unknown;
+
+function findings(plant: Plant) {
+  const parts = sound();
+  const { history } = parts;
+  const before = parts.cluster().catalog;
+  history.noteCatalog(before);
+  plant(parts);
+  const cluster = parts.cluster();
+  history.noteCatalog(cluster.catalog);
+  return [
+    ...auditCatalog(cluster.catalog, history, before.partitions),
+    ...auditTablets(cluster, history),
+    ...symptomsOf(cluster, history),
+  ];
+}
+
+const dropAll: Plant = ({ machines }) => machines.map(({ storage }) => storage.tablets.clear());
+
+test.each<[string, string, Plant]>([
+  ['rows', 'last copy dropped', dropAll],
+  ['rows', 'last copy removed', ({ tablet }) => tablet.replicas.splice(0)],
+  ['rows', 'commit undone', ({ load }) => Object.assign(load, { status: 'ABORTED' })],
+  ['rows', 'commit undone', ({ history }) => history.acknowledged.add('l2')],
+  ['rows', 'visible version fell', ({ partition }) => Object.assign(partition, { visibleVersion: 1 })],
+  ['rows', 'partition vanished', ({ partition }) => Object.assign(partition, { place: 'ERASED' })],
+  ['credit', 'credited with a load that it lacks', ({ machines }) => holding(machines[0])],
+  [
+    'credit',
+    'credited with a load that it lacks',
+    ({ machines }) =>
+      Object.assign(holding(machines[0]), { copy: { version: 2, rowsets: [{ first: 1, last: 2, loads: [] }] } }),
+  ],
+  ['credit', 'replica without data', ({ machines }) => machines[0].storage.tablets.clear()],
+  ['visibility', 'never visible', ({ load }) => Object.assign(load, { status: 'COMMITTED' })],
+  ['recovery', 'tablet stays unhealthy', ({ member }) => Object.assign(member, { isDecommissioned: true })],
+  ['recovery', 'tablet stays unhealthy', ({ replica }) => Object.assign(replica, { version: 1 })],
+  ['recovery', 'tablet stays unhealthy', ({ partition }) => Object.assign(partition, { replicationNum: 3 })],
+  ['recovery', 'alter never ends', ({ table }) => Object.assign(table, { state: 'ROLLUP' })],
+  ['recovery', 'replica of no table', ({ member }) => Object.assign(member, { replicaCount: 2 })],
+])('the check %s finds: %s', (check, kind, plant) => {
+  expect(findings(plant)[0]).toMatchObject({ check, kind });
+});
+
+test.each<[string, Plant]>([
+  ['a sound cluster', () => {}],
+  ['compacted versions', ({ machines }) => holding(machines[0], 2).sweep()],
+  ['a backend that is ahead of its record', ({ machines }) => holding(machines[0], 2, 3)],
+  [
+    'rows that faults have destroyed',
+    (parts) => [dropAll(parts), [1, 2].map((id) => parts.history.noteDamage(id, [7]))],
+  ],
+])('no check objects to %s', (_, plant) => {
+  expect(findings(plant)).toEqual([]);
+});
+
+test('a replica that a fault has taken is no wrong credit, but must be noticed in the end', () => {
+  const found = findings(({ machines, history }) => [machines[0].storage.tablets.clear(), history.noteDamage(1, [7])]);
+  expect(found).toMatchObject([{ check: 'recovery', facts: { flaw: 'loss never noticed' } }]);
+});
+
+test('a stuck load says whether it has its quorum', () => {
+  const stuckWith = (lastFailedVersion: number) =>
+    findings(({ load, replica }) => [
+      Object.assign(load, { status: 'COMMITTED' }),
+      Object.assign(replica, { lastFailedVersion }),
+    ])[0]?.facts?.lacksQuorum;
+  expect([stuckWith(-1), stuckWith(3)]).toEqual([false, true]);
+});
+
+test('activities are read off the cluster', () => {
+  const { cluster, load, replica } = sound();
+  expect(activitiesIn(cluster())).toEqual([]);
+  [load.status, replica.state] = ['PREPARED', 'CLONE'];
+  expect(activitiesIn({ ...cluster(), tasks: [{ tabletId: 7, state: 'running', isMove: false }] })).toEqual([
+    'prepared load',
+    'full clone',
+  ]);
+});
