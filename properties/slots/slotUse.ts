@@ -71,11 +71,18 @@ export const slotUseProperties: readonly Property[] = [
 const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
   'a clone that has ended may have had the slot': ({ isReal, isRunning, after }, waiting) =>
     isReal === true && after.ended.some((clone) => isRunning === true || wasInTheWay(clone, waiting)),
+  'a slot is shown as free that a clone uses': (step, { destination, sources }) =>
+    step.isReal === true && [destination, ...sources].some(({ is }) => is.AvailSlots > 0 && isFilled(step, is)),
   'the scheduler may have had no round yet': ({ isRunning, before, after, profile }, { task, was }) =>
     isRunning === true &&
     task.FailedSched <= was.FailedSched &&
     after.nowMs - before.nowMs < 3 * profile.schedulerIntervalMs,
 });
+
+/** A slot that was freed twice may have come after the repair's turn in the round. */
+function isFilled({ after }: Step, path: SlotsRow): boolean {
+  return after.running.filter((clone) => Slots.areUsedBy(clone, path)).length >= path.TotalSlots;
+}
 
 /** A clone may end right after the round in which it kept the repair waiting. */
 function wasInTheWay(clone: TaskRow, { task, destination, sources }: Slots.WaitingRepair): boolean {
