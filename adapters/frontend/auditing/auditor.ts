@@ -1,5 +1,5 @@
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
-import { type Activity, eventOf } from '../../../model/commands/unmodelled.ts';
+import { type Activity, eventOf, type Unmodelled } from '../../../model/commands/unmodelled.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Check, Incident, Inspection } from '../../adapter.ts';
 import type { Names } from '../../starrocks/names.ts';
@@ -59,6 +59,7 @@ export class Auditor {
     if (hit !== undefined && !isRefused) history.noteDamage(...hit);
     if (command.do === 'prepareLoad' && !isRefused) history.prepared.add(command.load);
     if (!this.#isOn) return outcome;
+    if (command.do === 'unmodelled' && !isRefused) this.#noteUnseen(command);
     if (outcome.kind === 'loaded' && 'load' in command) history.acknowledged.add(command.load);
     // A release refuses much during a schema change or a load, and that is an answer too. A refused fault has not happened.
     this.#overlap = isRefused && 'backend' in command ? undefined : { event, during };
@@ -92,6 +93,18 @@ export class Auditor {
     this.#checked.clear();
     this.#overlap = undefined;
     return { checked, incidents: this.#incidents.splice(0), ...(overlap && { overlap }) };
+  }
+
+  /** Notes what the catalog after an action does not show. */
+  #noteUnseen({ action, table }: Unmodelled): void {
+    const before = this.#last?.catalog;
+    if (before === undefined) return;
+    if (action === 'colocate') this.history.noteColocation(before, table);
+    if (action !== 'recycleDatabase') return;
+    this.history.noteCatalog({
+      ...before,
+      partitions: before.partitions.map((each) => ({ ...each, place: 'RECYCLED' })),
+    });
   }
 
   #targetOf(command: Command): Parameters<History['noteDamage']> {

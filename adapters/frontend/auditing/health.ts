@@ -66,7 +66,7 @@ export function isHopeless(
 function invisible(cluster: Cluster, history: History, { id, label, versions }: ListedLoad): Symptom {
   const due = new Map(versions.map(({ partitionId, version }) => [partitionId, version]));
   const tablets = tabletsIn(cluster.catalog).filter(({ partition }) => due.has(partition.id));
-  const lacks = (each: Placed): boolean => lacksQuorum(cluster, each, due.get(each.partition.id) ?? 0);
+  const lacks = (each: Placed): boolean => lacksQuorum(cluster, each, id, due.get(each.partition.id) ?? 0);
   const shown = tablets.find(lacks) ?? tablets[0];
   const state =
     shown === undefined
@@ -84,13 +84,15 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
   };
 }
 
-/** Too few replicas have the version and have failed in none. */
-function lacksQuorum(cluster: Cluster, { partition, tablet }: Placed, version: number): boolean {
+/** Too few replicas have failed in no version, and have this one or only await its publication. */
+function lacksQuorum(cluster: Cluster, { partition, tablet }: Placed, loadId: number, version: number): boolean {
   const quorum = quorums.find((each) => each === partition.table.writeQuorum.toUpperCase()) ?? 'MAJORITY';
-  const whole = tablet.replicas.filter(
-    ({ backendId, lastFailedVersion }) =>
-      lastFailedVersion < 0 && (copyOn(cluster, backendId, tablet.id)?.copy.version ?? 0) >= version,
-  );
+  const whole = tablet.replicas.filter(({ backendId, lastFailedVersion }) => {
+    const held = copyOn(cluster, backendId, tablet.id);
+    return (
+      lastFailedVersion < 0 && held !== undefined && held.copy.version + Number(held.pending.has(loadId)) >= version
+    );
+  });
   return whole.length < quorumSize(partition.replicationNum, quorum);
 }
 
@@ -118,6 +120,7 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
         partition.place !== 'LIVE' &&
         cluster.catalog.partitions.some(({ table, place }) => table.id === partition.table.id && place === 'LIVE'),
       isColocated: partition.table.group !== '',
+      colocatedAgain: history.colocatedAgain.has(partition.table.id),
       droppedUnderLoad: history.wasDroppedUnderLoad(partition.id),
       hasSource: complete.length > 0,
       onlySourceLeaves: complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION'),

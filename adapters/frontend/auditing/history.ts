@@ -19,33 +19,44 @@ export class History {
   readonly handedOver = new Set<number>();
   /** The transactions that were committed while one of their partitions lay in the recycle bin. */
   readonly #recycled = new Set<number>();
-  /** The tables that have lain in the recycle bin in the middle of a schema change or rollup. */
+  /** The tables that were dropped in the middle of a schema change or rollup. */
   readonly droppedUnderAlter = new Set<number>();
+  /** The tables that were put into a colocate group of which they were the only member already. */
+  readonly colocatedAgain = new Set<number>();
   /** For each tablet, the backends on which a fault or an operator has taken its data. The leader may not know yet. */
   readonly damaged = new Map<number, Set<number>>();
   /** The tablets that are not judged any more: faults have destroyed their rows, or a failure was reported. */
   readonly writtenOff = new Set<number>();
   /** Those of them for which a failure was reported. */
   readonly failed = new Set<number>();
+  /** The tablets that, at the last audit, had a leaving replica which the scheduler may remove by force to make room. */
+  readonly crowded = new Set<number>();
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
   readonly #writes = new Map<number, Write>();
   readonly #everDamaged = new Set<number>();
   /** For each copy whose last order was a drop, the newest replica that had been seen by then. */
   readonly #drops = new Map<string, number>();
+  /** For each transaction, the newest replica that had been seen when it was written. */
+  readonly #newestAtWrite = new Map<number, number>();
   #newestReplica = 0;
+  #altering: readonly number[] = [];
   /** The leader forgets old ones. */
   readonly #committed = new Map<number, ListedLoad>();
 
   /** Notes what the backends have stored. */
   noteWrite(write: Write): void {
     this.#writes.set(write.transactionId, write);
+    this.#newestAtWrite.set(write.transactionId, this.#newestReplica);
   }
 
   /** Notes what a backend was told. */
   noteOrder({ verb, tabletId, backendId }: Order): void {
     if (verb === 'drop') this.#drops.set(`${tabletId} ${backendId}`, this.#newestReplica);
     else if (verb === 'clone' || verb === 'create') this.#drops.delete(`${tabletId} ${backendId}`);
+    // The operator has allowed an empty tablet in the place of a damaged one.
+    if (verb === 'create' && this.happened.has('recover_with_empty_tablet') && this.wasDamaged(Number(tabletId)))
+      this.writtenOff.add(Number(tabletId));
   }
 
   /** Whether a replica has been added after its data was to be dropped, and without a clone: by a stale report. */
@@ -57,13 +68,7 @@ export class History {
   noteCatalog({ loads, partitions }: Catalog): void {
     for (const { replicas } of partitions.flatMap(({ tablets }) => tablets))
       this.#newestReplica = Math.max(this.#newestReplica, ...replicas.map(({ id }) => id));
-    for (const { table, place } of partitions)
-      if (
-        table.state !== 'NORMAL' &&
-        place !== 'LIVE' &&
-        !partitions.some((each) => each.table.id === table.id && each.place === 'LIVE')
-      )
-        this.droppedUnderAlter.add(table.id);
+    this.#noteAlters(partitions);
     const inBin = new Set(partitions.flatMap(({ id, place }) => (place === 'RECYCLED' ? [id] : [])));
     for (const load of loads.filter(({ status }) => status === 'COMMITTED' || status === 'VISIBLE')) {
       const known = this.#committed.get(load.id);
@@ -71,6 +76,24 @@ export class History {
       if (known?.status !== 'VISIBLE' && written.some((id) => inBin.has(id))) this.#recycled.add(load.id);
       this.#committed.set(load.id, load);
     }
+  }
+
+  #noteAlters(partitions: Catalog['partitions']): void {
+    const live = new Set(partitions.flatMap(({ table, place }) => (place === 'LIVE' ? [table.id] : [])));
+    const altering = partitions.flatMap(({ table }) => (table.state === 'NORMAL' ? [] : [table.id]));
+    for (const id of [...this.#altering, ...altering]) if (!live.has(id)) this.droppedUnderAlter.add(id);
+    this.#altering = altering;
+  }
+
+  /** Notes that a table of this catalog is put into the colocate group. */
+  noteColocation({ partitions }: Catalog, name: string | undefined): void {
+    const members = partitions.flatMap(({ table, place }) => (table.group !== '' && place === 'LIVE' ? [table] : []));
+    if (members.every((each) => each.name === name)) for (const { id } of members) this.colocatedAgain.add(id);
+  }
+
+  /** Whether a replica has replaced one on the same backend that had stored a transaction. */
+  isSuccessor(transactionId: number, tabletId: number, { id, backendId }: ListedReplica): boolean {
+    return this.wasStored(transactionId, tabletId, backendId) && id > (this.#newestAtWrite.get(transactionId) ?? id);
   }
 
   /** Owes the rows of a transaction no longer. */

@@ -1,4 +1,5 @@
 /** The checks `rows` and `credit`, which hold after every command. */
+import { countOf } from '../../../model/util/lists.ts';
 import type { Incident } from '../../adapter.ts';
 import type { Tablet } from '../backends/tablet.ts';
 import { type Catalog, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
@@ -14,6 +15,8 @@ export function auditTablets(cluster: Cluster, history: History): readonly Incid
     if (isLost || incident !== undefined) history.writtenOff.add(id);
     if (incident !== undefined) history.failed.add(id);
     forgetKnownDamage(history, placed);
+    if (isCrowded(cluster, placed)) history.crowded.add(id);
+    else history.crowded.delete(id);
     return incident ?? [];
   });
 }
@@ -83,10 +86,10 @@ function keeps(copy: Tablet | undefined, owed: Owed): boolean {
   return holds(copy, owed) || copy?.pending.has(owed.load.id) === true;
 }
 
-/** Undefined if a fault may be to blame, or the operator has allowed empty tablets. */
+/** Undefined if a fault may be to blame. */
 function lossOf(cluster: Cluster, history: History, placed: Placed, lost: Owed): Incident | undefined {
   const { id, replicas } = placed.tablet;
-  if (history.damaged.has(id) || history.happened.has('recover_with_empty_tablet')) return undefined;
+  if (history.damaged.has(id)) return undefined;
   const others = [...cluster.members].filter(([backendId]) => keeps(copyOn(cluster, backendId, id), lost));
   const where =
     others.length === 0
@@ -135,10 +138,22 @@ function factsOf(history: History, { tablet }: Placed, credited: readonly Listed
   return {
     isCredited: credited.length > 0,
     wasStoredThere: credited.some(({ backendId }) => history.wasStored(load.id, tablet.id, backendId)),
+    isSuccessor: credited.some((each) => history.isSuccessor(load.id, tablet.id, each)),
+    forcedUnderLoad:
+      load.status === 'COMMITTED' && history.happened.has('tablet_sched_always_force_decommission_replica'),
+    wasCrowded: history.crowded.has(tablet.id),
     wasPrepared: history.prepared.has(load.label),
     outlivedItsLeader: history.handedOver.has(load.id),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
   };
+}
+
+/** `FORCE_REDUNDANT` compares the numbers of replicas and of available backends. */
+function isCrowded({ members }: Cluster, { partition, tablet: { replicas } }: Placed): boolean {
+  const available = countOf([...members.values()], ({ isAlive, isDecommissioned }) => isAlive && !isDecommissioned);
+  const leaves = ({ state, backendId }: ListedReplica): boolean =>
+    state === 'DECOMMISSION' || members.get(backendId)?.isDecommissioned === true;
+  return partition.replicationNum > 1 && replicas.length >= available && replicas.some(leaves);
 }
 
 /** Damage excuses the leader only until it has given up that replica. */
