@@ -1,4 +1,5 @@
 import { type Adapter, type Crowd, UnreliableError, UnrestError } from '../../adapters/adapter.ts';
+import { schemaChangeKinds } from '../../model/commands/kinds.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import type { Judge } from '../running/checker/judge.ts';
@@ -53,6 +54,7 @@ export function walkOptionsOf({
   const { capabilities, refusalOf, topology } = adapter;
   const target = {
     capabilities,
+    ...(adapter.stepping && capabilities.has('beginSchemaChange') && withScriptedSchemaChanges(adapter)),
     ...(refusalOf && { refusalOf }),
     ...(topology && { topology }),
     ...((adapter.stepping || adapter.isDense) && { isDense: true }),
@@ -60,6 +62,15 @@ export function walkOptionsOf({
   };
   const played = adapter.mode === 'async' && adapter.sharesFaults === true ? { sharesFaults: true } : {};
   return { profile, suite: suites.join(','), length, ...target, ...played };
+}
+
+/** A real job starts only on a healthy table, and has hidden tablets. The model that walks follow knows neither. */
+function withScriptedSchemaChanges(
+  adapter: CampaignOptions['adapter'],
+): Pick<WalkOptions, 'capabilities' | 'scriptsSchemaChanges'> {
+  const capabilities = new Set(adapter.capabilities);
+  for (const kind of schemaChangeKinds) capabilities.delete(kind);
+  return { capabilities, scriptsSchemaChanges: true };
 }
 
 /** When shrinking must end: the more has failed, the longer the report takes. A stepped target runs only what is new again, on a fresh process. */

@@ -85,3 +85,11 @@ test('one more command of stepped targets changes the source of faults and no ot
   const [before, after] = [bySource({ ...stepped, capabilities }), bySource(stepped)];
   expect(Object.keys(after).filter((name) => before[name]?.join() !== after[name]?.join())).toEqual(['faults']);
 });
+
+test('scripted schema changes have a source of their own, and change no other', () => {
+  const capabilities = new Set([...stepped.capabilities].filter((each) => !each.endsWith('SchemaChange')));
+  const before = bySource({ ...stepped, capabilities }, 30);
+  const { 'schema-change': own, ...others } = bySource({ ...stepped, capabilities, scriptsSchemaChanges: true }, 30);
+  expect(own).toEqual([expect.stringMatching(/beginSchemaChange.*loseReplica.*endSchemaChange/)]);
+  for (const [name, texts] of Object.entries(others)) expect(texts).toEqual(before[name]?.slice(0, texts.length));
+});

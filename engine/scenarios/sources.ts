@@ -10,7 +10,8 @@ import { inTurn } from './random.ts';
 import { scriptCount, scriptedScenario } from './scripts/goals/episodes.ts';
 import { steppedDrill, steppedDrillCount } from './scripts/steppedDrills.ts';
 import { garbageDuringJob, outagesWithShortHistory } from './sharedData/garbage.ts';
-import { steppedGarbage, steppedRestore, steppedWalk } from './sharedData/stepped/stepped.ts';
+import { hasFullVacuum } from './sharedData/stepped/fullVacuum.ts';
+import { steppedFullVacuum, steppedGarbage, steppedRestore, steppedWalk } from './sharedData/stepped/stepped.ts';
 import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { combination, combinationCount } from './swarm/combinations.ts';
 import { excerpt, exploringSwarm, variationAmong } from './swarm/exploring.ts';
@@ -18,6 +19,7 @@ import { monitoredScenario } from './swarm/inspected/monitored.ts';
 import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } from './swarm/inspected/statements.ts';
 import { dataLoss, duringCooldown, unmodelledSwarm } from './swarm/inspected/unmodelled.ts';
 import { overlapScenario } from './swarm/overlaps/overlap.ts';
+import { duringSchemaChange, schemaChangeCount } from './swarm/schemaChanges.ts';
 import { settledSwarm } from './swarm/settled.ts';
 import { type Topic, topicsOf } from './swarm/topics.ts';
 import { walk, walkDrill, walkPrepared } from './walk.ts';
@@ -77,6 +79,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
   const hasSnapshots = suites.includes('snapshot');
   const isStepped = hasTablets && options.isDense === true;
   const prepares = suites.includes('replication') && options.capabilities.has('prepareLoad');
+  const alters = suites.includes('replication') && options.scriptsSchemaChanges === true;
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
@@ -86,6 +89,7 @@ function ofCampaign(drawing: Drawing): readonly Source[] {
     ['outage-drill',   ownsCluster && hasSnapshots, share(1, 80),                   (_, random) => walkSharedDataDrill(outagesWithShortHistory(), options, random)],
     ...(isStepped && drawing.change === undefined ? forInspection(drawing) : []),
     ['script',         isStepped,                   share(1, 2, scriptCount),       (nth, random) => scriptedScenario(nth, options, random)],
+    ['schema-change',  alters,                      share(1, 8, schemaChangeCount), (nth, random) => duringSchemaChange(nth, options, random)],
     ['stepped-drill',  isStepped,                   share(1, 2, steppedDrillCount), (nth, random) => steppedDrill(nth, options, random)],
     ['swarm',          isStepped,                   share(1, 2),                    (nth, random) => settledSwarm(options, random, nth)],
     ['faults',         isStepped,                   share(1, 2),                    (_, random) => chosenWalk(withEveryFault, random)],
@@ -118,6 +122,7 @@ function ofSteppedSharedData({ options, restoresFirst = false }: Drawing): reado
     ['garbage',            true,                     share(1, 8),     (nth, random) => steppedGarbage(nth, options, random)],
     ['statements-restore', canRestore && hasGrammar, atRuns([5], 60), (_, random) => statementsWithRestore(options, random)],
     ['statements',         hasGrammar,               share(1, 7),     (nth, random) => statementsWithRestart(nth, options, random)],
+    ['full-vacuum',        hasFullVacuum(options),   share(1, 16),    (nth, random) => steppedFullVacuum(nth, options, random)],
     ['snapshot-walk',      true,                     share(1, 1),     (nth, random) => steppedWalk(nth, options, random)],
   ]);
 }

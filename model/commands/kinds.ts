@@ -92,6 +92,9 @@ export function isDenseKind(name: string): name is DenseKind {
   return denseKinds.some((kind) => kind === name);
 }
 
+/** The kinds that begin and end a schema change. */
+export const schemaChangeKinds: readonly CommandKind[] = ['beginSchemaChange', 'endSchemaChange'];
+
 /** The kinds that only a stepped frontend carries out. The reference refuses them. */
 export const unmodelledKinds: readonly CommandKind[] = ['unmodelled', 'pause', 'statement'];
 

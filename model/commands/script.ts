@@ -79,6 +79,7 @@ export function during(kind: FaultSwitch, backends: readonly string[], ...comman
 
 export const snapshotsOn: Command = { do: 'enableSnapshots' };
 export const snapshotsOff: Command = { do: 'disableSnapshots' };
+export const fullVacuumOn = { do: 'setConfig', name: 'lake_enable_fullvacuum', value: 'true' } as const;
 export const crashFrontend: Command = { do: 'crashFrontend' };
 export const restartFrontend: Command = { do: 'restartFrontend' };
 export const snapshotInterval = (seconds: number) => setting('automated_cluster_snapshot_interval_seconds', seconds);

@@ -8,7 +8,7 @@ import type { Tablet } from './tablet.ts';
 /** Fills a tablet of a schema change or rollup from its base tablet on the same backend (storage/schema_change.cpp). */
 export async function alter(life: Life, { baseTabletId, tabletId, version }: AlterRequest): Promise<TaskResult> {
   const { machine, surroundings, signal } = life;
-  await machine.switches.outwait('alters stall', [tabletId], signal);
+  await machine.switches.outwait('alters stall', [baseTabletId], signal);
   const [base, tablet] = [baseTabletId, tabletId].map((id) => machine.storage.tablets.get(id));
   if (base === undefined || tablet === undefined) throw new Refusal('alter failed: fail to find tablet');
   if (!tablet.isReady) await convert(life, base, tablet, version);

@@ -8,6 +8,7 @@ const ALL = -1;
 const unmodelled = {
   failPublications: 'publish fails',
   stallAlters: 'alters stall',
+  holdAlters: 'alters stall',
   delayTasks: 'tasks late',
   delayAnswers: 'answers late',
 } as const;
@@ -44,9 +45,9 @@ export class Switches {
     if (!isOn) for (const effect of effectsOf(name)) this.#ended.emit(effect);
   }
 
-  /** Ends all of them. */
+  /** Ends all of them but `holdAlters`, which is no fault: it makes a schema change last as long as its scenario says. */
   heal(): void {
-    for (const [name, hit] of this.#on) this.turn(name, false, [...hit]);
+    for (const [name, hit] of this.#on) if (name !== 'holdAlters') this.turn(name, false, [...hit]);
   }
 
   /** Waits while a switch with this effect is on for any of these tablets. Rejects at the signal. */

@@ -5,6 +5,7 @@ import { ROW_BYTES } from '../backends/tablet.ts';
 import { statusCodes } from '../messages/common.ts';
 import * as Lake from '../messages/lake.ts';
 import { deleteTablets } from './deletion.ts';
+import { vacuumFully } from './fullVacuum.ts';
 import { abort } from './load.ts';
 import { logName } from './names.ts';
 import { publish, storeBundle, type Unstored } from './publish.ts';
@@ -53,6 +54,8 @@ export class LakeService {
         return this.#stats(body);
       case 'vacuum':
         return this.#vacuum(Lake.vacuumRequest.decode(body));
+      case 'vacuum_full':
+        return this.#vacuumFully(Lake.fullVacuumRequest.decode(body));
       default:
         return undefined;
     }
@@ -120,6 +123,16 @@ export class LakeService {
       reached = await vacuum(this.#worker, request);
     });
     return Lake.vacuumResponse.encode({ status, ...reached, files: 0, bytes: 0, extraBytes: 0 });
+  }
+
+  async #vacuumFully(request: Lake.FullVacuumRequest): Promise<Buffer> {
+    const { fromVersion, belowVersion, graceSeconds, retained } = request;
+    this.#surroundings.onOrder?.({
+      verb: `vacuum fully below version ${belowVersion}`,
+      terms: { MinCheckVersion: fromVersion, GraceTimestamp: graceSeconds, Retained: retained?.join(', ') },
+    });
+    const { status } = await this.#tried([], () => vacuumFully(this.#worker, request));
+    return Lake.fullVacuumResponse.encode({ status, files: 0, bytes: 0 });
   }
 
   async #each(ids: readonly number[], act: (tablet: LakeTablet) => Promise<void>): Promise<Ended> {

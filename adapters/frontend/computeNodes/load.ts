@@ -30,8 +30,8 @@ export async function abort({ id, folder }: LakeTablet, transaction: Transaction
 async function segmentsOf({ id, folder }: LakeTablet, transaction: Transaction, rows: readonly string[]) {
   if (rows.length === 0) return [];
   // A restored cluster uses the ids of transactions again.
-  const hash = createHash('md5').update([transaction.id, ...rows].join());
-  const name = segmentName(id, hash.digest('hex'));
+  const hash = createHash('md5').update([id, ...rows].join());
+  const name = segmentName(transaction.id, hash.digest('hex'));
   await folder.write(name, rows);
   return [name];
 }

@@ -29,8 +29,13 @@ export function transactionIn(name: string): number {
 }
 
 /** Of an object with rows. */
-export function segmentName(tabletId: number, id: string): string {
-  return `data/${hex(tabletId)}_${id}.dat`;
+export function segmentName(transactionId: number, id: string): string {
+  return `data/${hex(transactionId)}_${id}.dat`;
+}
+
+/** The transaction in a {@link segmentName}. */
+export function writerOf(name: string): number {
+  return numbersIn(name)[0] ?? 0;
 }
 
 function hex(number: number): string {

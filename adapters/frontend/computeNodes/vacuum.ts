@@ -54,6 +54,6 @@ function garbageOf(request: VacuumRequest, all: readonly number[], due: readonly
 }
 
 /** Of all tablets in the folder. Nobody asks whether a transaction has been published. */
-async function removeLogs(folder: Folder, oldestActiveId: number): Promise<void> {
+export async function removeLogs(folder: Folder, oldestActiveId: number): Promise<void> {
   await folder.remove((await folder.names('log/')).filter((name) => transactionIn(name) < oldestActiveId));
 }

@@ -97,3 +97,23 @@ export const vacuumResponse = message({
   tablets: optional(5, oldestType),
   extraBytes: needed(6, int32),
 });
+
+/** Removes the versions of a range that were committed before a time, and all rows that no version names. */
+export const fullVacuumRequest = message({
+  partitionId: optional(1, int32),
+  /** Any one of the partition. */
+  tabletId: optional(2, int32),
+  fromVersion: optional(3, int32),
+  belowVersion: optional(4, int32),
+  /** The rows and logs of this transaction and all later ones stay. */
+  oldestActiveId: optional(5, int32),
+  graceSeconds: optional(6, int32),
+  retained: optional(7, numbers),
+});
+export type FullVacuumRequest = ValueOf<typeof fullVacuumRequest>;
+
+export const fullVacuumResponse = message({
+  status: needed(1, statusType),
+  files: needed(2, int32),
+  bytes: needed(3, int32),
+});

@@ -1,4 +1,4 @@
-import { denseKinds, faultKinds, unmodelledKinds } from '../../../model/commands/kinds.ts';
+import { denseKinds, faultKinds, schemaChangeKinds, unmodelledKinds } from '../../../model/commands/kinds.ts';
 import type { Profile, ProfileName } from '../../../model/profile.ts';
 import type { Topology } from '../../../model/scenario.ts';
 import {
@@ -37,6 +37,7 @@ const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...ownerKinds,
   ...faultKinds,
   ...denseKinds,
+  ...schemaChangeKinds,
   ...unmodelledKinds,
   'monitor',
   ...(['showBalance', 'heal', 'setConfig', 'changeLeader', 'inspection', 'exclusive', 'virtualTime'] as const),

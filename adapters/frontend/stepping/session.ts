@@ -38,6 +38,7 @@ import { detailedViews } from './details.ts';
 import { type Jvm, START_MS } from './jvm.ts';
 import { monitor } from './monitoring.ts';
 import { carryOutPause } from './pause.ts';
+import { SchemaChanges } from './schemaChanges.ts';
 import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
 import { runStatement } from './statements.ts';
 import { Views } from './views.ts';
@@ -91,6 +92,7 @@ export class SteppedSession {
   readonly #reader: Reader;
   readonly #names: Names;
   readonly #owned: OwnedCommands;
+  readonly #schemaChanges: SchemaChanges;
   readonly #orders: Order[];
   /** What was seen within waits since the last observation. */
   readonly #interim: Observation[] = [];
@@ -150,6 +152,7 @@ export class SteppedSession {
     this.#reader = reader;
     this.#names = new Names(topology, look);
     this.#scene = this.#sceneOf(setting, history);
+    this.#schemaChanges = new SchemaChanges(this.#scene);
     this.#owned = new OwnedCommands(
       {
         startBackend: () => started(backends, [plainDisk]),
@@ -327,6 +330,10 @@ export class SteppedSession {
         return this.#advanceTo(this.#nowMs + Math.round(1000 * command.seconds));
       case 'recycle':
         return this.#recycle(command);
+      case 'beginSchemaChange':
+        return this.#schemaChanges.begin(command.table, this.#tabletsOf(command.table));
+      case 'endSchemaChange':
+        return this.#schemaChanges.end(command.table);
       case 'unmodelled':
         return this.#unmodelled(command);
       case 'pause':
@@ -383,6 +390,7 @@ export class SteppedSession {
   async #unmodelled(command: Unmodelled): Promise<Outcome> {
     // In 3.5 a parsed statement keeps the partitions that its table had.
     if (command.table !== undefined) await this.#jvm.simulation.order('forgetViews');
+    if (command.action === 'settle') await this.#schemaChanges.endAll();
     return carryOutUnmodelled(command, this.#scene).catch(refusedBy(command.backend));
   }
 

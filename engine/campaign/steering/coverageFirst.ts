@@ -56,8 +56,9 @@ export function coverageFirst(
   const sought: Sought = new Map(
     worthSeeking
       .filter((each) => each.check === undefined && drawable.includes(each.suite))
-      // No opening run prepares a load.
+      // No opening run prepares a load, or changes a schema on a frontend.
       .filter(({ needs }) => !needs.includes('prepareLoad'))
+      .filter(({ needs }) => options.scriptsSchemaChanges !== true || !needs.includes('beginSchemaChange'))
       .map((each) => [each, patience[each.level]]),
   );
   const stock = new Set<Preview>();

@@ -108,6 +108,8 @@ export interface WalkOptions extends PlanOptions {
   readonly suite: string;
   /** The kit plays the backends of the target. */
   readonly sharesFaults?: boolean;
+  /** The target changes schemas, but only in the scenarios of one source. So `capabilities` lacks those commands. */
+  readonly scriptsSchemaChanges?: boolean;
   /** Those that the target's code reads. */
   readonly switches?: readonly ConfigSwitch[];
 }

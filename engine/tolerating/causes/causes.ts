@@ -2,6 +2,7 @@ import type { Observation } from '../../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import { Folders, type Subject } from '../../../properties/questions/index.ts';
 import { DisplacedDatabases } from './displaced.ts';
+import { watchFullVacuum } from './fullVacuum.ts';
 import { watchHandOvers } from './handOver.ts';
 import { watchMiscounted } from './miscounted.ts';
 import { watchForgottenWriters, watchLeavingClones, watchReplaced } from './replaced.ts';
@@ -16,6 +17,7 @@ export const causeNames = [
   'leavingCloneCredited',
   'afterDoubtfulRestore',
   'databaseDisplaced',
+  'exposedToFullVacuum',
   'leaderLostInHandOver',
   'miscountedPath',
   'pathWithoutSlots',
@@ -53,7 +55,7 @@ export function watchCauses(): (
 ) => Causes {
   const [revivedIn, replacedIn, miscountedIn] = [watchRevived(), watchReplaced(), watchMiscounted()];
   const [forgottenIn, leavingIn] = [watchForgottenWriters(), watchLeavingClones()];
-  const lostIn = watchHandOvers();
+  const [lostIn, exposedIn] = [watchHandOvers(), watchFullVacuum()];
   const displaced = new DisplacedDatabases();
   let wasDamaged = false;
   let isAfterDoubtfulRestore = false;
@@ -70,6 +72,7 @@ export function watchCauses(): (
       leavingCloneCredited: leavingIn(before, after, command, outcome).map(ofTablet),
       afterDoubtfulRestore: isAfterDoubtfulRestore ? [wholeCluster] : [],
       databaseDisplaced: displaced.subjects,
+      exposedToFullVacuum: exposedIn(after.sharedData, command, outcome),
       leaderLostInHandOver: lostIn(before, command),
       ...miscountedIn(before, after, command),
     };

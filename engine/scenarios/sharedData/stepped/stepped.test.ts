@@ -45,3 +45,16 @@ test('tables are dropped in every way, requests time out, and the frontend takes
   );
   expect(commands.filter((command) => !carriesOut(options, command))).toEqual([]);
 });
+
+test('only a frontend with that daemon gets full vacuums, and another switch is flipped after the last read', () => {
+  const switches = ['lake_enable_fullvacuum', 'other'].map((name) => ({ name, isOn: false, readers: [] }));
+  const { source } = turnOf(sourcesFor({ options: { ...options, switches } }), 4);
+  const commands = source.draw(0, seededFor(1, source.name, 0))?.commands ?? [];
+
+  expect(sourcesFor({ options }).map(({ name }) => name)).not.toContain(source.name);
+  expect(commands).toContainEqual({ do: 'setConfig', name: 'lake_enable_fullvacuum', value: 'true' });
+  expect(commands[commands.findLastIndex((each) => each.do === 'readTable') + 1]).toMatchObject({
+    name: 'other',
+    isUnmodelled: true,
+  });
+});

@@ -1,6 +1,7 @@
 import type { Command, Scenario, Topology } from '../../../../model/scenario.ts';
 import type { SharedDataState } from '../../../../model/snapshot/state.ts';
 import { oneIn, oneOf, type Random } from '../../random.ts';
+import { just } from '../../walking/alphabet.ts';
 import type { Course } from '../../walking/course.ts';
 import type { WalkOptions } from '../../walking/plan.ts';
 import { type Plan, planOf } from '../../walking/plan.ts';
@@ -14,6 +15,7 @@ import { sharedDataEmphases } from '../emphasis.ts';
 import { dropDatabase, intoJob, wait } from '../episodes.ts';
 import { settling } from '../settling.ts';
 import { followed } from '../walk.ts';
+import { fullVacuumEpisode } from './fullVacuum.ts';
 import { garbageEpisode } from './steppedGarbage.ts';
 import { restoreEpisode } from './steppedRestores.ts';
 
@@ -38,6 +40,11 @@ export function steppedRestore(nth: number, options: WalkOptions, random: Random
 /** The nth scenario about garbage for such a frontend. */
 export function steppedGarbage(nth: number, options: WalkOptions, random: Random): Scenario {
   return scripted(garbageEpisode(nth, random), clusterOf(options, false), options, random);
+}
+
+/** The nth scenario with full vacuums for such a frontend. */
+export function steppedFullVacuum(nth: number, options: WalkOptions, random: Random): Scenario {
+  return scripted(fullVacuumEpisode(nth, options, random).map(just), clusterOf(options, false), options, random);
 }
 
 /** The nth random walk for such a frontend. It has no restores. */

@@ -10,7 +10,7 @@ const restart: readonly Command[] = [{ do: 'crashFrontend' }, { do: 'restartFron
 const dropVolume: Command = { do: 'dropVolume', volume: 'v2' };
 
 /** The first table stays. The last has a database and a volume to itself. */
-function tableNamed(name: string) {
+export function tableNamed(name: string) {
   const place = name === 't5' ? { database: 'd2', volume: 'v2' } : { database: 'd1' };
   return { kind: 'table', name, ...place } as const;
 }
@@ -24,7 +24,7 @@ const filled: readonly Command[] = [
 ];
 
 /** A vacuum is due while two loads wait for their publication, which then takes both at once. Their logs must outlast it. */
-const vacuumUnderLoads: readonly Command[] = [
+export const vacuumUnderLoads: readonly Command[] = [
   advance(5),
   { do: 'writeTable', table: 't1', load: 'second' },
   { do: 'holdPublish', on: true },
