@@ -1,4 +1,5 @@
-import { settle } from '../../../model/commands/script.ts';
+import { commitsFor } from './settled.ts';
+import { heal, settle } from '../../../model/commands/script.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
 import type { Prefix } from '../edits.ts';
@@ -24,6 +25,9 @@ const SEQUEL = 6;
 
 /** A variation may keep only so many commands before that step. */
 const leads = [3, 6, 10, 16, Number.POSITIVE_INFINITY];
+
+/** One in so many variations repeats the last steps, so many at most. */
+const [REPEATED_ONE_IN, REPEATED] = [4, 16];
 
 /** A swarm scenario for comparing builds. No property needs to know what it should lead to, so it may do anything. */
 export function exploringSwarm(topic: Topic, options: WalkOptions, random: Random): Scenario {
@@ -104,6 +108,7 @@ export function variation(
   if (stage === undefined) return exploringSwarm(topic, options, random);
   const kept = scenario.commands.slice(0, length);
   const opening = kept.splice(0, kept.indexOf(stage.creation) + 1);
+  if (oneIn(random, REPEATED_ONE_IN)) return scenarioOn(stage, [...opening, ...twice(stage, kept)], options);
   const last = kept.splice(-oneOf(random, leads));
   const lead = [...kept.filter((command, nth) => nth === 0 || isLasting(command)), ...last];
   const setting = oneIn(random, 4) ? settingAmong(topic.settings)(stage)[0] : [];
@@ -111,6 +116,13 @@ export function variation(
   for (let left = 1 + random.below(2); left > 0; left -= 1)
     lead.splice(Math.max(0, lead.length - 1 - random.below(6)), 0, ...oneOf(random, kinds)(stage)[0]);
   return scenarioOn(stage, [...opening, ...setting, ...lead, stage.wait(3, 8), ...sequelOn(stage, topic)], options);
+}
+
+/** What some code has failed to clear up shows only when the same happens again. */
+function twice(stage: Stage, steps: readonly Command[]): readonly Command[] {
+  const labels = new Map(steps.flatMap((each) => ('load' in each ? [[each.load, stage.load('load').load] as const] : [])));
+  const again = steps.filter((each) => !isLasting(each)).slice(-REPEATED).map((each) => ('load' in each ? { ...each, load: labels.get(each.load) ?? '' } : each));
+  return [...steps, heal, ...commitsFor(steps), stage.wait(1, 5), ...again, settle];
 }
 
 /** A variation of one of these prefixes, on one of these topics; undefined if none leaves room for more. */

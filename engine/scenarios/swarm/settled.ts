@@ -34,7 +34,8 @@ export function settledSwarm(options: WalkOptions, random: Random, turn: number)
   return { ...drawn, commands, choices: commands.map(() => []) };
 }
 
-function commitsFor(commands: readonly Command[]): readonly Command[] {
+/** Commits the loads that these commands leave open. */
+export function commitsFor(commands: readonly Command[]): readonly Command[] {
   const ended = commands.flatMap((each) => (each.do === 'commitLoad' || each.do === 'abortLoad' ? [each.load] : []));
   return commands.flatMap((each) =>
     each.do === 'beginLoad' && !ended.includes(each.load) ? [{ do: 'commitLoad', load: each.load }] : [],
