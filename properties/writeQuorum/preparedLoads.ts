@@ -101,6 +101,7 @@ function judgeCommit(step: Step, say: Say): void {
     say.violated(
       'prepared load lost',
       `${loading.label} was prepared and a write quorum still has it, but its commit failed: ${step.outcome.message}`,
+      /when callback \d+ ?could not be found/.test(step.outcome.message) ? { lacksCallback: true } : undefined,
     );
 }
 

@@ -47,9 +47,18 @@ final class Views {
         StringBuilder answers = new StringBuilder();
         for (String sql : statements) {
             String answer = answerTo(sql);
-            answers.append(answer.equals(SHOWN.put(sql, answer)) ? UNCHANGED : answer).append(ANSWER_END);
+            String former = SHOWN.put(sql, answer);
+            if (former != null && sql.startsWith("SHOW PARTITIONS") && rowCount(former) != rowCount(answer)) {
+                // A load may have added a partition, which a statement that has run in 3.5 would leave out.
+                PARSED.keySet().removeIf(each -> each.startsWith("ADMIN SHOW"));
+            }
+            answers.append(answer.equals(former) ? UNCHANGED : answer).append(ANSWER_END);
         }
         return answers.toString();
+    }
+
+    private static int rowCount(String answer) {
+        return answer.split(String.valueOf(ROW_START)).length;
     }
 
     private static String answerTo(String sql) throws ReflectiveOperationException {

@@ -23,9 +23,7 @@ export function symptomsOf(cluster: Cluster, history: History): readonly Symptom
         versions.some(({ partitionId }) => partitionId === partition.id) && isInSpoiltTable(partition.table.id),
     );
   const isInSpoiltTable = (id: number): boolean => hopeless.some(({ partition }) => partition.table.id === id);
-  const running = cluster.catalog.loads
-    .filter(({ status }) => status === 'COMMITTED')
-    .sort((one, other) => one.id - other.id);
+  const running = unpublished(cluster);
   const loads = running.filter((each) => !isSpoilt(each)).map((each) => invisible(cluster, history, each));
   // No client can end a load whose database is dropped, so removals wait for its timeout.
   const isOpen = cluster.catalog.loads.some(({ status }) => status.startsWith('PREPARE'));
@@ -63,10 +61,25 @@ export function isHopeless(
   return history.writtenOff.has(id) || (history.wasDamaged(id) && !replicas.some(isSource));
 }
 
+/** The committed loads, with those first that wait for no other. */
+function unpublished({ catalog }: Cluster): readonly ListedLoad[] {
+  const loads = catalog.loads.filter(({ status }) => status === 'COMMITTED');
+  const due = loads.flatMap(({ versions }) => versions);
+  const waits = ({ versions }: ListedLoad): boolean =>
+    versions.some((own) =>
+      due.some(({ partitionId, version }) => partitionId === own.partitionId && version < own.version),
+    );
+  return loads.sort((one, other) => Number(waits(one)) - Number(waits(other)) || one.id - other.id);
+}
+
+/** The events that bring a partition back. One that was dropped under a committed load never gets that version. */
+const recoveries = ['recycle', 'recoverPartition'];
+
 function invisible(cluster: Cluster, history: History, { id, label, versions }: ListedLoad): Symptom {
   const due = new Map(versions.map(({ partitionId, version }) => [partitionId, version]));
   const tablets = tabletsIn(cluster.catalog).filter(({ partition }) => due.has(partition.id));
   const lacks = (each: Placed): boolean => lacksQuorum(cluster, each, id, due.get(each.partition.id) ?? 0);
+  const followsGap = tablets.some(({ partition }) => (due.get(partition.id) ?? 0) > partition.visibleVersion + 1);
   const shown = tablets.find(lacks) ?? tablets[0];
   const state =
     shown === undefined
@@ -79,7 +92,7 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
     message: `${label} is committed, but not visible${state}`,
     facts: {
       lacksQuorum: tablets.some(lacks),
-      droppedUnderLoad: versions.some(({ partitionId }) => history.wasDroppedUnderLoad(partitionId)),
+      droppedUnderLoad: followsGap && recoveries.some((each) => history.happened.has(each)),
     },
   };
 }
@@ -121,7 +134,6 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
         cluster.catalog.partitions.some(({ table, place }) => table.id === partition.table.id && place === 'LIVE'),
       isColocated: partition.table.group !== '',
       colocatedAgain: history.colocatedAgain.has(partition.table.id),
-      droppedUnderLoad: history.wasDroppedUnderLoad(partition.id),
       hasSource: complete.length > 0,
       onlySourceLeaves: complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION'),
       lostVersion: history.happened.has('loseVersion') && history.wasDamaged(tablet.id),

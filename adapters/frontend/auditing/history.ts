@@ -17,14 +17,14 @@ export class History {
   readonly prepared = new Set<string>();
   /** The transactions that were written and not visible when the leader changed. */
   readonly handedOver = new Set<number>();
-  /** The transactions that were committed while one of their partitions lay in the recycle bin. */
-  readonly #recycled = new Set<number>();
+  /** The transactions that were seen committed without a version for each partition. */
+  readonly halfCommitted = new Set<number>();
   /** The tables that were dropped in the middle of a schema change or rollup. */
   readonly droppedUnderAlter = new Set<number>();
   /** The tables that were put into a colocate group of which they were the only member already. */
   readonly colocatedAgain = new Set<number>();
-  /** For each tablet, the backends on which a fault or an operator has taken its data. The leader may not know yet. */
-  readonly damaged = new Map<number, Set<number>>();
+  /** For each tablet, the backends on which a fault or an operator has taken its data. The leader may not know yet. An audit adds the ids of those replicas. */
+  readonly damaged = new Map<number, Map<number, number | undefined>>();
   /** The tablets that are not judged any more: faults have destroyed their rows, or a failure was reported. */
   readonly writtenOff = new Set<number>();
   /** Those of them for which a failure was reported. */
@@ -34,6 +34,10 @@ export class History {
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
   readonly #writes = new Map<number, Write>();
+  readonly #struck = new Set<string>();
+  /** For each transaction, the replicas that were seen in the state CLONE just before or after it became visible. */
+  readonly #clonesAt = new Map<number, readonly number[]>();
+  #clones: readonly number[] = [];
   readonly #everDamaged = new Set<number>();
   /** For each copy whose last order was a drop, the newest replica that had been seen by then. */
   readonly #drops = new Map<string, number>();
@@ -66,14 +70,14 @@ export class History {
 
   /** Notes what the leader has now, and may forget. */
   noteCatalog({ loads, partitions }: Catalog): void {
-    for (const { replicas } of partitions.flatMap(({ tablets }) => tablets))
-      this.#newestReplica = Math.max(this.#newestReplica, ...replicas.map(({ id }) => id));
+    const replicas = partitions.flatMap(({ tablets }) => tablets).flatMap((each) => each.replicas);
+    const formerClones = this.#clones;
+    this.#clones = replicas.flatMap(({ id, state }) => (state === 'CLONE' ? [id] : []));
+    this.#newestReplica = replicas.reduce((newest, { id }) => Math.max(newest, id), this.#newestReplica);
     this.#noteAlters(partitions);
-    const inBin = new Set(partitions.flatMap(({ id, place }) => (place === 'RECYCLED' ? [id] : [])));
     for (const load of loads.filter(({ status }) => status === 'COMMITTED' || status === 'VISIBLE')) {
       const known = this.#committed.get(load.id);
-      const written = [...(this.#writes.get(load.id)?.rows.keys() ?? [])];
-      if (known?.status !== 'VISIBLE' && written.some((id) => inBin.has(id))) this.#recycled.add(load.id);
+      if (known?.status !== 'VISIBLE') this.#clonesAt.set(load.id, [...formerClones, ...this.#clones]);
       this.#committed.set(load.id, load);
     }
   }
@@ -109,9 +113,26 @@ export class History {
   /** Notes that these tablets may have lost data on a backend. */
   noteDamage(backendId: number, tabletIds: Iterable<number>): void {
     for (const id of tabletIds) {
-      this.damaged.set(id, (this.damaged.get(id) ?? new Set<number>()).add(backendId));
+      this.damaged.set(id, (this.damaged.get(id) ?? new Map<number, number | undefined>()).set(backendId, undefined));
+      for (const load of this.#writes.keys())
+        if (!this.#committed.has(load) && this.wasStored(load, id, backendId))
+          this.#struck.add(`${load} ${id} ${backendId}`);
       this.#everDamaged.add(id);
     }
+  }
+
+  /** Whether faults have hit all copies of a transaction's rows in a tablet before they were owed. */
+  wasStruck(transactionId: number, tabletId: number): boolean {
+    const copies = this.#writes.get(transactionId)?.stored.filter((each) => each.tabletId === tabletId) ?? [];
+    return (
+      copies.length > 0 &&
+      copies.every(({ backendId }) => this.#struck.has(`${transactionId} ${tabletId} ${backendId}`))
+    );
+  }
+
+  /** Whether a replica was still being cloned when a transaction was published. */
+  wasCloning(transactionId: number, { id }: ListedReplica): boolean {
+    return this.#clonesAt.get(transactionId)?.includes(id) === true;
   }
 
   /** Whether a fault has ever taken data of this tablet. */
@@ -131,11 +152,6 @@ export class History {
       const { version } = load.versions.find(({ partitionId }) => partitionId === partition.id) ?? {};
       return rows === undefined || version === undefined ? [] : [{ load, version, rows }];
     });
-  }
-
-  /** Whether a partition has lain in the recycle bin while a load for it was committed. */
-  wasDroppedUnderLoad(partitionId: number): boolean {
-    return [...this.#recycled].some((id) => this.hasWritten(id, partitionId));
   }
 
   /** Whether a transaction has had rows for this partition. */

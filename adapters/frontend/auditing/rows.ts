@@ -59,6 +59,7 @@ export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['
     ({ id, place, visibleVersion }) => place === 'LIVE' && (now.get(id) ?? 1) < visibleVersion,
   );
   return [
+    ...halfCommitted(catalog, history),
     ...forgotten.map(
       (label): Incident => ({
         check: 'rows',
@@ -76,6 +77,25 @@ export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['
   ];
 }
 
+/** The versions that such a load has got may be given out again, so its tablets are written off. */
+function halfCommitted(catalog: Catalog, history: History): readonly Incident[] {
+  const loads = history.committed.filter(
+    ({ id, versions }) => !history.halfCommitted.has(id) && versions.some(({ version }) => version < 0),
+  );
+  return loads.map(({ id, label }) => {
+    history.halfCommitted.add(id);
+    for (const { tablet } of tabletsIn(catalog).filter(({ partition }) => history.hasWritten(id, partition.id))) {
+      history.writtenOff.add(tablet.id);
+      history.failed.add(tablet.id);
+    }
+    return {
+      check: 'rows',
+      kind: 'commit half done',
+      message: `${label} is committed, but has no version for one of its partitions`,
+    };
+  });
+}
+
 /** Whether a query of the copy can find these rows. */
 function holds(copy: Tablet | undefined, { version, rows }: Owed): boolean {
   const rowset = copy?.copy.rowsets.find(({ first, last }) => first <= version && version <= last);
@@ -89,7 +109,7 @@ function keeps(copy: Tablet | undefined, owed: Owed): boolean {
 /** Undefined if a fault may be to blame. */
 function lossOf(cluster: Cluster, history: History, placed: Placed, lost: Owed): Incident | undefined {
   const { id, replicas } = placed.tablet;
-  if (history.damaged.has(id)) return undefined;
+  if (history.damaged.has(id) || history.wasStruck(lost.load.id, id)) return undefined;
   const others = [...cluster.members].filter(([backendId]) => keeps(copyOn(cluster, backendId, id), lost));
   const where =
     others.length === 0
@@ -142,6 +162,7 @@ function factsOf(history: History, { tablet }: Placed, credited: readonly Listed
     forcedUnderLoad:
       load.status === 'COMMITTED' && history.happened.has('tablet_sched_always_force_decommission_replica'),
     wasCrowded: history.crowded.has(tablet.id),
+    wasCloning: credited.some((each) => history.wasCloning(load.id, each)),
     wasPrepared: history.prepared.has(load.label),
     outlivedItsLeader: history.handedOver.has(load.id),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
@@ -158,9 +179,11 @@ function isCrowded({ members }: Cluster, { partition, tablet: { replicas } }: Pl
 
 /** Damage excuses the leader only until it has given up that replica. */
 function forgetKnownDamage({ damaged }: History, { tablet: { id, replicas } }: Placed): void {
-  const left = [...(damaged.get(id) ?? [])].filter((backendId) =>
-    replicas.some((each) => each.backendId === backendId),
-  );
-  if (left.length === 0) damaged.delete(id);
-  else damaged.set(id, new Set(left));
+  const left = new Map<number, number>();
+  for (const [backendId, replicaId] of damaged.get(id) ?? []) {
+    const replica = replicas.find((each) => each.backendId === backendId && each.id === (replicaId ?? each.id));
+    if (replica !== undefined) left.set(backendId, replica.id);
+  }
+  if (left.size === 0) damaged.delete(id);
+  else damaged.set(id, left);
 }

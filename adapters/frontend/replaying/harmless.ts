@@ -1,4 +1,4 @@
-import type { Harmless } from './harmlessEntry.ts';
+import { type Harmless, visibleVersionOf } from './harmlessEntry.ts';
 import { harmlessOfStatements } from './harmlessOfStatements.ts';
 import { harmlessOfTables } from './harmlessOfTables.ts';
 import { type Difference, fieldOf, ownerOf } from './report.ts';
@@ -130,10 +130,6 @@ const harmless: readonly Harmless[] = [
     when: (difference) => ownerOf(difference)?.type === 'BuiltinPluginLoader',
   },
 ];
-
-function visibleVersionOf({ path }: Difference): number {
-  return Number(path.findLast(({ expected }) => expected?.visibleVersion !== undefined)?.expected?.visibleVersion);
-}
 
 function isAheadOrFailed(difference: Difference): boolean {
   const { lastSuccessVersion, lastFailedVersion } = ownerOf(difference)?.expected ?? {};

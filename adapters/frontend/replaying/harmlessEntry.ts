@@ -13,3 +13,8 @@ export interface Harmless {
   /** What must hold besides. */
   readonly when?: (difference: Difference) => boolean;
 }
+
+/** The visible version of the partition in which a difference lies. */
+export function visibleVersionOf({ path }: Difference): number {
+  return Number(path.findLast(({ expected }) => expected?.visibleVersion !== undefined)?.expected?.visibleVersion);
+}

@@ -1,5 +1,5 @@
-import type { Harmless } from './harmlessEntry.ts';
-import type { Difference } from './report.ts';
+import { type Harmless, visibleVersionOf } from './harmlessEntry.ts';
+import { type Difference, ownerOf } from './report.ts';
 
 const jobStateOf = ({ path }: Difference): string =>
   path.find(({ expected }) => expected?.jobState)?.expected?.jobState ?? '';
@@ -42,5 +42,15 @@ export const harmlessOfTables: readonly Harmless[] = [
     reason: 'The backends tell each load that a sub-partition is full, and that load tells a new leader.',
     of: 'follower',
     kinds: ['PhysicalPartition.isImmutable'],
+  },
+  {
+    reason:
+      'A backend has told the leader that it has a committed version after all. It tells a new leader too, which publishes again.',
+    of: 'follower',
+    kinds: ['Replica.lastFailedVersion higher'],
+    when: (difference) => {
+      const [failed, held] = [Number(difference.actual), Number(ownerOf(difference)?.expected?.version)];
+      return failed <= held && failed > visibleVersionOf(difference);
+    },
   },
 ];

@@ -30,8 +30,16 @@ export async function settle(scene: Scene): Promise<Outcome> {
   await scene.settings.undo();
   if (isStuck) await help(scene);
   const stuck = isStuck ? await lasting(scene, waits.helped, health) : [];
-  const left = stuck.length > 0 ? stuck : await lasting(scene, waits.use, (cluster) => use(scene, cluster));
+  const left = stuck.length > 0 ? stuck : await failuresInUse(scene);
   return conclude(scene, left.slice(0, 1));
+}
+
+/** A new load that is committed and stays invisible is told as such, with its facts. */
+async function failuresInUse(scene: Scene): Promise<readonly Symptom[]> {
+  const left = await lasting(scene, waits.use, (cluster) => use(scene, cluster));
+  const cluster = left[0]?.kind === 'new loads fail' ? await scene.after(IDLE_SECONDS * scene.slowness) : undefined;
+  const symptoms = cluster === undefined ? [] : symptomsOf(cluster, scene.auditor.history);
+  return [...symptoms.filter(({ check }) => check === 'visibility'), ...left];
 }
 
 async function conclude({ auditor, after }: Scene, left: readonly Symptom[]): Promise<Outcome> {

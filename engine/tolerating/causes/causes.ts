@@ -5,7 +5,7 @@ import { DisplacedDatabases } from './displaced.ts';
 import { watchFullVacuum } from './fullVacuum.ts';
 import { watchHandOvers } from './handOver.ts';
 import { watchMiscounted } from './miscounted.ts';
-import { watchForgottenWriters, watchLeavingClones, watchReplaced } from './replaced.ts';
+import { watchForgottenWriters, watchLeavingClones, watchReplaced, watchRunningClones } from './replaced.ts';
 import { watchRevived } from './revived.ts';
 
 /** The causes of known deviations that show in the course of a run. Other facts are noted by the property that fails. */
@@ -15,6 +15,7 @@ export const causeNames = [
   'replacedUnderLoad',
   'writersForgotten',
   'leavingCloneCredited',
+  'runningCloneCredited',
   'afterDoubtfulRestore',
   'databaseDisplaced',
   'exposedToFullVacuum',
@@ -54,8 +55,8 @@ export function watchCauses(): (
   outcome?: Outcome,
 ) => Causes {
   const [revivedIn, replacedIn, miscountedIn] = [watchRevived(), watchReplaced(), watchMiscounted()];
-  const [forgottenIn, leavingIn] = [watchForgottenWriters(), watchLeavingClones()];
   const [lostIn, exposedIn] = [watchHandOvers(), watchFullVacuum()];
+  const [forgottenIn, leavingIn, runningIn] = [watchForgottenWriters(), watchLeavingClones(), watchRunningClones()];
   const displaced = new DisplacedDatabases();
   let wasDamaged = false;
   let isAfterDoubtfulRestore = false;
@@ -70,6 +71,7 @@ export function watchCauses(): (
       replacedUnderLoad: replacedIn(before, after, command, outcome).map(ofTablet),
       writersForgotten: forgottenIn(before, after, command, outcome).map(ofTablet),
       leavingCloneCredited: leavingIn(before, after, command, outcome).map(ofTablet),
+      runningCloneCredited: runningIn(before, after, command, outcome).map(ofTablet),
       afterDoubtfulRestore: isAfterDoubtfulRestore ? [wholeCluster] : [],
       databaseDisplaced: displaced.subjects,
       exposedToFullVacuum: exposedIn(after.sharedData, command, outcome),

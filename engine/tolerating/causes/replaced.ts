@@ -29,6 +29,11 @@ export function watchLeavingClones(): Watch {
   return watchCredited((row, _, load) => load.isPrepared && row.State === 'DECOMMISSION');
 }
 
+/** Nor does 3.4.3 ask that of a replica in the state CLONE (loads.md#prepared-loads-on-34). */
+export function watchRunningClones(): Watch {
+  return watchCredited((row, _, load) => load.isPrepared && row.State === 'CLONE');
+}
+
 /** Follows the replicas that loads were written to until these are visible. */
 function watchCredited(isMistaken: (newcomer: ReplicaStatusRow, was: TabletView, load: Written) => boolean): Watch {
   const written = new Map<string, Written>();
