@@ -20,6 +20,10 @@ const destructive: ReadonlySet<string> = new Set([
 /** The events that take partitions out of their tables. */
 const dropping = /^(drop(Table|WithoutForce|Partition)|truncate|overwrite|replace|recycle|recreate|statement)/;
 
+/** How a statement fails whose tablets were not created. A failed call is passed on as it is. */
+const failedCreation =
+  /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: org\.apache\.thrift/i;
+
 /** What an audit reads. */
 export interface Audited {
   readonly names: Names;
@@ -58,6 +62,7 @@ export class Auditor {
     const isRefused = outcome.kind === 'refused';
     if (hit !== undefined && !isRefused) history.noteDamage(...hit);
     if (command.do === 'prepareLoad' && !isRefused) history.prepared.add(command.load);
+    history.hasFailedCreation ||= isRefused && failedCreation.test(outcome.message);
     if (!this.#isOn) return outcome;
     if (command.do === 'unmodelled' && !isRefused) this.#noteUnseen(command);
     if (outcome.kind === 'loaded' && 'load' in command) history.acknowledged.add(command.load);

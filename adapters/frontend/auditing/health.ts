@@ -45,7 +45,7 @@ export function symptomsOf(cluster: Cluster, history: History): readonly Symptom
       history,
       curable.filter(({ partition }) => partition.table.state === 'WAITING_STABLE'),
     ),
-    ...(hopeless.length === 0 ? scattered(curable) : []),
+    ...(hopeless.length === 0 ? scattered(history, curable) : []),
     ...leftovers(cluster, history),
   ];
 }
@@ -133,7 +133,7 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
         partition.place !== 'LIVE' &&
         cluster.catalog.partitions.some(({ table, place }) => table.id === partition.table.id && place === 'LIVE'),
       isColocated: partition.table.group !== '',
-      colocatedAgain: history.colocatedAgain.has(partition.table.id),
+      ...colocationFacts(history, placed),
       hasSource: complete.length > 0,
       onlySourceLeaves: complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION'),
       lostVersion: history.happened.has('loseVersion') && history.wasDamaged(tablet.id),
@@ -195,7 +195,7 @@ function altering(
 }
 
 /** The tablets of one bucket of a colocate group belong on the same backends. */
-function scattered(tablets: readonly Placed[]): readonly Symptom[] {
+function scattered(history: History, tablets: readonly Placed[]): readonly Symptom[] {
   const buckets = grouped(tablets, ({ partition: { table, place }, tablet }) =>
     table.group === '' || place !== 'LIVE' ? undefined : `bucket ${tablet.bucket} of the group ${table.group}`,
   );
@@ -206,7 +206,14 @@ function scattered(tablets: readonly Placed[]): readonly Symptom[] {
       .join();
   return [...buckets]
     .filter(([, members]) => new Set(members.map(backendsOf)).size > 1)
-    .map(([bucket]) => symptom(bucket, 'not colocated', `the tablets of ${bucket} lie on different backends`));
+    .map(([bucket, [first]]) => ({
+      ...symptom(bucket, 'not colocated', `the tablets of ${bucket} lie on different backends`),
+      facts: colocationFacts(history, first),
+    }));
+}
+
+function colocationFacts({ colocatedAgain, colocatedAfterResize }: History, { partition: { table } }: Placed) {
+  return { colocatedAgain: colocatedAgain.has(table.id), colocatedAfterResize: colocatedAfterResize.has(table.id) };
 }
 
 /** No new task is taken for a tablet that is registered. */
@@ -226,13 +233,15 @@ function lostTasks({ tasks }: Cluster, { happened }: History, tablets: readonly 
 
 /** A backend whose count never falls to 0 cannot be decommissioned. */
 function leftovers({ catalog, members }: Cluster, history: History): readonly Symptom[] {
+  // The tablets of a pending job are in the index, but not yet in their table.
+  if (catalog.partitions.some(({ table }) => table.state !== 'NORMAL')) return [];
   const replicas = catalog.partitions
     .flatMap((each) => [...each.tablets, ...each.shadowTablets])
     .flatMap((each) => each.replicas);
   return [...members].flatMap(([id, { name, replicaCount }]) => {
     const listed = countOf(replicas, ({ backendId }) => backendId === id);
     const message = `${name} has TabletNum ${replicaCount}, but tables and recycle bin have ${listed} replicas there`;
-    const facts = { droppedUnderAlter: history.droppedUnderAlter.size > 0 };
+    const facts = { droppedUnderAlter: history.droppedUnderAlter.size > 0, creationFailed: history.hasFailedCreation };
     return replicaCount > listed ? { ...symptom(name, 'replica of no table', message), facts } : [];
   });
 }

@@ -17,12 +17,16 @@ export class History {
   readonly prepared = new Set<string>();
   /** The transactions that were written and not visible when the leader changed. */
   readonly handedOver = new Set<number>();
+  /** Those that were visible by then, and that the leader knows from the journal alone. */
+  readonly replayed = new Set<number>();
   /** The transactions that were seen committed without a version for each partition. */
   readonly halfCommitted = new Set<number>();
   /** The tables that were dropped in the middle of a schema change or rollup. */
   readonly droppedUnderAlter = new Set<number>();
   /** The tables that were put into a colocate group of which they were the only member already. */
   readonly colocatedAgain = new Set<number>();
+  /** The tables that were put into a colocate group with another replication number than they had at first. */
+  readonly colocatedAfterResize = new Set<number>();
   /** For each tablet, the backends on which a fault or an operator has taken its data. The leader may not know yet. An audit adds the ids of those replicas. */
   readonly damaged = new Map<number, Map<number, number | undefined>>();
   /** The tablets that are not judged any more: faults have destroyed their rows, or a failure was reported. */
@@ -33,11 +37,15 @@ export class History {
   readonly crowded = new Set<number>();
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
+  /** Whether a statement has failed because a backend did not create its tablets. */
+  hasFailedCreation = false;
   readonly #writes = new Map<number, Write>();
   readonly #struck = new Set<string>();
   /** For each transaction, the replicas that were seen in the state CLONE just before or after it became visible. */
   readonly #clonesAt = new Map<number, readonly number[]>();
   #clones: readonly number[] = [];
+  /** By the ids of the tables. */
+  readonly #firstNumbers = new Map<number, number>();
   readonly #everDamaged = new Set<number>();
   /** For each copy whose last order was a drop, the newest replica that had been seen by then. */
   readonly #drops = new Map<string, number>();
@@ -75,6 +83,8 @@ export class History {
     this.#clones = replicas.flatMap(({ id, state }) => (state === 'CLONE' ? [id] : []));
     this.#newestReplica = replicas.reduce((newest, { id }) => Math.max(newest, id), this.#newestReplica);
     this.#noteAlters(partitions);
+    for (const { table, replicationNum } of partitions)
+      if (!this.#firstNumbers.has(table.id)) this.#firstNumbers.set(table.id, replicationNum);
     for (const load of loads.filter(({ status }) => status === 'COMMITTED' || status === 'VISIBLE')) {
       const known = this.#committed.get(load.id);
       if (known?.status !== 'VISIBLE') this.#clonesAt.set(load.id, [...formerClones, ...this.#clones]);
@@ -93,6 +103,9 @@ export class History {
   noteColocation({ partitions }: Catalog, name: string | undefined): void {
     const members = partitions.flatMap(({ table, place }) => (table.group !== '' && place === 'LIVE' ? [table] : []));
     if (members.every((each) => each.name === name)) for (const { id } of members) this.colocatedAgain.add(id);
+    for (const { table, replicationNum } of partitions)
+      if (table.name === name && replicationNum !== this.#firstNumbers.get(table.id))
+        this.colocatedAfterResize.add(table.id);
   }
 
   /** Whether a replica has replaced one on the same backend that had stored a transaction. */
@@ -107,7 +120,8 @@ export class History {
 
   /** Notes that the leader changes. */
   noteNewLeader(): void {
-    for (const id of this.#writes.keys()) if (this.#committed.get(id)?.status !== 'VISIBLE') this.handedOver.add(id);
+    for (const id of this.#writes.keys())
+      (this.#committed.get(id)?.status === 'VISIBLE' ? this.replayed : this.handedOver).add(id);
   }
 
   /** Notes that these tablets may have lost data on a backend. */

@@ -163,6 +163,7 @@ function factsOf(history: History, { tablet }: Placed, credited: readonly Listed
       load.status === 'COMMITTED' && history.happened.has('tablet_sched_always_force_decommission_replica'),
     wasCrowded: history.crowded.has(tablet.id),
     wasCloning: credited.some((each) => history.wasCloning(load.id, each)),
+    wasReplayed: history.replayed.has(load.id),
     wasPrepared: history.prepared.has(load.label),
     outlivedItsLeader: history.handedOver.has(load.id),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),

@@ -5,7 +5,13 @@ import { DisplacedDatabases } from './displaced.ts';
 import { watchFullVacuum } from './fullVacuum.ts';
 import { watchHandOvers } from './handOver.ts';
 import { watchMiscounted } from './miscounted.ts';
-import { watchForgottenWriters, watchLeavingClones, watchReplaced, watchRunningClones } from './replaced.ts';
+import {
+  watchFollowerCredits,
+  watchForgottenWriters,
+  watchLeavingClones,
+  watchReplaced,
+  watchRunningClones,
+} from './replaced.ts';
 import { watchRevived } from './revived.ts';
 
 /** The causes of known deviations that show in the course of a run. Other facts are noted by the property that fails. */
@@ -16,6 +22,7 @@ export const causeNames = [
   'writersForgotten',
   'leavingCloneCredited',
   'runningCloneCredited',
+  'creditedByFollower',
   'afterDoubtfulRestore',
   'databaseDisplaced',
   'exposedToFullVacuum',
@@ -57,6 +64,7 @@ export function watchCauses(): (
   const [revivedIn, replacedIn, miscountedIn] = [watchRevived(), watchReplaced(), watchMiscounted()];
   const [lostIn, exposedIn] = [watchHandOvers(), watchFullVacuum()];
   const [forgottenIn, leavingIn, runningIn] = [watchForgottenWriters(), watchLeavingClones(), watchRunningClones()];
+  const replayedIn = watchFollowerCredits();
   const displaced = new DisplacedDatabases();
   let wasDamaged = false;
   let isAfterDoubtfulRestore = false;
@@ -72,6 +80,7 @@ export function watchCauses(): (
       writersForgotten: forgottenIn(before, after, command, outcome).map(ofTablet),
       leavingCloneCredited: leavingIn(before, after, command, outcome).map(ofTablet),
       runningCloneCredited: runningIn(before, after, command, outcome).map(ofTablet),
+      creditedByFollower: replayedIn(before, after, command).map(ofTablet),
       afterDoubtfulRestore: isAfterDoubtfulRestore ? [wholeCluster] : [],
       databaseDisplaced: displaced.subjects,
       exposedToFullVacuum: exposedIn(after.sharedData, command, outcome),

@@ -34,6 +34,27 @@ export function watchRunningClones(): Watch {
   return watchCredited((row, _, load) => load.isPrepared && row.State === 'CLONE');
 }
 
+/** A follower of 3.4.3 takes every replica for a writer, which shows when it becomes the leader (loads.md#prepared-loads-on-34). */
+export function watchFollowerCredits(): Watch {
+  const tabletIds = new Set<string>();
+  let wasAnyPrepared = false;
+  return (before, after, command) => {
+    wasAnyPrepared ||= command?.do === 'prepareLoad';
+    if (wasAnyPrepared && command?.do === 'changeLeader')
+      for (const was of Cluster.allTablets(before)) if (hasForgottenFailure(was, after)) tabletIds.add(was.tabletId);
+    return [...tabletIds].filter((id) => Cluster.tabletWithId(before, id) !== undefined);
+  };
+}
+
+function hasForgottenFailure(was: TabletView, seen: Observation): boolean {
+  const { replicas = [] } = Cluster.tabletWithId(seen, was.tabletId) ?? {};
+  return was.replicas.some(
+    ({ ReplicaId, LastFailedVersion }) =>
+      LastFailedVersion > 0 &&
+      replicas.some((row) => row.ReplicaId === ReplicaId && row.LastFailedVersion < LastFailedVersion),
+  );
+}
+
 /** Follows the replicas that loads were written to until these are visible. */
 function watchCredited(isMistaken: (newcomer: ReplicaStatusRow, was: TabletView, load: Written) => boolean): Watch {
   const written = new Map<string, Written>();
