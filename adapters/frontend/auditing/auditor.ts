@@ -22,7 +22,7 @@ const dropping = /^(drop(Table|WithoutForce|Partition)|truncate|overwrite|replac
 
 /** How a statement fails whose tablets were not created. A failed call is passed on as it is. */
 const failedCreation =
-  /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: org\.apache\.thrift/i;
+  /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: (org\.apache\.thrift|Can't get backend)/i;
 
 /** What an audit reads. */
 export interface Audited {
