@@ -134,6 +134,7 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
         cluster.catalog.partitions.some(({ table, place }) => table.id === partition.table.id && place === 'LIVE'),
       isColocated: partition.table.group !== '',
       ...colocationFacts(history, placed),
+      hasItsNumber: surplus === 0,
       hasSource: complete.length > 0,
       onlySourceLeaves: complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION'),
       lostVersion: history.happened.has('loseVersion') && history.wasDamaged(tablet.id),
