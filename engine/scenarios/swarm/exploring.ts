@@ -1,4 +1,3 @@
-import { commitsFor } from './settled.ts';
 import { heal, settle } from '../../../model/commands/script.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
@@ -8,6 +7,7 @@ import type { WalkOptions } from '../walking/plan.ts';
 import { type Disturbance, settingAmong } from './disturbances.ts';
 import { Cast } from './overlaps/cast.ts';
 import { events } from './overlaps/events.ts';
+import { commitsFor } from './settled.ts';
 import { Stage } from './stage.ts';
 import { disturbed, openingOn, scenarioOn } from './swarm.ts';
 import { everyDisturbance, type Topic, topics } from './topics.ts';
@@ -120,8 +120,13 @@ export function variation(
 
 /** What some code has failed to clear up shows only when the same happens again. */
 function twice(stage: Stage, steps: readonly Command[]): readonly Command[] {
-  const labels = new Map(steps.flatMap((each) => ('load' in each ? [[each.load, stage.load('load').load] as const] : [])));
-  const again = steps.filter((each) => !isLasting(each)).slice(-REPEATED).map((each) => ('load' in each ? { ...each, load: labels.get(each.load) ?? '' } : each));
+  const labels = new Map(
+    steps.flatMap((each) => ('load' in each ? [[each.load, stage.load('load').load] as const] : [])),
+  );
+  const again = steps
+    .filter((each) => !isLasting(each))
+    .slice(-REPEATED)
+    .map((each) => ('load' in each ? { ...each, load: labels.get(each.load) ?? '' } : each));
   return [...steps, heal, ...commitsFor(steps), stage.wait(1, 5), ...again, settle];
 }
 
