@@ -19,7 +19,7 @@ inputs:
   deviations:
     description: For `certify`, a file of known deviations, or the name of a shipped list.
   time:
-    description: The time limit, such as `90s` or `2h`. It is `5m` unless `runs` is given.
+    description: The time limit, such as `90s` or `2h`. It is `5m`, unless `runs` is given or `certify` runs its fixed list.
   runs:
     description: The number of scenarios, or `unlimited` together with `time`.
   seed:

@@ -83,6 +83,8 @@ export interface Stepping {
   code?(): Promise<Code>;
   /** The switches that this code reads. */
   readonly switches?: readonly ConfigSwitch[];
+  /** The long intervals that the same code reads. */
+  readonly intervals?: readonly ConfigInterval[];
   /** Scenarios that are known to reach the rare parts of that code. */
   seeds?(): SeedCorpus;
   /** Lends a process for one scenario, which has run none before, and tells the exceptions that it has logged meanwhile, and what it was sent. */
@@ -100,6 +102,12 @@ export interface ConfigSwitch {
   readonly isOn: boolean;
   /** The methods that read it, as `package/Class.method`. */
   readonly readers: readonly string[];
+}
+
+/** An item of the configuration that makes some periodic work too rare for a scenario. */
+export interface ConfigInterval extends Pick<ConfigSwitch, 'name' | 'readers'> {
+  /** The value that stands for a few seconds. */
+  readonly short: number;
 }
 
 /** Whether the new leader of a stepped system starts from an image, and not from its journal: it does in every odd second. */

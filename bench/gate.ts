@@ -37,7 +37,7 @@ const SAMPLE_MS = 1_000;
 export async function gateCost(frontend: string, seconds: number): Promise<GateCost> {
   if (process.platform !== 'linux') throw new UsageError('--gate reads /proc, so it needs Linux');
   const out = mkdtempSync(join(tmpdir(), 'tabletproof-bench-'));
-  const options = ['--target', `frontend:${frontend}?clock=virtual`, '--time', `${seconds}s`];
+  const options = ['--target', `frontend:${frontend}?clock=virtual`, '--time', `${seconds}s`, '--runs', 'unlimited'];
   const kit = spawn(process.execPath, [
     join(thisClone, 'dist/cli/main.js'),
     'certify',

@@ -60,7 +60,14 @@ export function commandTimes(effort: CommandEffort): readonly CommandTime[] {
 }
 
 function gatesOn(frontend: string): readonly Invocation[] {
-  const on = (clock: string) => ['--target', `frontend:${frontend}?clock=${clock}`, '--time', '5m'];
+  const on = (clock: string) => [
+    '--target',
+    `frontend:${frontend}?clock=${clock}`,
+    '--time',
+    '5m',
+    '--runs',
+    'unlimited',
+  ];
   return [
     ...['virtual', 'real'].map((clock) => ({ name: `frontend, ${clock} clock`, options: on(clock) })),
     { name: 'frontend, snapshots', options: [...on('virtual'), '--suite', 'snapshot,restore'], countsSnapshots: true },

@@ -43,7 +43,7 @@ export { rowsOf } from './running/timeline/timeline.ts';
 export type { Alias, Row, Subject, Timeline } from './running/timeline/types.ts';
 export { subjects } from './running/timeline/types.ts';
 export { witness, witnessSync } from './running/witness.ts';
-export { campaignDefaults } from './scenarios/defaults.ts';
+export { campaignDefaults, scenarioList } from './scenarios/defaults.ts';
 export { cutAfter, type Prefix } from './scenarios/edits.ts';
 export { oneByWeight, oneOf, type Random } from './scenarios/random.ts';
 export { drillCount } from './scenarios/scripts/drills.ts';

@@ -2,13 +2,17 @@ import type { CampaignResult } from '../engine/index.ts';
 import { reachedText } from './situations.ts';
 import { counted, plain } from './text.ts';
 
-type Extent = Pick<CampaignResult, 'situations' | 'reach' | 'overlaps' | 'branches' | 'leftOut' | 'remarks' | 'bailed'>;
+type Extent = Pick<
+  CampaignResult,
+  'situations' | 'reach' | 'overlaps' | 'branches' | 'leftOut' | 'remarks' | 'bailed' | 'list'
+> & { readonly runs?: number };
 
 /** How far a run went, in short phrases that stand beside its verdict; none when there is nothing to add to that. */
 export function extentPhrases(result: Extent): readonly string[] {
   const { bailed, branches, leftOut, remarks = [] } = result;
   return [
     ...(bailed ? ['ended early by --bail'] : []),
+    ...listLines(result),
     ...reachedText(result),
     ...overlapLines(result),
     ...(branches === undefined ? [] : [`reached ${branches.reached} of ${branches.total} branches`]),
@@ -29,6 +33,11 @@ export function remarkLines({ leftOut, remarks = [] }: Extent): readonly string[
     ...(leftOut === undefined ? [] : [`not checked: ${leftOut.suites.join(', ')}; ${leftOut.reason}`]),
     ...remarks.map((remark) => `remark: ${plain(remark)}`),
   ];
+}
+
+function listLines({ list, runs = 0 }: Extent): readonly string[] {
+  if (list === undefined) return [];
+  return [`ran ${runs < list.runs ? `only ${runs} of the` : 'all'} ${list.runs} scenarios of list ${list.version}`];
 }
 
 function overlapLines({ overlaps }: Extent): readonly string[] {

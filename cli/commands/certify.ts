@@ -20,6 +20,7 @@ import { type JudgeOptions, judge } from '../certifying/judge.ts';
 import { printListing } from '../certifying/listing.ts';
 import { publish, type ReportingOptions, withReporting } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
+import { runsFor } from '../certifying/runs.ts';
 import { timeBudget } from '../certifying/timeBudget.ts';
 import type { Context } from '../context.ts';
 import { type CustomOptions, loadCustomProperties, withCustomProperties } from '../customProperties.ts';
@@ -27,7 +28,7 @@ import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
 import { type DivisionOptions, divisionOf, withDivision } from '../fleet/division.ts';
 import { termsOf } from '../fleet/terms.ts';
-import { UNLIMITED_RUNS, withDrawing, withProfile, withTarget, withTime } from '../options.ts';
+import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
 import { expectInspectable, narrowed, type SelectOptions, takesAnySuite, withSelection } from '../selecting.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetSpec } from '../targets/target.ts';
@@ -43,7 +44,7 @@ type CertifyOptions = ReportingOptions &
 /** `certify`: judges a target, writes a report and says whether it conforms. */
 export function defineCertify(command: Command, context: Context): void {
   withCertifyOptions(command).action(async (options: CertifyOptions) => {
-    const isGiven = (option: string): boolean => command.getOptionValueSource(option) !== 'default';
+    const isGiven = (option: string): boolean => (command.getOptionValueSource(option) ?? 'default') !== 'default';
     // A file of deviations may name another profile.
     const profile = options.deviations === undefined ? options.profile : undefined;
     const custom = await loadCustomProperties(options);
@@ -95,11 +96,9 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const isChosen = isGiven('suite') || !takesAnySuite(given);
       const suite = isChosen ? given.suite : possibleSuites(given.suite, target);
       const left = leftOutOf(given.suite, suite, target);
-      const options = {
-        ...promised,
-        suite,
-        ...(isGiven('runs') || !fillsItsTime(given, target) ? {} : { runs: UNLIMITED_RUNS }),
-      };
+      const { runs, ...fromList } =
+        target.recording === undefined ? runsFor(given, target.adapter, isGiven) : { runs: given.runs };
+      const options = { ...promised, suite, runs };
       if (given.list) {
         for (const line of remarkLines(left)) note(line);
         printListing(target, options, given.format, context);
@@ -115,7 +114,7 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
       const named = namedTarget(spec, target, options);
       const division = divisionOf(spec, target, { ...options, terms: termsOf(options, deviations) }, context);
       const judged = await judge(target, options, { division, knowledge, recorder, named, startMs }, context);
-      const result = { ...judged, ...left };
+      const result = { ...judged, ...left, ...fromList };
       const told = {
         custom: options.custom,
         evidence: await evidenceOf(result, target, recorder, context),
@@ -174,10 +173,4 @@ function namedTarget(
     ...(faults === undefined ? {} : { faults }),
     customProperties,
   };
-}
-
-/** On a real system the time is what a user can plan by, so a run uses all that it is given. */
-function fillsItsTime({ time }: CertifyOptions, { adapter, recording }: OpenTarget): boolean {
-  const isReal = adapter.stepping !== undefined || !adapter.capabilities.has('virtualTime');
-  return time !== undefined && recording === undefined && isReal;
 }

@@ -21,6 +21,8 @@ export interface CampaignResult {
   readonly unjudged?: Readonly<Record<string, number>>;
   /** Which events have happened during which activities; only on a stepped frontend with replicas. */
   readonly overlaps?: OverlapCoverage;
+  /** The fixed list that the scenarios came from, with its whole length. */
+  readonly list?: { readonly version: number; readonly runs: number };
   /** Why the campaign ended before its time, when the target broke the conversation. */
   readonly interrupted?: { readonly fault: string; readonly message: string };
   /** What became of the plan of core promises; only a running cluster has one. */

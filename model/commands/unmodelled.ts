@@ -38,6 +38,7 @@ export const backendActions = [
   'stallAlters',
   'endDelays',
   'sweepVersions',
+  'slowTasks',
 ] as const;
 export type BackendAction = (typeof backendActions)[number];
 

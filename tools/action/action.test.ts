@@ -78,6 +78,11 @@ describe('the inputs', () => {
     expect(argumentsOf(inputs)).toContain(`--target=${parseTarget(`frontend:${target}?${query}`, {}).name}`);
   });
 
+  test('limit the time of a search, but not of the fixed list', () => {
+    expect(argumentsOf({ command: 'certify', target })).not.toContain('--time=5m');
+    expect(argumentsOf({ command: 'certify', target, seed: '2' })).toContain('--time=5m');
+  });
+
   test('need only two folders', () => {
     expect(argumentsOf({ base, target })).toEqual([
       'compare',

@@ -88,10 +88,18 @@ export function argumentsOf(inputs) {
   const options = {
     base: base && (isFile(base) ? `recording:${base}` : targetOf(base, parameters)),
     target: target && targetOf(target, parameters),
-    time: inputs.time ?? (runs === undefined ? '5m' : undefined),
+    time: inputs.time ?? (runs === undefined && !runsTheList(inputs) ? '5m' : undefined),
     ...{ accept, deviations, runs, seed, suite, out: reportOf(inputs) },
   };
   return [command, ...Object.entries(options).flatMap(([name, value]) => (value ? [`--${name}=${value}`] : []))];
+}
+
+/**
+ * Whether this is `certify` on its fixed list, which a time limit would cut at another place on each machine.
+ * @param {Inputs} inputs
+ */
+function runsTheList({ command, seed, parameters }) {
+  return command === 'certify' && seed === undefined && new URLSearchParams(parameters).get('clock') !== 'real';
 }
 
 /**

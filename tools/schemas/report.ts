@@ -258,6 +258,10 @@ const report = described(
     interrupted: optional(interrupted),
     deviations: optional(deviations),
     bailed: optional('A finding has ended the search, as --bail asks.', exactly(true)),
+    list: optional(
+      'The fixed list that the scenarios came from, with its whole length.',
+      closed<NonNullable<Report['list']>>({ version: count, runs: count }),
+    ),
     leftOut: optional(
       'The suites that the target cannot have, and why.',
       closed<NonNullable<Report['leftOut']>>({ suites: listOf(word, 64), reason: message }),

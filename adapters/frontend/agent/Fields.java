@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads the frontend's fields without running its code. A saved field also goes by its key in images, which never changes. */
+/** Reads the frontend's fields without running its code. A saved field also goes by its lasting key in images. */
 final class Fields {
     private static final Map<Class<?>, Map<String, Field>> BY_NAME = new HashMap<>();
 

@@ -72,6 +72,13 @@ final class Orders {
             case "schedule":
                 Schedule.change(Long.parseLong(argument));
                 break;
+            default:
+                changeLeader(order, argument);
+        }
+    }
+
+    private static void changeLeader(String order, String argument) throws Exception {
+        switch (order) {
             case "dieAfter":
                 Journal.dieAfter(Integer.parseInt(argument));
                 break;

@@ -8,7 +8,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Finds the boolean items of the configuration that the {@link Subjects} read, and that a statement can set. */
+/** Finds the booleans and numbers of the configuration that the {@link Subjects} read, and that a statement can set. */
 final class Switches {
     private static final String CONFIG = Hooks.OWN + "common/Config";
 
@@ -20,18 +20,18 @@ final class Switches {
         for (String type : Listing.types()) {
             if (Subjects.include(type)) {
                 for (MethodNode method : ClassFiles.parse(type).methods) {
-                    appendReadings(rows, Digests.unnumbered(type + "." + method.name), method);
+                    addRows(rows, Digests.unnumbered(type + "." + method.name), method);
                 }
             }
         }
         return rows.toString();
     }
 
-    private static void appendReadings(StringBuilder rows, String name, MethodNode code) throws ReflectiveOperationException {
+    private static void addRows(StringBuilder rows, String name, MethodNode code) throws ReflectiveOperationException {
         for (AbstractInsnNode each : code.instructions) {
             if (each.getOpcode() == Opcodes.GETSTATIC && ((FieldInsnNode) each).owner.equals(CONFIG)) {
                 Field item = Frontend.type(CONFIG.replace('/', '.')).getField(((FieldInsnNode) each).name);
-                if (item.getType() == boolean.class && isMutable(item)) {
+                if (item.getType().isPrimitive() && isMutable(item)) {
                     rows.append(String.join("\t", item.getName(), item.get(null).toString(), name)).append('\n');
                 }
             }

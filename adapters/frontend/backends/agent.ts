@@ -35,6 +35,8 @@ const versioned: readonly number[] = [taskTypes.create, taskTypes.publish, taskT
  * delay reaches a timeout of the frontend (`tablet_create_timeout_second`).
  */
 const delaysMs = [3_000, 0, 4_500, 1_500, 0];
+/** A task of a slow backend outlasts two rounds of a daemon with the default interval (Daemon.java). */
+const SLOW_MS = 65_000;
 /** A frontend has far fewer tasks open on one backend, and far fewer tablets. */
 const MOST = 100_000;
 
@@ -133,6 +135,8 @@ export class Agent {
   async #carryOut(task: Task): Promise<TaskResult> {
     const life = this.#life;
     if (life.machine.switches.has('tasks late')) await this.#delay().then(() => life.signal.throwIfAborted());
+    if (life.machine.switches.has('tasks slow'))
+      await wait(life.surroundings.clock, SLOW_MS).then(() => life.signal.throwIfAborted());
     switch (task.type) {
       case taskTypes.alter:
         return this.#alter(given(task.alter, 'a tablet to alter'));

@@ -67,9 +67,11 @@ export function disturb(backend: Backend, action: UnmodelledFault): void {
     loseHeartbeat: () => backend.loseHeartbeat(),
     timeOutCall: () => backend.timeOutCall(),
     delayTasks: () => switches.turn('delayTasks', true),
+    slowTasks: () => switches.turn('slowTasks', true),
     delayAnswers: () => switches.turn('delayAnswers', true),
     stallAlters: () => switches.turn('stallAlters', true),
-    endDelays: () => (['delayTasks', 'delayAnswers', 'stallAlters'] as const).map((name) => switches.turn(name, false)),
+    endDelays: () =>
+      (['delayTasks', 'slowTasks', 'delayAnswers', 'stallAlters'] as const).map((name) => switches.turn(name, false)),
     sweepVersions: () => tablets.map((tablet) => tablet.sweep()),
     removeDisk: () => storage.removeDisk(),
   };

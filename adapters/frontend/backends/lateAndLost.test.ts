@@ -144,3 +144,13 @@ test('a sweep raises the oldest readable version', () => {
   expect(tablet.info().minReadableVersion).toBe(3);
   expect(() => tablet.rowsAt(2)).toThrow('already been compacted');
 });
+
+test('a slow backend carries out a task only after more than a minute', async () => {
+  const { life, switches, pass } = setting();
+  switches.turn('slowTasks', true);
+  new Agent(life, 1, async () => {}).submit({ type: taskTypes.drop, signature: 7, drop: { tabletId: 7 } });
+  await pass(61);
+  expect(life.machine.storage.tablets.has(7)).toBe(true);
+  await pass(5);
+  expect(life.machine.storage.tablets.has(7)).toBe(false);
+});

@@ -10,6 +10,7 @@ const unmodelled = {
   stallAlters: 'alters stall',
   holdAlters: 'alters stall',
   delayTasks: 'tasks late',
+  slowTasks: 'tasks slow',
   delayAnswers: 'answers late',
 } as const;
 

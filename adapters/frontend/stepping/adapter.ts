@@ -29,10 +29,11 @@ import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
 import { steppedRefusalOf } from './refusals.ts';
 import { Repeats } from './repeats.ts';
-import { switchesIn } from './switches.ts';
+import { longIntervalsIn, switchesIn } from './switches.ts';
 import { Transcriber } from './transcriber.ts';
 
-const capabilities: ReadonlySet<Capability> = new Set<Capability>([
+/** What a stepped frontend with replicas can do. */
+export const capabilities: ReadonlySet<Capability> = new Set<Capability>([
   ...ownTableKinds,
   ...ownerKinds,
   ...faultKinds,
@@ -92,12 +93,14 @@ export async function startStepped({
   );
   const repeats = new Repeats();
   const coverage = new Coverage();
+  const items = await latest.jvm.simulation.order('switches');
   const stepping: Stepping = {
     jobs: frontends,
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,
     code: () => coverage.code(pool),
-    switches: switchesIn(await latest.jvm.simulation.order('switches')),
+    switches: switchesIn(items),
+    intervals: longIntervalsIn(items),
     seeds: readSeedCorpus,
     afresh: async (use) => {
       let instance = await pool.takeAsItIs();

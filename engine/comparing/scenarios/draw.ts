@@ -21,7 +21,7 @@ import { drawableSuites, isSharedDataSuite } from '../../scenarios/walking/suite
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
 import { seedsToward } from './seeds.ts';
-import { withFlips } from './switches.ts';
+import { withFlips, withShortIntervals } from './switches.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
@@ -66,6 +66,7 @@ export function scenariosFor(
     adapter.stepping && hasTablets ? (adapter.stepping.seeds?.() ?? { scenarios: [], ways: {} }) : undefined;
   let scenarios: Generator<Drawn, never> | undefined;
   const switches = { base: options.switches ?? [], target: target?.stepping?.switches ?? [] };
+  const intervals = (hasTablets && target?.stepping?.intervals) || [];
   const flipping = seededFor(seed, 'switches', 0);
   const first = (adapter.stepping?.seeds === undefined ? [] : (search.fixedBugs ?? [])).filter(
     ({ scenario }) => fits(scenario, options) && (scenario.topology.sharedData === undefined) === hasTablets,
@@ -77,9 +78,14 @@ export function scenariosFor(
     const { scenario, ...drawn } = scenarios.next().value;
     // A script that is cut loses the end at which its promise is judged.
     const cut = corpus === undefined ? scenario : cutAfter(scenario, (search.length ?? campaignDefaults.length) - 1);
+    const hurried = withShortIntervals(cut, intervals, codeOf(guide), flipping);
     return {
       ...drawn,
-      scenario: { ...withFlips(cut, switches, codeOf(guide), flipping), profile: profile.name, suite: options.suite },
+      scenario: {
+        ...withFlips(hurried, switches, codeOf(guide), flipping),
+        profile: profile.name,
+        suite: options.suite,
+      },
     };
   };
 }

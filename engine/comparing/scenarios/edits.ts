@@ -83,7 +83,9 @@ export class Edits {
         const distance = Math.min(...places.map((other) => Math.abs(other - place)));
         const near = distance === 0 ? OPEN_WEIGHT * AIM_WEIGHT : Math.ceil(AIM_WEIGHT / distance);
         const worth = Math.max(near, lines.includes(line) ? AIM_WEIGHT : 0);
-        return worth === 0 ? [] : probesOf(line).flatMap((probe) => this.#waysTo(probe, worth));
+        // An edit that has run may matter only together with a rare branch elsewhere in its method.
+        const probes = worth === 0 ? line.branches : probesOf(line);
+        return probes.flatMap((probe) => this.#waysTo(probe, Math.max(1, worth)));
       });
     });
   }

@@ -1,7 +1,7 @@
-import type { ConfigSwitch } from '../../../adapters/adapter.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import type { ConfigInterval, ConfigSwitch } from '../../../adapters/adapter.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
 import { oneIn, type Random } from '../../scenarios/random.ts';
-import { flipped } from '../../scenarios/swarm/overlaps/overlap.ts';
+import { flipped, unmodelledSetting } from '../../scenarios/swarm/overlaps/overlap.ts';
 
 /** A switch that a change adds is flipped in one of so many scenarios, and so is an older one that a changed method reads. */
 const odds = { added: 2, read: 5 };
@@ -20,10 +20,31 @@ export function withFlips(
     base.every((each) => each.name !== name)
       ? oneIn(random, odds.added)
       : readers.some((each) => changed.includes(each)) && oneIn(random, odds.read);
-  const flips = target.filter(isFlipped).map(flipped);
+  return beginningWith(target.filter(isFlipped).map(flipped), scenario);
+}
+
+/** In half of the scenarios, the periodic work of a changed class is due every few seconds. */
+export function withShortIntervals(
+  scenario: Scenario,
+  intervals: readonly ConfigInterval[],
+  changed: readonly string[],
+  random: Random,
+): Scenario {
+  const classOf = (method: string): string => method.replace(/[.$].*/, '');
+  const classes = new Set(changed.map(classOf));
+  const shortened = intervals.filter(
+    ({ readers }) => readers.some((each) => classes.has(classOf(each))) && oneIn(random, 2),
+  );
+  return beginningWith(
+    shortened.map(({ name, short }) => unmodelledSetting(name, String(short))),
+    scenario,
+  );
+}
+
+function beginningWith(first: readonly Command[], scenario: Scenario): Scenario {
   return {
     ...scenario,
-    commands: [...flips, ...scenario.commands],
-    choices: [...flips.map(() => []), ...scenario.choices],
+    commands: [...first, ...scenario.commands],
+    choices: [...first.map(() => []), ...scenario.choices],
   };
 }

@@ -29,6 +29,9 @@ const leads = [3, 6, 10, 16, Number.POSITIVE_INFINITY];
 /** One in so many variations repeats the last steps, so many at most. */
 const [REPEATED_ONE_IN, REPEATED] = [4, 16];
 
+/** So many steps of another way a variation borrows, at most. */
+const BORROWED = 3;
+
 /** A swarm scenario for comparing builds. No property needs to know what it should lead to, so it may do anything. */
 export function exploringSwarm(topic: Topic, options: WalkOptions, random: Random): Scenario {
   const stage = stageFor(topic, random);
@@ -97,12 +100,14 @@ function underNewLeader(topic: Topic, kind: Disturbance): Disturbance {
 /**
  * The steps that have led to some code, with other disturbances around the last of them, so that it meets other states. Most leave out
  * what came earlier: if they still reach the code, the next ones are cheaper.
+ * @param other the way to another part of that code. Its last steps may be one of the disturbances.
  */
 export function variation(
   { scenario, length }: Omit<Prefix, 'weight'>,
   topic: Topic,
   options: WalkOptions,
   random: Random,
+  other?: Omit<Prefix, 'weight'>,
 ): Scenario {
   const stage = Stage.after(scenario, length, random);
   if (stage === undefined) return exploringSwarm(topic, options, random);
@@ -113,6 +118,7 @@ export function variation(
   const lead = [...kept.filter((command, nth) => nth === 0 || isLasting(command)), ...last];
   const setting = oneIn(random, 4) ? settingAmong(topic.settings)(stage)[0] : [];
   const kinds = [intruder, anyEvent, everyDisturbance[oneOf(random, topic.disturbances)]];
+  if (other !== undefined && other.scenario !== scenario) kinds.push(endOf(other), endOf(other));
   for (let left = 1 + random.below(2); left > 0; left -= 1)
     lead.splice(Math.max(0, lead.length - 1 - random.below(6)), 0, ...oneOf(random, kinds)(stage)[0]);
   return scenarioOn(stage, [...opening, ...setting, ...lead, stage.wait(3, 8), ...sequelOn(stage, topic)], options);
@@ -120,14 +126,29 @@ export function variation(
 
 /** What some code has failed to clear up shows only when the same happens again. */
 function twice(stage: Stage, steps: readonly Command[]): readonly Command[] {
+  return [...steps, heal, ...commitsFor(steps), stage.wait(1, 5), ...repeatable(stage, steps).slice(-REPEATED), settle];
+}
+
+/** The last steps of another scenario without their waits, all on one backend of this one. */
+function endOf({ scenario, length }: Omit<Prefix, 'weight'>): Disturbance {
+  return (stage) => {
+    const backend = stage.backend();
+    const steps = scenario.commands
+      .slice(0, length)
+      .filter((each) => !/^(advance|await|settle|heal|query)$/.test(eventOf(each)));
+    const last = repeatable(stage, steps).slice(-1 - stage.random.below(BORROWED));
+    return [last.map((each) => ('backend' in each ? { ...each, backend } : each))];
+  };
+}
+
+/** The steps that can be taken once more, with new labels for their loads. */
+function repeatable(stage: Stage, steps: readonly Command[]): readonly Command[] {
   const labels = new Map(
     steps.flatMap((each) => ('load' in each ? [[each.load, stage.load('load').load] as const] : [])),
   );
-  const again = steps
+  return steps
     .filter((each) => !isLasting(each))
-    .slice(-REPEATED)
     .map((each) => ('load' in each ? { ...each, load: labels.get(each.load) ?? '' } : each));
-  return [...steps, heal, ...commitsFor(steps), stage.wait(1, 5), ...again, settle];
 }
 
 /** A variation of one of these prefixes, on one of these topics; undefined if none leaves room for more. */
@@ -138,7 +159,8 @@ export function variationAmong(
   random: Random,
 ): Scenario | undefined {
   const short = prefixes.filter(({ length }) => length < options.length);
-  return short.length === 0 ? undefined : variation(oneByWeight(random, short), oneOf(random, among), options, random);
+  if (short.length === 0) return undefined;
+  return variation(oneByWeight(random, short), oneOf(random, among), options, random, oneOf(random, short));
 }
 
 /** Later commands may need what it has made. */

@@ -214,12 +214,41 @@ const ofTables = {
   },
 } satisfies Record<string, Disturbance>;
 
+/** Statements that wait until the backends have created tablets. */
+const creations: readonly Disturbance[] = [ofTables.newPartition, ofTables.truncation, ofTables.secondTable];
+
+const ofSlowBackends = {
+  /** Tasks, answers and reports overtake each other, so some reports are stale when they arrive. */
+  busyBackends: (stage) => {
+    const backends = oneIn(stage.random, 2) ? stage.backends : stage.someBackends();
+    const delays = (['delayTasks', 'delayAnswers'] as const).filter(() => !oneIn(stage.random, 4));
+    const on = [
+      ...switched('delayReports', backends)[0],
+      ...backends.flatMap((backend) => delays.map((action) => onBackend(action, backend))),
+    ];
+    const work = Array.from({ length: 3 }, () => [stage.wait(1, 2, 3), ...oneOf(stage.random, creations)(stage)[0]]);
+    return [[...on, ...work.flat(), stage.wait(5)], [{ do: 'heal' }]];
+  },
+  slowBackend: (stage) => {
+    const backend = stage.backend();
+    const patience: Command = {
+      do: 'setConfig',
+      name: 'tablet_create_timeout_second',
+      value: '100',
+      isUnmodelled: true,
+    };
+    const [work, undo = []] = oneOf(stage.random, [...creations, disturbances.badMark])(stage);
+    return [[patience, onBackend('slowTasks', backend), ...work, onBackend('endDelays', backend)], undo];
+  },
+} satisfies Record<string, Disturbance>;
+
 /** What swarm scenarios do only where the model does not judge them. */
 export const rareDisturbances = {
   ...ofLoads,
   ...ofReplicas,
   ...ofBackends,
   ...ofTables,
+  ...ofSlowBackends,
   longWait: (stage) => [[stage.wait(45, 65, 130)]],
   reads: (stage) => {
     const { table } = stage;

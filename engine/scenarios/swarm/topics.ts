@@ -107,7 +107,7 @@ export const topics = {
   },
   reports: {
     ...usual,
-    code: /leader\/|InvertedIndex|DiskInfo|[dD]isks|task\/|RecycleBin/,
+    code: /leader\/|consistency\/|InvertedIndex|DiskInfo|[dD]isks|task\/|RecycleBin/,
     buckets: [1, 2, 3],
     slowRepairs: 2,
     staples: ['troubledLoad'],
@@ -116,6 +116,7 @@ export const topics = {
       ...['unreliableBackends', 'unreliableBackends', 'expiredLoad', 'expiredLoad', 'forgottenLoad', 'lag'],
       ...['restarts', 'interruptedClone', 'rejoin', 'missedLoad', 'newLeader', 'inRecycleBin', 'newTable'],
       ...['recycledDatabase', 'otherMedium', 'surplus', 'stuckLoad', 'loadAmidClone', 'scatteredDamage', 'anySwitch'],
+      ...['busyBackends', 'busyBackends', 'slowBackend'],
     ],
     settings: [
       ['recover_with_empty_tablet', 'true'],
@@ -134,6 +135,7 @@ export const topics = {
       ...['replacedBackend', 'rejoin', 'restarts', 'unevenDisks', 'failedDisk', 'removedDisk', 'newTable'],
       ...['secondTable', 'newPartition', 'truncation', 'partitionReplicas', 'inRecycleBin', 'openLoad'],
       ...['otherMedium', 'replicationNum', 'badMark', 'missedLoad', 'lostHeartbeat'],
+      ...['busyBackends', 'busyBackends', 'slowBackend'],
     ],
     settings: [
       ...among(/tolerate/),

@@ -131,6 +131,7 @@ function unmodelledWords({ action, table, backend, activity, entries = 1 }: Unmo
     cancelAlter: `cancel the schema change or rollup of ${table}`,
     timeOutCall: `let the next call with tasks for ${backend} time out after it has taken effect`,
     delayTasks: `let ${backend} begin its tasks late and out of order`,
+    slowTasks: `let each task of ${backend} take over a minute`,
     delayAnswers: `let ${backend} answer its tasks late and out of order`,
     stallAlters: `stall schema changes and rollups on ${backend}`,
     endDelays: `end the delays of tasks and answers on ${backend}`,

@@ -77,7 +77,7 @@ function stageFor({ activities: during, events }: Assignment, random: Random): S
       : [plainDisk];
   const shape = {
     replicationNum,
-    partitions: has(/dropPartition/) || oneIn(random, 3) ? ['p1', 'p2'] : ['p1'],
+    partitions: has(/dropPartition|truncate|overwrite/) || oneIn(random, 3) ? ['p1', 'p2'] : ['p1'],
     buckets: during.includes('move') ? 2 : oneOf(random, [1, 2]),
   };
   return new Stage(

@@ -1,0 +1,51 @@
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { sharedDataAbilities } from '../../adapters/frontend/steppedSharedData/abilities.ts';
+import { capabilities } from '../../adapters/frontend/stepping/adapter.ts';
+import { steppedRefusalOf } from '../../adapters/frontend/stepping/refusals.ts';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { profiles } from '../../model/profile.ts';
+import { properties } from '../../properties/catalog.ts';
+import { judgedOf } from '../campaign/jobs.ts';
+import { coverageFirst } from '../campaign/steering/coverageFirst.ts';
+import { walkOptionsOf } from '../campaign/underway.ts';
+import { campaignDefaults, scenarioList } from './defaults.ts';
+
+/** By version. When the scenarios change, raise the version and add a row. */
+const digests = {
+  1: { replicas: 'R', sharedData: 'S' },
+};
+
+const modes = {
+  replicas: [{ capabilities, refusalOf: steppedRefusalOf }, ['replication', 'operations', 'balancing']],
+  sharedData: [sharedDataAbilities, ['snapshot', 'restore']],
+} as const;
+const switches = [{ name: 'lake_enable_fullvacuum', isOn: false, readers: [] }];
+const stepping = {
+  jobs: 1,
+  startMs: 0,
+  switches,
+  repeated: () => 0,
+  afresh: () => Promise.reject(new Error('nothing runs')),
+};
+
+test.each(['replicas', 'sharedData'] as const)('the list for %s is that of its version', (mode) => {
+  const [[abilities, suites], runs, profile] = [modes[mode], scenarioList.runs[mode], profiles['documented-3.4']];
+  const campaign = {
+    ...campaignDefaults,
+    adapter: { ...memoryAdapter(profile), ...abilities, stepping },
+    profile,
+    suites,
+    properties,
+  };
+  const chooser = coverageFirst(
+    walkOptionsOf(campaign),
+    judgedOf(campaign),
+    campaign.seed,
+    profiles['starrocks-main'],
+    runs,
+  );
+  const hash = createHash('sha256');
+  for (let run = 1; run <= runs; run += 1) hash.update(JSON.stringify(chooser.scenarioOf(run)));
+  expect(hash.digest('hex').slice(0, 16)).toBe(digests[scenarioList.version][mode]);
+});
