@@ -51,7 +51,9 @@ describe.each([
     { do: 'load', load: 'l1', table: 't1', partitions: ['p1'] },
     { do: 'advance', seconds: 30 },
   );
-  const before = { ...lagging, slots: lagging.slots.map((path, nth) => ({ ...path, AvailSlots: nth === 0 ? 0 : 2 })) };
+  const room = { AvailSlots: 2, TotalSlots: lagging.running.length + 2 };
+  const slots = lagging.slots.map((path, nth) => ({ ...path, ...(nth === 0 ? { AvailSlots: 0 } : room) }));
+  const before = { ...lagging, slots };
   const pending = before.pending.map((task) => ({ ...task, FailedSched: task.FailedSched + 1 }));
   const later = { ...before, nowMs: before.nowMs + profile.schedulerIntervalMs };
 

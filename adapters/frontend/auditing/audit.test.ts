@@ -49,6 +49,7 @@ function sound() {
     catalog: catalogIn(JSON.stringify({ partitions: [partition], loads: [load] })),
     members: new Map([member, memberOn(1), memberOn(2)].map((each, nth) => [nth + 1, each])),
     tasks: [],
+    ended: [],
   });
   return { machines, replica, member, tablet, table, partition, load, history, cluster };
 }
@@ -77,6 +78,7 @@ test.each<[string, string, Plant]>([
   ['rows', 'last copy removed', ({ tablet }) => tablet.replicas.splice(0)],
   ['rows', 'commit undone', ({ load }) => Object.assign(load, { status: 'ABORTED' })],
   ['rows', 'commit undone', ({ history }) => history.acknowledged.add('l2')],
+  ['rows', 'commit half done', ({ load }) => load.versions.push({ partitionId: 71, version: -1 })],
   ['rows', 'visible version fell', ({ partition }) => Object.assign(partition, { visibleVersion: 1 })],
   ['rows', 'partition vanished', ({ partition }) => Object.assign(partition, { place: 'ERASED' })],
   ['credit', 'credited with a load that it lacks', ({ machines }) => holding(machines[0])],
@@ -131,4 +133,14 @@ test('activities are read off the cluster', () => {
     'prepared load',
     'full clone',
   ]);
+});
+
+test.each([
+  ['unable to find source replica. replicas: 1:2/-1/2/0:DECOMMISSION:ALIVE,', true],
+  ['unable to find source replica. replicas: 1:2/-1/2/0:DECOMMISSION:DEAD,', false],
+])('a tablet whose only source leaves says whether a repair has refused it: %s', (ErrMsg, isRefused) => {
+  const { cluster, history, tablet } = sound();
+  for (const replica of tablet.replicas) replica.state = 'DECOMMISSION';
+  const [symptom] = symptomsOf({ ...cluster(), ended: [{ TabletId: '7', ErrMsg }] }, history);
+  expect(symptom?.facts).toMatchObject({ leavingSourceRefused: isRefused, onlySourceLeaves: !isRefused });
 });

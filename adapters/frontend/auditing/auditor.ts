@@ -20,6 +20,15 @@ const destructive: ReadonlySet<string> = new Set([
 /** The events that take partitions out of their tables. */
 const dropping = /^(drop(Table|WithoutForce|Partition)|truncate|overwrite|replace|recycle|recreate|statement)/;
 
+/** Those of them by which a client gives up rows for good. */
+const erasing = /^(dropTable|dropPartitionByForce|truncate|overwrite|replacePartition|recreate)/;
+
+/** What a client has got whose leader has died. */
+export const unanswered: Outcome = {
+  kind: 'listed',
+  results: [{ columns: ['Answer'], rows: [['none: the leader has died']] }],
+};
+
 /** How a statement fails whose tablets were not created. A failed call is passed on as it is. */
 const failedCreation =
   /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: (org\.apache\.thrift|Can't get backend)/i;
@@ -65,6 +74,7 @@ export class Auditor {
     history.hasFailedCreation ||= isRefused && failedCreation.test(outcome.message);
     if (!this.#isOn) return outcome;
     if (command.do === 'unmodelled' && !isRefused) this.#noteUnseen(command);
+    if (outcome === unanswered && erasing.test(event)) this.#writeOffDropped();
     if (outcome.kind === 'loaded' && 'load' in command) history.acknowledged.add(command.load);
     // A release refuses much during a schema change or a load, and that is an answer too. A refused fault has not happened.
     this.#overlap = isRefused && 'backend' in command ? undefined : { event, during };
@@ -100,6 +110,12 @@ export class Auditor {
     return { checked, incidents: this.#incidents.splice(0), ...(overlap && { overlap }) };
   }
 
+  /** A leader may have had the data deleted, and died before it journaled the drop. */
+  #writeOffDropped(): void {
+    for (const { tablets } of this.#last?.catalog.partitions ?? [])
+      for (const { id } of tablets) if (this.history.wasDropped(id)) this.history.writtenOff.add(id);
+  }
+
   /** Notes what the catalog after an action does not show. */
   #noteUnseen({ action, table }: Unmodelled): void {
     const before = this.#last?.catalog;
@@ -132,7 +148,7 @@ export class Auditor {
       };
       return machine === undefined ? [] : [[Number(BackendId), { ...row, machine }] as const];
     });
-    return { catalog, members: new Map(members), tasks: tasksIn(look) };
+    return { catalog, members: new Map(members), tasks: tasksIn(look), ended: look.history };
   }
 }
 

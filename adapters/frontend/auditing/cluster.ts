@@ -10,7 +10,7 @@ export interface Member {
   readonly isDecommissioned: boolean;
   /** By the leader's index of tablets. */
   readonly replicaCount: number;
-  readonly machine: Pick<Machine, 'storage' | 'switches'>;
+  readonly machine: Pick<Machine, 'isUp' | 'storage' | 'switches'>;
 }
 
 /** A task of the scheduler. */
@@ -27,6 +27,8 @@ export interface Cluster {
   /** By their ids. */
   readonly members: ReadonlyMap<number, Member>;
   readonly tasks: readonly ScheduledTask[];
+  /** The tasks that have ended, as they were last read. */
+  readonly ended: readonly Readonly<Record<'TabletId' | 'ErrMsg', string>>[];
 }
 
 /** What a backend really holds of a tablet. */

@@ -136,11 +136,23 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
       ...colocationFacts(history, placed),
       hasItsNumber: surplus === 0,
       hasSource: complete.length > 0,
-      onlySourceLeaves: complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION'),
+      ...sourceFacts(cluster, tablet.id, complete),
       lostVersion: history.happened.has('loseVersion') && history.wasDamaged(tablet.id),
     },
   };
 }
+
+/** A repair that was queued, and has then refused the only source, has another cause than one that was never queued. */
+function sourceFacts({ ended }: Cluster, tabletId: number, complete: readonly ListedReplica[]) {
+  const leaves = complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION');
+  const isRefused = ended.some(
+    ({ TabletId, ErrMsg }) => Number(TabletId) === tabletId && leavingSourceRefused.test(ErrMsg),
+  );
+  return { onlySourceLeaves: leaves && !isRefused, leavingSourceRefused: leaves && isRefused };
+}
+
+/** The message lists each replica with its version, its failed version, two more, its state and that of its backend. */
+const leavingSourceRefused = /^unable to find source replica.*:\d+\/-1\/\d+\/\d+:DECOMMISSION:(ALIVE|DECOMM)/;
 
 function flawOf(cluster: Cluster, { partition, tablet }: Placed, replica: ListedReplica): string | undefined {
   const [member, copy] = [cluster.members.get(replica.backendId), copyOn(cluster, replica.backendId, tablet.id)];

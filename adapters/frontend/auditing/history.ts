@@ -33,7 +33,7 @@ export class History {
   readonly writtenOff = new Set<number>();
   /** Those of them for which a failure was reported. */
   readonly failed = new Set<number>();
-  /** The tablets that, at the last audit, had a leaving replica which the scheduler may remove by force to make room. */
+  /** The tablets that, at the last audit, had a leaving or dead replica which the scheduler may remove by force to make room. */
   readonly crowded = new Set<number>();
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
@@ -69,6 +69,11 @@ export class History {
     // The operator has allowed an empty tablet in the place of a damaged one.
     if (verb === 'create' && this.happened.has('recover_with_empty_tablet') && this.wasDamaged(Number(tabletId)))
       this.writtenOff.add(Number(tabletId));
+  }
+
+  /** Whether the last order to some backend about this tablet was to drop it. */
+  wasDropped(tabletId: number): boolean {
+    return [...this.#drops.keys()].some((key) => key.startsWith(`${tabletId} `));
   }
 
   /** Whether a replica has been added after its data was to be dropped, and without a clone: by a stale report. */

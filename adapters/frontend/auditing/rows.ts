@@ -3,7 +3,7 @@ import { countOf } from '../../../model/util/lists.ts';
 import type { Incident } from '../../adapter.ts';
 import type { Tablet } from '../backends/tablet.ts';
 import { type Catalog, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
-import { type Cluster, copyOn } from './cluster.ts';
+import { type Cluster, copyOn, type Member } from './cluster.ts';
 import type { History, Owed } from './history.ts';
 
 /** Holds each tablet against what its backends have. One that fails, or whose rows a fault has destroyed, is written off. */
@@ -172,9 +172,11 @@ function factsOf(history: History, { tablet }: Placed, credited: readonly Listed
 
 /** `FORCE_REDUNDANT` compares the numbers of replicas and of available backends. */
 function isCrowded({ members }: Cluster, { partition, tablet: { replicas } }: Placed): boolean {
-  const available = countOf([...members.values()], ({ isAlive, isDecommissioned }) => isAlive && !isDecommissioned);
+  const isAvailable = (member: Member | undefined): boolean =>
+    member?.isAlive === true && member.machine.isUp && !member.isDecommissioned;
+  const available = countOf([...members.values()], isAvailable);
   const leaves = ({ state, backendId }: ListedReplica): boolean =>
-    state === 'DECOMMISSION' || members.get(backendId)?.isDecommissioned === true;
+    state === 'DECOMMISSION' || !isAvailable(members.get(backendId));
   return partition.replicationNum > 1 && replicas.length >= available && replicas.some(leaves);
 }
 

@@ -11,7 +11,7 @@ import { BUILTIN_VOLUME } from '../sharedData/cluster.ts';
 import { copy, damage, restoreFile } from '../sharedData/operator.ts';
 import { monitor } from '../stepping/monitoring.ts';
 import { carryOutPause } from '../stepping/pause.ts';
-import type { Setting } from '../stepping/session.ts';
+import type { Setting } from '../stepping/setup.ts';
 import { runStatement } from '../stepping/statements.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
 import { Leader, type Processes } from './leader.ts';

@@ -11,7 +11,8 @@ import { SharedDataSession } from '../steppedSharedData/session.ts';
 import { type Inspector, inspectAll } from './inspectors.ts';
 import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
-import { type Setting, SteppedSession } from './session.ts';
+import { SteppedSession } from './session.ts';
+import type { Setting } from './setup.ts';
 import { Views } from './views.ts';
 import { watched } from './watched.ts';
 

@@ -2,7 +2,7 @@ import { isFault } from '../../../model/commands/kinds.ts';
 import type { Unmodelled } from '../../../model/commands/unmodelled.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
-import type { Command, DiskSpec, Outcome, Recycle, Topology } from '../../../model/scenario.ts';
+import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
 import {
   type Details,
   type Inspection,
@@ -20,66 +20,36 @@ import { OwnedCommands } from '../../starrocks/live/ownedCommands.ts';
 import type { TwoStepLoad } from '../../starrocks/live/owner.ts';
 import { Names } from '../../starrocks/names.ts';
 import { carryOut } from '../../starrocks/outcomes/carryOut.ts';
-import { recycleStatements } from '../../starrocks/statements/tables.ts';
-import { inOrderOfPaths } from '../../starrocks/views/diskOrder.ts';
 import { namedLook, type SqlLook } from '../../starrocks/views/look.ts';
-import { Reader } from '../../starrocks/views/reader.ts';
-import { Auditor } from '../auditing/auditor.ts';
-import { History } from '../auditing/history.ts';
-import { Backends } from '../backends/backends.ts';
-import type { Listeners } from '../backends/machine.ts';
-import { Refusal } from '../backends/refusal.ts';
+import type { Reader } from '../../starrocks/views/reader.ts';
+import { Auditor, unanswered } from '../auditing/auditor.ts';
+import type { History } from '../auditing/history.ts';
+import type { Backends } from '../backends/backends.ts';
 import { vouchBy } from '../owner.ts';
 import { carryOutUnmodelled } from '../unmodelled/actions.ts';
 import { Layouts } from '../unmodelled/layouts.ts';
 import type { Scene } from '../unmodelled/scene.ts';
 import { Settings } from '../unmodelled/settings.ts';
 import { detailedViews } from './details.ts';
+import { inject, recycle, refusedBy } from './disturbances.ts';
 import { type Jvm, START_MS } from './jvm.ts';
 import { monitor } from './monitoring.ts';
 import { carryOutPause } from './pause.ts';
 import { SchemaChanges } from './schemaChanges.ts';
+import { type Setting, type Setup, setUp, started } from './setup.ts';
 import { sparesBackends, unauditedViews, viewsOfBackends } from './shortcuts.ts';
 import { runStatement } from './statements.ts';
-import { Views } from './views.ts';
+import type { Views } from './views.ts';
 
-/** A clone outlasts two rounds of the scheduler, so that a scenario can act while it runs. */
-const pace = { cloneMs: 3_000, reportMs: 10_000 };
-/** A real backend reports its tasks as often, but its disks and tablets once a minute (common/config.h). */
-const realPace = { ...pace, inventoryMs: 60_000 };
-/** A frontend makes load statistics in its first round, which lack the disks, and again when more than 20 s have passed. */
-const SETUP_MS = 22_000;
 /** Within this time a new leader has sent its first heartbeats. */
 const FIRST_HEARTBEAT_MS = 1_000;
 /** A wait is observed so often at most. A long one may have hundreds of rounds that order a clone, and each observation slows the run. */
 const MOST_PARTS = 5;
 /** StarRocks' default timings are so many times slower than the kit's, at most. */
 const DEFAULT_SLOWNESS = 12;
+/** Only for a stuck cluster does an audit wait so long, and then it needs the history of tasks too. */
+const STUCK_SECONDS = 100;
 const done: Outcome = { kind: 'done' };
-
-/** What a scenario is run with. */
-export interface Setting {
-  readonly jvm: Jvm;
-  /** Observations go over the MySQL port too. */
-  readonly readsBySql: boolean;
-  /** Told what the backends print. */
-  readonly log: (line: string) => void;
-  /** Counts what they refuse because they do not know it. */
-  readonly notOffered: Map<string, number>;
-  readonly hasDefaultTimings?: boolean;
-  /** With which each scenario begins. */
-  readonly config: ReadonlyMap<string, string>;
-}
-
-/** How the frontend is observed, and what that has shown first. */
-interface Sight {
-  readonly views: Views | undefined;
-  readonly reader: Reader;
-  readonly look: SqlLook;
-  /** It grows as the backends get them. */
-  readonly orders: Order[];
-  readonly history: History;
-}
 
 /** One scenario on a stepped frontend. */
 export class SteppedSession {
@@ -107,42 +77,12 @@ export class SteppedSession {
   /** The scenario's time. The milliseconds that commands take are not counted, and the next wait is shorter by them. */
   #nowMs = 0;
 
-  /** Resets the frontend, and gives it these backends. */
+  /** Begins a scenario with these backends. */
   static async open(setting: Setting, topology: Topology): Promise<SteppedSession> {
-    const { simulation, wire, readingWire } = setting.jvm;
-    const { notOffered } = setting;
-    const onNotOffered = (what: string): void => void notOffered.set(what, (notOffered.get(what) ?? 0) + 1);
-    const { clock } = simulation;
-    const orders: Order[] = [];
-    const history = new History();
-    const listeners: Listeners = {
-      log: setting.log,
-      onNotOffered,
-      onOrder: (order) => {
-        orders.push(order);
-        history.noteOrder(order);
-      },
-      onWrite: (write) => history.noteWrite(write),
-    };
-    const timings = setting.hasDefaultTimings === true ? realPace : pace;
-    const backends = new Backends({ ...timings, ...listeners, network: simulation.newNetwork(), clock });
-    await simulation.order('reset', START_MS - SETUP_MS);
-    const addresses = await Promise.all(topology.backends.map(({ disks }) => started(backends, disks)));
-    await mustDo(wire, `ALTER SYSTEM ADD BACKEND "${addresses.join('", "')}"`);
-    await mustDo(wire, `CREATE DATABASE ${SCENARIO_DATABASE}`);
-    await simulation.advanceTo(START_MS);
-    const views = setting.readsBySql ? undefined : new Views(simulation);
-    const reader = new Reader(SCENARIO_DATABASE, async () => 0, inOrderOfPaths);
-    const look = await reader.look(views ?? readingWire);
-    return new SteppedSession(setting, backends, { views, reader, look, orders, history }, topology);
+    return new SteppedSession(setting, await setUp(setting, topology), topology);
   }
 
-  private constructor(
-    setting: Setting,
-    backends: Backends,
-    { views, reader, look, orders, history }: Sight,
-    topology: Topology,
-  ) {
+  private constructor(setting: Setting, { backends, views, reader, look, orders, history }: Setup, topology: Topology) {
     const { jvm, notOffered } = setting;
     this.#jvm = jvm;
     this.#backends = backends;
@@ -241,7 +181,7 @@ export class SteppedSession {
       after: async (seconds) => {
         this.#catchUp();
         await this.#outliving(this.#act({ do: 'advance', seconds }));
-        await this.#read({ do: 'advance', seconds }, unauditedViews);
+        await this.#read({ do: 'advance', seconds }, seconds < STUCK_SECONDS ? unauditedViews : undefined);
         return auditor.audit();
       },
     };
@@ -267,7 +207,7 @@ export class SteppedSession {
     await mustDo(this.#jvm.wire, `CREATE DATABASE IF NOT EXISTS ${SCENARIO_DATABASE}`);
     this.#reader.forgetDatabase();
     this.#ticksAtLook = undefined;
-    return { kind: 'listed', results: [{ columns: ['Answer'], rows: [['none: the leader has died']] }] };
+    return unanswered;
   }
 
   /** The last look as an observation. Without news from the backends it has the same list as the one before. */
@@ -324,12 +264,12 @@ export class SteppedSession {
   }
 
   async #act(command: Command): Promise<Outcome> {
-    if (isFault(command)) return this.#inject(command);
+    if (isFault(command)) return inject(command, this.#scene);
     switch (command.do) {
       case 'advance':
         return this.#advanceTo(this.#nowMs + Math.round(1000 * command.seconds));
       case 'recycle':
-        return this.#recycle(command);
+        return recycle(command, this.#scene);
       case 'beginSchemaChange':
         return this.#schemaChanges.begin(command.table, this.#tabletsOf(command.table));
       case 'endSchemaChange':
@@ -368,25 +308,6 @@ export class SteppedSession {
       : outcome;
   }
 
-  /** If the recovery is refused, the views lack the table, and DDL-1 says so. */
-  async #recycle(command: Recycle): Promise<Outcome> {
-    const { drop, recover } = recycleStatements(command, SCENARIO_DATABASE);
-    const dropped = await this.#jvm.wire.ask(drop);
-    if (dropped.kind === 'error') return { kind: 'refused', message: dropped.message };
-    await this.#act({ do: 'advance', seconds: command.seconds });
-    await this.#jvm.wire.ask(recover);
-    return done;
-  }
-
-  async #inject(command: Command): Promise<Outcome> {
-    const name = 'backend' in command ? (command.backend ?? '') : '';
-    if (!this.#names.hasBackend(name)) return { kind: 'refused', message: `there is no backend ${name}` };
-    const [host = ''] = this.#names.backendAddress(name).split(':');
-    const isThere = 'bucket' in command && this.#names.hasReplica(command, name);
-    const aim = isThere ? { tabletId: Number(this.#names.tabletId(command)) } : {};
-    return this.#backends.inject(command, host, aim).then(() => done, refusedBy(name));
-  }
-
   async #unmodelled(command: Unmodelled): Promise<Outcome> {
     // In 3.5 a parsed statement keeps the partitions that its table had.
     if (command.table !== undefined) await this.#jvm.simulation.order('forgetViews');
@@ -409,16 +330,4 @@ export class SteppedSession {
     const partitions = this.#names.table(table)?.partitions ?? [];
     return partitions.flatMap(({ tablets }) => tablets.map(({ tabletId }) => Number(tabletId)));
   }
-}
-
-function refusedBy(backend = ''): (error: unknown) => Outcome {
-  return (error) => {
-    if (error instanceof Refusal) return { kind: 'refused', message: `${backend}: ${error.message}` };
-    throw error;
-  };
-}
-
-async function started(backends: Backends, disks: readonly DiskSpec[]): Promise<string> {
-  const { host, port } = await backends.start(disks);
-  return `${host}:${port}`;
 }

@@ -35,8 +35,11 @@ test('an exception has healed only if it has stopped', async () => {
   });
 });
 
-test('nothing is called healed where nobody knows which rows are owed', async () => {
-  expect(await harmOf(once, 'EX-1', { do: 'unmodelled', action: 'truncate', table: 't1' })).toBeUndefined();
+test('after a command that the model lacks, it has healed only if the cluster settles without it', async () => {
+  const truncate: Command = { do: 'unmodelled', action: 'truncate', table: 't1' };
+  const adapters = [once, inspectedAdapter(upon('unmodelled', nullPointer)), refusing('unmodelled', () => true)];
+  const harms = await Promise.all(adapters.map((adapter) => harmOf(adapter, 'EX-1', truncate)));
+  expect(harms.map((harm) => harm?.level)).toEqual(['healed', 'stuck', undefined]);
 });
 
 test.each(['LK-1', 'LK-3'])('%s is stuck, although the kit frees the locks', async (property) => {

@@ -6,14 +6,13 @@ import type { Profile } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { countOf } from '../../../model/util/lists.ts';
 import { checkOf, incidentProperties, isAboutReplay, isCorePromise } from '../../../properties/incidents.ts';
-import { failureOf } from '../../running/checker/incidents.ts';
 import { type Judge, newJudge } from '../../running/checker/judge.ts';
 import { interruption, runAsync, runSync } from '../../running/execute.ts';
-import { type Counterexample, type Finding, findingKey, harmLevels, type LastingHarm } from '../../running/findings.ts';
+import { type Counterexample, type Finding, harmLevels, type LastingHarm } from '../../running/findings.ts';
 import { withOtherDecisions } from '../../tolerating/accusations.ts';
 import type { Inquiry, Symptom } from './inquiry.ts';
 import { changedAnswers, restartAfter } from './restarts.ts';
-import { harmBySettling } from './settled.ts';
+import { harmBySettling, recurrences } from './settled.ts';
 import { sharedDataInquiry } from './sharedData.ts';
 import { tabletInquiry } from './tablets.ts';
 
@@ -96,7 +95,7 @@ async function harmOfRecovery(
 ): Promise<LastingHarm | undefined> {
   const isCore = incident !== undefined && isCorePromise(checkOf(incident));
   if (isCore || (adapter.stepping !== undefined && scenario.commands.some((command) => command.do === 'unmodelled')))
-    return harmBySettling(adapter, scenario, profile, PATIENCE_MS);
+    return harmBySettling(adapter, scenario, profile, PATIENCE_MS, isCore ? undefined : incident);
   const usualMs = recoveryMs(adapter, scenario, profile);
   const after = (...waitsMs: readonly number[]) =>
     harmAfter(adapter, profile, { ...continued(adapter, scenario, waitsMs), incident }, waitsMs);
@@ -182,12 +181,8 @@ async function symptomsOf(
     adapter.mode === 'sync' ? runSync(adapter, scenario, judge) : runAsync(adapter, scenario, judge),
   );
   if (interrupted !== undefined) return undefined;
-  const late = judge.incidents
-    .filter(({ index }) => index >= waited)
-    .map(failureOf)
-    .map(findingKey);
-  if (incident === undefined || !late.includes(findingKey(incident))) return symptoms;
-  return [{ key: 'incident', text: `it still happens (${incident.kind})` }, ...(symptoms ?? [])];
+  const [text] = recurrences(judge, incident, waited);
+  return text === undefined ? symptoms : [{ key: 'incident', text }, ...(symptoms ?? [])];
 }
 
 /** It may answer in the place of a replica, so that missing rows prove no loss. */
