@@ -63,8 +63,10 @@ function scenariosOf(options: CampaignOptions): readonly Scenario[] {
 }
 
 function fits({ commands, topology }: Scenario, adapter: Adapter): boolean {
+  // A stepped system can have a neighbour in its bucket, or none.
+  const free = adapter.stepping && { neighbour: undefined };
   const shape = ({ backends, sharedData }: Topology): string =>
-    JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData]);
+    JSON.stringify([backends.map(({ name, disks }) => [name, disks.length]), sharedData && { ...sharedData, ...free }]);
   return (
     commands.every((command) => carriesOut(adapter, command)) && shape(adapter.topology ?? topology) === shape(topology)
   );

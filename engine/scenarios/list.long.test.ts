@@ -13,7 +13,7 @@ import { campaignDefaults, scenarioList } from './defaults.ts';
 
 /** By version. When the scenarios change, raise the version and add a row. */
 const digests = {
-  1: { replicas: 'R', sharedData: 'S' },
+  1: { replicas: 'ab3a76599f7d7d0a', sharedData: 'ac74189cac851e1b' },
 };
 
 const modes = {

@@ -2,7 +2,7 @@ import type { Capability } from '../../adapters/adapter.ts';
 import type { Facts } from '../../properties/questions/index.ts';
 
 /** What a deviation can leave in a state that the properties cannot reason about. */
-export const subjectKinds = ['tablet', 'replica', 'load', 'job', 'path'] as const;
+export const subjectKinds = ['tablet', 'replica', 'load', 'job', 'path', 'catalog'] as const;
 export type SubjectKind = (typeof subjectKinds)[number];
 
 /** How a property is known to fail on a target, and why that is tolerated. */

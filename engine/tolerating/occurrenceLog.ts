@@ -70,9 +70,13 @@ export class OccurrenceLog {
     }
   }
 
-  /** Takes in incidents. No model has a part in them, so only their own kinds and facts can excuse them. */
+  /** Takes in incidents. No model has a part in them, so only their own kinds and facts can excuse them, or a damaged catalog. */
   endInspection(): void {
-    for (const each of this.byPromise.splice(0)) this.#note(each);
+    const incidents = this.byPromise.splice(0);
+    for (const { failure, facts } of incidents) this.unjudged.noteFailure(failure, facts);
+    const unjudgedAfter = this.unjudged.ofCatalog;
+    for (const { failure, facts } of incidents)
+      this.#note({ failure, facts: unjudgedAfter === undefined ? facts : { ...facts, unjudgedAfter } });
   }
 
   /** Only what an entry asks for is noted, so that a failure has few circumstances. */

@@ -4,7 +4,7 @@ import { type Causes, concerns, isCause } from './causes/causes.ts';
 import { excuses, type KnownDeviation, nameOf, type SubjectKind } from './deviation.ts';
 
 /** The members that make a subject of each kind. */
-const partsOf: Readonly<Record<SubjectKind, readonly Exclude<keyof Subject, 'tablets'>[]>> = {
+const partsOf: Readonly<Record<Exclude<SubjectKind, 'catalog'>, readonly Exclude<keyof Subject, 'tablets'>[]>> = {
   tablet: ['tablet'],
   replica: ['tablet', 'backend'],
   load: ['load'],
@@ -16,6 +16,8 @@ const partsOf: Readonly<Record<SubjectKind, readonly Exclude<keyof Subject, 'tab
 export class Unjudged {
   /** How many there are, by the name of the deviation. */
   readonly counts = new Map<string, number>();
+  /** The name of the deviation that has damaged the catalog, which all checks inside a frontend read. */
+  ofCatalog: string | undefined;
   readonly #subjects: { readonly subject: Subject; readonly deviation: string }[] = [];
   readonly #entries: readonly KnownDeviation[];
 
@@ -43,6 +45,11 @@ export class Unjudged {
   }
 
   #add(entry: KnownDeviation, named: Subject): void {
+    if (entry.subject === 'catalog') {
+      this.ofCatalog ??= nameOf(entry);
+      this.counts.set(this.ofCatalog, 1);
+      return;
+    }
     const parts = entry.subject === undefined ? [] : partsOf[entry.subject];
     const subject: Subject = Object.fromEntries(parts.map((part) => [part, named[part]]));
     if (parts.some((part) => named[part] === undefined) || this.after(subject) !== undefined) return;

@@ -79,6 +79,7 @@ test.each<[string, string, Plant]>([
   ['rows', 'commit undone', ({ load }) => Object.assign(load, { status: 'ABORTED' })],
   ['rows', 'commit undone', ({ history }) => history.acknowledged.add('l2')],
   ['rows', 'commit half done', ({ load }) => load.versions.push({ partitionId: 71, version: -1 })],
+  ['rows', 'rows left out of a commit', ({ load }) => load.versions.pop()],
   ['rows', 'visible version fell', ({ partition }) => Object.assign(partition, { visibleVersion: 1 })],
   ['rows', 'partition vanished', ({ partition }) => Object.assign(partition, { place: 'ERASED' })],
   ['credit', 'credited with a load that it lacks', ({ machines }) => holding(machines[0])],

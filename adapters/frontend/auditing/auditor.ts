@@ -49,6 +49,7 @@ export class Auditor {
   readonly #audited: Audited;
   readonly #checked = new Set<Check>();
   readonly #incidents: Incident[] = [];
+  readonly #switchedOn: Record<string, true> = {};
   #isOn = false;
   #last: { readonly text: string; readonly catalog: Catalog } | undefined;
   #mayDrop = false;
@@ -67,6 +68,7 @@ export class Auditor {
     this.#isOn ||= isUnmodelled(command);
     this.#mayDrop ||= dropping.test(event);
     history.happened.add(command.do === 'setConfig' && command.value !== 'false' ? command.name : event);
+    if (command.do === 'setConfig' && command.value === 'true') this.#switchedOn[command.name] = true;
     const outcome = await apply();
     const isRefused = outcome.kind === 'refused';
     if (hit !== undefined && !isRefused) history.noteDamage(...hit);
@@ -100,6 +102,11 @@ export class Auditor {
   report(checked: readonly Check[], incidents: readonly Incident[]): void {
     for (const check of checked) this.#checked.add(check);
     this.#incidents.push(...incidents);
+  }
+
+  /** The facts of the scenario so far. A deviation that needs one must not excuse the same incident without it. */
+  get facts(): Readonly<Record<string, true>> {
+    return { ...this.#switchedOn, ...(this.history.hasRecoveredAcrossAlter && { recoveredAcrossAlter: true }) };
   }
 
   /** What has been found since the last call. */

@@ -137,7 +137,8 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
       hasItsNumber: surplus === 0,
       hasSource: complete.length > 0,
       ...sourceFacts(cluster, tablet.id, complete),
-      lostVersion: history.happened.has('loseVersion') && history.wasDamaged(tablet.id),
+      lostVersion:
+        ['loseVersion', 'forgetLoads'].some((each) => history.happened.has(each)) && history.wasDamaged(tablet.id),
     },
   };
 }

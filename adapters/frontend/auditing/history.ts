@@ -39,6 +39,9 @@ export class History {
   readonly happened = new Set<string>();
   /** Whether a statement has failed because a backend did not create its tablets. */
   hasFailedCreation = false;
+  /** Whether a partition is back in its table that lay in the recycle bin during a schema change or rollup of that table. */
+  hasRecoveredAcrossAlter = false;
+  readonly #recycledUnderAlter = new Set<number>();
   readonly #writes = new Map<number, Write>();
   readonly #struck = new Set<string>();
   /** For each transaction, the replicas that were seen in the state CLONE just before or after it became visible. */
@@ -102,6 +105,10 @@ export class History {
     const altering = partitions.flatMap(({ table }) => (table.state === 'NORMAL' ? [] : [table.id]));
     for (const id of [...this.#altering, ...altering]) if (!live.has(id)) this.droppedUnderAlter.add(id);
     this.#altering = altering;
+    for (const { id, place, table } of partitions) {
+      if (place === 'RECYCLED' && live.has(table.id) && table.state !== 'NORMAL') this.#recycledUnderAlter.add(id);
+      this.hasRecoveredAcrossAlter ||= place === 'LIVE' && this.#recycledUnderAlter.has(id);
+    }
   }
 
   /** Notes that a table of this catalog is put into the colocate group. */
@@ -170,6 +177,14 @@ export class History {
       const rows = this.#writes.get(load.id)?.rows.get(partition.id)?.[tablet.bucket];
       const { version } = load.versions.find(({ partitionId }) => partitionId === partition.id) ?? {};
       return rows === undefined || version === undefined ? [] : [{ load, version, rows }];
+    });
+  }
+
+  /** A committed load that has had rows for a tablet, and no version for its partition. */
+  leftOutBy({ partition, tablet }: Placed): ListedLoad | undefined {
+    return this.committed.find(({ id, versions }) => {
+      const rows = this.#writes.get(id)?.rows.get(partition.id)?.[tablet.bucket] ?? [];
+      return rows.length > 0 && versions.every(({ partitionId }) => partitionId !== partition.id);
     });
   }
 

@@ -60,6 +60,7 @@ export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['
   );
   return [
     ...halfCommitted(catalog, history),
+    ...leftOut(catalog, history),
     ...forgotten.map(
       (label): Incident => ({
         check: 'rows',
@@ -92,6 +93,22 @@ function halfCommitted(catalog: Catalog, history: History): readonly Incident[] 
       check: 'rows',
       kind: 'commit half done',
       message: `${label} is committed, but has no version for one of its partitions`,
+    };
+  });
+}
+
+/** A commit rightly leaves out a partition that lies in the recycle bin. */
+function leftOut(catalog: Catalog, history: History): readonly Incident[] {
+  if ([...history.happened].some((each) => /^(recycle|recover(Partition)?$|statement)/.test(each))) return [];
+  return tabletsIn(catalog).flatMap((placed) => {
+    const isJudged = placed.partition.place === 'LIVE' && !history.writtenOff.has(placed.tablet.id);
+    const load = isJudged ? history.leftOutBy(placed) : undefined;
+    if (load === undefined) return [];
+    history.writtenOff.add(placed.tablet.id);
+    return {
+      check: 'rows',
+      kind: 'rows left out of a commit',
+      message: `${load.label} is ${load.status}, but its rows in ${nameOf(placed)} have no version`,
     };
   });
 }

@@ -78,7 +78,7 @@ const harmless: readonly Harmless[] = [
       'A backend has told the leader of a version that is not yet visible, or that leaves its replica failed. It tells a new leader too.',
     of: 'follower',
     kinds: ['Replica.version lower', 'Replica.lastSuccessVersion lower', 'Replica.minReadableVersion lower'],
-    when: (difference) => isAheadOrFailed(difference) && !isJournaled(difference),
+    when: (difference) => isFailed(difference) || (isAhead(difference) && !isJournaled(difference)),
   },
   {
     reason:
@@ -131,9 +131,12 @@ const harmless: readonly Harmless[] = [
   },
 ];
 
-function isAheadOrFailed(difference: Difference): boolean {
-  const { lastSuccessVersion, lastFailedVersion } = ownerOf(difference)?.expected ?? {};
-  return Number(lastSuccessVersion) > visibleVersionOf(difference) || Number(lastFailedVersion) > 0;
+function isFailed(difference: Difference): boolean {
+  return Number(ownerOf(difference)?.expected?.lastFailedVersion) > 0;
+}
+
+function isAhead(difference: Difference): boolean {
+  return Number(ownerOf(difference)?.expected?.lastSuccessVersion) > visibleVersionOf(difference);
 }
 
 /** An entry about the replica has brought its version to the follower, so nothing else may be lacking. */

@@ -60,6 +60,13 @@ export const harmlessOfStatements: readonly Harmless[] = [
     below: ['ResourceGroupMgr.resourceGroupOps'],
   },
   {
+    reason:
+      'Each order for backends is made from a group, which is compared itself. One that is missing counts, and shifts the later ones.',
+    of: 'follower',
+    below: ['TWorkGroupOp.workgroup'],
+    kinds: ['TWorkGroupOp.op_type'],
+  },
+  {
     reason: 'An expression is saved as text, which may have other spaces and quotes than the statement had.',
     kinds: ['SlotRef.label', 'NodePosition.line', 'NodePosition.endLine', 'NodePosition.col', 'NodePosition.endCol'],
   },
@@ -72,6 +79,13 @@ export const harmlessOfStatements: readonly Harmless[] = [
       'A start from an image also lists inactive views with their tables. The optimizer checks each before it uses it.',
     of: 'image',
     kinds: ['Table.relatedMaterializedViews extra'],
+  },
+  {
+    reason:
+      'The views over something in the recycle bin are inactive, and are listed with it again when they are activated.',
+    of: 'image',
+    kinds: ['Table.relatedMaterializedViews missing'],
+    when: ({ path }) => path.some(({ type }) => type === 'CatalogRecycleBin'),
   },
   {
     reason: 'With shared data a medium means nothing. The leader ignores it, and a follower keeps the word.',

@@ -28,12 +28,12 @@ test("a difference is told in the scenario's words, and its kind has no id", () 
   });
 });
 
-test('a follower may lag only in what the leader has not journaled of a failed replica or an invisible version', () => {
+test('a follower may lag only in a failed replica, or in an invisible version that is not journaled', () => {
   expect(lower('version', { version: '4', lastSuccessVersion: '4' }).isHarmless).toBe(true);
   expect(lower('version', { lastFailedVersion: '4' }).isHarmless).toBe(true);
   expect(lower('version').isHarmless).toBeUndefined();
   expect(lower('minReadableVersion').isHarmless).toBeUndefined();
-  expect(lower('minReadableVersion', { lastFailedVersion: '4' }).isHarmless).toBeUndefined();
+  expect(lower('minReadableVersion', { lastFailedVersion: '4' }).isHarmless).toBe(true);
 });
 
 test('what a follower may lack, an image may not lose', () => {

@@ -1,4 +1,4 @@
-import type { Inspection } from '../../adapter.ts';
+import type { AsyncSession, Incident, Inspection } from '../../adapter.ts';
 
 /** Some of the checks inside a frontend, for one scenario. */
 export type Inspector = (isLast: boolean) => Promise<Inspection>;
@@ -13,4 +13,13 @@ export async function inspectAll(inspectors: readonly Inspector[], isLast: boole
     checked: all.flatMap(({ checked }) => checked),
     incidents: all.flatMap(({ incidents }) => incidents),
   };
+}
+
+/** The session, whose incidents also have the facts that hold of its scenario by then. */
+export function withFacts(session: AsyncSession, factsNow: () => Incident['facts']): AsyncSession {
+  const inspect: Inspector = async (isLast) => {
+    const { incidents, ...rest } = await inspectAll(session.inspect === undefined ? [] : [session.inspect], isLast);
+    return { ...rest, incidents: incidents.map((each) => ({ ...each, facts: { ...each.facts, ...factsNow() } })) };
+  };
+  return { ...session, inspect };
 }

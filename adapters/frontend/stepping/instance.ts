@@ -8,7 +8,7 @@ import type { Keeper } from '../keeper.ts';
 import { ReplayInspector } from '../replaying/replayInspector.ts';
 import type { Leader } from '../steppedSharedData/leader.ts';
 import { SharedDataSession } from '../steppedSharedData/session.ts';
-import { type Inspector, inspectAll } from './inspectors.ts';
+import { type Inspector, inspectAll, withFacts } from './inspectors.ts';
 import { type Jvm, startJvm } from './jvm.ts';
 import { SteppingError } from './line.ts';
 import { SteppedSession } from './session.ts';
@@ -90,7 +90,8 @@ export class Instance {
       },
       close: async () => this.#leader?.close(),
     };
-    return watched(opened, jvm.clients, () => this.#leading());
+    const whole = watched(opened, jvm.clients, () => this.#leading());
+    return session instanceof SteppedSession ? withFacts(whole, () => session.facts) : whole;
   }
 
   /** What has run in the processes that the latest scenario has started. */

@@ -116,6 +116,11 @@ export class SteppedSession {
     return this.#scene.auditor.inspect();
   }
 
+  /** What holds of every incident from now on. */
+  get facts(): Auditor['facts'] {
+    return this.#scene.auditor.facts;
+  }
+
   async #apply(command: Command): Promise<Outcome> {
     const { simulation } = this.#jvm;
     const { turns } = simulation;
