@@ -1,4 +1,4 @@
-import { type CampaignOptions, type CampaignResult, type Pool, runCampaign } from '../../engine/index.ts';
+import { type CampaignOptions, type CampaignResult, OPENING_RUNS, type Pool, runCampaign } from '../../engine/index.ts';
 import { CustomPropertyError } from '../../properties/custom/index.ts';
 import { tuneForShortRun } from '../compiling.ts';
 import { coresForTwo, pinTo } from './affinity.ts';
@@ -56,8 +56,18 @@ function runStepped(campaign: CampaignOptions, size: number, order: Order): Prom
   };
   return withThreads(size - 1, (others) => {
     pinTo(cores.slice(0, 1));
-    return runCampaign({ ...campaign, onProgress, runElsewhere: running(others, elsewhere) }).finally(unpin);
+    const runElsewhere = running(others, elsewhere);
+    const started = startEarly(campaign, runElsewhere);
+    return runCampaign({ ...campaign, onProgress, runElsewhere })
+      .finally(unpin)
+      .finally(() => started);
   });
+}
+
+/** An empty job starts the second frontend while the first replays earlier findings. If that fails, so does its first real job. */
+async function startEarly({ earlier = [], runs }: CampaignOptions, run: Pool['run']): Promise<void> {
+  if (earlier.length > 0 && runs > OPENING_RUNS)
+    await Promise.allSettled([run({ do: 'scenarios', first: 1, last: 0 }, 0)]);
 }
 
 function running(threads: Threads, order: Order): Pool['run'] {

@@ -152,7 +152,7 @@ function sourceFacts({ ended }: Cluster, tabletId: number, complete: readonly Li
   return { onlySourceLeaves: leaves && !isRefused, leavingSourceRefused: leaves && isRefused };
 }
 
-/** The message lists each replica with its version, its failed version, two more, its state and that of its backend. */
+/** On main the message lists each replica with its version, its failed version, two more, its state and that of its backend. */
 const leavingSourceRefused = /^unable to find source replica.*:\d+\/-1\/\d+\/\d+:DECOMMISSION:(ALIVE|DECOMM)/;
 
 function flawOf(cluster: Cluster, { partition, tablet }: Placed, replica: ListedReplica): string | undefined {
