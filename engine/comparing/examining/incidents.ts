@@ -6,7 +6,7 @@ import { isFixed } from '../recovery/fixes.ts';
 import { type Recovery, recoveryAfter } from '../recovery/recovery.ts';
 import { aspectOf } from '../traces/differences.ts';
 import { isPaused } from '../traces/divergence.ts';
-import { holdingEach, likelyMethods, movedPauses, refusedPauses } from '../traces/otherPauses.ts';
+import { holdingEach, likelyMethods, movedPauses, pausesOnTheWay, refusedPauses } from '../traces/otherPauses.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { type Both, type Example, opposite, type Side, type Symptom } from '../types.ts';
@@ -55,7 +55,8 @@ export async function examined(pair: Pair, budget: Budget, given: Suspicion): Pr
   const recovery = await recoveryFor(pair, best);
   if (best.side === 'base' && !(await isFixedIn(pair, best, recovery))) return undefined;
   const example = exampleOf(scenario, recovery ?? (await pair.both((build) => build.measure(scenario))), []);
-  return { ...told(best, example, isUnmatched), isUsual: times >= RECURRENCES };
+  const isHeldAlike = refusedPauses(traces[opposite[best.side]]).length === 0;
+  return { ...told(best, example, isUnmatched), isUsual: times >= RECURRENCES && isHeldAlike };
 }
 
 async function isFixedIn(pair: Pair, suspicion: Suspicion, recovery: Recovery | undefined): Promise<boolean> {
@@ -109,6 +110,8 @@ async function otherChances(pair: Pair, { side, incident, scenario, traces }: Su
   const refused = refusedPauses(traces[opposite[side]]);
   const moved =
     refused.length === 0 ? [] : movedPauses(patient, refused, await likelyMethods(incident, pair[side], other));
+  if (refused.length > 0)
+    moved.push(...pausesOnTheWay(patient, refused, incident, (await other.adapter.stepping?.code?.())?.methods));
   const chances: Trace[] = [];
   for (const each of [patient, ...(isPaused(scenario) ? [holdingEach(patient)] : []), ...moved])
     chances.push(await other.inspect(each));

@@ -1,4 +1,4 @@
-import { changedMethods, type Incident } from '../../../adapters/adapter.ts';
+import { changedMethods, type Incident, type Method } from '../../../adapters/adapter.ts';
 import type { Pause } from '../../../model/commands/pause.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import type { Build } from './build.ts';
@@ -7,6 +7,8 @@ import type { Trace } from './trace.ts';
 /** So many changed methods, and so many callers in each stack, are tried in the place of one that a build lacks. */
 const MOST_METHODS = 12;
 const MOST_CALLERS = 4;
+/** So many lines of each of those callers are tried, evenly spread. */
+const MOST_LINES = 6;
 /** The most that a pause allows. */
 const MOST_ARRIVALS = 20;
 
@@ -41,6 +43,30 @@ export async function likelyMethods({ stacks = [] }: Incident, own: Build, other
     frames.filter((frame) => !/^(java|jdk)\./.test(frame)).slice(0, MOST_CALLERS),
   );
   return [...new Set([...changed.slice(0, MOST_METHODS), ...callers].flatMap(methodIn))];
+}
+
+/** The scenario with those pauses at lines of these methods of the other build: in the one where the thread was held, and in its callers. */
+export function pausesOnTheWay(
+  scenario: Scenario,
+  refused: readonly number[],
+  { stacks = [] }: Pick<Incident, 'stacks'>,
+  methods: readonly Method[] = [],
+): Scenario[] {
+  const lacking = scenario.commands.flatMap((each, index) =>
+    each.do === 'pause' && each.before !== undefined && refused.includes(index) ? each.method : [],
+  );
+  const ways = stacks.map(({ frames }) => frames.flatMap(methodIn).slice(0, MOST_CALLERS));
+  const onTheWay = new Set([...lacking, ...ways.filter(([top = '']) => lacking.includes(top)).flat()]);
+  return methods
+    .filter(({ name }) => onTheWay.has(name))
+    .flatMap(({ name: method, lines }) =>
+      lines
+        .flatMap(({ call }) => call ?? [])
+        .filter((_, nth, calls) => nth % Math.ceil(calls.length / MOST_LINES) === 0)
+        .map((before) =>
+          withPauses(scenario, (pause, index) => (refused.includes(index) ? { ...pause, method, before } : pause)),
+        ),
+    );
 }
 
 function methodIn(frame: string): readonly string[] {
