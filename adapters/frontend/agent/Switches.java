@@ -30,11 +30,20 @@ final class Switches {
     private static void addRows(StringBuilder rows, String name, MethodNode code) throws ReflectiveOperationException {
         for (AbstractInsnNode each : code.instructions) {
             if (each.getOpcode() == Opcodes.GETSTATIC && ((FieldInsnNode) each).owner.equals(CONFIG)) {
-                Field item = Frontend.type(CONFIG.replace('/', '.')).getField(((FieldInsnNode) each).name);
-                if (item.getType().isPrimitive() && isMutable(item)) {
+                Field item = itemNamed(((FieldInsnNode) each).name);
+                if (item != null && item.getType().isPrimitive() && isMutable(item)) {
                     rows.append(String.join("\t", item.getName(), item.get(null).toString(), name)).append('\n');
                 }
             }
+        }
+    }
+
+    /** Null if there is none: an incremental build may keep a deleted class that reads a deleted item. */
+    private static Field itemNamed(String name) throws ReflectiveOperationException {
+        try {
+            return Frontend.type(CONFIG.replace('/', '.')).getField(name);
+        } catch (NoSuchFieldException deleted) {
+            return null;
         }
     }
 
