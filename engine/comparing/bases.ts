@@ -12,7 +12,7 @@ import type { ChangeCoverage } from './changeCoverage.ts';
 import { distinct } from './examining/counterparts.ts';
 import { type Examiner, LiveExaminer, type Run, recordedExaminer } from './examining/examiner.ts';
 import { type BrokenLaw, brokenLaws } from './laws.ts';
-import { type Drawn, runNumbers, scenariosFor } from './scenarios/draw.ts';
+import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios/draw.ts';
 import { Pauses } from './scenarios/pauses.ts';
 import { Build } from './traces/build.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
@@ -35,6 +35,8 @@ export interface Sides {
   readonly seed: number;
   /** How many runs there are, unless the options say so. */
   readonly runs?: number;
+  /** How many come before those. */
+  readonly replayed?: number;
   readonly examiner: Examiner;
   readonly remarks: readonly string[];
   lawsOfBase(): Promise<readonly BrokenLaw[] | undefined>;
@@ -53,10 +55,16 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   const pair = new Pair(base, target);
   const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
   const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
+  const first = replayedFirst(base, options);
+  const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed));
   return {
-    ...{ base, target, seed, examiner: new LiveExaminer(pair, budget), remarks: [] },
+    ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks: [] },
     lawsOfBase: () => brokenLaws(base, seed),
-    run: runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed)),
+    run: async (number, coverage) => {
+      const fixed = first[number - 1];
+      if (fixed === undefined) return search(number, coverage);
+      return { ...fixed, number, ...(await pair.both((build) => build.measure(expectAble(target, fixed.scenario)))) };
+    },
   };
 }
 
@@ -120,12 +128,12 @@ function expectAble({ adapter }: Build, scenario: Scenario): Scenario {
 export async function recordBase(adapter: Adapter, options: SearchOptions = {}): Promise<RecordedBase> {
   const { seed = campaignDefaults.seed, suites = allSuites } = options;
   const [endMs, build, yieldNowAndThen] = [endAfter(options.timeLimitMs), buildOf(adapter, options), yielding()];
-  const nextScenario = scenariosFor(build, options);
+  const [first, nextScenario] = [replayedFirst(build, options), scenariosFor(build, options)];
   const laws = (await brokenLaws(build, seed))?.map(({ law: _, ...promise }) => promise);
   const code = await adapter.stepping?.code?.();
   const runs: RecordedRun[] = [];
-  for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs)) {
-    const { scenario } = nextScenario();
+  for (const number of runNumbers({ ...options, runs: options.runs ?? campaignDefaults.runs }, endMs, first.length)) {
+    const { scenario } = first[number - 1] ?? nextScenario();
     const trace = await build.judge(scenario);
     if (number <= REPEATED_RUNS) await expectRepeatable(build, scenario, trace);
     const incidents = distinct(trace.incidents);

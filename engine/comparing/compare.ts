@@ -57,7 +57,7 @@ class Comparison {
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.#holding = await holdingOf(options.accepted ?? [], sides, this.#laws);
     this.#findings = new Findings(sides.examiner, this.#holding);
-    for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs)) {
+    for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, this.#endMs, sides.replayed)) {
       const run = await sides.run(number, this.#coverage);
       if (run === undefined) return;
       options.onActivity?.('examining');

@@ -4,7 +4,7 @@ import { readSeedCorpus } from '../../../adapters/frontend/seedCorpus.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { profiles } from '../../../model/profile.ts';
 import { walkOptionsOf } from '../../campaign/underway.ts';
-import { type Guide, guidedScenarios } from './draw.ts';
+import { type Guide, guidedScenarios, runNumbers } from './draw.ts';
 import { seedsToward } from './seeds.ts';
 
 const profile = profiles['starrocks-main'];
@@ -54,4 +54,8 @@ test('variations repeat with the seed, and give no load a name twice', () => {
     const names = scenario.commands.flatMap((each) => (each.do === 'load' || each.do === 'beginLoad' ? each.load : []));
     expect(names).toEqual([...new Set(names)]);
   }
+});
+
+test('what is replayed first takes no run from the search', () => {
+  expect([...runNumbers({ runs: 2 }, Number.POSITIVE_INFINITY, 3)]).toEqual([1, 2, 3, 4, 5]);
 });

@@ -1,4 +1,5 @@
 import {
+  type Abilities,
   type Adapter,
   type ChangedMethod,
   carriesOut,
@@ -68,12 +69,7 @@ export function scenariosFor(
   const switches = { base: options.switches ?? [], target: target?.stepping?.switches ?? [] };
   const intervals = (hasTablets && target?.stepping?.intervals) || [];
   const flipping = seededFor(seed, 'switches', 0);
-  const first = (adapter.stepping?.seeds === undefined ? [] : (search.fixedBugs ?? [])).filter(
-    ({ scenario }) => fits(scenario, options) && (scenario.topology.sharedData === undefined) === hasTablets,
-  );
   return (guide) => {
-    const fixed = first.shift();
-    if (fixed !== undefined) return { source: fixed.id, scenario: { ...fixed.scenario, profile: profile.name } };
     scenarios ??= guidedScenarios(drawing, seed, corpus, guide);
     const { scenario, ...drawn } = scenarios.next().value;
     // A script that is cut loses the end at which its promise is judged.
@@ -88,6 +84,15 @@ export function scenariosFor(
       },
     };
   };
+}
+
+/** The fixtures of fixed bugs that a frontend can run. They come before the search, and neither steer it nor count among its runs. */
+export function replayedFirst({ adapter, profile }: Build, { fixedBugs = [] }: SearchOptions): readonly Drawn[] {
+  if (adapter.stepping?.seeds === undefined) return [];
+  const hasTablets = adapter.topology?.sharedData === undefined;
+  return fixedBugs
+    .filter(({ scenario }) => fits(scenario, adapter) && (scenario.topology.sharedData === undefined) === hasTablets)
+    .map(({ id, scenario }) => ({ source: id, scenario: { ...scenario, profile: profile.name } }));
 }
 
 /** The scenarios of successive runs. A source that has nothing in its turn is passed over. */
@@ -125,7 +130,7 @@ function codeOf(guide: Guide | undefined): string[] {
   return [...new Set(methods), ...(guide?.otherFiles ?? [])];
 }
 
-function fits({ commands }: Scenario, options: WalkOptions): boolean {
+function fits({ commands }: Scenario, options: Abilities): boolean {
   return commands.every((command) => carriesOut(options, command));
 }
 
@@ -133,11 +138,15 @@ function lengthFor({ stepping }: Adapter): number {
   return stepping === undefined ? campaignDefaults.length : STEPPED_LENGTH;
 }
 
-/** The numbers of the runs that the options and the time allow. There is always a first one. */
-export function* runNumbers({ runs, timeLimitMs, onProgress }: SearchOptions, endMs: number): Generator<number> {
+/** The numbers of the runs that the options and the time allow, beside those that are `replayed` first. There is always a first one. */
+export function* runNumbers(
+  { runs, timeLimitMs, onProgress }: SearchOptions,
+  endMs: number,
+  replayed = 0,
+): Generator<number> {
   const most = runs ?? (timeLimitMs === undefined ? campaignDefaults.runs : Number.POSITIVE_INFINITY);
-  for (let run = 1; run <= most && (run === 1 || performance.now() < endMs); run += 1) {
+  for (let run = 1; run <= replayed + most && (run === 1 || performance.now() < endMs); run += 1) {
     yield run;
-    onProgress?.(run);
+    onProgress?.(Math.max(0, run - replayed));
   }
 }
