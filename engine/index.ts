@@ -12,6 +12,7 @@ export { runCampaign } from './runCampaign.ts';
 export { changesBetween } from './running/changes/changes.ts';
 export { failureOf, type StepIncident } from './running/checker/incidents.ts';
 export { type Failure, type Judge, newJudge } from './running/checker/judge.ts';
+export { missingPointIn } from './running/checker/pauses.ts';
 export { sharedDataPlan, tabletPlan } from './running/checker/plan.ts';
 export { branchesOf, probed } from './running/coverage.ts';
 export { type Execution, executeScenario, interruption, type OnStep, runAsync, runSync } from './running/execute.ts';

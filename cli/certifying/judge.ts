@@ -63,8 +63,9 @@ export async function judge(
     progress.clear();
     if (!options.quiet) stderr.write(`${text}\n`);
   });
+  const untried: string[] = [];
   const showable = (result: CampaignResult): CampaignResult =>
-    sightings.withLog(withoutSecrets(withRemarks(result, target), target.redact));
+    sightings.withLog(withoutSecrets(withRemarks(result, [...untried, ...(target.remarks?.() ?? [])]), target.redact));
   let soFar: CampaignResult | undefined;
   let saved: CampaignResult | undefined;
   const save = (result: CampaignResult): void => {
@@ -104,7 +105,15 @@ export async function judge(
     earlier.push(...fixedBugsFor(target, options));
     // The first finding replaces the report.
     const last = remembers && !division.isPart ? lastReport(options.out) : undefined;
-    const result = await watchCampaign({ ...campaign, earlier, onScenario: () => recorder?.startScenario() }, watching);
+    const result = await watchCampaign(
+      {
+        ...campaign,
+        earlier,
+        onUntried: (remark) => untried.push(remark),
+        onScenario: () => recorder?.startScenario(),
+      },
+      watching,
+    );
     recorder?.end();
     const repeated = target.adapter.stepping?.repeated() ?? 0;
     if (repeated > 0 && !options.quiet)
@@ -130,8 +139,7 @@ function fixedBugsFor({ adapter }: OpenTarget, options: JudgeOptions): readonly 
   );
 }
 
-function withRemarks(result: CampaignResult, target: OpenTarget): CampaignResult {
-  const remarks = target.remarks?.() ?? [];
+function withRemarks(result: CampaignResult, remarks: readonly string[]): CampaignResult {
   return remarks.length === 0 ? result : { ...result, remarks };
 }
 

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { type Adapter, carriesOut, type LawCall } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
+import { type Answered, untriedRemarks } from '../running/checker/pauses.ts';
 import { interruption, runAsync, runSync } from '../running/execute.ts';
 import { judgeLaw } from '../running/laws.ts';
 import { type EndMs, fairEnd, isOver } from '../running/pacing/timeLimit.ts';
@@ -78,8 +79,10 @@ async function runAgain(options: CampaignOptions, scenario: Scenario, again: Gat
   const [source] = (options.earlier ?? []).flatMap((each) =>
     'scenario' in each && each.scenario === scenario ? (each.source ?? []) : [],
   );
+  const steps: Answered[] = [];
   if (adapter.mode === 'sync') runSync(adapter, scenario, judge);
-  else await runAsync(adapter, scenario, judge, undefined, untilMs);
+  else await runAsync(adapter, scenario, judge, (command, outcome) => void steps.push({ command, outcome }), untilMs);
+  for (const remark of untriedRemarks(source ?? 'an earlier counterexample', steps)) options.onUntried?.(remark);
   for (const failure of judge.failures) {
     const found = { failure, scenario, run: 0, ...(source !== undefined && { source }) };
     const hasComeAgain = options.earlier?.some(({ property }) => property === failure.property) === true;

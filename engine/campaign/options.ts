@@ -31,6 +31,8 @@ export interface CampaignOptions extends Campaign {
   readonly isKnown?: (property: string, kind: string) => boolean;
   /** What earlier runs have found; it is tried before anything is drawn. */
   readonly earlier?: readonly EarlierCase[];
+  /** Told of each of those that has proved nothing, and why. */
+  readonly onUntried?: (remark: string) => void;
   /** The first finding that counts against the target ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
   readonly onProgress?: (progress: Progress) => void;

@@ -3,6 +3,7 @@ import { profileNamed, profiles } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { propertiesWithSafety } from '../../properties/catalog.ts';
 import { suites as allSuites } from '../../properties/questions/index.ts';
+import { untriedRemarks } from '../running/checker/pauses.ts';
 import { endAfter } from '../running/pacing/timeLimit.ts';
 import { yielding } from '../running/pacing/yielding.ts';
 import { campaignDefaults } from '../scenarios/defaults.ts';
@@ -16,7 +17,7 @@ import { type Drawn, replayedFirst, runNumbers, scenariosFor } from './scenarios
 import { Pauses } from './scenarios/pauses.ts';
 import { Build } from './traces/build.ts';
 import { expectRepeatable, Pair } from './traces/pair.ts';
-import { recordedTrace, timelineOf } from './traces/trace.ts';
+import { recordedTrace, type Trace, timelineOf } from './traces/trace.ts';
 import type { ComparisonOptions, RecordedBase, RecordedRun, SearchOptions } from './types.ts';
 
 /** How many shorter scenarios are tried for a symptom. */
@@ -56,16 +57,26 @@ function running(adapter: Adapter, options: ComparisonOptions, endMs: number): S
   const { strategy, executions } = budgets[pair.isStepped ? 'stepped' : 'other'];
   const budget = { strategy, endMs, executions: options.shrinkExecutions ?? executions };
   const first = replayedFirst(base, options);
+  const remarks: string[] = [];
   const search = runsOn(pair, scenariosFor(base, options, target.adapter), new Pauses(target.adapter, seed));
   return {
-    ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks: [] },
+    ...{ base, target, seed, replayed: first.length, examiner: new LiveExaminer(pair, budget), remarks },
     lawsOfBase: () => brokenLaws(base, seed),
     run: async (number, coverage) => {
       const fixed = first[number - 1];
       if (fixed === undefined) return search(number, coverage);
-      return { ...fixed, number, ...(await pair.both((build) => build.measure(expectAble(target, fixed.scenario)))) };
+      const traces = await pair.both((build) => build.measure(expectAble(target, fixed.scenario)));
+      remarks.push(...untriedIn(fixed.source ?? `run ${number}`, traces.target));
+      return { ...fixed, number, ...traces };
     },
   };
+}
+
+function untriedIn(name: string, { looks }: Trace): readonly string[] {
+  return untriedRemarks(
+    `on the target, ${name}`,
+    looks.flatMap(({ after }) => after ?? []),
+  );
 }
 
 function runsOn(pair: Pair, nextScenario: ReturnType<typeof scenariosFor>, pauses: Pauses): Sides['run'] {
@@ -87,22 +98,20 @@ function runsOn(pair: Pair, nextScenario: ReturnType<typeof scenariosFor>, pause
 
 function recorded({ profile, suites, seed, runs, brokenLaws: laws }: RecordedBase, adapter: Adapter): Sides {
   const target = buildOf(adapter, { profile: profileNamed(profile), suites });
+  const remarks = [
+    'the base is a recording: steps are not shrunk, deleted code is not measured, and a free choice can pass for a change',
+  ];
   return {
-    ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target) },
-    remarks: [
-      'the base is a recording: steps are not shrunk, deleted code is not measured, and a free choice can pass for a change',
-    ],
+    ...{ target, seed, runs: runs.length, examiner: recordedExaminer(target), remarks },
     lawsOfBase: async () => laws,
     run: async (number, coverage) => {
       const run = runs[number - 1];
-      return (
-        run && {
-          number,
-          scenario: run.scenario,
-          base: recordedTrace(run),
-          target: await target.measure(expectAble(target, run.scenario), (hits) => coverage?.add('target', run, hits)),
-        }
+      if (run === undefined) return undefined;
+      const trace = await target.measure(expectAble(target, run.scenario), (hits) =>
+        coverage?.add('target', run, hits),
       );
+      remarks.push(...untriedIn(`run ${number}`, trace));
+      return { number, scenario: run.scenario, base: recordedTrace(run), target: trace };
     },
   };
 }
