@@ -91,6 +91,8 @@ export interface Stepping {
   afresh<T>(
     use: (open: AsyncAdapter['open']) => Promise<T>,
   ): Promise<{ result: T; exceptions: readonly string[]; transcript?: Transcript }>;
+  /** Plays a scenario without ending its deadlock or freeing a leaked lock, and says what has stopped after a wait. It uses up a process. */
+  blockedAfter?(scenario: Scenario, waitMs: number): Promise<readonly string[]>;
   /** Lends a process that has the system's own intervals and timeouts, in place of the kit's shorter ones. Absent if it has those already. */
   withDefaultTimings?(use: (adapter: AsyncAdapter) => Promise<void>): Promise<void>;
 }

@@ -71,11 +71,15 @@ final class Actor extends Timer {
         return task == null && !isStatement();
     }
 
+    String daemonName() {
+        Class<?> type = thread.getClass();
+        return type == Thread.class ? name : Frames.simpleName(type.getName());
+    }
+
     /** Its piece of work, as reports say it. */
     String title() {
         if (isDaemon()) {
-            Class<?> type = thread.getClass();
-            return "a round of " + (type == Thread.class ? name : Frames.simpleName(type.getName()));
+            return "a round of " + daemonName();
         }
         return isStatement() ? "a statement" : "a task or call";
     }

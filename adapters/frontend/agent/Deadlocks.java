@@ -15,6 +15,8 @@ final class Deadlocks extends Timer {
     private static final List<Actor> BLOCKED = new ArrayList<>();
 
     private static Actor victim;
+    /** A deadlock was left as it is. Hundreds may come to wait behind it, so the search ends. */
+    private static boolean isLeft;
 
     private Deadlocks() {
         super("deadlocks");
@@ -38,17 +40,32 @@ final class Deadlocks extends Timer {
     @Override
     void fire() {
         List<Actor> cycle = new ArrayList<>();
-        for (int length = 1; length <= BLOCKED.size() && cycle.isEmpty(); length++) {
+        for (int length = 1; length <= BLOCKED.size() && cycle.isEmpty() && !isLeft; length++) {
             closes(cycle, length);
         }
         if (!cycle.isEmpty()) {
             tell(cycle);
+            end(cycle);
+        }
+    }
+
+    private static void end(List<Actor> cycle) {
+        isLeft = Locks.areKept();
+        if (!isLeft) {
             // An observation must end well, so that the scenario comes to its verdict.
             victim = cycle.stream().min(Comparator.comparing(actor -> actor.isObserver || actor.isStatement())).get();
             victim.thread.interrupt();
             Scheduler.wake(victim);
             searchSoon();
         }
+    }
+
+    /** A row for each actor that waits for a lock: the name of a daemon, or the method in which another one waits. */
+    static String blocked() {
+        return BLOCKED.stream()
+                .map(each -> each.isDaemon() ? "daemon\t" + each.daemonName()
+                        : "other\t" + Frames.locker(each.thread.getStackTrace()))
+                .collect(Collectors.joining("\n"));
     }
 
     private static boolean closes(List<Actor> path, int length) {

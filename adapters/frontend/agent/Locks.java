@@ -10,7 +10,18 @@ final class Locks {
     private static final boolean TRACES_ALL = Boolean.getBoolean("tabletproof.tracesLocks");
     private static final HashSet<String> LEAKED = new HashSet<>();
 
+    private static boolean areKept;
+
     private Locks() {}
+
+    /** From now on no leaked lock is given back, and no deadlock is ended. So no reset may follow. */
+    static void keep() {
+        areKept = true;
+    }
+
+    static boolean areKept() {
+        return areKept;
+    }
 
     /** Before the running actor takes a lock for which it would wait. */
     static void request(Claim claim) {
@@ -112,7 +123,11 @@ final class Locks {
             Claim claim = actor.held.get(i);
             if (claim.release != null) {
                 tellLeak(actor, claim);
-                giveBack(claim);
+                if (areKept) {
+                    retire(actor);
+                } else {
+                    giveBack(claim);
+                }
                 actor.held.remove(claim);
             }
         }
@@ -126,6 +141,17 @@ final class Locks {
                 Notices.stack("where it took the lock", claim.origin.getStackTrace());
             }
             Pauses.explain();
+        }
+    }
+
+    /** A lock belongs to its thread. A pool would give the next work to the same one, which would pass where others wait. */
+    private static void retire(Actor me) {
+        if (me.isStatement()) {
+            Notices.row("statementHeld");
+            Notices.flush();
+        }
+        if (!me.isDaemon()) {
+            Scheduler.block(me, Scheduler.FOREVER, Locks.class.getName());
         }
     }
 

@@ -39,6 +39,8 @@ final class Orders {
                 return Coverage.hits();
             case "catalog":
                 return Catalog.text();
+            case "blocked":
+                return Deadlocks.blocked();
             case "hasDied":
                 return String.valueOf(Journal.hasDied());
             default:
@@ -62,6 +64,9 @@ final class Orders {
                 break;
             case "forgetViews":
                 Views.forget();
+                break;
+            case "keepLocks":
+                Locks.keep();
                 break;
             case "mute":
                 Baseline.mute(argument);

@@ -24,6 +24,7 @@ import type { Boot } from '../keeper/orders.ts';
 import type { Keeper } from '../keeper.ts';
 import { readSeedCorpus } from '../seedCorpus.ts';
 import { sharedDataAbilities } from '../steppedSharedData/abilities.ts';
+import { blockedAfter } from './blockage.ts';
 import { Coverage } from './coverage.ts';
 import { Instance, type Reading } from './instance.ts';
 import { Pool } from './pool.ts';
@@ -120,6 +121,10 @@ export async function startStepped({
         instance.keeper.onAnswer = undefined;
         pool.give(instance);
       }
+    },
+    blockedAfter: async (scenario, waitMs) => {
+      const instance = await pool.take();
+      return blockedAfter(instance, scenario, waitMs).finally(() => pool.give(instance));
     },
     ...(defaultBoot && { withDefaultTimings: (use) => lendWith(defaultBoot, use) }),
   };

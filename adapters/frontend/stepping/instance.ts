@@ -83,14 +83,14 @@ export class Instance {
       details: () => explained(keeper, session.details()).catch(withCure),
       inspect: (isLast) =>
         explained(keeper, inspectAll(inspectors, isLast)).catch((error) => withCure(error, 'a check')),
-      reschedule: async (schedule) => void (await this.#leading().order('schedule', schedule)),
+      reschedule: async (schedule) => void (await this.leading.simulation.order('schedule', schedule)),
       confirm: async (findings) => {
         if (findings.length > 0) session.expectNoLapse();
-        if (reading === 'compared' && !this.#leading().notices.blocksViews) await session.expectSameBySql();
+        if (reading === 'compared' && !this.leading.simulation.notices.blocksViews) await session.expectSameBySql();
       },
       close: async () => this.#leader?.close(),
     };
-    const whole = watched(opened, jvm.clients, () => this.#leading());
+    const whole = watched(opened, jvm.clients, () => this.leading.simulation);
     return session instanceof SteppedSession ? withFacts(whole, () => session.facts) : whole;
   }
 
@@ -107,8 +107,9 @@ export class Instance {
       : command;
   }
 
-  #leading(): Jvm['simulation'] {
-    return (this.#leader?.isUp === true ? this.#leader : this).jvm.simulation;
+  /** The process that leads now. With shared data a scenario may have started another. */
+  get leading(): Jvm {
+    return (this.#leader?.isUp === true ? this.#leader : this).jvm;
   }
 
   async #session(

@@ -85,7 +85,7 @@ export function agentOptions(jar: string, bootMs: number, hangSeconds: number): 
 export async function startJvm(keeper: Keeper, boot: Boot): Promise<Jvm> {
   const jvm = await bootJvm(keeper, { ...boot, isFresh: true }, moments.bootMs, '');
   const password = keeper.isConfined ? '' : randomBytes(16).toString('hex');
-  jvm.clients.spare = await spareOf(jvm);
+  jvm.clients.spare = await newConnection(jvm);
   await protect(jvm.wire, password);
   await jvm.simulation.advanceTo(jvm.simulation.clock.nowMs + 10_000);
   await jvm.simulation.order('save', moments.saveMs);
@@ -93,8 +93,8 @@ export async function startJvm(keeper: Keeper, boot: Boot): Promise<Jvm> {
   return { ...jvm, access: { ...jvm.access, password } };
 }
 
-/** A reset forgets a connection that was opened after the heap was saved. */
-async function spareOf({ simulation, access }: Jvm): Promise<Wire> {
+/** Logs in once more. A reset forgets a connection that was opened after the heap was saved. */
+export async function newConnection({ simulation, access }: Jvm): Promise<Wire> {
   const { real } = await logIn(simulation, access, LOGIN_MS);
   for (const setting of sessionSettings) await mustDo(new Clients(simulation, real).wire(true), setting);
   return real;

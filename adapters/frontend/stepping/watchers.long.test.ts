@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Pause } from '../../../model/commands/pause.ts';
 import { play, START_MS, toyBench } from '../testing/toy.ts';
+import { blockedThreads } from './blockage.ts';
 import { Listing } from './listing.ts';
 import { carryOutPause } from './pause.ts';
 import type { Simulation } from './simulation.ts';
@@ -113,6 +114,18 @@ test('LK-3: three threads hang in a circle, and a reader does behind a writer th
   expect((await watch(toy, ['read bin', 'write', 'bin read'], held)).kinds).toEqual([
     'deadlock of Tangle$Bin and Tangle.INDEX',
   ]);
+});
+
+test.each([
+  ['a leaked lock', 'gate!'],
+  ['a deadlock', 'gate read write'],
+])('%s that is kept stops whoever comes next', async (_, wish) => {
+  const toy = await start('Tangle');
+  await watch(toy, [wish, 'round gate']);
+  expect(await blockedThreads(toy)).toEqual([]);
+  await toy.order('keepLocks');
+  await watch(toy, [wish, 'round gate']);
+  expect(await blockedThreads(toy)).toContain('these daemons wait for a lock: Daemon');
 });
 
 test('a pause before a listed line shows a race, and nothing in the sound version', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Adapter } from '../../../adapters/adapter.ts';
+import { type Adapter, GoneError } from '../../../adapters/adapter.ts';
 import { inspectedAdapter, type Moment, nullPointer, upon } from '../../../adapters/testing/inspected.ts';
 import { changeLeader } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
@@ -44,6 +44,21 @@ test('after a command that the model lacks, it has healed only if the cluster se
 
 test.each(['LK-1', 'LK-3'])('%s is stuck, although the kit frees the locks', async (property) => {
   expect(await harmOf(once, property)).toMatchObject({ level: 'stuck', waitedSeconds: 0 });
+});
+
+test('what waits behind a lock is measured where the target can keep it', async () => {
+  const stepping = once.stepping ?? expect.unreachable();
+  const harmWith = (blockedAfter: () => Promise<readonly string[]>) =>
+    harmOf({ ...once, stepping: { ...stepping, blockedAfter } }, 'LK-3');
+  expect(await harmWith(async () => ['all wait'])).toEqual({
+    level: 'stuck',
+    waitedSeconds: 1200,
+    symptoms: ['all wait'],
+  });
+  expect((await harmWith(async () => []))?.symptoms).toEqual([expect.stringContaining('nothing waits')]);
+  expect((await harmWith(() => Promise.reject(new GoneError('gone'))))?.symptoms).toEqual([
+    expect.stringContaining('not measured'),
+  ]);
 });
 
 test('a wrong copy is measured after a start from that copy', async () => {

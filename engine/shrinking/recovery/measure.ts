@@ -24,12 +24,6 @@ const MOST_SYMPTOMS = 4;
 /** Within this time a new leader has heard from all backends. */
 const JOINING_MS = 15_000;
 
-/** The kit frees such locks to save the process, so a longer run would show a recovery that no cluster has. */
-const blockages = {
-  deadlock: 'the threads wait for each other and keep their locks; what else then waits was not measured',
-  leak: 'the lock is still held when its task has ended; what then waits for it was not measured',
-};
-
 /** A scenario that goes on after its end, and the place of its last wait. */
 interface Continued {
   readonly scenario: Scenario;
@@ -54,11 +48,22 @@ export async function measureHarm(
   if (!adapter.capabilities.has('virtualTime') || !adapter.capabilities.has('advance')) return undefined;
   const check = finding && checkOf(finding);
   if (check === undefined) return harmOfRecovery(adapter, scenario, profile);
-  if (check === 'deadlock' || check === 'leak')
-    return { level: 'stuck', waitedSeconds: 0, symptoms: [blockages[check]] };
+  if (check === 'deadlock' || check === 'leak') return harmOfBlockage(adapter, scenario);
   return isAboutReplay(check)
     ? harmOfRestart(adapter, scenario, profile, check)
     : harmOfRecovery(adapter, scenario, profile, finding);
+}
+
+/** A usual run frees such locks to save the process, and would show a recovery that no cluster has. */
+async function harmOfBlockage({ stepping }: Adapter, scenario: Scenario): Promise<LastingHarm> {
+  let harm = { waitedSeconds: 0, symptoms: ['a lock stays taken; what then waits for it was not measured'] };
+  await interruption(async () => {
+    const blocked = await stepping?.blockedAfter?.(scenario, PATIENCE_MS);
+    if (blocked === undefined) return;
+    const symptoms = blocked.length > 0 ? [...blocked] : ['a lock stays taken, though nothing waits for it yet'];
+    harm = { waitedSeconds: PATIENCE_MS / 1000, symptoms };
+  });
+  return { level: 'stuck', ...harm };
 }
 
 /** The leader does not suffer from a wrong copy of its metadata, but whoever starts from it does. */
