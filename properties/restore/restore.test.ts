@@ -48,6 +48,13 @@ const meta = { source: { from: 'meta' } as const };
 const two = [...captured(), wait(100, '1:FINISHED 2:INITIALIZING'), wait(9, '1:EXPIRED 2:FINISHED')];
 const again = [restored({}, '1:FINISHED'), wait(90, '1:FINISHED 2:INITIALIZING'), wait(10, '1:DELETED 2:FINISHED')];
 
+/** Of two folders, these have the file that builds of 2026 upload last. */
+function marking(...marked: readonly number[]): Move {
+  const mark = { path: 'snapshot_meta.json', bytes: 10, etag: 'mark' };
+  const folders = [1, 2].map((nth) => folder(nth, marked.includes(nth) ? { files: [...folder(nth).files, mark] } : {}));
+  return wait(1, '1:EXPIRED 2:FINISHED', { bucket: { folders } });
+}
+
 testPairs([
   pair('RS-1: restore refused', after, refusal, restored({}, '1:FINISHED')),
   pair('RS-1: users differ', after, restored({}, '1:FINISHED', { catalog: { users: [] } }), restored({}, '1:FINISHED')),
@@ -106,6 +113,12 @@ testPairs([
     after,
     restored(meta, '1:FINISHED', { catalog: { views: [] } }),
     restored({ source: { from: 'snapshot', trailingSlashes: 2 } }, '1:FINISHED'),
+  ),
+  pair(
+    'RS-5: older snapshot restored',
+    two,
+    [marking(1, 2), restored(meta, '1:FINISHED')],
+    [marking(1), restored(meta, '1:FINISHED')],
   ),
   pair('RS-5: older snapshot restored', two, restored(meta, '1:FINISHED'), restored(meta, '1:DELETED 2:FINISHED')),
   pair('RS-6: broken snapshot restored', [...after, damage], restored({}, '1:FINISHED'), refusal),

@@ -32,6 +32,12 @@ testPairs([
     wait(100, '4:FINISHED 5:INITIALIZING'),
   ),
   pair(
+    'SJ-3: job id did not grow',
+    [on, wait(400, '4:FINISHED'), act({ do: 'crashFrontend' }, '4:FINISHED', down)],
+    act({ do: 'restartFrontend' }, '3:INITIALIZING 4:FINISHED'),
+    act({ do: 'restartFrontend' }, '3:DELETED 4:FINISHED'),
+  ),
+  pair(
     'SJ-3: older job unfinished',
     [on, wait(100, '1:SNAPSHOTING')],
     wait(100, '1:SNAPSHOTING 2:FINISHED'),

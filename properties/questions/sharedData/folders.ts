@@ -42,6 +42,11 @@ export function isRestorable(folder: SnapshotFolderView): boolean {
   return folder.isIntact && missingParts(folder).length === 0;
 }
 
+/** Whether a folder has the file that builds of 2026 upload last. Beside such a folder, one without it is unfinished. */
+export function isMarkedComplete({ files }: SnapshotFolderView): boolean {
+  return files.some(({ path }) => path === 'snapshot_meta.json');
+}
+
 /** Folders after a step that the cluster's own jobs answer for: neither copies nor what nobody can tell the owner of. */
 export function ownIn(step: SharedDataStep): readonly SnapshotFolderView[] {
   return step.after.bucket.folders.filter(isOwnAfter(step));

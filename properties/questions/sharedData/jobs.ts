@@ -51,13 +51,14 @@ export const byId = memoized((rows: Rows): Rows => rows.toSorted((one, other) =>
  * Whether every job up to the end of the step has got a greater id than those before it. The documentation does not promise that,
  * but where it holds, ids order even the jobs that a restore brings back unseen.
  */
-export const doIdsGrow = memoizedLatest(({ before, after, story, command }: SharedDataStep): boolean => {
+export const doIdsGrow = memoizedLatest((step: SharedDataStep): boolean => {
+  const { before, after, story, command } = step;
   if (story.haveIdsFallen === true) return false;
   if (before.jobs === after.jobs) return true;
   const isRestoring = story.unsettled && (!before.isUp || story.restoration?.isOver === false);
   // Which jobs are new nobody can tell then, but times order them all, unless the clock was set back.
   if (command.do === 'restore' || isRestoring) return story.clockBackMs > 0 || areByTime(byId(after.jobs));
-  const fresh = byId(after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
+  const fresh = byId(after.jobs).filter((row) => isNew(step, row));
   const [first, greatest] = [fresh[0], byId(before.jobs).at(-1)];
   if (first !== undefined && greatest !== undefined && compareIds(first.JOB_ID, greatest.JOB_ID) < 0) return false;
   return areByTime(fresh);
@@ -153,7 +154,14 @@ export function newestFinished(step: SharedDataStep, { jobs }: SharedDataView): 
 export function newIn(step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
   const { before, after } = step;
   if (before.jobs === after.jobs) return [];
-  return inOrder(step, after.jobs).filter((row) => withId(before, row.JOB_ID) === undefined);
+  return inOrder(step, after.jobs).filter((row) => isNew(step, row));
+}
+
+/** A replay of the journal brings back rows that had left the history, if its limit was raised since (snapshots.md#history). */
+function isNew({ before, story }: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
+  if (withId(before, row.JOB_ID) !== undefined) return false;
+  const isOld = isTerminal(row) && before.jobs.some((other) => compareTimes(row, other) < 0);
+  return before.isUp || !isOld || story.clockBackMs > 0;
 }
 
 /** Jobs that came into a state in the step, as far as both ends of it show. */

@@ -92,7 +92,9 @@ export function chosenFrom(
 ): SnapshotFolderView | undefined {
   const sorted = byName(folders);
   if (source.from === 'snapshot') return sorted[0];
-  return step.profile.restoredFromMeta === 'firstListed' ? sorted[0] : sorted.findLast(Folders.isRestorable);
+  if (step.profile.restoredFromMeta === 'firstListed') return sorted[0];
+  const restorable = sorted.filter(Folders.isRestorable);
+  return restorable.findLast(Folders.isMarkedComplete) ?? restorable.at(-1);
 }
 
 /** When a snapshot was captured; undefined when that is not known, or several have borne its name. */
