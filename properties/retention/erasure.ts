@@ -3,6 +3,9 @@ import { about, cases, Folders, Restores, type Say, type SharedDataStep } from '
 /** StarRocks looks at its recycle bin every 30 s, and needs a round for each of database, table and partition, and for each deletion. */
 const ERASING_MS = 300_000;
 
+/** The empty version that the tablets of a partition share. Deleting the tablets one by one leaves it. */
+const FIRST_VERSION = '/0000000000000000_0000000000000001.meta';
+
 interface Dropped {
   readonly name: string;
   readonly droppedMs: number;
@@ -45,10 +48,14 @@ export class Erasure {
   #expectGone({ after }: SharedDataStep, say: Say, path: string, { name }: Dropped): void {
     this.#dropped.delete(path);
     say.exercised();
-    if ([...after.bucket.data.keys()].some((key) => Folders.normalised(key).startsWith(`${Folders.normalised(path)}/`)))
+    const left = [...after.bucket.data.keys()].filter((key) =>
+      Folders.normalised(key).startsWith(`${Folders.normalised(path)}/`),
+    );
+    if (left.length > 0)
       about(say, { table: name }).violated(
         'garbage kept',
         `${name} was dropped, and neither the recycle bin nor a snapshot needs it, but its objects stay`,
+        { onlyFirstVersion: left.every((key) => key.endsWith(FIRST_VERSION)) },
       );
   }
 }

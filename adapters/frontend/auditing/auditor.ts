@@ -73,7 +73,7 @@ export class Auditor {
     const isRefused = outcome.kind === 'refused';
     if (hit !== undefined && !isRefused) history.noteDamage(...hit);
     if (command.do === 'prepareLoad' && !isRefused) history.prepared.add(command.load);
-    history.hasFailedCreation ||= isRefused && failedCreation.test(outcome.message);
+    history.hasFailedCreation ||= mayHaveFailedToCreate(command, outcome, history);
     if (!this.#isOn) return outcome;
     if (command.do === 'unmodelled' && !isRefused) this.#noteUnseen(command);
     if (outcome === unanswered && erasing.test(event)) this.#writeOffDropped();
@@ -157,6 +157,14 @@ export class Auditor {
     });
     return { catalog, members: new Map(members), tasks: tasksIn(look), ended: look.history };
   }
+}
+
+/** A load creates automatic partitions and sub-partitions, and its client is not told why that has failed. */
+function mayHaveFailedToCreate(command: Command, outcome: Outcome, { happened }: History): boolean {
+  if (outcome.kind === 'refused' && failedCreation.test(outcome.message)) return true;
+  const isAfter = (...events: string[]): boolean => events.some((each) => happened.has(each));
+  const mayCreate = 'load' in command && 'table' in command && isAfter('recreateAutomatic', 'recreateRandom');
+  return mayCreate && isAfter('timeOutCall', 'crashBackend', 'failDisk');
 }
 
 function tasksIn({ scheduled, pending, running }: SqlLook): readonly ScheduledTask[] {

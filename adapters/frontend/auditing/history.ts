@@ -37,7 +37,7 @@ export class History {
   readonly crowded = new Set<number>();
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
-  /** Whether a statement has failed because a backend did not create its tablets. */
+  /** Whether a statement may have failed because a backend did not create its tablets. */
   hasFailedCreation = false;
   /** Whether a partition is back in its table that lay in the recycle bin during a schema change or rollup of that table. */
   hasRecoveredAcrossAlter = false;
@@ -52,6 +52,7 @@ export class History {
   readonly #everDamaged = new Set<number>();
   /** For each copy whose last order was a drop, the newest replica that had been seen by then. */
   readonly #drops = new Map<string, number>();
+  readonly #overtaken = new Set<string>();
   /** For each transaction, the newest replica that had been seen when it was written. */
   readonly #newestAtWrite = new Map<number, number>();
   #newestReplica = 0;
@@ -67,8 +68,11 @@ export class History {
 
   /** Notes what a backend was told. */
   noteOrder({ verb, tabletId, backendId }: Order): void {
-    if (verb === 'drop') this.#drops.set(`${tabletId} ${backendId}`, this.#newestReplica);
-    else if (verb === 'clone' || verb === 'create') this.#drops.delete(`${tabletId} ${backendId}`);
+    const copy = `${tabletId} ${backendId}`;
+    if (verb === 'drop') this.#overtaken.delete(copy);
+    if (verb === 'clone' && this.#drops.has(copy) && this.happened.has('delayTasks')) this.#overtaken.add(copy);
+    if (verb === 'drop') this.#drops.set(copy, this.#newestReplica);
+    else if (verb === 'clone' || verb === 'create') this.#drops.delete(copy);
     // The operator has allowed an empty tablet in the place of a damaged one.
     if (verb === 'create' && this.happened.has('recover_with_empty_tablet') && this.wasDamaged(Number(tabletId)))
       this.writtenOff.add(Number(tabletId));
@@ -82,6 +86,11 @@ export class History {
   /** Whether a replica has been added after its data was to be dropped, and without a clone: by a stale report. */
   isRevived(tabletId: number, { id, backendId }: ListedReplica): boolean {
     return id > (this.#drops.get(`${tabletId} ${backendId}`) ?? id);
+  }
+
+  /** Whether a replica was cloned where a drop may still have been waiting, and no drop was ordered since. */
+  mayHaveOvertakenDrop(tabletId: number, { backendId }: ListedReplica): boolean {
+    return this.#overtaken.has(`${tabletId} ${backendId}`);
   }
 
   /** Notes what the leader has now, and may forget. */

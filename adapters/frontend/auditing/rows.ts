@@ -183,6 +183,7 @@ function factsOf(history: History, { tablet }: Placed, credited: readonly Listed
     wasReplayed: history.replayed.has(load.id),
     wasPrepared: history.prepared.has(load.label),
     outlivedItsLeader: history.handedOver.has(load.id),
+    overtookDrop: credited.some((each) => history.mayHaveOvertakenDrop(tablet.id, each)),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
   };
 }
