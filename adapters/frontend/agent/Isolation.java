@@ -68,7 +68,7 @@ public final class Isolation {
         return isEntered() && TASKS.add(task);
     }
 
-    /** A twin that parks may wait for one of its tasks. False if it has none. */
+    /** A twin that parks or sleeps may wait for one of its tasks. False if it has none. */
     static boolean runsTasks() {
         if (!isEntered() || TASKS.isEmpty()) {
             return false;

@@ -33,7 +33,9 @@ public final class Waits {
             Locks.endWork(me);
         }
         throwIfInterrupted();
-        Scheduler.block(me, ms, site);
+        if (!Isolation.runsTasks()) {
+            Scheduler.block(me, ms, site);
+        }
         throwIfInterrupted();
     }
 

@@ -8,11 +8,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A catalog of one database, with the members that the agent needs for twins. */
 public final class GlobalStateMgr {
     private static final GlobalStateMgr LEADER = new GlobalStateMgr(false);
+    private static final ExecutorService POOL = Executors.newCachedThreadPool();
 
     public final Database database = new Database();
     final AtomicLong replayedJournalId = new AtomicLong();
@@ -60,7 +64,12 @@ public final class GlobalStateMgr {
         Files.writeString(Path.of(Config.meta_dir, "image/v2/image"), database.save());
     }
 
-    void loadImage() throws IOException {
+    /** It polls for a task of its own, as StarRocks does for a materialized view that another is built on. */
+    void loadImage() throws IOException, InterruptedException {
+        Future<?> task = POOL.submit(() -> { });
+        while (!task.isDone()) {
+            Thread.sleep(1);
+        }
         database.load(Files.readString(Path.of(Config.meta_dir, "image/v2/image")));
     }
 }
