@@ -279,7 +279,11 @@ export const replicationVariants: readonly SoundVariant[] = [
   {
     name: 'open-loads-end-with-leader',
     clauses: ['R02', 'R22'],
-    story: 'loads that are not committed yet fail when the leader changes',
-    rules: { changesWithLeader: ({ loads }) => ({ loads: loads.filter(({ versions }) => versions.length > 0) }) },
+    story: 'loads that are neither prepared nor committed fail when the leader changes',
+    rules: {
+      changesWithLeader: ({ loads }) => ({
+        loads: loads.filter(({ versions, preparedMs }) => versions.length > 0 || preparedMs !== undefined),
+      }),
+    },
   },
 ];
