@@ -48,7 +48,7 @@ export function tabletProblems(
   return groups.map((group, nth) => {
     const own = said[nth]?.filter((words) => said.every((others, at) => at === nth || !others.includes(words))) ?? [];
     const more = own.flatMap((words) => alike.get(words) ?? []);
-    return problemOf(evidence, group, more);
+    return problemOf(evidence, group, more, forOtherTablets(group, unwell));
   });
 }
 
@@ -61,7 +61,7 @@ function tasksOf({ tasks }: Evidence, group: Group): readonly SeenTask[] {
   return group.flatMap(({ tablet }) => tasks.get(tablet.id)?.at(-1) ?? []).filter(({ state }) => state !== 'FINISHED');
 }
 
-function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[]): Problem {
+function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[], lastSteps: readonly Step[]): Problem {
   const [{ cause, harm }] = group;
   const examined = group.map(({ tablet }) => tablet);
   const [tablets, more] = [idsOf(examined), alike.map(({ tabletId }) => tabletId)];
@@ -70,6 +70,7 @@ function problemOf(evidence: Evidence, group: Group, alike: readonly SeenTask[])
   const remedies = cures.map((cure) => [
     ...cure.map((measure) => stepOf(evidence, measure, examined)),
     ...forLaterLoads(group),
+    ...lastSteps,
   ]);
   const [tasks, rule] = [tasksOf(evidence, group), causedBy(cause)];
   const others = more.length === 0 ? '' : ` The tasks of ${counted(more.length, 'more tablet')} say the same.`;
@@ -117,6 +118,15 @@ function forLaterLoads(group: Group): readonly Step[] {
   const backends = distinct(holders.map(({ backendId }) => backendId));
   const text = `if a later load then waits, look for the error in be.WARNING of ${backendsText(backends)}, which had no chance to publish it yet`;
   return backends.length === 0 ? [] : [{ act: 'mend backends', backends, text }];
+}
+
+/** A load needs all its tablets, so one without a known remedy may hold it up after the others are well. */
+function forOtherTablets([first]: Group, unwell: readonly Examined[]): readonly Step[] {
+  const open = unwell.find(({ cause, cases: [{ waitingLoads }] }) => cause === 'undecided' && waitingLoads > 0);
+  if (first.cause !== 'load-not-published' || open === undefined) return [];
+  return [
+    { act: 'other', text: `if the load still waits, look into tablet ${open.tablet.id}, whose cause is not known` },
+  ];
 }
 
 function failingHolders(group: Group): readonly number[] {
