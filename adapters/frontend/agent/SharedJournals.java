@@ -63,6 +63,9 @@ public final class SharedJournals {
         discardIds(Member.IDS.of(state), Member.LAST_RESERVED_ID, Member.SET_ID);
         Journal.replayedId(state).set(BASE_IDS.get(journal));
         Images.load(state);
+        // A real start opens its journal now. Meanwhile the tasks run that check the materialized views of the image.
+        Scheduler.makeReady(Scheduler.me());
+        Scheduler.yieldTurn(Scheduler.me(), true);
         Member.REPLAY.of(state, lastId(journal));
     }
 

@@ -41,6 +41,11 @@ export const harmlessOfStatements: readonly Harmless[] = [
     when: (difference) => ownerOf(difference)?.type === 'BrokerLoadJob',
   },
   {
+    reason: 'An image does not hold how many tries a broker load has left. After a start it may try twice more.',
+    of: 'image',
+    kinds: ['LoadJob.retryTime higher'],
+  },
+  {
     reason: 'A leader forgets an old schema when no load can need it. A follower keeps it until it leads.',
     of: 'follower',
     kinds: ['OlapTableHistorySchema.indexSchemaInfos extra'],
