@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { holding, threeMachines } from '../testing/machines.ts';
 import { activitiesIn } from './activities.ts';
-import { catalogIn } from './catalog.ts';
-import { symptomsOf } from './health.ts';
+import { catalogIn, tabletsIn } from './catalog.ts';
+import { symptomsOf, unreadable } from './health.ts';
 import { History } from './history.ts';
 import { auditCatalog, auditTablets } from './rows.ts';
 
@@ -144,4 +144,13 @@ test.each([
   for (const replica of tablet.replicas) replica.state = 'DECOMMISSION';
   const [symptom] = symptomsOf({ ...cluster(), ended: [{ TabletId: '7', ErrMsg }] }, history);
   expect(symptom?.facts).toMatchObject({ leavingSourceRefused: isRefused, onlySourceLeaves: !isRefused });
+});
+
+test('a failed query is put down to a tablet only if none of its replicas can be read', () => {
+  const { cluster, history, replica, tablet } = sound();
+  const causes = () => unreadable(cluster(), history, tabletsIn(cluster().catalog));
+  replica.state = 'DECOMMISSION';
+  expect(causes()).toEqual([]);
+  for (const each of tablet.replicas) each.state = 'DECOMMISSION';
+  expect(causes()).toMatchObject([{ facts: { onlySourceLeaves: true } }]);
 });

@@ -61,6 +61,15 @@ export function isHopeless(
   return history.writtenOff.has(id) || (history.wasDamaged(id) && !replicas.some(isSource));
 }
 
+/** The symptoms of those tablets that have no replica for a query. They name the cause, which the query's error does not. */
+export function unreadable(cluster: Cluster, history: History, tablets: readonly Placed[]): readonly Symptom[] {
+  const isReadable = ({ partition, tablet }: Placed): boolean =>
+    tablet.replicas.some(
+      ({ state, version, isBad }) => state === 'NORMAL' && version >= partition.visibleVersion && !isBad,
+    );
+  return tablets.flatMap((each) => (isReadable(each) ? [] : (unhealthy(cluster, history, each) ?? [])));
+}
+
 /** The committed loads, with those first that wait for no other. */
 function unpublished({ catalog }: Cluster): readonly ListedLoad[] {
   const loads = catalog.loads.filter(({ status }) => status === 'COMMITTED');

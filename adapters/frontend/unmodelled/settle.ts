@@ -3,7 +3,7 @@ import type { Outcome } from '../../../model/scenario.ts';
 import { grouped, surplus } from '../../../model/util/lists.ts';
 import { type Placed, tabletsIn } from '../auditing/catalog.ts';
 import type { Cluster } from '../auditing/cluster.ts';
-import { isHopeless, type Symptom, symptomsOf } from '../auditing/health.ts';
+import { isHopeless, type Symptom, symptomsOf, unreadable } from '../auditing/health.ts';
 import { lastingFailures } from '../auditing/rows.ts';
 import type { Row } from '../backends/partitioning.ts';
 import type { Scene } from './scene.ts';
@@ -95,7 +95,9 @@ async function use(scene: Scene, cluster: Cluster): Promise<readonly Symptom[]> 
   const symptoms: Symptom[] = [];
   for (const [table, tablets] of tables) {
     if (tablets.some((each) => isHopeless(cluster, scene.auditor.history, each))) continue;
-    symptoms.push(...(await wrongAnswer(scene, table, tablets)), ...(await failedLoad(scene, table)));
+    const wrong = await wrongAnswer(scene, table, tablets);
+    if (wrong[0]?.kind === 'query fails') symptoms.push(...unreadable(cluster, scene.auditor.history, tablets));
+    symptoms.push(...wrong, ...(await failedLoad(scene, table)));
   }
   return symptoms;
 }
