@@ -48,8 +48,14 @@ function isCopiedToFullDisk({ before, after, profile, isReal }: Step, { tabletId
     const disk = Cluster.backendWithId(after, DestBe)?.disks.find(({ pathHash }) => pathHash === DestPath);
     return disk !== undefined && disk.freeBytes <= keptFree(profile, disk.totalBytes);
   };
-  const own = [...before.running, ...Tasks.allIn(after)].filter((task) => task.TabletId === tabletId);
-  return isReal === true && own.filter(Tasks.addsReplica).some(isFull);
+  const all = [...before.running, ...Tasks.allIn(after)];
+  // Clones that fail there again and again also hold the slots that other tablets wait for.
+  const causes = waitsForSlot(after.pending, tabletId) ? all : all.filter((task) => task.TabletId === tabletId);
+  return isReal === true && causes.filter(Tasks.addsReplica).some(isFull);
+}
+
+function waitsForSlot(pending: readonly TaskRow[], tabletId: string): boolean {
+  return pending.some((task) => task.TabletId === tabletId && task.ErrMsg.startsWith('path busy'));
 }
 
 /** Whether its task waits for a slot while a committed load has other tablets repaired in vain (scheduler.md#endless-repairs). */
@@ -59,9 +65,7 @@ function isStarved(step: Step, { tabletId }: TabletView): boolean {
     const table = Cluster.tabletWithId(step.after, task.TabletId)?.table;
     return Tasks.isFinishedRepair(task) && table !== undefined && Loads.mayBecomeVisible(step, table);
   };
-  return (
-    pending.some((task) => task.TabletId === tabletId && task.ErrMsg.startsWith('path busy')) && ended.some(isInVain)
-  );
+  return waitsForSlot(pending, tabletId) && ended.some(isInVain);
 }
 
 /** A release repairs such a replica in place, and fails each time (scheduler.md#repair-in-place). */
