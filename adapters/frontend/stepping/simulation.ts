@@ -21,6 +21,8 @@ export class Simulation {
   readonly #outbox: Frame[] = [];
   /** What takes the answer to each request, by its id. */
   readonly #open = new Map<number, (answer: Frame) => unknown>();
+  /** The answers to statements, by the ids of their requests. They come over the MySQL port, in real time. */
+  readonly #arrivals = new Map<number, Promise<unknown>>();
   #network: VirtualNetwork | undefined;
   #requests = 0;
   #turnsAtOnce = 0;
@@ -34,6 +36,7 @@ export class Simulation {
   newNetwork(): VirtualNetwork {
     this.clock.clear();
     this.#open.clear();
+    this.#arrivals.clear();
     this.#network = new VirtualNetwork((request) => this.#request('call', request));
     return this.#network;
   }
@@ -54,8 +57,7 @@ export class Simulation {
   /** Lets in a statement that has just been sent to the MySQL port. Resolves when it has been answered, as time passes. */
   admit(answer: Promise<unknown>): Promise<unknown> {
     const arrived = Promise.allSettled([answer]);
-    // The answer takes real time to come, during which no virtual time may pass.
-    return new Promise((resolve) => this.#post('statement', empty, () => arrived.then(resolve)));
+    return new Promise((resolve) => this.#arrivals.set(this.#post('statement', empty, resolve), arrived));
   }
 
   /** Lets in a statement of another client, if one waits. */
@@ -94,9 +96,11 @@ export class Simulation {
       await new Promise((resolve) => setImmediate(resolve));
       if (this.#outbox.length === 0 && clock.nowMs >= endMs()) return;
       const turn = await this.#line.turn(this.#outbox.splice(0), Math.min(endMs(), clock.nextMs), isClientWaiting);
+      // No backend may work while an answer is on its way, or real time would decide whether a call or a timer is first.
+      await Promise.all(turn.frames.map(({ kind, id }) => kind === 'reply' && this.#arrivals.get(id)));
       this.#moveTo(turn.nowMs);
-      const waits = turn.frames.map((frame) => this.#take(frame));
-      await Promise.all(waits);
+      // Replies reach the backends before their timers fire.
+      await Promise.all(turn.frames.map((frame) => this.#take(frame)));
     }
   }
 
@@ -113,6 +117,7 @@ export class Simulation {
     if (frame.kind === 'notice') return this.notices.hear(frame.payload.toString());
     const take = this.#open.get(frame.id);
     this.#open.delete(frame.id);
+    this.#arrivals.delete(frame.id);
     return take?.(frame);
   }
 
@@ -132,9 +137,10 @@ export class Simulation {
     );
   }
 
-  #post(kind: Frame['kind'], payload: Buffer, take: (answer: Frame) => unknown): void {
+  #post(kind: Frame['kind'], payload: Buffer, take: (answer: Frame) => unknown): number {
     this.#requests = (this.#requests % 2 ** 30) + 1;
     this.#open.set(this.#requests, take);
     this.#outbox.push({ kind, id: this.#requests, payload });
+    return this.#requests;
   }
 }
