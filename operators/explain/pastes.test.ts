@@ -646,3 +646,11 @@ test('beside a removal that waits for a load, no repair is promised unless that 
     true,
   ]);
 });
+
+test('the remedy for a waiting load names an unexplained tablet that the load needs too', () => {
+  const lagging = [ok(1, 10), ok(2), ok(3)];
+  const unexplained = [ok(1, 10), ok(2), dead(4)].map((row) => row.replace('50,', '51,'));
+  const adviceOn = (...rows: string[]) => JSON.stringify(explained(status('', ...rows)).problems[0]);
+  expect(adviceOn(...lagging, ...unexplained)).toContain('if the load still waits, look into tablet 51');
+  expect(adviceOn(...lagging)).not.toContain('if the load still waits');
+});

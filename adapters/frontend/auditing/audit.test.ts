@@ -154,3 +154,16 @@ test('a failed query is put down to a tablet only if none of its replicas can be
   for (const each of tablet.replicas) each.state = 'DECOMMISSION';
   expect(causes()).toMatchObject([{ facts: { onlySourceLeaves: true } }]);
 });
+
+test.each([
+  [['recreateAutomatic', 'crashBackend'], true],
+  [['recreateAutomatic'], false],
+  [['crashBackend'], false],
+])('after %j, a leak may be that of a load which has failed to create a partition: %s', (events, creationFailed) => {
+  const found = findings(({ history, member }) => {
+    for (const event of events) history.happened.add(event);
+    history.noteOutcome({ do: 'load', load: 'l2', table: 't1', partitions: ['p1'] }, { kind: 'done' });
+    member.replicaCount = 2;
+  });
+  expect(found).toMatchObject([{ kind: 'replica of no table', facts: { creationFailed } }]);
+});

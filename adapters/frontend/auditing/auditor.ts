@@ -29,10 +29,6 @@ export const unanswered: Outcome = {
   results: [{ columns: ['Answer'], rows: [['none: the leader has died']] }],
 };
 
-/** How a statement fails whose tablets were not created. A failed call is passed on as it is. */
-const failedCreation =
-  /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: (org\.apache\.thrift|Can't get backend)/i;
-
 /** What an audit reads. */
 export interface Audited {
   readonly names: Names;
@@ -72,8 +68,7 @@ export class Auditor {
     const outcome = await apply();
     const isRefused = outcome.kind === 'refused';
     if (hit !== undefined && !isRefused) history.noteDamage(...hit);
-    if (command.do === 'prepareLoad' && !isRefused) history.prepared.add(command.load);
-    history.hasFailedCreation ||= mayHaveFailedToCreate(command, outcome, history);
+    history.noteOutcome(command, outcome);
     if (!this.#isOn) return outcome;
     if (command.do === 'unmodelled' && !isRefused) this.#noteUnseen(command);
     if (outcome === unanswered && erasing.test(event)) this.#writeOffDropped();
@@ -157,14 +152,6 @@ export class Auditor {
     });
     return { catalog, members: new Map(members), tasks: tasksIn(look), ended: look.history };
   }
-}
-
-/** A load creates automatic partitions and sub-partitions, and its client is not told why that has failed. */
-function mayHaveFailedToCreate(command: Command, outcome: Outcome, { happened }: History): boolean {
-  if (outcome.kind === 'refused' && failedCreation.test(outcome.message)) return true;
-  const isAfter = (...events: string[]): boolean => events.some((each) => happened.has(each));
-  const mayCreate = 'load' in command && 'table' in command && isAfter('recreateAutomatic', 'recreateRandom');
-  return mayCreate && isAfter('timeOutCall', 'crashBackend', 'failDisk');
 }
 
 function tasksIn({ scheduled, pending, running }: SqlLook): readonly ScheduledTask[] {

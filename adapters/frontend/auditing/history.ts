@@ -1,6 +1,11 @@
+import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { Order } from '../../adapter.ts';
 import type { Write } from '../backends/machine.ts';
 import type { Catalog, ListedLoad, ListedReplica, Placed } from './catalog.ts';
+
+/** How a statement fails whose tablets were not created. A failed call is passed on as it is. */
+const failedCreation =
+  /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: (org\.apache\.thrift|Can't get backend)/i;
 
 /** A committed load, as one tablet owes it. */
 export interface Owed {
@@ -64,6 +69,16 @@ export class History {
   noteWrite(write: Write): void {
     this.#writes.set(write.transactionId, write);
     this.#newestAtWrite.set(write.transactionId, this.#newestReplica);
+  }
+
+  /** Notes what a client was told. */
+  noteOutcome(command: Command, outcome: Outcome): void {
+    if (outcome.kind === 'refused') this.hasFailedCreation ||= failedCreation.test(outcome.message);
+    else if (command.do === 'prepareLoad') this.prepared.add(command.load);
+    // A load creates automatic partitions and sub-partitions, and its client is not told why that has failed.
+    const isAfter = (...events: string[]): boolean => events.some((each) => this.happened.has(each));
+    const mayCreate = 'load' in command && 'table' in command && isAfter('recreateAutomatic', 'recreateRandom');
+    this.hasFailedCreation ||= mayCreate && isAfter('timeOutCall', 'crashBackend', 'failDisk');
   }
 
   /** Notes what a backend was told. */

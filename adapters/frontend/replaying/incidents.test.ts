@@ -50,3 +50,18 @@ test('a follower may lack a clone, but no finished replica', () => {
 test('a report in another form is refused', () => {
   expect(() => reportIn('{"checked":["leak"],"differences":[],"failures":[]}')).toThrow(/checked/);
 });
+
+test('only in a broker load may a follower count other tries', () => {
+  const inJob = (type: string) =>
+    lower(
+      '',
+      {},
+      {
+        path: [
+          { key: '20', type, expected: {} },
+          { key: 'retryTime', field: 'LoadJob.retryTime' },
+        ],
+      },
+    );
+  expect(['BrokerLoadJob', 'InsertLoadJob'].map((type) => inJob(type).isHarmless)).toEqual([true, undefined]);
+});
