@@ -73,6 +73,8 @@ export interface Residue {
   readonly clonedMs: Map<string, number>;
   /** The paths that have had clones ever since their slots were not listed. */
   unlistedPaths: readonly string[];
+  /** The sizes of each backend's disks, by its id, as a former leader knew them. A new one shows 1 TiB free until they are reported. */
+  formerDisks?: ReadonlyMap<string, readonly { readonly totalBytes: number; readonly freeBytes: number }[]>;
 }
 
 /**

@@ -33,6 +33,7 @@ import {
   offers,
   partitionsIn,
   shareOf,
+  surelyCountedOn,
 } from './moves.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
@@ -210,11 +211,12 @@ function hasSkew(step: Step, seen: Observation, medium: Medium): boolean {
   if (hosts.length === 0 || !hosts.every(({ id }) => canTrade(step, seen, id, medium) && isListed(step, id, medium)))
     return false;
   return [...partitionsIn(seen).values()].some((tablets) => {
-    const counts = new Map(hosts.map(({ id }) => [id, countedOn(tablets, id)]));
-    const [most, least] = [Math.max(...counts.values()), Math.min(...counts.values())];
+    // The gap must be there whichever of the bad replicas a balancer counts.
+    const counts = hosts.map(({ id }) => ({ id, from: surelyCountedOn(tablets, id), to: countedOn(tablets, id) }));
+    const [most, least] = [Math.max(...counts.map(({ from }) => from)), Math.min(...counts.map(({ to }) => to))];
     if (most - least < 2) return false;
-    const fullest = hosts.filter(({ id }) => counts.get(id) === most);
-    const emptiest = hosts.filter(({ id }) => counts.get(id) === least);
+    const fullest = counts.filter(({ to }) => to >= most);
+    const emptiest = counts.filter(({ from }) => from <= least);
     // A balancer need not even out numbers of replicas where that would fill disks.
     if (!emptiest.every(({ id }) => canTakeOne(step, seen, id, medium))) return false;
     return fullest.every((from) =>

@@ -120,12 +120,23 @@ export function mayBeMergedAhead(step: Step, tablet: TabletView, row: ReplicaSta
  * The disks of a backend as they are at best. A system may show a failure only with the next heartbeat, and what a disk holds with
  * the next statistics, but decide by the truth; so what the kit has done to a disk counts at once.
  */
-export function disksOf({ spoiledBytes }: Ledger, { name, disks }: BackendView): readonly DiskView[] {
+export function disksOf({ spoiledBytes, residue }: Ledger, backend: BackendView): readonly DiskView[] {
+  const disks = reportedDisks(residue, backend);
   if (spoiledBytes === undefined || spoiledBytes.size === 0) return disks;
   return disks.map((disk, nth) => {
-    const leftBytes = disk.totalBytes - (spoiledBytes.get(`${name}/${nth}`) ?? 0);
+    const leftBytes = disk.totalBytes - (spoiledBytes.get(`${backend.name}/${nth}`) ?? 0);
     if (leftBytes >= disk.freeBytes) return disk;
     return { ...disk, freeBytes: Math.max(0, leftBytes), online: disk.online && Number.isFinite(leftBytes) };
+  });
+}
+
+/** The disks of a backend with the sizes that it has last reported to any leader. One that this leader has not heard of has the hash 0. */
+export function reportedDisks(residue: Ledger['residue'], { id, disks }: BackendView): readonly DiskView[] {
+  const former = residue?.formerDisks?.get(id);
+  if (former === undefined) return disks;
+  return disks.map((disk, nth) => {
+    const { totalBytes, freeBytes } = (disk.pathHash === '0' && former[nth]) || disk;
+    return { ...disk, totalBytes, freeBytes };
   });
 }
 

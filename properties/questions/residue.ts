@@ -4,7 +4,7 @@ import { pairKey } from '../../model/util/pairKey.ts';
 import { at } from '../../model/util/vector.ts';
 import * as Cluster from './cluster.ts';
 import { hasRoomOnEveryDisk } from './diskRoom.ts';
-import { areReportsLate, versionLostIn } from './faults.ts';
+import { areReportsLate, reportedDisks, versionLostIn } from './faults.ts';
 import * as Limits from './limits.ts';
 import * as Loads from './loads.ts';
 import type { Step } from './property.ts';
@@ -93,6 +93,7 @@ function enterMarks({ markedInClone }: Residue, { after }: Step): void {
 
 function enterLeader(residue: Residue, { before, after }: Step): void {
   residue.electedMs = after.nowMs;
+  residue.formerDisks = new Map(before.backends.map((each) => [each.id, reportedDisks(residue, each)]));
   for (const id of residue.lostVersions.keys()) residue.lostVersions.set(id, false);
   residue.abandonedTablets = 0;
   for (const { TabletId, ReplicaId } of Tablets.rowsOf(Cluster.allTablets(before)).filter(Tablets.isBad)) {
