@@ -4,7 +4,7 @@ import type { Outcome } from '../../../model/scenario.ts';
 import { tableOf } from '../../starrocks/statements/quoting.ts';
 import { createTableStatement } from '../../starrocks/statements/tables.ts';
 import { ROW_BYTES } from '../backends/tablet.ts';
-import { ask, refused } from './ask.ts';
+import { ask, askAny, refused } from './ask.ts';
 import type { Scene } from './scene.ts';
 
 type Recreation = Extract<TableAction, `recreate${string}`>;
@@ -18,10 +18,7 @@ export async function onTable(action: TableAction, name: string, scene: Scene): 
   if (action.startsWith('dropPartition') && count < 2) return refused(`${name} has no second partition`);
   if (look !== undefined && (action === 'changeSchema' || action === 'addRollup')) scene.layouts.note(look);
   const values = scene.layouts.values(name, ['p1'], 'overwrite');
-  let outcome = refused('there is no statement');
-  for (const sql of statementsOn(tableOf(name, SCENARIO_DATABASE), count, values)[action])
-    if (outcome.kind === 'refused') outcome = await ask(scene.wire, sql);
-  return outcome;
+  return askAny(scene.wire, statementsOn(tableOf(name, SCENARIO_DATABASE), count, values)[action]);
 }
 
 /** Of several statements, the first that is taken counts. */
