@@ -167,3 +167,23 @@ test.each([
   });
   expect(found).toMatchObject([{ kind: 'replica of no table', facts: { creationFailed } }]);
 });
+
+test('a good copy that the leader takes for failed is told apart only if it is marked for removal', () => {
+  const inState = (state: string) =>
+    findings(({ tablet }) =>
+      tablet.replicas.map((each) => Object.assign(each, { state, version: 1, lastFailedVersion: 2 })),
+    );
+  expect(inState('DECOMMISSION')[0]?.facts).toHaveProperty('markedSourceUnknown', true);
+  expect(inState('NORMAL')[0]?.facts).not.toHaveProperty('markedSourceUnknown');
+});
+
+test('rows that are lost before their publication are put down to a successor only if the commit has counted it', () => {
+  const lostWith = (lastFailedVersion: number) =>
+    findings((parts) => {
+      dropAll(parts);
+      parts.load.status = 'COMMITTED';
+      for (const each of parts.tablet.replicas)
+        Object.assign(each, { id: each.id + 10, version: 1, lastFailedVersion });
+    })[0]?.facts?.isSuccessor;
+  expect([lostWith(-1), lostWith(2)]).toEqual([true, false]);
+});

@@ -51,14 +51,16 @@ export function symptomsOf(cluster: Cluster, history: History): readonly Symptom
 }
 
 /** Nobody can repair it: it is written off, or faults have left it no usable copy of its visible version. */
-export function isHopeless(
-  cluster: Cluster,
-  history: History,
-  { partition, tablet: { id, replicas } }: Placed,
-): boolean {
-  const isSource = ({ backendId, isBad }: ListedReplica): boolean =>
-    !isBad && (copyOn(cluster, backendId, id)?.copy.version ?? 0) >= partition.visibleVersion;
-  return history.writtenOff.has(id) || (history.wasDamaged(id) && !replicas.some(isSource));
+export function isHopeless(cluster: Cluster, history: History, placed: Placed): boolean {
+  const { id } = placed.tablet;
+  return history.writtenOff.has(id) || (history.wasDamaged(id) && usableCopies(cluster, placed).length === 0);
+}
+
+/** The replicas that are not bad and whose backends hold the visible version, whatever the leader has recorded. */
+function usableCopies(cluster: Cluster, { partition, tablet: { id, replicas } }: Placed): readonly ListedReplica[] {
+  return replicas.filter(
+    ({ backendId, isBad }) => !isBad && (copyOn(cluster, backendId, id)?.copy.version ?? 0) >= partition.visibleVersion,
+  );
 }
 
 /** The symptoms of those tablets that have no replica for a query. They name the cause, which the query's error does not. */
@@ -146,6 +148,7 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
       hasItsNumber: surplus === 0,
       hasSource: complete.length > 0,
       ...sourceFacts(cluster, tablet.id, complete),
+      ...(complete.length === 0 && areMarked(usableCopies(cluster, placed)) && { markedSourceUnknown: true }),
       lostVersion:
         ['loseVersion', 'forgetLoads'].some((each) => history.happened.has(each)) && history.wasDamaged(tablet.id),
     },
@@ -154,11 +157,15 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
 
 /** A repair that was queued, and has then refused the only source, has another cause than one that was never queued. */
 function sourceFacts({ ended }: Cluster, tabletId: number, complete: readonly ListedReplica[]) {
-  const leaves = complete.length > 0 && complete.every(({ state }) => state === 'DECOMMISSION');
+  const leaves = areMarked(complete);
   const isRefused = ended.some(
     ({ TabletId, ErrMsg }) => Number(TabletId) === tabletId && leavingSourceRefused.test(ErrMsg),
   );
   return { onlySourceLeaves: leaves && !isRefused, leavingSourceRefused: leaves && isRefused };
+}
+
+function areMarked(replicas: readonly ListedReplica[]): boolean {
+  return replicas.length > 0 && replicas.every(({ state }) => state === 'DECOMMISSION');
 }
 
 /** On main the message lists each replica with its version, its failed version, two more, its state and that of its backend. */

@@ -172,10 +172,13 @@ function wrongCredit(cluster: Cluster, history: History, placed: Placed, owed: r
 
 /** @param credited the replicas that are recorded with the load, and lack it */
 function factsOf(history: History, { tablet }: Placed, credited: readonly ListedReplica[], { load }: Owed) {
+  // Until the publication nobody is credited, and a commit has counted the replicas that it has not marked as failed.
+  const isUnpublished = credited.length === 0 && load.status === 'COMMITTED';
+  const counted = isUnpublished ? tablet.replicas.filter(({ lastFailedVersion }) => lastFailedVersion < 0) : credited;
   return {
     isCredited: credited.length > 0,
     wasStoredThere: credited.some(({ backendId }) => history.wasStored(load.id, tablet.id, backendId)),
-    isSuccessor: credited.some((each) => history.isSuccessor(load.id, tablet.id, each)),
+    isSuccessor: counted.some((each) => history.isSuccessor(load.id, tablet.id, each)),
     forcedUnderLoad:
       load.status === 'COMMITTED' && history.happened.has('tablet_sched_always_force_decommission_replica'),
     wasCrowded: history.crowded.has(tablet.id),
