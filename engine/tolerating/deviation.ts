@@ -94,6 +94,7 @@ const formerKinds: Readonly<Record<string, readonly string[]>> = {
   'published while down': ['missed load not noticed'],
   'taken by moves': ['slots do not add up', 'slot not released', 'slot lost in an attempt'],
   'surplus while balancing': [
+    'less urgent first',
     'too many clones',
     'slots do not add up',
     'no slot at the source',

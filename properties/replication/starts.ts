@@ -62,11 +62,14 @@ type Rival = readonly [is: TaskRow, was: TaskRow];
 
 /** @param setBack ids of the tablets whose latest task has ended without success. */
 function judgeUrgency(step: Step, say: Say, setBack: ReadonlySet<string>): void {
-  judgeRivals(step, say, ({ task, was }, started) => {
+  judgeRivals(step, say, ({ task, was, destination }, started) => {
     const highest = Math.max(...started.map(({ DynmPrio }) => Tasks.urgency(DynmPrio)));
     if ([task, was].some(({ DynmPrio }) => Tasks.urgency(DynmPrio) <= highest)) return undefined;
     const hasFailed = showsFailure(task) || setBack.has(task.TabletId);
-    return hasFailed && mayHavePaused(step, task, started[0]) ? 'urgent task put off' : 'less urgent first';
+    if (hasFailed && mayHavePaused(step, task, started[0])) return 'urgent task put off';
+    // A slot that a move frees by mistake comes late in the round, when the urgent tasks have had their turn.
+    const kind = Slots.kindOn(step, destination.is, '');
+    return kind === 'surplus while balancing' ? kind : 'less urgent first';
   });
 }
 
