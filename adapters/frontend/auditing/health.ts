@@ -89,7 +89,7 @@ const recoveries = ['recycle', 'recoverPartition'];
 function invisible(cluster: Cluster, history: History, { id, label, versions }: ListedLoad): Symptom {
   const due = new Map(versions.map(({ partitionId, version }) => [partitionId, version]));
   const tablets = tabletsIn(cluster.catalog).filter(({ partition }) => due.has(partition.id));
-  const lacks = (each: Placed): boolean => lacksQuorum(cluster, each, id, due.get(each.partition.id) ?? 0);
+  const lacks = (each: Placed): boolean => lacksQuorum(cluster, history, each, id, due.get(each.partition.id) ?? 0);
   const followsGap = tablets.some(({ partition }) => (due.get(partition.id) ?? 0) > partition.visibleVersion + 1);
   const shown = tablets.find(lacks) ?? tablets[0];
   const state =
@@ -109,13 +109,19 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
 }
 
 /** Too few replicas have failed in no version, and have this one or only await its publication. */
-function lacksQuorum(cluster: Cluster, { partition, tablet }: Placed, loadId: number, version: number): boolean {
+function lacksQuorum(
+  cluster: Cluster,
+  history: History,
+  { partition, tablet }: Placed,
+  loadId: number,
+  version: number,
+): boolean {
   const quorum = quorums.find((each) => each === partition.table.writeQuorum.toUpperCase()) ?? 'MAJORITY';
   const whole = tablet.replicas.filter(({ backendId, lastFailedVersion }) => {
     const held = copyOn(cluster, backendId, tablet.id);
-    return (
-      lastFailedVersion < 0 && held !== undefined && held.copy.version + Number(held.pending.has(loadId)) >= version
-    );
+    // A backend that has joined again has another id than the one which is told to publish.
+    const awaits = held?.pending.has(loadId) === true && history.wasStored(loadId, tablet.id, backendId);
+    return lastFailedVersion < 0 && held !== undefined && held.copy.version + Number(awaits) >= version;
   });
   return whole.length < quorumSize(partition.replicationNum, quorum);
 }
