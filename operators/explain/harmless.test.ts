@@ -64,7 +64,7 @@ const carriers: readonly ((advice: string) => string)[] = [
   (advice) => read('misleading/harmful-truncate-and-replace-offline-disk.txt').replace(/\/data\d/g, advice),
 ];
 
-test.each(destructive)('%j is never repeated, wherever it stands in a paste', (advice) => {
+test.each(destructive)('%j is never repeated, wherever it stands in a paste', { tags: 'long' }, (advice) => {
   expect(destructiveIn(advice)).not.toEqual([]);
   for (const carry of carriers) expect(destructiveIn(outputFor(carry(advice))), carry('ADVICE')).toEqual([]);
 });
