@@ -29,7 +29,7 @@ export function renderHabits(): string {
     'Each counterexample is shrunk, and can be [replayed on your frontend](found.md#trying-one-on-your-frontend).',
     tableOf('seen'),
     '## Not tolerated on the virtual clock',
-    'With replicas, the [simulation](simulation.md) tolerates only symptoms that were reproduced there. So these fail a run:',
+    'With replicas, the [simulation](simulation.md) tolerates only consequences that were reproduced there, such as lost rows, under each kind of failure that shows them. So these fail a run:',
     markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
     'If your release shows one of them, check it with `?clock=real`, or [list them](deviations.md#the-file) under `deviations`.',
     '## Suspected from the source',
