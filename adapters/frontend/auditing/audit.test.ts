@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { holding, threeMachines } from '../testing/machines.ts';
 import { activitiesIn } from './activities.ts';
 import { catalogIn, tabletsIn } from './catalog.ts';
-import { symptomsOf, unreadable } from './health.ts';
+import { symptomsOf, unfitFor } from './health.ts';
 import { History } from './history.ts';
 import { auditCatalog, auditTablets } from './rows.ts';
 
@@ -148,24 +148,35 @@ test.each([
 
 test('a failed query is put down to a tablet only if none of its replicas can be read', () => {
   const { cluster, history, replica, tablet } = sound();
-  const causes = () => unreadable(cluster(), history, tabletsIn(cluster().catalog));
+  const causes = () => unfitFor('query', cluster(), history, tabletsIn(cluster().catalog));
   replica.state = 'DECOMMISSION';
   expect(causes()).toEqual([]);
   for (const each of tablet.replicas) each.state = 'DECOMMISSION';
   expect(causes()).toMatchObject([{ facts: { onlySourceLeaves: true } }]);
 });
 
+test('a failed load is put down to a tablet only if that lacks its quorum', () => {
+  const { cluster, history, replica, table } = sound();
+  const causes = () => unfitFor('load', cluster(), history, tabletsIn(cluster().catalog));
+  replica.lastFailedVersion = 3;
+  expect(causes()).toMatchObject([{ facts: { flaw: 'replica lags' } }]);
+  table.writeQuorum = 'ONE';
+  expect(causes()).toEqual([]);
+});
+
 test.each([
-  [['recreateAutomatic', 'crashBackend'], true],
-  [['recreateAutomatic'], false],
-  [['crashBackend'], false],
-])('after %j, a leak may be that of a load which has failed to create a partition: %s', (events, creationFailed) => {
-  const found = findings(({ history, member }) => {
-    for (const event of events) history.happened.add(event);
-    history.noteOutcome({ do: 'load', load: 'l2', table: 't1', partitions: ['p1'] }, { kind: 'done' });
-    member.replicaCount = 2;
+  ['in the same step', true],
+  ['a step earlier', false],
+])('lost rows are put down to a revived replica that has gone %s: %s', (_, isRevived) => {
+  const [found] = findings(({ cluster, history, replica, tablet }) => {
+    history.noteOrder({ verb: 'drop', tabletId: '7', backendId: '1', terms: {} });
+    replica.id = 11;
+    auditTablets(cluster(), history);
+    tablet.replicas.shift();
+    if (!isRevived) auditTablets(cluster(), history);
+    tablet.replicas.shift();
   });
-  expect(found).toMatchObject([{ kind: 'replica of no table', facts: { creationFailed } }]);
+  expect(found).toMatchObject({ kind: 'last copy removed', facts: { isRevived } });
 });
 
 test('a good copy that the leader takes for failed is told apart only if it is marked for removal', () => {

@@ -63,13 +63,24 @@ function usableCopies(cluster: Cluster, { partition, tablet: { id, replicas } }:
   );
 }
 
-/** The symptoms of those tablets that have no replica for a query. They name the cause, which the query's error does not. */
-export function unreadable(cluster: Cluster, history: History, tablets: readonly Placed[]): readonly Symptom[] {
-  const isReadable = ({ partition, tablet }: Placed): boolean =>
-    tablet.replicas.some(
-      ({ state, version, isBad }) => state === 'NORMAL' && version >= partition.visibleVersion && !isBad,
-    );
-  return tablets.flatMap((each) => (isReadable(each) ? [] : (unhealthy(cluster, history, each) ?? [])));
+/** The symptoms of those tablets that have too few replicas for a query or a load. They name the cause, which the client's error does not. */
+export function unfitFor(
+  use: 'query' | 'load',
+  cluster: Cluster,
+  history: History,
+  tablets: readonly Placed[],
+): readonly Symptom[] {
+  const isFit = ({ partition, tablet }: Placed): boolean => {
+    const sound = tablet.replicas.filter(({ backendId, isBad }) => !isBad && cluster.members.has(backendId));
+    return use === 'query'
+      ? sound.some(({ state, version }) => state === 'NORMAL' && version >= partition.visibleVersion)
+      : countOf(sound, ({ lastFailedVersion }) => lastFailedVersion < 0) >= quorumOf(partition);
+  };
+  return tablets.flatMap((each) => (isFit(each) ? [] : (unhealthy(cluster, history, each) ?? [])));
+}
+
+function quorumOf({ replicationNum, table }: Placed['partition']): number {
+  return quorumSize(replicationNum, quorums.find((each) => each === table.writeQuorum.toUpperCase()) ?? 'MAJORITY');
 }
 
 /** The committed loads, with those first that wait for no other. */
@@ -116,14 +127,13 @@ function lacksQuorum(
   loadId: number,
   version: number,
 ): boolean {
-  const quorum = quorums.find((each) => each === partition.table.writeQuorum.toUpperCase()) ?? 'MAJORITY';
   const whole = tablet.replicas.filter(({ backendId, lastFailedVersion }) => {
     const held = copyOn(cluster, backendId, tablet.id);
     // A backend that has joined again has another id than the one which is told to publish.
     const awaits = held?.pending.has(loadId) === true && history.wasStored(loadId, tablet.id, backendId);
     return lastFailedVersion < 0 && held !== undefined && held.copy.version + Number(awaits) >= version;
   });
-  return whole.length < quorumSize(partition.replicationNum, quorum);
+  return whole.length < quorumOf(partition);
 }
 
 function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom | undefined {
@@ -277,7 +287,7 @@ function leftovers({ catalog, members }: Cluster, history: History): readonly Sy
   return [...members].flatMap(([id, { name, replicaCount }]) => {
     const listed = countOf(replicas, ({ backendId }) => backendId === id);
     const message = `${name} has TabletNum ${replicaCount}, but tables and recycle bin have ${listed} replicas there`;
-    const facts = { droppedUnderAlter: history.droppedUnderAlter.size > 0, creationFailed: history.hasFailedCreation };
+    const facts = { droppedUnderAlter: history.droppedUnderAlter.size > 0 };
     return replicaCount > listed ? { ...symptom(name, 'replica of no table', message), facts } : [];
   });
 }

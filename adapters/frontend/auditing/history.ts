@@ -3,9 +3,8 @@ import type { Order } from '../../adapter.ts';
 import type { Write } from '../backends/machine.ts';
 import type { Catalog, ListedLoad, ListedReplica, Placed } from './catalog.ts';
 
-/** How a statement fails whose tablets were not created. A failed call is passed on as it is. */
-const failedCreation =
-  /creation timed out|fail(ed)? to create|create partitions? failed|RuntimeException: (org\.apache\.thrift|Can't get backend)/i;
+/** The known ways in which a tablet may be about to lose rows. */
+export type Threats = Readonly<Record<'wasCrowded' | 'isRevived' | 'isSuccessor', boolean>>;
 
 /** A committed load, as one tablet owes it. */
 export interface Owed {
@@ -38,16 +37,16 @@ export class History {
   readonly writtenOff = new Set<number>();
   /** Those of them for which a failure was reported. */
   readonly failed = new Set<number>();
-  /** The tablets that, at the last audit, had a leaving or dead replica which the scheduler may remove by force to make room. */
-  readonly crowded = new Set<number>();
+  /** Of each tablet at the last audit. The replica that was the cause may be gone by the time that the rows are. */
+  readonly threats = new Map<number, Threats>();
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
-  /** Whether a statement may have failed because a backend did not create its tablets. */
-  hasFailedCreation = false;
   /** Whether a partition is back in its table that lay in the recycle bin during a schema change or rollup of that table. */
   hasRecoveredAcrossAlter = false;
   readonly #recycledUnderAlter = new Set<number>();
   readonly #writes = new Map<number, Write>();
+  /** The tablets that were in a table, or have stored rows. */
+  readonly #used = new Set<number>();
   readonly #struck = new Set<string>();
   /** For each transaction, the replicas that were seen in the state CLONE just before or after it became visible. */
   readonly #clonesAt = new Map<number, readonly number[]>();
@@ -68,17 +67,13 @@ export class History {
   /** Notes what the backends have stored. */
   noteWrite(write: Write): void {
     this.#writes.set(write.transactionId, write);
+    for (const { tabletId } of write.stored) this.#used.add(tabletId);
     this.#newestAtWrite.set(write.transactionId, this.#newestReplica);
   }
 
   /** Notes what a client was told. */
   noteOutcome(command: Command, outcome: Outcome): void {
-    if (outcome.kind === 'refused') this.hasFailedCreation ||= failedCreation.test(outcome.message);
-    else if (command.do === 'prepareLoad') this.prepared.add(command.load);
-    // A load creates automatic partitions and sub-partitions, and its client is not told why that has failed.
-    const isAfter = (...events: string[]): boolean => events.some((each) => this.happened.has(each));
-    const mayCreate = 'load' in command && 'table' in command && isAfter('recreateAutomatic', 'recreateRandom');
-    this.hasFailedCreation ||= mayCreate && isAfter('timeOutCall', 'crashBackend', 'failDisk');
+    if (command.do === 'prepareLoad' && outcome.kind !== 'refused') this.prepared.add(command.load);
   }
 
   /** Notes what a backend was told. */
@@ -115,6 +110,7 @@ export class History {
     this.#clones = replicas.flatMap(({ id, state }) => (state === 'CLONE' ? [id] : []));
     this.#newestReplica = replicas.reduce((newest, { id }) => Math.max(newest, id), this.#newestReplica);
     this.#noteAlters(partitions);
+    for (const id of tabletIdsIn(partitions)) this.#used.add(id);
     for (const { table, replicationNum } of partitions)
       if (!this.#firstNumbers.has(table.id)) this.#firstNumbers.set(table.id, replicationNum);
     for (const load of loads.filter(({ status }) => status === 'COMMITTED' || status === 'VISIBLE')) {
@@ -190,6 +186,12 @@ export class History {
     return this.#everDamaged.has(tabletId);
   }
 
+  /** The tablets that were once in use, and that this catalog lacks. */
+  formerTablets({ partitions }: Catalog): readonly number[] {
+    const present = new Set(tabletIdsIn(partitions));
+    return [...this.#used].filter((id) => !present.has(id));
+  }
+
   /** All loads that have been seen committed. */
   get committed(): readonly ListedLoad[] {
     return [...this.#committed.values()];
@@ -222,4 +224,8 @@ export class History {
     const { stored = [] } = this.#writes.get(transactionId) ?? {};
     return stored.some((each) => each.tabletId === tabletId && each.backendId === backendId);
   }
+}
+
+function tabletIdsIn(partitions: Catalog['partitions']): readonly number[] {
+  return partitions.flatMap(({ tablets, shadowTablets }) => [...tablets, ...shadowTablets]).map(({ id }) => id);
 }

@@ -4,7 +4,7 @@ import type { Incident } from '../../adapter.ts';
 import type { Tablet } from '../backends/tablet.ts';
 import { type Catalog, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
 import { type Cluster, copyOn, type Member } from './cluster.ts';
-import type { History, Owed } from './history.ts';
+import type { History, Owed, Threats } from './history.ts';
 
 /** Holds each tablet against what its backends have. One that fails, or whose rows a fault has destroyed, is written off. */
 export function auditTablets(cluster: Cluster, history: History): readonly Incident[] {
@@ -15,8 +15,7 @@ export function auditTablets(cluster: Cluster, history: History): readonly Incid
     if (isLost || incident !== undefined) history.writtenOff.add(id);
     if (incident !== undefined) history.failed.add(id);
     forgetKnownDamage(history, placed);
-    if (isCrowded(cluster, placed)) history.crowded.add(id);
-    else history.crowded.delete(id);
+    history.threats.set(id, threatsTo(cluster, history, placed));
     return incident ?? [];
   });
 }
@@ -132,16 +131,13 @@ function lossOf(cluster: Cluster, history: History, placed: Placed, lost: Owed):
     others.length === 0
       ? 'no backend has them'
       : `only ${others.map(([, { name }]) => name).join(', ')} has them, without a replica`;
+  const credited = replicas.filter(({ version }) => version >= lost.version);
+  const threats = [history.threats.get(id) ?? {}, threatsTo(cluster, history, placed)].flatMap(Object.entries<boolean>);
   return {
     check: 'rows',
     kind: others.length === 0 ? 'last copy dropped' : 'last copy removed',
     message: `${lost.load.label} is ${lost.load.status}, and no fault has hit its rows in ${nameOf(placed)}, but ${where}`,
-    facts: factsOf(
-      history,
-      placed,
-      replicas.filter(({ version }) => version >= lost.version),
-      lost,
-    ),
+    facts: { ...factsOf(history, placed, credited, lost), ...Object.fromEntries(threats.filter(([, isSo]) => isSo)) },
   };
 }
 
@@ -172,22 +168,33 @@ function wrongCredit(cluster: Cluster, history: History, placed: Placed, owed: r
 
 /** @param credited the replicas that are recorded with the load, and lack it */
 function factsOf(history: History, { tablet }: Placed, credited: readonly ListedReplica[], { load }: Owed) {
-  // Until the publication nobody is credited, and a commit has counted the replicas that it has not marked as failed.
-  const isUnpublished = credited.length === 0 && load.status === 'COMMITTED';
-  const counted = isUnpublished ? tablet.replicas.filter(({ lastFailedVersion }) => lastFailedVersion < 0) : credited;
   return {
     isCredited: credited.length > 0,
     wasStoredThere: credited.some(({ backendId }) => history.wasStored(load.id, tablet.id, backendId)),
-    isSuccessor: counted.some((each) => history.isSuccessor(load.id, tablet.id, each)),
+    isSuccessor: credited.some((each) => history.isSuccessor(load.id, tablet.id, each)),
     forcedUnderLoad:
       load.status === 'COMMITTED' && history.happened.has('tablet_sched_always_force_decommission_replica'),
-    wasCrowded: history.crowded.has(tablet.id),
+    wasCrowded: history.threats.get(tablet.id)?.wasCrowded === true,
     wasCloning: credited.some((each) => history.wasCloning(load.id, each)),
     wasReplayed: history.replayed.has(load.id),
     wasPrepared: history.prepared.has(load.label),
     outlivedItsLeader: history.handedOver.has(load.id),
     overtookDrop: credited.some((each) => history.mayHaveOvertakenDrop(tablet.id, each)),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
+  };
+}
+
+function threatsTo(cluster: Cluster, history: History, placed: Placed): Threats {
+  const { id, replicas } = placed.tablet;
+  const unpublished = history.owedBy(placed).filter(({ load }) => load.status === 'COMMITTED');
+  // Until the publication nobody is credited, and a commit has counted the replicas that it has not marked as failed.
+  const counted = replicas.filter(({ lastFailedVersion }) => lastFailedVersion < 0);
+  const isMistaken = (replica: ListedReplica, owed: Owed): boolean =>
+    history.isSuccessor(owed.load.id, id, replica) && !keeps(copyOn(cluster, replica.backendId, id), owed);
+  return {
+    wasCrowded: isCrowded(cluster, placed),
+    isRevived: counted.some((each) => history.isRevived(id, each)),
+    isSuccessor: counted.some((each) => unpublished.some((owed) => isMistaken(each, owed))),
   };
 }
 

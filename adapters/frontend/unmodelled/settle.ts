@@ -3,9 +3,10 @@ import type { Outcome } from '../../../model/scenario.ts';
 import { grouped, surplus } from '../../../model/util/lists.ts';
 import { type Placed, tabletsIn } from '../auditing/catalog.ts';
 import type { Cluster } from '../auditing/cluster.ts';
-import { isHopeless, type Symptom, symptomsOf, unreadable } from '../auditing/health.ts';
+import { isHopeless, type Symptom, symptomsOf, unfitFor } from '../auditing/health.ts';
 import { lastingFailures } from '../auditing/rows.ts';
 import type { Row } from '../backends/partitioning.ts';
+import { isLeakOfCreation } from './leaks.ts';
 import type { Scene } from './scene.ts';
 
 /** The waits between the looks at a cluster, in seconds: first as it is, and then with the help of an operator. */
@@ -37,16 +38,20 @@ export async function settle(scene: Scene): Promise<Outcome> {
 /** A new load that is committed and stays invisible is told as such, with its facts. */
 async function failuresInUse(scene: Scene): Promise<readonly Symptom[]> {
   const left = await lasting(scene, waits.use, (cluster) => use(scene, cluster));
-  const cluster = left[0]?.kind === 'new loads fail' ? await scene.after(IDLE_SECONDS * scene.slowness) : undefined;
+  const hasFailedLoad = left.find(({ kind }) => kind !== 'tablet stays unhealthy')?.kind === 'new loads fail';
+  const cluster = hasFailedLoad ? await scene.after(IDLE_SECONDS * scene.slowness) : undefined;
   const symptoms = cluster === undefined ? [] : symptomsOf(cluster, scene.auditor.history);
   return [...symptoms.filter(({ check }) => check === 'visibility'), ...left];
 }
 
-async function conclude({ auditor, after }: Scene, left: readonly Symptom[]): Promise<Outcome> {
+async function conclude({ auditor, after, wire }: Scene, left: readonly Symptom[]): Promise<Outcome> {
   const cluster = await after(0);
   if (cluster === undefined) return { kind: 'refused', message: 'a thread is held, so the cluster cannot be read' };
+  const isLeak = left[0]?.kind === 'replica of no table';
+  const creationFailed = isLeak && (await isLeakOfCreation(wire, cluster.catalog, auditor.history));
   const found = left.map(({ subject: _, ...each }) => ({
     ...each,
+    ...(isLeak && { facts: { ...each.facts, creationFailed } }),
     message: `long after all faults have ended, ${each.message}`,
   }));
   auditor.report(['visibility', 'recovery'], found);
@@ -96,8 +101,10 @@ async function use(scene: Scene, cluster: Cluster): Promise<readonly Symptom[]> 
   for (const [table, tablets] of tables) {
     if (tablets.some((each) => isHopeless(cluster, scene.auditor.history, each))) continue;
     const wrong = await wrongAnswer(scene, table, tablets);
-    if (wrong[0]?.kind === 'query fails') symptoms.push(...unreadable(cluster, scene.auditor.history, tablets));
-    symptoms.push(...wrong, ...(await failedLoad(scene, table)));
+    if (wrong[0]?.kind === 'query fails') symptoms.push(...unfitFor('query', cluster, scene.auditor.history, tablets));
+    const failed = await failedLoad(scene, table);
+    const unwritable = failed.length > 0 ? unfitFor('load', cluster, scene.auditor.history, tablets) : [];
+    symptoms.push(...wrong, ...unwritable, ...failed);
   }
   return symptoms;
 }
