@@ -126,6 +126,16 @@ test('a stuck load says whether it has its quorum', () => {
   expect([stuckWith(-1), stuckWith(3)]).toEqual([false, true]);
 });
 
+test('a stuck load says whether it has come to a new leader with tablets that it has not written', () => {
+  const isSo = (hasNewLeader: boolean, hasJob: boolean) =>
+    findings(({ load, partition, tablet, history }) => {
+      load.status = 'COMMITTED';
+      if (hasNewLeader) history.handedOver.add(load.id);
+      if (hasJob) Object.assign(partition, { shadowTablets: [{ ...tablet, id: 8 }] });
+    })[0]?.facts?.handedOverUnderAlter;
+  expect([isSo(true, true), isSo(false, true), isSo(true, false)]).toEqual([true, undefined, undefined]);
+});
+
 test('activities are read off the cluster', () => {
   const { cluster, load, replica } = sound();
   expect(activitiesIn(cluster())).toEqual([]);

@@ -102,6 +102,9 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
   const tablets = tabletsIn(cluster.catalog).filter(({ partition }) => due.has(partition.id));
   const lacks = (each: Placed): boolean => lacksQuorum(cluster, history, each, id, due.get(each.partition.id) ?? 0);
   const followsGap = tablets.some(({ partition }) => (due.get(partition.id) ?? 0) > partition.visibleVersion + 1);
+  const predatesAlter = tablets
+    .flatMap(({ partition }) => partition.shadowTablets)
+    .some((each) => !each.replicas.some(({ backendId }) => history.wasStored(id, each.id, backendId)));
   const shown = tablets.find(lacks) ?? tablets[0];
   const state =
     shown === undefined
@@ -115,6 +118,7 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
     facts: {
       lacksQuorum: tablets.some(lacks),
       droppedUnderLoad: followsGap && recoveries.some((each) => history.happened.has(each)),
+      ...(predatesAlter && history.handedOver.has(id) && { handedOverUnderAlter: true }),
     },
   };
 }
