@@ -178,10 +178,14 @@ function isLastKeeper(step: Step, soFar: Witnessed, tablet: TabletView, backendI
   );
 }
 
-/** A replica that has lost a version is credited with later ones, until a report gives it away (clones.md#lost-versions). */
-function judgeOnlyCopy({ ledger }: Step, say: Say, tablet: TabletView, backend: string): void {
-  const ids = Tablets.completeRows(tablet).map(({ ReplicaId }) => ReplicaId);
-  if (ids.some((id) => ledger.residue?.lostVersions.get(id) === true))
+/** A replica that has lost a version, or all its data, is credited with later ones until a report gives it away (clones.md#lost-versions). */
+function judgeOnlyCopy(step: Step, say: Say, tablet: TabletView, backend: string): void {
+  const [{ ledger }, complete] = [step, Tablets.completeRows(tablet)];
+  const ids = complete.map(({ ReplicaId }) => ReplicaId);
+  const awaitsReport = ({ ReplicaId, BackendId }: ReplicaStatusRow): boolean =>
+    ledger.residue?.lostVersions.get(ReplicaId) ??
+    (Faults.mayBeLostDuring(step, tablet, BackendId) && !Faults.isKnownToBeDown(step, BackendId));
+  if (complete.some(awaitsReport))
     return void say.skipped?.('a loss may be unnoticed');
   const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion} on a living backend`;
   about(say, tablet).violated(
