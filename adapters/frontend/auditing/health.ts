@@ -5,7 +5,7 @@ import type { Incident } from '../../adapter.ts';
 import { quorums } from '../messages/plans.ts';
 import { type ListedLoad, type ListedReplica, nameOf, type Placed, tabletsIn } from './catalog.ts';
 import { type Cluster, copyOn } from './cluster.ts';
-import type { History } from './history.ts';
+import type { History, Owed } from './history.ts';
 
 /** Something that is not well. */
 export interface Symptom extends Incident {
@@ -96,6 +96,11 @@ function unpublished({ catalog }: Cluster): readonly ListedLoad[] {
 
 /** The events that bring a partition back. One that was dropped under a committed load never gets that version. */
 const recoveries = ['recycle', 'recoverPartition'];
+
+/** Whether a load has become visible without a partition that has come back since. */
+export function wasDroppedUnder({ version }: Owed, { partition }: Placed, history: History): boolean {
+  return version > partition.visibleVersion && recoveries.some((each) => history.happened.has(each));
+}
 
 function invisible(cluster: Cluster, history: History, { id, label, versions }: ListedLoad): Symptom {
   const due = new Map(versions.map(({ partitionId, version }) => [partitionId, version]));

@@ -3,7 +3,8 @@ import type { Outcome } from '../../../model/scenario.ts';
 import { grouped, surplus } from '../../../model/util/lists.ts';
 import { type Placed, tabletsIn } from '../auditing/catalog.ts';
 import type { Cluster } from '../auditing/cluster.ts';
-import { isHopeless, type Symptom, symptomsOf, unfitFor } from '../auditing/health.ts';
+import { isHopeless, type Symptom, symptomsOf, unfitFor, wasDroppedUnder } from '../auditing/health.ts';
+import type { Owed } from '../auditing/history.ts';
 import { lastingFailures } from '../auditing/rows.ts';
 import type { Row } from '../backends/partitioning.ts';
 import { isLeakOfCreation } from './leaks.ts';
@@ -110,7 +111,7 @@ async function use(scene: Scene, cluster: Cluster): Promise<readonly Symptom[]> 
 }
 
 async function wrongAnswer(
-  { layouts, auditor }: Scene,
+  { layouts, auditor: { history } }: Scene,
   table: string,
   tablets: readonly Placed[],
 ): Promise<readonly Symptom[]> {
@@ -118,10 +119,12 @@ async function wrongAnswer(
   if (outcome.kind === 'refused')
     return [{ check: 'rows', subject, kind: 'query fails', message: `a ${subject} fails: ${outcome.message}` }];
   const found = outcome.kind === 'listed' ? outcome.results.flatMap(({ rows }) => rows.map(String)) : [];
-  const owed = tablets
+  const visible = tablets
     .filter(({ partition, tablet }) => partition.tablets[tablet.bucket] === tablet)
-    .flatMap((each) => auditor.history.owedBy(each).filter(({ load }) => load.status === 'VISIBLE'))
-    .flatMap(({ rows }) => rows.map((row): Row => JSON.parse(row)).map(({ v }) => String(v)));
+    .flatMap((placed) => history.owedBy(placed).map((each) => ({ ...each, placed })))
+    .filter(({ load }) => load.status === 'VISIBLE');
+  const owed = visible.flatMap(valuesOf);
+  const skipped = visible.filter((each) => wasDroppedUnder(each, each.placed, history)).flatMap(valuesOf);
   const [lacking, extra] = [surplus(owed, found), surplus(found, owed)];
   if (lacking.length + extra.length === 0) return [];
   const [kind, loads] = lacking.length > 0 ? ['lacks rows', lacking] : ['has surplus rows', extra];
@@ -131,8 +134,13 @@ async function wrongAnswer(
       subject,
       kind: `answer ${kind}`,
       message: `a ${subject} ${kind} of ${[...new Set(loads)].join(', ')}`,
+      facts: { droppedUnderLoad: extra.length + surplus(lacking, skipped).length === 0 },
     },
   ];
+}
+
+function valuesOf({ rows }: Owed): readonly string[] {
+  return rows.map((row): Row => JSON.parse(row)).map(({ v }) => String(v));
 }
 
 async function failedLoad({ names, simulation, act }: Scene, table: string): Promise<readonly Symptom[]> {
