@@ -101,7 +101,11 @@ export class Auditor {
 
   /** The facts of the scenario so far. A deviation that needs one must not excuse the same incident without it. */
   get facts(): Readonly<Record<string, true>> {
-    return { ...this.#switchedOn, ...(this.history.hasRecoveredAcrossAlter && { recoveredAcrossAlter: true }) };
+    return {
+      ...this.#switchedOn,
+      ...(this.history.hasRecoveredAcrossAlter && { recoveredAcrossAlter: true }),
+      ...(this.history.colocatedAfterResize.size > 0 && { groupOfAnotherNumber: true }),
+    };
   }
 
   /** What has been found since the last call. */

@@ -53,6 +53,9 @@ export class History {
   #clones: readonly number[] = [];
   /** By the ids of the tables. */
   readonly #firstNumbers = new Map<number, number>();
+  /** The replication numbers of the tables that no audit has seen yet, by their names. */
+  readonly #createdWith = new Map<string, number | undefined>();
+  #colocated: readonly number[] = [];
   readonly #everDamaged = new Set<number>();
   /** For each copy whose last order was a drop, the newest replica that had been seen by then. */
   readonly #drops = new Map<string, number>();
@@ -73,7 +76,9 @@ export class History {
 
   /** Notes what a client was told. */
   noteOutcome(command: Command, outcome: Outcome): void {
-    if (command.do === 'prepareLoad' && outcome.kind !== 'refused') this.prepared.add(command.load);
+    if (outcome.kind === 'refused') return;
+    if (command.do === 'prepareLoad') this.prepared.add(command.load);
+    if (command.do === 'createTable') this.#createdWith.set(command.table, command.replicationNum);
   }
 
   /** Notes what a backend was told. */
@@ -111,13 +116,23 @@ export class History {
     this.#newestReplica = replicas.reduce((newest, { id }) => Math.max(newest, id), this.#newestReplica);
     this.#noteAlters(partitions);
     for (const id of tabletIdsIn(partitions)) this.#used.add(id);
-    for (const { table, replicationNum } of partitions)
-      if (!this.#firstNumbers.has(table.id)) this.#firstNumbers.set(table.id, replicationNum);
+    this.#noteNumbers(partitions);
     for (const load of loads.filter(({ status }) => status === 'COMMITTED' || status === 'VISIBLE')) {
       const known = this.#committed.get(load.id);
       if (known?.status !== 'VISIBLE') this.#clonesAt.set(load.id, [...formerClones, ...this.#clones]);
       this.#committed.set(load.id, load);
     }
+  }
+
+  #noteNumbers(partitions: Catalog['partitions']): void {
+    for (const { table, replicationNum } of partitions) {
+      const first = this.#firstNumbers.get(table.id) ?? this.#createdWith.get(table.name) ?? replicationNum;
+      this.#firstNumbers.set(table.id, first);
+      const joinsGroup = table.group !== '' && !this.#colocated.includes(table.id);
+      if (joinsGroup && replicationNum !== first) this.colocatedAfterResize.add(table.id);
+    }
+    this.#createdWith.clear();
+    this.#colocated = partitions.flatMap(({ table }) => (table.group === '' ? [] : [table.id]));
   }
 
   #noteAlters(partitions: Catalog['partitions']): void {
@@ -135,9 +150,6 @@ export class History {
   noteColocation({ partitions }: Catalog, name: string | undefined): void {
     const members = partitions.flatMap(({ table, place }) => (table.group !== '' && place === 'LIVE' ? [table] : []));
     if (members.every((each) => each.name === name)) for (const { id } of members) this.colocatedAgain.add(id);
-    for (const { table, replicationNum } of partitions)
-      if (table.name === name && replicationNum !== this.#firstNumbers.get(table.id))
-        this.colocatedAfterResize.add(table.id);
   }
 
   /** Whether a replica has replaced one on the same backend that had stored a transaction. */

@@ -9,11 +9,12 @@ const hindering = [
 ];
 
 /**
- * Whether the tablets that the inverted index has beyond the catalog are those of a creation that a backend has hindered: none of them
+ * Whether the tablets that the inverted index has beyond the catalog are those of a creation that was hindered: none of them
  * has ever been in use. The client's error cannot tell, since loads and jobs create tablets without passing theirs on.
  */
 export async function isLeakOfCreation(wire: Pick<Wire, 'ask'>, catalog: Catalog, history: History): Promise<boolean> {
-  if (!hindering.some((event) => history.happened.has(event))) return false;
+  const mayHaveFailed = history.colocatedAfterResize.size > 0 || hindering.some((event) => history.happened.has(event));
+  if (!mayHaveFailed) return false;
   for (const id of history.formerTablets(catalog)) if (await mayBeIndexed(wire, id)) return false;
   return true;
 }
