@@ -1,10 +1,12 @@
 package tabletproof;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the leader with what its journal, an image and a restore make of it. See docs/reference/replayChecks.md. */
 final class ReplayChecks {
@@ -21,7 +23,7 @@ final class ReplayChecks {
 
     private final Findings findings = new Findings();
     /** How leader and follower differed last time. Only what is new is told. */
-    private Set<Object> standing = Set.of();
+    private Map<Object, Difference> standing = Map.of();
     /** The differences that came while it was unsettled. They are no news when their objects leave the recycle bin. */
     private final Set<Object> untold = new HashSet<>();
     /** The first command since then. */
@@ -126,12 +128,9 @@ final class ReplayChecks {
     }
 
     private void checkFollower(int step, Tree replayed) {
-        Set<Object> present = new HashSet<>();
-        for (Difference difference : Difference.between(leader, replayed)) {
-            Object key = List.of(difference.path, difference.how());
-            if (!present.add(key) || standing.contains(key)) {
-                continue;
-            }
+        Map<Object, Difference> present = new LinkedHashMap<>();
+        Difference.between(leader, replayed).forEach(each -> present.putIfAbsent(List.of(each.path, each.how()), each));
+        for (Difference difference : newAmong(present)) {
             if (isUnsettled) {
                 untold.add(difference.withinItsObject());
             } else if (!untold.contains(difference.withinItsObject())) {
@@ -142,6 +141,16 @@ final class ReplayChecks {
         uncompared = Integer.MAX_VALUE;
         isUnsettled = false;
         findings.checked.add("follower");
+    }
+
+    /** A difference that has only moved with its object, as into the recycle bin, does not go back to that move. */
+    private List<Difference> newAmong(Map<Object, Difference> present) {
+        Set<Object> moved = only(standing, present).map(Difference::withinItsObject).collect(Collectors.toSet());
+        return only(present, standing).filter(each -> !moved.contains(each.withinItsObject())).collect(Collectors.toList());
+    }
+
+    private static Stream<Difference> only(Map<Object, Difference> here, Map<Object, Difference> there) {
+        return here.keySet().stream().filter(key -> !there.containsKey(key)).map(here::get);
     }
 
     /** The follower stands for the leader at the snapshot's journal id, which may lie in the middle of an operation. */

@@ -3,7 +3,7 @@ import type { Command, Outcome } from '../../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../../model/views/replication.ts';
 import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts';
 
-/** The tablets of a load, with the replicas that it was written to and the versions that were visible before its commit. */
+/** The tablets of a load, with the replicas that it was written to and the versions that precede its own. */
 interface Written {
   tablets: readonly TabletView[];
   isOpen: boolean;
@@ -75,20 +75,26 @@ function follow(written: Map<string, Written>, command: Command, isRefused: bool
   if (command.do === 'changeLeader') for (const load of written.values()) load.hasOutlivedLeader = true;
   else if ((command.do === 'load' || command.do === 'beginLoad') && !isRefused) {
     const tablets = Cluster.tabletsIn(before, command.table, command.partitions) ?? [];
-    const isOpen = command.do === 'beginLoad';
-    written.set(command.load, { tablets, isOpen, isPrepared: false, hasOutlivedLeader: false });
+    const load = { tablets, isOpen: true, isPrepared: false, hasOutlivedLeader: false };
+    if (command.do === 'load') commit(load, written, before);
+    written.set(command.load, load);
   } else if (command.do === 'prepareLoad' || command.do === 'commitLoad' || command.do === 'abortLoad') {
     const load = written.get(command.load);
     if (load?.isOpen !== true) return;
     if (command.do === 'prepareLoad') load.isPrepared ||= !isRefused;
-    else if (command.do === 'commitLoad' && !isRefused) commit(load, before);
+    else if (command.do === 'commitLoad' && !isRefused) commit(load, written, before);
     else written.delete(command.load);
   }
 }
 
-/** Other loads may have become visible while this one was open. */
-function commit(load: Written, before: Observation): void {
-  const versionOf = (was: TabletView): number => (Cluster.tabletWithId(before, was.tabletId) ?? was).visibleVersion;
+/** Other loads may have been committed while this one was open, and need not be visible yet. */
+function commit(load: Written, written: ReadonlyMap<string, Written>, before: Observation): void {
+  const ahead = [...written.values()].flatMap(({ isOpen, tablets }) => (isOpen ? [] : tablets));
+  const versionOf = (was: TabletView): number =>
+    Math.max(
+      (Cluster.tabletWithId(before, was.tabletId) ?? was).visibleVersion,
+      ...ahead.filter(({ tabletId }) => tabletId === was.tabletId).map(({ visibleVersion }) => visibleVersion + 1),
+    );
   load.tablets = load.tablets.map((was) => ({ ...was, visibleVersion: versionOf(was) }));
   load.isOpen = false;
 }
@@ -105,7 +111,7 @@ function unmarkedNewcomers(was: TabletView, seen: Observation): readonly Replica
   );
 }
 
-/** Whether no version has become visible since. */
+/** Whether the version of the load is not visible yet. */
 function isUnpublished(tablets: readonly TabletView[], seen: Observation): boolean {
-  return tablets.some((was) => Cluster.tabletWithId(seen, was.tabletId)?.visibleVersion === was.visibleVersion);
+  return tablets.some((was) => (Cluster.tabletWithId(seen, was.tabletId)?.visibleVersion ?? Number.POSITIVE_INFINITY) <= was.visibleVersion);
 }
