@@ -15,6 +15,8 @@ final class Catalog {
     /** An object is as far gone as the farthest of its owners. */
     private enum Place { LIVE, TEMPORARY, RECYCLED, ERASED }
 
+    private static final String ERASURES = "asyncDeleteForPartitions";
+
     private final List<Object> partitions = new ArrayList<>();
     private final List<Object> loads = new ArrayList<>();
     private final Object bin;
@@ -42,6 +44,11 @@ final class Catalog {
         return (Boolean) get(entry, "recoverable") && ofOwner != Place.ERASED ? Place.RECYCLED : Place.ERASED;
     }
 
+    /** A build that erases in the background keeps the entry until the bin's next round. */
+    private boolean isBeingErased(Object entry) throws ReflectiveOperationException {
+        return Fields.has(bin, ERASURES) && ((Map<?, ?>) get(bin, ERASURES)).containsKey(entry);
+    }
+
     private void addDatabase(Object database, Place place) throws ReflectiveOperationException {
         for (Object table : members(database, "idToTable")) {
             addTable(database, table, place);
@@ -67,7 +74,8 @@ final class Catalog {
         }
         for (Object entry : members(bin, "idToPartition")) {
             if (get(entry, "tableId").equals(get(table, "id"))) {
-                addPartition(owner, get(entry, "partition"), get(entry, "replicationNum"), placeOf(entry, place));
+                Place own = isBeingErased(entry) ? Place.ERASED : placeOf(entry, place);
+                addPartition(owner, get(entry, "partition"), get(entry, "replicationNum"), own);
             }
         }
     }

@@ -25,6 +25,10 @@ final class Fields {
         return value;
     }
 
+    static boolean has(Object owner, String name) throws ReflectiveOperationException {
+        return of(owner.getClass()).containsKey(name);
+    }
+
     /** The members of the list, map or Guava table at the end of a path. */
     static Collection<?> members(Object start, String... path) throws ReflectiveOperationException {
         Object held = get(start, path);

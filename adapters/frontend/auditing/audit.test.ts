@@ -219,3 +219,13 @@ test.each([
   history.noteCatalog(cluster().catalog);
   expect(history.colocatedAfterResize.has(table.id)).toBe(isSo);
 });
+
+test.each([
+  ['ERASED', [{ kind: 'erased partition recovered' }]],
+  ['RECYCLED', []],
+])('a partition that was %s and is back in its table gives %j', (place, expected) => {
+  const { cluster, history, partition } = sound();
+  const now = cluster().catalog;
+  partition.place = place;
+  expect(auditCatalog(now, history, cluster().catalog.partitions)).toMatchObject(expected);
+});

@@ -43,6 +43,8 @@ export class History {
   readonly happened = new Set<string>();
   /** Whether a partition is back in its table that lay in the recycle bin during a schema change or rollup of that table. */
   hasRecoveredAcrossAlter = false;
+  /** The partitions that have come back after their erasure had begun. */
+  readonly recoveredAfterErasure = new Set<number>();
   readonly #recycledUnderAlter = new Set<number>();
   readonly #writes = new Map<number, Write>();
   /** The tablets that were in a table, or have stored rows. */

@@ -59,6 +59,7 @@ export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['
   );
   return [
     ...halfCommitted(catalog, history),
+    ...recoveredTooLate(catalog, history, kept),
     ...leftOut(catalog, history),
     ...forgotten.map(
       (label): Incident => ({
@@ -75,6 +76,19 @@ export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['
       }),
     ),
   ];
+}
+
+/** The leader takes the tablets of such a partition for strays, and has them deleted. */
+function recoveredTooLate({ partitions }: Catalog, history: History, before: Catalog['partitions']): readonly Incident[] {
+  const erased = new Set(before.flatMap(({ id, place }) => (place === 'ERASED' ? [id] : [])));
+  const back = partitions.filter(({ id, place }) => place === 'LIVE' && erased.has(id));
+  for (const { id } of back) history.recoveredAfterErasure.add(id);
+  return back.map(({ table, name }) => ({
+      check: 'rows',
+      kind: 'erased partition recovered',
+      message: `${table.name}.${name} is back in its table, although the recycle bin had given up its tablets`,
+      facts: { recoveredAfterErasure: true },
+    }));
 }
 
 /** The versions that such a load has got may be given out again, so its tablets are written off. */
@@ -167,7 +181,7 @@ function wrongCredit(cluster: Cluster, history: History, placed: Placed, owed: r
 }
 
 /** @param credited the replicas that are recorded with the load, and lack it */
-function factsOf(history: History, { tablet }: Placed, credited: readonly ListedReplica[], { load }: Owed) {
+function factsOf(history: History, { partition, tablet }: Placed, credited: readonly ListedReplica[], { load }: Owed) {
   return {
     isCredited: credited.length > 0,
     wasStoredThere: credited.some(({ backendId }) => history.wasStored(load.id, tablet.id, backendId)),
@@ -181,6 +195,7 @@ function factsOf(history: History, { tablet }: Placed, credited: readonly Listed
     outlivedItsLeader: history.handedOver.has(load.id),
     overtookDrop: credited.some((each) => history.mayHaveOvertakenDrop(tablet.id, each)),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
+    ...(history.recoveredAfterErasure.has(partition.id) && { recoveredAfterErasure: true }),
   };
 }
 
