@@ -39,6 +39,7 @@ function sound() {
   };
   const load = { id: 5, label: 'l1', status: 'VISIBLE', versions: [{ partitionId: 70, version: 2 }] };
   const history = new History();
+  history.noteReplicas([1, 2]);
   history.noteWrite({
     transactionId: 5,
     rows: new Map([[70, [['v2']]]]),
@@ -228,4 +229,8 @@ test.each([
   const now = cluster().catalog;
   partition.place = place;
   expect(auditCatalog(now, history, cluster().catalog.partitions)).toMatchObject(expected);
+});
+
+test('replicas that a load has found are not taken for successors', () => {
+  expect(findings(dropAll)[0]?.facts).toHaveProperty('isSuccessor', false);
 });

@@ -65,6 +65,7 @@ export class Auditor {
     this.#mayDrop ||= dropping.test(event);
     history.happened.add(command.do === 'setConfig' && command.value !== 'false' ? command.name : event);
     if (command.do === 'setConfig' && command.value === 'true') this.#switchedOn[command.name] = true;
+    if (this.#last === undefined && 'table' in command) history.noteReplicas(replicaIdsIn(this.#audited.look()));
     const outcome = await apply();
     const isRefused = outcome.kind === 'refused';
     if (hit !== undefined && !isRefused) history.noteDamage(...hit);
@@ -156,6 +157,12 @@ export class Auditor {
     });
     return { catalog, members: new Map(members), tasks: tasksIn(look), ended: look.history };
   }
+}
+
+/** Before the first audit only the views tell which replicas a load has found. */
+function replicaIdsIn({ tables }: SqlLook): readonly number[] {
+  const tablets = tables.flatMap(({ partitions }) => partitions).flatMap((each) => each.tablets);
+  return tablets.flatMap(({ replicas }) => replicas.map(({ ReplicaId }) => Number(ReplicaId)));
 }
 
 function tasksIn({ scheduled, pending, running }: SqlLook): readonly ScheduledTask[] {

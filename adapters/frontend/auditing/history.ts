@@ -110,12 +110,17 @@ export class History {
     return this.#overtaken.has(`${tabletId} ${backendId}`);
   }
 
+  /** Notes that these replicas exist, so that none of them passes for a later one. */
+  noteReplicas(ids: readonly number[]): void {
+    this.#newestReplica = ids.reduce((newest, id) => Math.max(newest, id), this.#newestReplica);
+  }
+
   /** Notes what the leader has now, and may forget. */
   noteCatalog({ loads, partitions }: Catalog): void {
     const replicas = partitions.flatMap(({ tablets }) => tablets).flatMap((each) => each.replicas);
     const formerClones = this.#clones;
     this.#clones = replicas.flatMap(({ id, state }) => (state === 'CLONE' ? [id] : []));
-    this.#newestReplica = replicas.reduce((newest, { id }) => Math.max(newest, id), this.#newestReplica);
+    this.noteReplicas(replicas.map(({ id }) => id));
     this.#noteAlters(partitions);
     for (const id of tabletIdsIn(partitions)) this.#used.add(id);
     this.#noteNumbers(partitions);
