@@ -185,8 +185,7 @@ function judgeOnlyCopy(step: Step, say: Say, tablet: TabletView, backend: string
   const awaitsReport = ({ ReplicaId, BackendId }: ReplicaStatusRow): boolean =>
     ledger.residue?.lostVersions.get(ReplicaId) ??
     (Faults.mayBeLostDuring(step, tablet, BackendId) && !Faults.isKnownToBeDown(step, BackendId));
-  if (complete.some(awaitsReport))
-    return void say.skipped?.('a loss may be unnoticed');
+  if (complete.some(awaitsReport)) return void say.skipped?.('a loss may be unnoticed');
   const copy = `its copy of ${Tablets.describe(tablet)}, the only one with version ${tablet.visibleVersion} on a living backend`;
   about(say, tablet).violated(
     'last copy dropped',

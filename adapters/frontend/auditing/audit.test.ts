@@ -213,13 +213,19 @@ test('rows that are lost before their publication are put down to a successor on
 test.each([
   [3, true],
   [2, false],
-])('a table created with %i replicas before the first audit is colocated after a resize: %s', (replicationNum, isSo) => {
-  const { cluster, history, table } = sound();
-  history.noteOutcome({ do: 'createTable', table: 't1', replicationNum, partitions: ['p1'], buckets: 1 }, { kind: 'done' });
-  table.group = 'g1';
-  history.noteCatalog(cluster().catalog);
-  expect(history.colocatedAfterResize.has(table.id)).toBe(isSo);
-});
+])(
+  'a table created with %i replicas before the first audit is colocated after a resize: %s',
+  (replicationNum, isSo) => {
+    const { cluster, history, table } = sound();
+    history.noteOutcome(
+      { do: 'createTable', table: 't1', replicationNum, partitions: ['p1'], buckets: 1 },
+      { kind: 'done' },
+    );
+    table.group = 'g1';
+    history.noteCatalog(cluster().catalog);
+    expect(history.colocatedAfterResize.has(table.id)).toBe(isSo);
+  },
+);
 
 test.each([
   ['ERASED', [{ kind: 'erased partition recovered' }]],

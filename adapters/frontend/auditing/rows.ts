@@ -79,16 +79,20 @@ export function auditCatalog(catalog: Catalog, history: History, kept: Catalog['
 }
 
 /** The leader takes the tablets of such a partition for strays, and has them deleted. */
-function recoveredTooLate({ partitions }: Catalog, history: History, before: Catalog['partitions']): readonly Incident[] {
+function recoveredTooLate(
+  { partitions }: Catalog,
+  history: History,
+  before: Catalog['partitions'],
+): readonly Incident[] {
   const erased = new Set(before.flatMap(({ id, place }) => (place === 'ERASED' ? [id] : [])));
   const back = partitions.filter(({ id, place }) => place === 'LIVE' && erased.has(id));
   for (const { id } of back) history.recoveredAfterErasure.add(id);
   return back.map(({ table, name }) => ({
-      check: 'rows',
-      kind: 'erased partition recovered',
-      message: `${table.name}.${name} is back in its table, although the recycle bin had given up its tablets`,
-      facts: { recoveredAfterErasure: true },
-    }));
+    check: 'rows',
+    kind: 'erased partition recovered',
+    message: `${table.name}.${name} is back in its table, although the recycle bin had given up its tablets`,
+    facts: { recoveredAfterErasure: true },
+  }));
 }
 
 /** The versions that such a load has got may be given out again, so its tablets are written off. */

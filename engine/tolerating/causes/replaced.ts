@@ -113,5 +113,8 @@ function unmarkedNewcomers(was: TabletView, seen: Observation): readonly Replica
 
 /** Whether the version of the load is not visible yet. */
 function isUnpublished(tablets: readonly TabletView[], seen: Observation): boolean {
-  return tablets.some((was) => (Cluster.tabletWithId(seen, was.tabletId)?.visibleVersion ?? Number.POSITIVE_INFINITY) <= was.visibleVersion);
+  return tablets.some(
+    (was) =>
+      (Cluster.tabletWithId(seen, was.tabletId)?.visibleVersion ?? Number.POSITIVE_INFINITY) <= was.visibleVersion,
+  );
 }
