@@ -49,6 +49,8 @@ export interface Residue {
   abandonedTablets: number;
   /** When a crashed backend was last started again. */
   restartedMs?: number;
+  /** The labels of the loads that were begun while a restarted backend may still have been on the blocklist. */
+  begunAfterRestart?: readonly string[];
   /** When the leader last changed. */
   electedMs?: number;
   /** When tablet reports were last being delayed. */

@@ -11,6 +11,9 @@ import type { Step } from './property.ts';
 import * as Tablets from './tablets.ts';
 import * as Tasks from './tasks.ts';
 
+/** The blocklist is checked each second, and lets a backend go that has answered a heartbeat (HostBlacklist.java). */
+const UNBLOCK_MS = 2_000;
+
 /** Enters into the ledger what a step may have left behind in a real system, where no view shows it. */
 export function enterResidue(step: Step): void {
   const { command, after, ledger } = step;
@@ -35,6 +38,7 @@ export function enterResidue(step: Step): void {
   enterCopies(residue, step);
   enterLostVersion(residue, step);
   enterDrop(residue, step);
+  enterBegunLoad(residue, step);
   if (crashed.size > 0 && (command.do === 'restartBackend' || command.do === 'heal')) residue.restartedMs = after.nowMs;
   if (after.backends.length < step.before.backends.length) residue.leftMs = after.nowMs;
   if (areReportsLate(ledger)) residue.delayedMs = after.nowMs;
@@ -82,6 +86,12 @@ function enterDrop({ droppedUnderLoad }: Residue, step: Step): void {
   if (issued?.do === 'dropTable') droppedUnderLoad.delete(issued.table);
   if (issued?.do === 'recycle' && issued.partition !== undefined && Loads.mayBecomeVisible(step, issued.table))
     droppedUnderLoad.add(issued.table);
+}
+
+function enterBegunLoad(residue: Residue, { command, before, profile }: Step): void {
+  if (command.do !== 'beginLoad' || residue.restartedMs === undefined) return;
+  if (before.nowMs - residue.restartedMs <= profile.heartbeatIntervalMs + UNBLOCK_MS)
+    residue.begunAfterRestart = [...(residue.begunAfterRestart ?? []), command.load];
 }
 
 function enterMarks({ markedInClone }: Residue, { after }: Step): void {

@@ -179,6 +179,9 @@ export const mayFail = excuses<[step: Step, loading: Loading, needed: (tablet: T
   'the load names no partition': (_, { partitions }) => partitions.length === 0,
   'the cluster has changed since the load was written': ({ command, ledger }, { label }) =>
     continuesLoad(command) && ledger.inFlight.get(label)?.disturbed !== false,
+  // The adapter reads the blocklist at a refusal, which is too late for a load that was written earlier.
+  'a backend may have been on the blocklist when the load was written': ({ ledger }, { label }) =>
+    ledger.residue?.begunAfterRestart?.includes(label) === true && ledger.inFlight.get(label)?.isPrepared !== true,
   'the load may have timed out': mayHaveTimedOut,
   'a disk is so full that it may refuse loads; free some space': meetsFullDisk,
   'too few replicas are certain to store the load': (_, loading, needed) => lacksSure(loading, needed),
