@@ -7,6 +7,7 @@ import { scratchBeside } from '../../fixtures/files.ts';
 import { createRecordingFile, type RecordingFile } from '../../fixtures/runs/file.ts';
 import type { AnswerLine, HeadLine, RecordingLine } from '../../fixtures/runs/format.ts';
 import { recordedAdapter } from '../../fixtures/runs/record.ts';
+import { currentSender } from '../../fixtures/runs/sender.ts';
 import type { Profile } from '../../model/profile.ts';
 import { sameElements } from '../../model/util/lists.ts';
 import { recordingName } from '../../reports/folder.ts';
@@ -53,7 +54,11 @@ export function startRecorder(folder: string): Recorder {
   const shorten = shortened();
   return {
     path,
-    onAnswer: (sql, answer, elapsedMs) => write(shorten({ sql, ms: Math.round(elapsedMs), ...partsOf(answer) })),
+    onAnswer: (sql, answer, elapsedMs) => {
+      const line = shorten({ sql, ms: Math.round(elapsedMs), ...partsOf(answer) });
+      const sentBy = currentSender();
+      write(sentBy === undefined ? line : { ...line, sentBy });
+    },
     attach: (adapter, { profile, suites, seed }, redact) => {
       file = createRecordingFile(path, redact);
       const judged = { target: adapter.target, profile: profile.name, suites, seed };

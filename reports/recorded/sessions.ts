@@ -43,7 +43,8 @@ export function sessionsIn(
     const line = parsedLine(path, text);
     if ('sql' in line) {
       const answer = line.again ? { ...latest.get(line.sql), ...line } : line;
-      latest.set(line.sql, answer);
+      const { sentBy: _, ...repeatable } = answer;
+      latest.set(line.sql, repeatable);
       answers.push(answer);
     } else if ('topology' in line) {
       nth += 1;
@@ -65,7 +66,9 @@ function enter(
   const { exchanges } = reading.session;
   const since = answers.slice(reading.read).filter(({ sql }) => belongsTo(event.run, sql));
   reading.read = answers.length;
-  if ('command' in event || exchanges.length === 0) exchanges.push({ atMs: reading.nowMs, sent: since, looks: [] });
+  // Views of the whole cluster are evidence whoever has read them, but the steps are the scenario's own.
+  const sent = since.filter(({ sentBy = event.run }) => sentBy === event.run);
+  if ('command' in event || exchanges.length === 0) exchanges.push({ atMs: reading.nowMs, sent, looks: [] });
   else exchanges.at(-1)?.looks.push(...since);
   if ('seen' in event) reading.nowMs = event.seen.nowMs ?? reading.nowMs;
 }

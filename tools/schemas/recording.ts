@@ -267,6 +267,7 @@ const lines: Readonly<Record<string, SchemaOf<never>>> = {
     'A statement and its answer. Sessions that were recorded by hand consist of these lines only.',
     open<Format.AnswerLine>({
       sql: words,
+      sentBy: optional('The number of the scenario that sent it. Absent if it concerns the whole cluster.', index),
       ms: optional('How long the answer took, in milliseconds.', number),
       columns: optional(listOf(either(words, open<{ name: string }>({ name: words })))),
       rows: optional(cells),
