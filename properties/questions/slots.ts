@@ -1,4 +1,4 @@
-import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { BackendView, TabletView } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import { at } from '../../model/util/vector.ts';
@@ -95,14 +95,17 @@ export interface Change {
   readonly is: SlotsRow;
 }
 
-/** Whether a slot was free before and is free after. */
-export function areFree({ was, is }: Change): boolean {
-  return was.AvailSlots > 0 && is.AvailSlots > 0;
+/** The paths on which a replica may lie: all those of its backend, since the status of a replica does not name its disk. */
+export type Paths = readonly [Change, ...Change[]];
+
+/** Whether a slot was free before and is free after, on whichever path the replica lies. */
+export function areFree(paths: Paths): boolean {
+  return paths.every(({ was, is }) => was.AvailSlots > 0 && is.AvailSlots > 0);
 }
 
-/** Whether none was free before and none is after. */
-export function areBusy({ was, is }: Change): boolean {
-  return was.AvailSlots <= 0 && is.AvailSlots <= 0;
+/** Whether none was free before and none is after, on whichever path the replica lies. */
+export function areBusy(paths: Paths): boolean {
+  return paths.every(({ was, is }) => was.AvailSlots <= 0 && is.AvailSlots <= 0);
 }
 
 /**
@@ -114,9 +117,12 @@ export interface WaitingRepair {
   readonly task: TaskRow;
   readonly was: TaskRow;
   readonly tablet: TabletView;
-  readonly destination: Change;
-  readonly sources: readonly Change[];
+  readonly destination: Paths;
+  readonly sources: readonly Paths[];
 }
+
+/** Why a case is not judged whose verdict depends on the disk of a replica. */
+export const unknownPath = 'nobody can tell which path the repair needs';
 
 /** A release skips the rounds of its scheduler while a living backend has not reported its paths to a new leader (clones.md#slots). */
 export function maySkipRounds({ isReal, before, after }: Step): boolean {
@@ -163,13 +169,11 @@ function waitingRepair(step: Step, task: TaskRow): WaitingRepair | string | unde
   const [lagging, ...others] = tablet.replicas.filter((row) => !complete.includes(row));
   if (lagging === undefined || others.length > 0 || !canCatchUpNow(lagging, tablet))
     return 'nobody can tell which replica is to catch up';
-  const destination = pathOf(step, lagging);
+  const destination = pathsOf(step, lagging);
   const sources = sourcesAmong(step, complete)
-    .map((row) => pathOf(step, row))
-    .filter((path) => path !== undefined);
-  return destination === undefined
-    ? 'nobody can tell which path the repair needs'
-    : { task, was, tablet, destination, sources };
+    .map((row) => pathsOf(step, row))
+    .filter((paths) => paths !== undefined);
+  return destination === undefined ? unknownPath : { task, was, tablet, destination, sources };
 }
 
 /** A release copies from a replica that is about to go only if there is no other (scheduler.md#choosing-a-source). */
@@ -178,16 +182,16 @@ function sourcesAmong({ isReal }: Step, complete: readonly ReplicaStatusRow[]): 
   return complete.filter(({ Status, State }) => Status === 'OK' && !(hasChoice && State === 'DECOMMISSION'));
 }
 
-/** The path of a replica, where its backend lives and has one only. */
-function pathOf({ before, after }: Step, { BackendId }: ReplicaStatusRow): Change | undefined {
+/** The paths on which a replica may lie, if its backend lives and the slots of all its disks are listed throughout. */
+function pathsOf({ before, after }: Step, { BackendId }: ReplicaStatusRow): Paths | undefined {
   const backend = Cluster.backendWithId(after, BackendId);
-  if (backend?.alive !== true || backend.disks.length !== 1) return undefined;
-  const was = onlyPath(before, BackendId);
-  const is = onlyPath(after, BackendId);
-  return was === undefined || is === undefined || was.PathHash !== is.PathHash ? undefined : { was, is };
-}
-
-function onlyPath({ slots }: Observation, backendId: string): SlotsRow | undefined {
-  const paths = slots.filter((row) => row.BeId === backendId);
-  return paths.length === 1 ? paths[0] : undefined;
+  if (backend?.alive !== true) return undefined;
+  const [earlier = [], later = []] = [before, after].map(({ slots }) => slots.filter(({ BeId }) => BeId === BackendId));
+  const paths = later.flatMap((is) =>
+    earlier.filter((was) => was.PathHash === is.PathHash).map((was) => ({ was, is })),
+  );
+  const [first, ...others] = paths;
+  const areAllListed = [earlier, later, paths].every(({ length }) => length === backend.disks.length);
+  const mayLieOffline = others.length > 0 && backend.disks.some(({ online }) => !online);
+  return first === undefined || !areAllListed || mayLieOffline ? undefined : [first, ...others];
 }

@@ -1,9 +1,10 @@
 import type { Observation } from '../../adapters/adapter.ts';
-import type { TaskRow } from '../../model/views/replication.ts';
+import type { SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import {
   about,
   cases,
   convention,
+  declines,
   excuses,
   implied,
   type Property,
@@ -62,13 +63,13 @@ type Rival = readonly [is: TaskRow, was: TaskRow];
 
 /** @param setBack ids of the tablets whose latest task has ended without success. */
 function judgeUrgency(step: Step, say: Say, setBack: ReadonlySet<string>): void {
-  judgeRivals(step, say, ({ task, was, destination }, started) => {
+  judgeRivals(step, say, ({ task, was }, started, path) => {
     const highest = Math.max(...started.map(({ DynmPrio }) => Tasks.urgency(DynmPrio)));
     if ([task, was].some(({ DynmPrio }) => Tasks.urgency(DynmPrio) <= highest)) return undefined;
     const hasFailed = showsFailure(task) || setBack.has(task.TabletId);
     if (hasFailed && mayHavePaused(step, task, started[0])) return 'urgent task put off';
     // A slot that a move frees by mistake comes late in the round, when the urgent tasks have had their turn.
-    const kind = Slots.kindOn(step, destination.is, '');
+    const kind = Slots.kindOn(step, path, '');
     return kind === 'surplus while balancing' ? kind : 'less urgent first';
   });
 }
@@ -96,7 +97,7 @@ const mayHaveSwapped = excuses<[Step, Slots.WaitingRepair, Rival]>({
 
 const mayHaveLackedSource = excuses<[Step, Slots.WaitingRepair, TaskRow]>({
   'the waiting task may have had no source with a free slot': (step, { sources }, { LstSched }) =>
-    !sources.some((source) => hadSlot(step, source, LstSched)),
+    !sources.some((source) => source.every((path) => hadSlot(step, path, LstSched))),
 });
 
 /** Whether a task was tried more often than the profile has rounds. One of these tries may have put it behind its rival. */
@@ -118,35 +119,52 @@ function visitedMs({ LstVisit }: TaskRow): number {
   return LstVisit ?? -1;
 }
 
-/**
- * Tasks that were started while another one waited for the same path, and waits for it still: that had a free slot then.
- *
- * @param isUnfair the kind of injustice towards the waiting task.
- */
-function judgeRivals(
-  step: Step,
-  say: Say,
-  isUnfair: (waiting: Slots.WaitingRepair, started: Rival) => string | undefined,
-): void {
+/** The kind of injustice towards a waiting task whose rival has got a slot of this path. */
+type Unfairness = (waiting: Slots.WaitingRepair, started: Rival, path: SlotsRow) => string | undefined;
+
+/** Tasks that were started while another one waited for the same path, and waits for it still: that had a free slot then. */
+function judgeRivals(step: Step, say: Say, isUnfair: Unfairness): void {
   const { before, after } = step;
   const started = (after.pending.length === 0 ? [] : [...after.running, ...after.ended]).filter(
     (task) => mayHaveStarted(step, task) && Slots.areListedFor(step.profile, task),
   );
-  for (const waiting of started.length === 0 ? [] : Slots.waitedFor(step, say)) {
-    for (const rival of cases(say, started)) {
-      const was = Tasks.sameIn(before.pending, rival);
-      const tookItsSlot = was !== undefined && Slots.areUsedBy(rival, waiting.destination.is);
-      if (!tookItsSlot || mayHaveLackedSource(say, step, waiting, rival)) continue;
-      say.exercised();
-      const kind = isUnfair(waiting, [rival, was]);
-      if (kind !== undefined)
-        about(say, waiting.tablet).violated(
-          kind,
-          `the repair of ${Tablets.describe(waiting.tablet)} (${waiting.task.DynmPrio}) waits for backend ${waiting.destination.is.BeId}, ` +
-            `whose slot went to tablet ${rival.TabletId} (${rival.DynmPrio})`,
-        );
-    }
+  const rivals = started.flatMap((is): Rival[] => {
+    const was = Tasks.sameIn(before.pending, is);
+    return was === undefined ? [] : [[is, was]];
+  });
+  for (const waiting of cases(say, started.length === 0 ? [] : Slots.waitedFor(step, say)))
+    judgeTurn(step, say, waiting, rivals, isUnfair);
+}
+
+/** The replica may lie on any path of its backend, so the task was wronged only if a rival has overtaken it on each. */
+function judgeTurn(
+  step: Step,
+  say: Say,
+  waiting: Slots.WaitingRepair,
+  rivals: readonly Rival[],
+  isUnfair: Unfairness,
+): void {
+  const paths = waiting.destination.map(({ is }) => is);
+  const contests = paths.flatMap((path) =>
+    rivals.filter(([is]) => Slots.areUsedBy(is, path)).map((rival) => ({ path, rival })),
+  );
+  const isOnEachPath = (some: typeof contests): boolean => new Set(some.map(({ path }) => path)).size === paths.length;
+  const wrongs = [];
+  for (const { path, rival } of cases(say, contests)) {
+    if (declines(say, isOnEachPath(contests) ? undefined : Slots.unknownPath)) continue;
+    if (mayHaveLackedSource(say, step, waiting, rival[0])) continue;
+    say.exercised();
+    const kind = isUnfair(waiting, rival, path);
+    if (kind !== undefined) wrongs.push({ path, rival, kind });
   }
+  // Kinds that StarRocks is known for, or that are conventions, must not combine with another one into a violation.
+  for (const { path, rival, kind } of wrongs)
+    if (isOnEachPath(wrongs.filter((other) => other.kind === kind)))
+      about(say, waiting.tablet).violated(
+        kind,
+        `the repair of ${Tablets.describe(waiting.tablet)} (${waiting.task.DynmPrio}) waits for backend ${path.BeId}, ` +
+          `whose slot went to tablet ${rival[0].TabletId} (${rival[0].DynmPrio})`,
+      );
 }
 
 /** A running target shows times in whole seconds, too coarse for one round. There it is enough that the task waited before. */

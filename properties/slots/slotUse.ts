@@ -72,7 +72,7 @@ const mayHaveHadNoChance = excuses<[Step, Slots.WaitingRepair]>({
   'a clone that has ended may have had the slot': ({ isReal, isRunning, after }, waiting) =>
     isReal === true && after.ended.some((clone) => isRunning === true || wasInTheWay(clone, waiting)),
   'a slot is shown as free that a clone uses': (step, { destination, sources }) =>
-    step.isReal === true && [destination, ...sources].some(({ is }) => is.AvailSlots > 0 && isFilled(step, is)),
+    step.isReal === true && [destination, ...sources].flat().some(({ is }) => is.AvailSlots > 0 && isFilled(step, is)),
   'the scheduler may have had no round yet': ({ isRunning, before, after, profile }, { task, was }) =>
     isRunning === true &&
     task.FailedSched <= was.FailedSched &&
@@ -87,7 +87,7 @@ function isFilled({ after }: Step, path: SlotsRow): boolean {
 /** A clone may end right after the round in which it kept the repair waiting. */
 function wasInTheWay(clone: TaskRow, { task, destination, sources }: Slots.WaitingRepair): boolean {
   const isLate = (clone.Finished ?? 0) >= (task.LstSched ?? 0);
-  return isLate && [destination, ...sources].some(({ is }) => Slots.areUsedBy(clone, is));
+  return isLate && [destination, ...sources].flat().some(({ is }) => Slots.areUsedBy(clone, is));
 }
 
 /** The documentation gives the scheduler no period, so in virtual time a short wait need not hold a round either. */
@@ -100,14 +100,21 @@ const mayLackRound = excuses<[Step]>({
     ),
 });
 
+function mayBeFree(paths: Slots.Paths): boolean {
+  return paths.some((path) => Slots.areFree([path]));
+}
+
 function judgeWaiting(step: Step, say: Say, waiting: Slots.WaitingRepair, kind: string): void {
   if (mayHaveHadNoChance(say, step, waiting)) return;
-  say.exercised();
   const { tablet, destination, sources } = waiting;
-  if (Slots.areFree(destination) && sources.some(Slots.areFree) && !mayLackRound(say, step))
+  const mayStart = mayBeFree(destination) && sources.some(mayBeFree);
+  const canStart = Slots.areFree(destination) && sources.some(Slots.areFree);
+  if (mayStart && !canStart) say.skipped?.(Slots.unknownPath);
+  else say.exercised();
+  if (canStart && !mayLackRound(say, step))
     about(say, tablet).violated(
       kind,
-      `the repair of ${Tablets.describe(tablet)} waits, although backend ${destination.is.BeId} and a source have free slots`,
+      `the repair of ${Tablets.describe(tablet)} waits, although backend ${destination[0].is.BeId} and a source have free slots`,
     );
 }
 
