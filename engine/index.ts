@@ -87,7 +87,7 @@ export { isNote } from './tolerating/notes.ts';
 export { joined } from './tolerating/occurrences.ts';
 export { releaseOf } from './tolerating/release.ts';
 export type { Campaign } from './tolerating/terms.ts';
-export { accuses, isTolerated, unexcusedFacts } from './tolerating/tolerate.ts';
+export { accuses, byList, isTolerated, unexcusedFacts } from './tolerating/tolerate.ts';
 export { judgedWithList } from './verdict/deviations.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';
 export { type Gathered, listedOf, nothingGathered, resultOf } from './verdict/result.ts';

@@ -1,10 +1,14 @@
 import { type Command, Option } from 'commander';
+import { holding } from '../../engine/index.ts';
+import { shippedDeviations } from '../../fixtures/deviations/shipped.ts';
 import { codeOf, messageOf } from '../../fixtures/errors.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
+import { memoizedLatest } from '../../model/util/memo.ts';
 import type { WatchEvent } from '../../operators/watch/events.ts';
 import { createLines } from '../../operators/watch/lines.ts';
-import { watchLoop } from '../../operators/watch/loop.ts';
+import { type LoopOptions, watchLoop } from '../../operators/watch/loop.ts';
 import { type Metrics, serveMetrics } from '../../operators/watch/metrics.ts';
+import { givenDeviations } from '../certifying/deviations.ts';
 import type { Context } from '../context.ts';
 import { ConfigurationError } from '../errors.ts';
 import { exitOf, exits } from '../exits.ts';
@@ -22,6 +26,7 @@ type WatchOptions = OutputOptions & {
   readonly keepWatching?: true;
   readonly database?: readonly string[];
   readonly profile?: Profile;
+  readonly deviations?: string | false;
   readonly metricsPort?: number;
   readonly metricsHost: string;
 };
@@ -45,6 +50,11 @@ export function defineWatch(command: Command, context: Context): void {
       profileValue,
     )
     .option(
+      '--deviations <file>',
+      'known deviations to tolerate: a file, or a list that comes with the kit (default: the list of the release)',
+    )
+    .option('--no-deviations', 'report known deviations as violations')
+    .option(
       '--metrics-port <port>',
       'serve metrics in the OpenMetrics format at /metrics on this port; 0 picks a free one',
       integerValue('--metrics-port', 0, 65_535),
@@ -66,6 +76,7 @@ function namesIn(text: string): readonly string[] {
 async function watch(options: WatchOptions, context: Context): Promise<number> {
   const { database, profile } = options;
   const target = targetIn(options.target, context.env);
+  const knownFor = deviationsFor(options);
   const ending = new AbortController();
   const end = (): void => ending.abort();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, end);
@@ -87,6 +98,7 @@ async function watch(options: WatchOptions, context: Context): Promise<number> {
       timeLimitMs: options.time,
       isOnce: options.once === true,
       keepsWatching: options.keepWatching === true,
+      knownFor,
       signal: ending.signal,
       redact: redactor([target.password, ...(bucket?.secrets ?? [])]),
       tell: teller(options, context, metrics),
@@ -98,6 +110,19 @@ async function watch(options: WatchOptions, context: Context): Promise<number> {
     bucket?.store.close();
     await metrics?.close();
   }
+}
+
+/** The list that the user has named, or else that of the release, which an upgrade may change during the watch. */
+function deviationsFor({ deviations }: WatchOptions): LoopOptions['knownFor'] {
+  if (deviations === false) return () => undefined;
+  const given = deviations === undefined ? undefined : givenDeviations({ deviations });
+  const shippedFor = memoizedLatest(({ name }: Profile) =>
+    shippedDeviations().includes(name) ? givenDeviations({ deviations: name }) : undefined,
+  );
+  return (profile) => {
+    const list = given ?? shippedFor(profile);
+    return list && holding(list, new Set(), new Date().toISOString().slice(0, 'YYYY-MM-DD'.length));
+  };
 }
 
 /** The bucket of a cluster with shared data, when the environment names it. */

@@ -11,6 +11,12 @@ export interface Violation extends Pick<Failure, 'property' | 'kind' | 'message'
   readonly title: string;
 }
 
+/** A failure that a list of known deviations tolerates. */
+export interface KnownFailure extends Pick<Failure, 'property' | 'kind' | 'message'> {
+  /** The names of those deviations. */
+  readonly deviations: readonly string[];
+}
+
 /** What one look told, as `watch --format json` prints it (`schemas/watch.schema.json`). */
 export interface LookEvent {
   readonly event: 'look';
@@ -21,6 +27,8 @@ export interface LookEvent {
   readonly statements: number;
   readonly health?: Health;
   readonly violations: readonly Violation[];
+  /** Absent when there are none. */
+  readonly known?: readonly KnownFailure[];
   /** What is wrong with the cluster, whether or not it keeps its promises; absent when nothing is. */
   readonly problems?: readonly NamedCause[];
   /** Why nothing could be seen. */

@@ -1,17 +1,20 @@
 import type { Health } from '../../adapters/starrocks/bystander/sight.ts';
 import { counted, plain } from '../../reports/text.ts';
 import type { NamedCause } from './causes.ts';
-import type { EndEvent, LookEvent, WatchEvent } from './events.ts';
+import type { EndEvent, KnownFailure, LookEvent, WatchEvent } from './events.ts';
 
 /** Longest message of a target that is shown in a line. */
 const MESSAGE_LENGTH = 500;
 
 /**
- * Events as lines for people: a look is only told when it says something else than the one before it.
+ * Events as lines for people: a look is only told when it says something else than the one before it, and a known deviation once.
  */
 export function createLines(): (event: WatchEvent) => readonly string[] {
   let last = '';
   let problems: readonly NamedCause[] = [];
+  const named = new Set<string>();
+  const isNew = ({ property, deviations }: KnownFailure): boolean =>
+    named.size < named.add(`${property} ${deviations}`).size;
   return (event) => {
     if (event.event === 'end') return [endLine(event, problems)];
     problems = event.problems ?? [];
@@ -22,8 +25,13 @@ export function createLines(): (event: WatchEvent) => readonly string[] {
     const violations = event.violations.map(
       ({ property, kind, message }) => `${event.at} ${property} (${kind}): ${plain(message, MESSAGE_LENGTH)}`,
     );
-    return [...told.map((line) => `${event.at} ${line}`), ...violations];
+    const known = (event.known ?? []).filter(isNew).map(knownText);
+    return [...[...told, ...known].map((line) => `${event.at} ${line}`), ...violations];
   };
+}
+
+function knownText({ property, kind, message, deviations }: KnownFailure): string {
+  return `${property} (${kind}) is known as ${deviations.join(', ')}: ${plain(message, MESSAGE_LENGTH)}`;
 }
 
 const outlooks = {

@@ -13,10 +13,10 @@ import {
   violationsIn,
   type WatchEvent,
 } from './events.ts';
-import { type Judgement, lookAndJudge } from './judging/index.ts';
+import { droppedTablets, type Judgement, lookAndJudge, type Tolerance } from './judging/index.ts';
 
 /** How long it is watched, and who is told. */
-export interface LoopOptions {
+export interface LoopOptions extends Pick<Tolerance, 'knownFor'> {
   readonly intervalMs: number;
   /** Ends the watch after so long; undefined: never. */
   readonly timeLimitMs: number | undefined;
@@ -35,9 +35,10 @@ export async function watchLoop(bystander: Bystander, options: LoopOptions): Pro
   const { intervalMs, timeLimitMs = Number.POSITIVE_INFINITY, isOnce, keepsWatching, signal, tell } = options;
   const startMs = performance.now();
   const causesOf = createCauses(bystander, options.redact, signal);
+  const tolerance = { knownFor: options.knownFor, isDropped: droppedTablets(bystander.ask) };
   let tally = emptyTally;
   for (let nth = 1; !signal.aborted; nth += 1) {
-    const { event, judgement } = await lookOnce(bystander, options.redact, causesOf);
+    const { event, judgement } = await lookOnce(bystander, tolerance, options.redact, causesOf);
     tally = counted(tally, event, judgement);
     tell(event);
     const nextMs = nth * intervalMs;
@@ -57,19 +58,29 @@ interface Looked {
 
 async function lookOnce(
   bystander: Bystander,
+  tolerance: Tolerance,
   redact: Redact,
   causesOf: ReturnType<typeof createCauses>,
 ): Promise<Looked> {
   const before = bystander.statements();
   const cost = (): number => bystander.statements() - before;
   try {
-    const { sight, judgement } = await lookAndJudge(bystander);
+    const { sight, judgement } = await lookAndJudge(bystander, tolerance);
     const violations = violationsIn(judgement).map((each) => ({ ...each, message: redact(each.message) }));
+    const known = (judgement.known ?? []).map(({ property, kind, message, deviations }) => ({
+      property,
+      kind,
+      message: redact(message),
+      deviations,
+    }));
     const verdict = verdictOf(judgement);
     const at = now();
     const problems = await causesOf(sight.profile).catch(unlessAway);
     const event = { event: 'look', at, verdict, statements: cost(), health: sight.health, violations } as const;
-    return { event: problems.length === 0 ? event : { ...event, problems }, judgement };
+    return {
+      event: { ...event, ...(known.length > 0 && { known }), ...(problems.length > 0 && { problems }) },
+      judgement,
+    };
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;
     const reason = redact(error.message);

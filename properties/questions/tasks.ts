@@ -58,6 +58,12 @@ export function isInHand({ inHand }: Observation, tabletId: string): boolean {
   return inHand?.includes(tabletId) === true;
 }
 
+/** Ids of the tablets that are held as scheduled, although no task of them waits or runs. */
+export function idsWithoutTask(seen: Observation): readonly string[] {
+  const listed = new Set(openIn(seen).map((task) => task.TabletId));
+  return seen.scheduled.filter((id) => !listed.has(id) && id !== '-1' && !isInHand(seen, id));
+}
+
 /** Joins two lists. Most properties ask for the same two, so the latest result is kept. */
 function joiner(): (first: readonly TaskRow[], second: readonly TaskRow[]) => readonly TaskRow[] {
   let latest: Readonly<Record<'first' | 'second' | 'both', readonly TaskRow[]>> | undefined;

@@ -236,8 +236,7 @@ function judgeTaskLists(step: Step, say: Say): void {
   const { pending, running, scheduled } = step.after;
   say.exercised();
   if (pending.length + running.length + scheduled.length === 0) return;
-  const listed = new Set(Tasks.openIn(step.after).map((task) => task.TabletId));
-  for (const extra of scheduled.filter((id) => !listed.has(id) && id !== '-1' && !Tasks.isInHand(step.after, id))) {
+  for (const extra of Tasks.idsWithoutTask(step.after)) {
     const isDropped = step.isReal === true && Cluster.tabletWithId(step.after, extra) === undefined;
     const kind = isDropped ? 'id of a dropped tablet' : 'id without a task';
     about(say, { tablet: extra }).violated(
@@ -245,7 +244,7 @@ function judgeTaskLists(step: Step, say: Say): void {
       `tablet ${extra} is held as scheduled, but no task of it waits or runs`,
     );
   }
-  const absent = [...listed].find((id) => !scheduled.includes(id));
+  const absent = Tasks.openIn(step.after).find(({ TabletId }) => !scheduled.includes(TabletId))?.TabletId;
   if (absent !== undefined)
     about(say, { tablet: absent }).violated(
       'task without an id',

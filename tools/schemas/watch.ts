@@ -71,6 +71,10 @@ const watch = tagged<WatchEvent, 'event'>('event', {
       statements: described('How many statements it cost.', count),
       health: optional(health),
       violations: listOf(violation),
+      known: optional(
+        'Failures that known deviations explain, with the names of those. Absent when there are none.',
+        listOf(closed({ property: words, kind: words, message: words, deviations: texts })),
+      ),
       problems: optional(
         'What is wrong with the cluster, as `explain` names it. Absent when nothing is.',
         listOf(closed({ cause: words, what: words, ends: oneOf(['by itself', 'not by itself', 'unknown']) })),

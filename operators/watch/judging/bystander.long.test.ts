@@ -8,7 +8,8 @@ import { streaksAfter } from '../../../adapters/observing/progress.ts';
 import { unlistedAfter } from '../../../adapters/observing/unlisted.ts';
 import { sampled } from '../../../adapters/testing/effort.ts';
 import { unseenSharedData, withoutTablets } from '../../../adapters/withoutTablets.ts';
-import { ScenarioArbitrary } from '../../../engine/index.ts';
+import { type KnownDeviation, ScenarioArbitrary } from '../../../engine/index.ts';
+import { deviationsOf } from '../../../fixtures/deviations/habits/catalog.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
@@ -105,7 +106,13 @@ function scenariosOf(profile: Profile, suite: string): readonly Scenario[] {
   return scenarios;
 }
 
-function watchAll(profile: Profile, behaviour: Behaviour, scenarios: readonly Scenario[], wanted?: string): Seen {
+function watchAll(
+  profile: Profile,
+  behaviour: Behaviour,
+  scenarios: readonly Scenario[],
+  wanted?: string,
+  list?: readonly KnownDeviation[],
+): Seen {
   const failures = new Map<string, string>();
   const exercised = new Set<string>();
   for (const [nth, scenario] of scenarios.entries()) {
@@ -137,8 +144,9 @@ function watchAll(profile: Profile, behaviour: Behaviour, scenarios: readonly Sc
         overview === undefined ? {} : { overview: { after: overview, ...(known ? { before: known } : {}) } };
       if (after.sharedData !== undefined) unlisted = unlistedAfter(unlisted, now.nowMs, after.sharedData);
       const snapshots = unlisted === undefined ? {} : { unlisted };
-      const judgement = judgeLooks({ before, after, profile, ...tables, ...snapshots });
-      for (const { property, kind, message } of judgement.failures) failures.set(`${property}: ${kind}`, message);
+      const judgement = judgeLooks({ before, after, profile, ...tables, ...snapshots }, list);
+      for (const { property, kind, message, isKnown } of judgement.failures)
+        if (!isKnown) failures.set(`${property}: ${kind}`, message);
       for (const [place, { id }] of bystanderProperties.entries()) if (judgement.exercised[place]) exercised.add(id);
       before = after;
       known = overview;
@@ -209,6 +217,30 @@ test.each(sampled(faults, 6))('%s finds %s from a bystander’s seat', (property
     mostRuns,
     property,
   );
+  expect([...failures.keys()].filter((failure) => failure.startsWith(`${property}:`))).not.toEqual([]);
+});
+
+/** In two polls these mutants look like known deviations of 3.4. */
+const likeReleases = [
+  'timeout-without-a-reason',
+  'dropped-backend-surprises-scheduler',
+  'slots-shared-with-balancing',
+  'source-takes-no-slot',
+  'two-schedulers',
+  'job-ids-fall',
+];
+
+test.each(
+  sampled(
+    faults.filter(([, mutant]) => !likeReleases.includes(mutant)),
+    6,
+  ),
+)('the list of a release does not keep %s from finding %s', (property, mutant) => {
+  const profile = profiles['documented-3.4'];
+  const scenarios = scenariosOf(profile, /^S[NJP]-/.test(property) ? snapshotSuites : tabletSuites);
+  // A second statement decides about an id without a task.
+  const list = deviationsOf(profiles['starrocks-3.4']).filter((entry) => entry.property !== 'SC-1');
+  const { failures } = watchAll(profile, mutantNamed(mutant) ?? expect.unreachable(), scenarios, property, list);
   expect([...failures.keys()].filter((failure) => failure.startsWith(`${property}:`))).not.toEqual([]);
 });
 

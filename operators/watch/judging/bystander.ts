@@ -1,11 +1,12 @@
 import type { Observation } from '../../../adapters/adapter.ts';
-import { type Failure, newJudge } from '../../../engine/index.ts';
+import { byList, type Failure, judgeOf, type KnownDeviation } from '../../../engine/index.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Overview } from '../../../model/views/overview.ts';
 import type { Unlisted } from '../../../model/views/unlisted.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { overviewJudges } from '../../../properties/operations/index.ts';
 import type { Property, Say } from '../../../properties/questions/index.ts';
+import { type IsDropped, withTabletsLookedUp } from './dropped.ts';
 import { judgeUnlisted, unlistedProperty } from './unlisted.ts';
 
 /**
@@ -61,23 +62,35 @@ export interface Looks {
 /** What two looks prove. */
 export interface Judgement {
   readonly failures: readonly Failure[];
+  /** Failures that a list tolerates, each with the names of its deviations. They are not among `failures`. */
+  readonly known?: readonly (Failure & { readonly deviations: readonly string[] })[];
   /** How often each property had something to judge, in the order of {@link bystanderProperties}. */
   readonly exercised: readonly number[];
 }
 
-/** Judges two looks by themselves: nothing is known of what was done to the system. */
-export function judgeLooks({ before, after, profile, overview, unlisted }: Looks): Judgement {
-  const judge = newJudge(judgedByLists, profile);
+/**
+ * Judges two looks by themselves: nothing is known of what was done to the system.
+ *
+ * @param known deviations whose facts are noted with each failure.
+ */
+export function judgeLooks(
+  { before, after, profile, overview, unlisted }: Looks,
+  known?: readonly KnownDeviation[],
+): Judgement {
+  const judge = judgeOf({ adapter: { capabilities: new Set() }, profile, known }, judgedByLists);
   const seconds = Math.max(0, after.nowMs - before.nowMs) / 1000;
   // A new list, because lists are only judged when they have changed.
   const seen = { ...after, slots: [...after.slots] };
-  judge.feed({ do: 'advance', seconds }, { kind: 'done' }, before, seen);
+  // Lists name failures by the kinds that they have on a running cluster.
+  if (known === undefined) judge.feed({ do: 'advance', seconds }, { kind: 'done' }, before, seen);
+  else judge.pass(before, seen);
   const failures = [...judge.failures];
   const exercised = new Map(judgedByLists.map(({ id }, nth) => [id, judge.exercised[nth] ?? 0]));
   const sayFor = (property: string): Say => ({
     exercised: () => void exercised.set(property, (exercised.get(property) ?? 0) + 1),
     skipped: () => undefined,
-    violated: (kind, message) => void failures.push({ property, kind, message, index: 0 }),
+    violated: (kind, message, facts = {}) =>
+      void failures.push({ property, kind, message, index: 0, circumstances: [facts] }),
   });
   if (overview !== undefined) {
     for (const [property, judgeOverview] of overviewJudges)
@@ -93,18 +106,41 @@ export interface Looker<Sight extends Looks> {
   lookAgain(): Promise<Sight>;
 }
 
+/** What it takes to tell known deviations from violations. */
+export interface Tolerance {
+  /** The deviations of a system that is judged by this profile; undefined when none are tolerated. */
+  readonly knownFor: (profile: Profile) => readonly KnownDeviation[] | undefined;
+  readonly isDropped: IsDropped;
+}
+
+async function judgeTolerating(looks: Looks, tolerance: Tolerance | undefined): Promise<Judgement> {
+  const list = tolerance?.knownFor(looks.profile);
+  const judgement = judgeLooks(looks, list);
+  if (tolerance === undefined || list === undefined) return judgement;
+  const found = await Promise.all(
+    judgement.failures.map((each) => withTabletsLookedUp(each, looks.after, tolerance.isDropped)),
+  );
+  const named = found.map((failure) => ({ ...failure, deviations: byList(list, failure)?.deviations ?? [] }));
+  return {
+    ...judgement,
+    failures: named.filter(({ deviations }) => deviations.length === 0),
+    known: named.filter(({ deviations }) => deviations.length > 0),
+  };
+}
+
 /**
  * Looks and judges. The lists of a working system are read one after the other, so that they may contradict each other for a
  * moment: what fails counts only when a second look, at once, shows it again.
  */
 export async function lookAndJudge<Sight extends Looks>(
   looker: Looker<Sight>,
+  tolerance?: Tolerance,
 ): Promise<{ readonly sight: Sight; readonly judgement: Judgement }> {
   const sight = await looker.look();
-  const judgement = judgeLooks(sight);
+  const judgement = await judgeTolerating(sight, tolerance);
   if (judgement.failures.length === 0) return { sight, judgement };
   const again = await looker.lookAgain();
-  const second = judgeLooks(again);
+  const second = await judgeTolerating(again, tolerance);
   const failures = second.failures.filter((failure) => judgement.failures.some((first) => isSame(first, failure)));
   return { sight: again, judgement: { ...second, failures } };
 }

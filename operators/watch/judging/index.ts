@@ -1,2 +1,3 @@
 /** What others may use of this folder; the rest is private. */
-export { bystanderProperties, type Judgement, lookAndJudge } from './bystander.ts';
+export { bystanderProperties, type Judgement, lookAndJudge, type Tolerance } from './bystander.ts';
+export { droppedTablets } from './dropped.ts';
