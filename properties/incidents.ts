@@ -60,7 +60,13 @@ export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { r
     needs: ['inspection', 'restore'],
     title: 'a restored cluster has the metadata that the cluster had at the snapshot',
   },
-  rows: { ...core, id: 'CP-1', check: 'rows', title: 'acknowledged rows stay readable, whatever the commands were' },
+  rows: {
+    ...core,
+    id: 'CP-1',
+    check: 'rows',
+    title: 'acknowledged rows stay readable, whatever the commands were',
+    losesRows: { except: ['query fails', 'answer has surplus rows'] },
+  },
   credit: { ...core, id: 'CP-2', check: 'credit', title: 'no replica is credited with rows that its backend lacks' },
   visibility: {
     ...core,

@@ -39,6 +39,8 @@ export interface Incident {
   readonly kind: string;
   readonly message: string;
   readonly stacks?: readonly Stack[];
+  /** The name of the table that it is about, where the check knows one. */
+  readonly table?: string;
   /** What tells the causes of this kind apart. A known deviation can ask for them. */
   readonly facts?: Readonly<Record<string, string | boolean>>;
   /** For a cycle: where each of its threads would have to be held, to make it hang. */
@@ -52,6 +54,8 @@ export interface Inspection {
   /** Those that had something to check. */
   readonly checked: readonly Check[];
   readonly incidents: readonly Incident[];
+  /** For each fact of the incidents that holds of some tables only, their names. An exception does not name its table. */
+  readonly tablesByFact?: Readonly<Record<string, readonly string[]>>;
   /** What the last command was, and what was under way when it began. */
   readonly overlap?: { readonly event: string; readonly during: readonly Activity[] };
 }

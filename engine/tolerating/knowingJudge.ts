@@ -28,7 +28,7 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
   const release = releaseOf(known);
   const habits = known.filter(({ when }) => when?.explainedBy !== undefined);
   const excused = properties.filter(({ id }) => habits.some(({ property }) => property === id));
-  const log = new OccurrenceLog(known, habits, release?.name, (id, reason) => first.skip(id, reason));
+  const log = new OccurrenceLog(properties, known, habits, release?.name, (id, reason) => first.skip(id, reason));
   const first = newJudge(properties, profile, {
     hear: (failure, facts) => log.byPromise.push({ failure, facts }),
     whyUnjudged: (tablet) => {
@@ -57,7 +57,7 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
     ...(first.inspect && {
       inspect: (inspection, index) => {
         first.inspect?.(inspection, index);
-        log.endInspection();
+        log.endInspection(inspection);
       },
     }),
     pass: (before, after) => {

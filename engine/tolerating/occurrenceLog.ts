@@ -1,4 +1,5 @@
-import type { Facts } from '../../properties/questions/index.ts';
+import type { Inspection } from '../../adapters/adapter.ts';
+import { type Facts, losesRows, type Property } from '../../properties/questions/index.ts';
 import type { Failure, Judge } from '../running/checker/judge.ts';
 import type { Toleration } from '../running/findings.ts';
 import { type Causes, causeNames, concerns } from './causes/causes.ts';
@@ -29,6 +30,7 @@ export class OccurrenceLog {
   readonly failures: Failure[] = [];
   readonly byPromise: Occurrence[] = [];
   readonly byRelease: Occurrence[] = [];
+  readonly #properties: readonly Property[];
   readonly #known: readonly KnownDeviation[];
   readonly #habits: readonly KnownDeviation[];
   readonly #release: string | undefined;
@@ -39,12 +41,14 @@ export class OccurrenceLog {
   readonly #held = new Map<string, Occurrence>();
 
   constructor(
+    properties: readonly Property[],
     known: readonly KnownDeviation[],
     habits: readonly KnownDeviation[],
     release: string | undefined,
     skip: Judge['skip'],
   ) {
     this.unjudged = new Unjudged(known);
+    this.#properties = properties;
     this.#skip = skip;
     this.#known = known;
     this.#habits = habits;
@@ -58,7 +62,8 @@ export class OccurrenceLog {
     const taken = (said: Occurrence[]) => said.splice(0).map((each) => this.#withCauses(each, causes));
     const [promised, released] = [taken(this.byPromise), taken(this.byRelease)];
     for (const { failure, facts } of promised) this.unjudged.noteFailure(failure, facts);
-    const marked = (said: readonly Occurrence[]) => distinct(said.map((each) => this.#withUnjudged(each)));
+    const marked = (said: readonly Occurrence[]) =>
+      distinct(said.map((each) => this.#withUnjudged(each, this.unjudged.after(each.failure.subject))));
     const [byPromise, byRelease] = [marked(promised), marked(released)];
     for (const each of byPromise) this.#weigh(each, byRelease);
     for (const each of byRelease) this.#hold(each);
@@ -70,13 +75,11 @@ export class OccurrenceLog {
     }
   }
 
-  /** Takes in incidents. No model has a part in them, so only their own kinds and facts can excuse them, or a damaged catalog. */
-  endInspection(): void {
+  /** Takes in incidents. No model has a part in them, so only their own kinds and facts can excuse them, or damage to their table. */
+  endInspection({ tablesByFact }: Inspection): void {
     const incidents = this.byPromise.splice(0);
-    for (const { failure, facts } of incidents) this.unjudged.noteFailure(failure, facts);
-    const unjudgedAfter = this.unjudged.ofCatalog;
-    for (const { failure, facts } of incidents)
-      this.#note({ failure, facts: unjudgedAfter === undefined ? facts : { ...facts, unjudgedAfter } });
+    for (const { failure, facts } of incidents) this.unjudged.noteFailure(failure, facts, tablesByFact);
+    for (const each of incidents) this.#note(this.#withUnjudged(each, this.unjudged.afterDamage(each.failure)));
   }
 
   /** Only what an entry asks for is noted, so that a failure has few circumstances. */
@@ -87,9 +90,9 @@ export class OccurrenceLog {
     return { failure, facts: { ...facts, ...Object.fromEntries(found) } };
   }
 
-  #withUnjudged({ failure, facts }: Occurrence): Occurrence {
-    const unjudgedAfter = this.unjudged.after(failure.subject);
-    return { failure, facts: unjudgedAfter === undefined ? facts : { ...facts, unjudgedAfter } };
+  #withUnjudged({ failure, facts }: Occurrence, unjudgedAfter: string | undefined): Occurrence {
+    const isJudged = unjudgedAfter === undefined || losesRows(this.#properties, failure);
+    return { failure, facts: isJudged ? facts : { ...facts, unjudgedAfter } };
   }
 
   #weigh({ failure, facts }: Occurrence, byRelease: readonly Occurrence[]): void {

@@ -1,5 +1,5 @@
 /** The one place that decides whether a failure is held against the target. */
-import { type Facts, kindsOfLostRows } from '../../properties/questions/index.ts';
+import type { Facts } from '../../properties/questions/index.ts';
 import { type Counterexample, type Found, isInDoubt, type Toleration } from '../running/findings.ts';
 import { isCause } from './causes/causes.ts';
 import { excuses, type KnownDeviation, nameOf, type Shown } from './deviation.ts';
@@ -29,7 +29,7 @@ export function byList(known: readonly KnownDeviation[], failed: Shown): Tolerat
   const [listed, unjudged] = [new Set<string>(), new Set<string>()];
   for (const facts of failed.circumstances ?? [undefined]) {
     const entry = known.find((each) => excuses(each, failed, facts));
-    const cause = kindsOfLostRows.has(failed.kind) ? undefined : known.find((each) => hasLeftUnjudged(each, facts));
+    const cause = known.find((each) => hasLeftUnjudged(each, facts));
     if (entry !== undefined) listed.add(nameOf(entry));
     else if (cause !== undefined) unjudged.add(nameOf(cause));
     else return undefined;
@@ -38,7 +38,7 @@ export function byList(known: readonly KnownDeviation[], failed: Shown): Tolerat
   return { rule: listed.size > 0 ? 'known deviation' : 'subject not judged', deviations };
 }
 
-/** The fact `unjudgedAfter` names the deviation that was recognised on the subject of an occurrence. */
+/** The fact `unjudgedAfter` names the deviation that was recognised on the subject of an occurrence. Lost rows never have it. */
 function hasLeftUnjudged(entry: KnownDeviation, facts: Facts | undefined): boolean {
   return entry.subject !== undefined && facts?.unjudgedAfter === nameOf(entry);
 }

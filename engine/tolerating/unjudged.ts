@@ -1,6 +1,8 @@
+import type { Inspection } from '../../adapters/adapter.ts';
 import type { Facts, Subject } from '../../properties/questions/index.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import { type Causes, concerns, isCause } from './causes/causes.ts';
+import { tablesDamagedBy, tablesOf } from './causes/damagedTables.ts';
 import { excuses, type KnownDeviation, nameOf, type SubjectKind } from './deviation.ts';
 
 /** The members that make a subject of each kind. */
@@ -16,8 +18,8 @@ const partsOf: Readonly<Record<Exclude<SubjectKind, 'catalog'>, readonly Exclude
 export class Unjudged {
   /** How many there are, by the name of the deviation. */
   readonly counts = new Map<string, number>();
-  /** The name of the deviation that has damaged the catalog, which all checks inside a frontend read. */
-  ofCatalog: string | undefined;
+  /** For each table whose catalog is damaged, the name of the deviation. */
+  readonly #tables = new Map<string, string>();
   readonly #subjects: { readonly subject: Subject; readonly deviation: string }[] = [];
   readonly #entries: readonly KnownDeviation[];
 
@@ -35,8 +37,17 @@ export class Unjudged {
   }
 
   /** Recognises a deviation by a failure that its entry names. */
-  noteFailure(failure: Failure, facts: Facts): void {
-    for (const entry of this.#entries) if (excuses(entry, failure, facts)) this.#add(entry, failure.subject ?? {});
+  noteFailure(failure: Failure, facts: Facts, tablesByFact?: Inspection['tablesByFact']): void {
+    for (const entry of this.#entries.filter((each) => excuses(each, failure, facts))) {
+      if (entry.subject !== 'catalog') this.#add(entry, failure.subject ?? {});
+      else for (const table of tablesDamagedBy(entry, failure, tablesByFact)) this.#addTable(nameOf(entry), table);
+    }
+  }
+
+  /** The name of a deviation that has damaged the tables of this incident; undefined when it is judged. */
+  afterDamage(incident: Failure): string | undefined {
+    const deviations = tablesOf(incident).map((table) => this.#tables.get(table));
+    return deviations.includes(undefined) ? undefined : deviations[0];
   }
 
   /** The name of the deviation after which this subject is not judged; undefined when it is judged. */
@@ -44,18 +55,24 @@ export class Unjudged {
     return this.#subjects.find((each) => concerns(subject, each.subject))?.deviation;
   }
 
+  #addTable(deviation: string, table: string): void {
+    if (this.#tables.has(table)) return;
+    this.#tables.set(table, deviation);
+    this.#count(deviation);
+  }
+
+  #count(deviation: string): void {
+    this.counts.set(deviation, 1 + (this.counts.get(deviation) ?? 0));
+  }
+
   #add(entry: KnownDeviation, named: Subject): void {
-    if (entry.subject === 'catalog') {
-      this.ofCatalog ??= nameOf(entry);
-      this.counts.set(this.ofCatalog, 1);
-      return;
-    }
+    if (entry.subject === 'catalog') return;
     const parts = entry.subject === undefined ? [] : partsOf[entry.subject];
     const subject: Subject = Object.fromEntries(parts.map((part) => [part, named[part]]));
     if (parts.some((part) => named[part] === undefined) || this.after(subject) !== undefined) return;
     const deviation = nameOf(entry);
     this.#subjects.push({ subject, deviation });
-    this.counts.set(deviation, (this.counts.get(deviation) ?? 0) + 1);
+    this.#count(deviation);
   }
 }
 

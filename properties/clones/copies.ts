@@ -72,6 +72,7 @@ export const copyProperties: readonly TabletProperty[] = [
     id: 'CL-12',
     title: 'a tablet that moves twice in quick succession keeps its data',
     clauses: ['R10', 'R11'],
+    losesRows: { except: ['rows twice'] },
     basis: implied(
       'Automatic replica repair',
       'every clone duplicates the data of a healthy replica, also of one that was just made',

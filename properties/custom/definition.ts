@@ -34,6 +34,8 @@ interface Described {
   readonly needs?: readonly Capability[];
   /** One failure counts also in real time, where it must otherwise come again. */
   readonly conclusive?: boolean;
+  /** The kinds of its failures that mean lost rows. They are judged even on a subject that a known deviation has damaged. */
+  readonly losesRows?: readonly string[];
 }
 
 /** `start` gives a fresh check for each scenario, which can remember earlier steps. */

@@ -15,7 +15,7 @@ export function customProperties(definitions: unknown, source = 'customPropertie
 
 /** It has no basis, so that it may demand what the reference does not do. Only this form is called after every step, also in real time. */
 function propertyOf(definition: CustomProperty): Property {
-  const { id, title, suite = 'replication', level = 'must', needs = [], conclusive } = definition;
+  const { id, title, suite = 'replication', level = 'must', needs = [], conclusive, losesRows = [] } = definition;
   const common = {
     id,
     title,
@@ -24,6 +24,7 @@ function propertyOf(definition: CustomProperty): Property {
     needs,
     clauses: [],
     conclusive: conclusive || [],
+    losesRows,
     form: 'eventually',
   } as const;
   switch (definition.suite) {

@@ -23,6 +23,7 @@ const rules: Readonly<Record<keyof CustomProperty, Rule>> = {
   level: optional(oneOf(['must', 'should'])),
   needs: optional((needs) => aList(needs) ?? [needs].flat().map(oneOf(allCapabilities, 'a capability')).find(Boolean)),
   conclusive: optional(expecting('true or false', (value) => typeof value === 'boolean')),
+  losesRows: optional(expecting('an array of kinds', (kinds) => Array.isArray(kinds) && kinds.every(isHeading))),
   check: optional(aFunction),
   start: optional(aFunction),
 };

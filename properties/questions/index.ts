@@ -29,7 +29,7 @@ export * as Limits from './limits.ts';
 export * as ListedHints from './listedHints.ts';
 export * as Loads from './loads.ts';
 export { isOverlapped } from './loads.ts';
-export { kindsOfLostRows } from './lostRows.ts';
+export { losesRows } from './lostRows.ts';
 export { missingFor } from './needs.ts';
 export { validUnderPauses } from './pauses.ts';
 export { isRelease } from './profiles.ts';

@@ -1,6 +1,10 @@
-/** The kinds of failure that mean lost rows: acknowledged rows are missing, or the last copy of them is gone. */
-export const kindsOfLostRows: ReadonlySet<string> = new Set([
-  ...['acknowledged load is gone', 'visible though never held', 'lost in a move', 'not recovered'],
-  ...['last copy removed', 'last copy dropped', 'only replica dropped'],
-  ...['rows lost', 'committed load lost', 'data deleted', 'needed data deleted'],
-]);
+import type { Property } from './property.ts';
+
+/** Whether a failure means that acknowledged rows are missing or that their last copy is gone, as its property declares. */
+export function losesRows(
+  properties: readonly Property[],
+  { property, kind }: { readonly property: string; readonly kind: string },
+): boolean {
+  const declared = properties.find(({ id }) => id === property)?.losesRows ?? [];
+  return 'except' in declared ? !declared.except.includes(kind) : declared.includes(kind);
+}

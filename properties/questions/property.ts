@@ -95,6 +95,11 @@ interface Described extends Based {
    * by one answer that contradicts itself. For example `conclusive: ['acknowledged load is gone']`, or `conclusive: true`.
    */
   readonly conclusive?: true | readonly string[];
+  /**
+   * The kinds of its failures that mean lost rows. They are judged even on a subject that a known deviation has damaged.
+   * A property whose purpose is to guard rows lists the exceptions instead, so that a new kind counts as a loss until somebody says otherwise.
+   */
+  readonly losesRows?: readonly string[] | { readonly except: readonly string[] };
   /** It judges no step, but what this check inside the target reports. */
   readonly check?: Check;
   /** Judges the same promise once more, where the backends tell what they see; gives a fresh watcher for each run. */

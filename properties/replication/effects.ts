@@ -10,6 +10,7 @@ export const effectProperties: readonly Property[] = [
     id: 'DDL-1',
     title: 'tables and backends can be created, changed and dropped, and are then as the statement said',
     clauses: ['R01', 'R04'],
+    losesRows: ['only replica dropped', 'not recovered'],
     basis: implied(
       'Overview',
       'tables and backends are what statements make them, so one that is accepted has its effect',

@@ -156,6 +156,7 @@ export const schedulerProperties: readonly Property[] = [
     id: 'SC-15',
     title: 'the scheduler never removes the last complete replica that a tablet has on a living backend',
     clauses: ['R11', 'R12'],
+    losesRows: { except: [] },
     witness: dropOrders,
     conclusive: ['last copy dropped'],
     basis: implied(

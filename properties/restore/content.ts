@@ -51,6 +51,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     id: 'RS-2',
     title: 'a restored table has the rows that were visible at the capture, and none from after it',
     clauses: ['S10'],
+    losesRows: { except: ['captured late', 'rows from after the capture'] },
     basis: stated('Cluster Snapshot', 'data and metadata of a snapshot belong to a single moment', 'S10'),
     basisOfKinds: { 'captured late': earlyCapture },
     conclusive: ['rows lost'],
@@ -65,6 +66,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     id: 'RS-3',
     title: 'a load that was committed at the capture becomes visible after a restore',
     clauses: ['S10'],
+    losesRows: { except: [] },
     basis: implied('Cluster Snapshot', 'a snapshot holds loading tasks, so one that was committed is not lost'),
     level: 'should',
     needs: ['advance'],
@@ -94,6 +96,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     id: 'RS-18',
     title: 'a snapshot that a restored cluster has made restores what that cluster had',
     clauses: ['S10', 'S12'],
+    losesRows: ['rows lost'],
     basis: implied('Cluster Snapshot', 'a restored cluster is a cluster, and its snapshots hold all of its objects'),
     judge: (step, say) => {
       const isSecond = ({ restoration }: Ended): boolean => restoration.generation > 0;
@@ -107,6 +110,7 @@ export const restoreContentProperties: readonly SharedDataProperty[] = [
     id: 'RS-19',
     title: 'a restore that was broken off and begun again ends like any other',
     clauses: ['S12'],
+    losesRows: ['rows lost'],
     basis: implied('Cluster Snapshot', 'a cluster can be restored as long as data and metadata are intact'),
     needs: ['crashFrontend'],
     // No restore is broken off on a cluster that runs.

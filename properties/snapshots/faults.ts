@@ -24,6 +24,7 @@ export const faultProperties: readonly SharedDataProperty[] = [
     id: 'SP-5',
     title: 'the deletion of a snapshot touches neither another one nor data',
     clauses: ['S06'],
+    losesRows: ['data deleted'],
     basis: implied('Cluster Snapshot', 'only the older snapshot is dropped; the latest and its data must stay intact'),
     form: 'step',
     judge: judgeDeletion,

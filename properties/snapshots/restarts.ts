@@ -15,6 +15,7 @@ export const restartProperties: readonly SharedDataProperty[] = [
     id: 'SN-21',
     title: 'a restarted or another FE has the same tables, rows, users, volumes and nodes as the one before it',
     clauses: ['S10'],
+    losesRows: ['rows lost'],
     basis: implied(
       'Cluster Snapshot',
       'a snapshot holds the state of the cluster, so that cannot depend on which FE leads',

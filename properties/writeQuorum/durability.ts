@@ -22,6 +22,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
     id: 'DU-1',
     title: 'what was acknowledged can be read as long as one backend that holds it lives',
     clauses: ['R02', 'R05', 'R12'],
+    losesRows: { except: ['readable table refused', 'read where the version never was', 'bad replica read'] },
     witness: readOrders,
     basis: implied(
       'Automatic replica repair',

@@ -78,6 +78,7 @@ export const loadVersionProperties: readonly TabletProperty[] = [
     id: 'WQ-8',
     title: 'a visible load raises the version of its partitions by one, nothing lowers a version',
     clauses: ['R02'],
+    losesRows: ['version fell'],
     basis: implied(
       'Automatic replica repair',
       'replicas are compared with the visible version, which would hide a lag if it fell',

@@ -49,6 +49,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     id: 'WQ-3',
     title: 'a load that succeeded has its data on a write quorum of every tablet that it wrote',
     clauses: ['R02', 'R03'],
+    losesRows: ['visible though never held'],
     witness: visibleVersions,
     conclusive: ['visible though never held', 'never held by a quorum'],
     basis: stated('Write quorum', 'a write succeeds only when a quorum of replicas has acknowledged it', 'R03'),

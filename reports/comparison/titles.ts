@@ -10,13 +10,17 @@ import {
   type Symptom,
   statesOf,
 } from '../../engine/comparing/index.ts';
-import { kindsOfLostRows } from '../../properties/questions/index.ts';
+import { properties } from '../../properties/catalog.ts';
+import { incidentProperties } from '../../properties/incidents.ts';
+import { losesRows } from '../../properties/questions/index.ts';
 import { narrate } from '../narrate.ts';
 import { mentions, naming } from '../story/names.ts';
 import { removalOf, sentenceOf } from './sentences.ts';
 
 /** So many changed methods and further consequences are named. */
 const MOST_NAMED = 3;
+
+const builtIn = [...properties, ...incidentProperties];
 
 /** What stands before a title. */
 export const labels: Record<Change['severity'], string> = { violation: 'Violation', change: 'Change', fix: 'Fixed' };
@@ -27,7 +31,7 @@ export function titleOf(symptom: Symptom): string {
   const side = breaks.length === 0 && fixes.length > 0 ? 'base' : 'target';
   const promise = worstOf(side === 'base' ? fixes : breaks);
   const [worst] = example?.consequences ?? [];
-  const isLossHidden = promise !== undefined && kindsOfLostRows.has(promise.kind) && worst?.harm !== 'rows';
+  const isLossHidden = promise !== undefined && losesRows(builtIn, promise) && worst?.harm !== 'rows';
   if (worst !== undefined && !isLossHidden)
     return `only on the target, ${worst.text}${incident === undefined ? '' : `, after ${incident.kind}`}`;
   if (incident !== undefined) return `${incident.kind} (${incident.property}), only on the ${side}`;
@@ -37,7 +41,7 @@ export function titleOf(symptom: Symptom): string {
 }
 
 function worstOf(promises: readonly Broken[]): Broken | undefined {
-  return promises.find(({ kind }) => kindsOfLostRows.has(kind)) ?? promises[0];
+  return promises.find((promise) => losesRows(builtIn, promise)) ?? promises[0];
 }
 
 /** What a reader needs right after the title, one sentence each. */

@@ -29,6 +29,7 @@ export const incident = {
   kind: words,
   message: words,
   ...incidentDetails,
+  table: optional('The table that it is about.', words),
   isHarmless: optional('Sound builds show it too.', exactly(true)),
 };
 

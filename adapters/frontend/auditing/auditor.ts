@@ -104,8 +104,29 @@ export class Auditor {
   get facts(): Readonly<Record<string, true>> {
     return {
       ...this.#switchedOn,
-      ...(this.history.hasRecoveredAcrossAlter && { recoveredAcrossAlter: true }),
+      ...(this.history.recoveredAcrossAlter.size > 0 && { recoveredAcrossAlter: true }),
       ...(this.history.colocatedAfterResize.size > 0 && { groupOfAnotherNumber: true }),
+    };
+  }
+
+  /** The tables of which those facts hold. `recover_with_empty_tablet` concerns the tables that have lost a replica. */
+  get tablesByFact(): NonNullable<Inspection['tablesByFact']> {
+    const { history } = this;
+    const tables = this.#last?.catalog.partitions.map(({ table }) => table) ?? [];
+    const named = (ids: ReadonlySet<number>) => [
+      ...new Set(tables.flatMap(({ id, name }) => (ids.has(id) ? name : []))),
+    ];
+    const isDamaged = ({ partitions }: SqlLook['tables'][number]): boolean =>
+      partitions.some(({ tablets }) => tablets.some(({ tabletId }) => history.wasDamaged(Number(tabletId))));
+    return {
+      recoveredAcrossAlter: named(history.recoveredAcrossAlter),
+      groupOfAnotherNumber: named(history.colocatedAfterResize),
+      ...(this.#switchedOn.recover_with_empty_tablet && {
+        recover_with_empty_tablet: this.#audited
+          .look()
+          .tables.filter(isDamaged)
+          .map(({ name }) => name),
+      }),
     };
   }
 

@@ -119,6 +119,7 @@ function invisible(cluster: Cluster, history: History, { id, label, versions }: 
     check: 'visibility',
     subject: `load ${id}`,
     kind: 'never visible',
+    ...(shown && { table: shown.partition.table.name }),
     message: `${label} is committed, but not visible${state}`,
     facts: {
       lacksQuorum: tablets.some(lacks),
@@ -161,6 +162,7 @@ function unhealthy(cluster: Cluster, history: History, placed: Placed): Symptom 
     check: 'recovery',
     subject: `tablet ${tablet.id}`,
     kind: 'tablet stays unhealthy',
+    table: partition.table.name,
     message: `${nameOf(placed)} should have ${partition.replicationNum} replicas of the version ${partition.visibleVersion}, but has ${replicasOf(cluster, placed)}`,
     facts: {
       flaw,
@@ -240,6 +242,7 @@ function altering(
     const replicas = partitions.flatMap(({ shadowTablets }) => shadowTablets.flatMap((each) => each.replicas));
     return {
       ...symptom(`table ${id}`, 'alter never ends', `${table.name} is still in the state ${table.state}`),
+      table: table.name,
       facts: {
         droppedUnderAlter: droppedUnderAlter.has(id),
         waitsForRepairs: table.state === 'WAITING_STABLE',
@@ -263,6 +266,7 @@ function scattered(history: History, tablets: readonly Placed[]): readonly Sympt
     .filter(([, members]) => new Set(members.map(backendsOf)).size > 1)
     .map(([bucket, [first]]) => ({
       ...symptom(bucket, 'not colocated', `the tablets of ${bucket} lie on different backends`),
+      table: first.partition.table.name,
       facts: colocationFacts(history, first),
     }));
 }
@@ -282,6 +286,7 @@ function lostTasks({ tasks }: Cluster, { happened }: History, tablets: readonly 
       'task lost',
       `the scheduler has registered ${nameOf(each)}, but has no task for it`,
     ),
+    table: each.partition.table.name,
     facts: { binExpired: happened.has('catalog_trash_expire_second') },
   }));
 }

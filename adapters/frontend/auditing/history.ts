@@ -41,8 +41,8 @@ export class History {
   readonly threats = new Map<number, Threats>();
   /** The kinds of commands and the actions so far, and the items that were set to anything but false. */
   readonly happened = new Set<string>();
-  /** Whether a partition is back in its table that lay in the recycle bin during a schema change or rollup of that table. */
-  hasRecoveredAcrossAlter = false;
+  /** The tables that have got back a partition which lay in the recycle bin during their schema change or rollup. */
+  readonly recoveredAcrossAlter = new Set<number>();
   /** The partitions that have come back after their erasure had begun. */
   readonly recoveredAfterErasure = new Set<number>();
   readonly #recycledUnderAlter = new Set<number>();
@@ -149,7 +149,7 @@ export class History {
     this.#altering = altering;
     for (const { id, place, table } of partitions) {
       if (place === 'RECYCLED' && live.has(table.id) && table.state !== 'NORMAL') this.#recycledUnderAlter.add(id);
-      this.hasRecoveredAcrossAlter ||= place === 'LIVE' && this.#recycledUnderAlter.has(id);
+      if (place === 'LIVE' && this.#recycledUnderAlter.has(id)) this.recoveredAcrossAlter.add(table.id);
     }
   }
 

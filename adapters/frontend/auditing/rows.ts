@@ -16,7 +16,7 @@ export function auditTablets(cluster: Cluster, history: History): readonly Incid
     if (incident !== undefined) history.failed.add(id);
     forgetKnownDamage(history, placed);
     history.threats.set(id, threatsTo(cluster, history, placed));
-    return incident ?? [];
+    return incident === undefined ? [] : { ...incident, table: placed.partition.table.name };
   });
 }
 
@@ -90,6 +90,7 @@ function recoveredTooLate(
   return back.map(({ table, name }) => ({
     check: 'rows',
     kind: 'erased partition recovered',
+    table: table.name,
     message: `${table.name}.${name} is back in its table, although the recycle bin had given up its tablets`,
     facts: { recoveredAfterErasure: true },
   }));

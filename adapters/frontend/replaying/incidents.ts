@@ -25,8 +25,10 @@ export function incidentOfDifference(difference: Difference, vocabulary: Vocabul
   const cause = `It goes back to ${since < step ? `the steps from ${since + 1} to ` : ''}${stepText(step, vocabulary)}, ${journal}`;
   const unsaved = unsavedFieldOf(difference);
   const remark = unsaved === undefined ? '' : `. Main saves ${unsaved}, but this build does not`;
+  const [table] = difference.path.filter(isTable).map(nameOf);
   return {
     check,
+    ...(table !== undefined && { table }),
     kind: `${fieldOf(difference)} ${how}`,
     message: `${subjectOf(difference.path, vocabulary)}: ${valuesOf(difference)}. ${cause}${remark}`,
     facts: factsOf(difference, vocabulary),
@@ -54,7 +56,7 @@ export function incidentOfFailure(failure: Failure, vocabulary: Vocabulary): Inc
 function factsOf(difference: Difference, { commands }: Vocabulary): NonNullable<Incident['facts']> {
   const { type = '', expected = {} } = ownerOf(difference) ?? {};
   const { path } = difference;
-  const table = path.find((hop) => /^(OlapTable|LakeTable|\w*MaterializedView)$/.test(hop.type ?? ''));
+  const table = path.find(isTable);
   return {
     object: type,
     ...(table !== undefined && { inView: table.type?.endsWith('View') === true }),
@@ -63,6 +65,10 @@ function factsOf(difference: Difference, { commands }: Vocabulary): NonNullable<
     ...(expected.state !== undefined && { state: expected.state }),
     ...Object.fromEntries(difference.operations.map((operation) => [operation, true])),
   };
+}
+
+function isTable({ type = '' }: Hop): boolean {
+  return /^(OlapTable|LakeTable|\w*MaterializedView)$/.test(type);
 }
 
 function stepText(step: number, { commands }: Vocabulary): string {

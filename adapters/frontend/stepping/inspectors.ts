@@ -16,10 +16,17 @@ export async function inspectAll(inspectors: readonly Inspector[], isLast: boole
 }
 
 /** The session, whose incidents also have the facts that hold of its scenario by then. */
-export function withFacts(session: AsyncSession, factsNow: () => Incident['facts']): AsyncSession {
+export function withFacts(
+  session: AsyncSession,
+  scenario: Required<Pick<Incident, 'facts'> & Pick<Inspection, 'tablesByFact'>>,
+): AsyncSession {
   const inspect: Inspector = async (isLast) => {
     const { incidents, ...rest } = await inspectAll(session.inspect === undefined ? [] : [session.inspect], isLast);
-    return { ...rest, incidents: incidents.map((each) => ({ ...each, facts: { ...each.facts, ...factsNow() } })) };
+    return {
+      ...rest,
+      incidents: incidents.map((each) => ({ ...each, facts: { ...each.facts, ...scenario.facts } })),
+      ...(incidents.length > 0 && { tablesByFact: scenario.tablesByFact }),
+    };
   };
   return { ...session, inspect };
 }

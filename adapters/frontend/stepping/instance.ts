@@ -91,7 +91,7 @@ export class Instance {
       close: async () => this.#leader?.close(),
     };
     const whole = watched(opened, jvm.clients, () => this.leading.simulation);
-    return session instanceof SteppedSession ? withFacts(whole, () => session.facts) : whole;
+    return session instanceof SteppedSession ? withFacts(whole, session) : whole;
   }
 
   /** What has run in the processes that the latest scenario has started. */

@@ -121,6 +121,11 @@ export class SteppedSession {
     return this.#scene.auditor.facts;
   }
 
+  /** The tables of which those facts hold. */
+  get tablesByFact(): Auditor['tablesByFact'] {
+    return this.#scene.auditor.tablesByFact;
+  }
+
   async #apply(command: Command): Promise<Outcome> {
     const { simulation } = this.#jvm;
     const { turns } = simulation;

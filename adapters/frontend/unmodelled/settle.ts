@@ -117,7 +117,7 @@ async function wrongAnswer(
 ): Promise<readonly Symptom[]> {
   const [outcome, subject] = [await layouts.read(table), `query of ${table}`];
   if (outcome.kind === 'refused')
-    return [{ check: 'rows', subject, kind: 'query fails', message: `a ${subject} fails: ${outcome.message}` }];
+    return [{ check: 'rows', subject, table, kind: 'query fails', message: `a ${subject} fails: ${outcome.message}` }];
   const found = outcome.kind === 'listed' ? outcome.results.flatMap(({ rows }) => rows.map(String)) : [];
   const visible = tablets
     .filter(({ partition, tablet }) => partition.tablets[tablet.bucket] === tablet)
@@ -132,6 +132,7 @@ async function wrongAnswer(
     {
       check: 'rows',
       subject,
+      table,
       kind: `answer ${kind}`,
       message: `a ${subject} ${kind} of ${[...new Set(loads)].join(', ')}`,
       facts: { droppedUnderLoad: extra.length + surplus(lacking, skipped).length === 0 },
@@ -153,6 +154,7 @@ async function failedLoad({ names, simulation, act }: Scene, table: string): Pro
     {
       check: 'recovery',
       subject: `load into ${table}`,
+      table,
       kind: 'new loads fail',
       message: `a load into ${table} ${why}`,
     },

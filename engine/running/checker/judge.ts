@@ -165,7 +165,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
       isModelled &&= incident.check !== 'deadlock';
       if (incident.isHarmless === true || !places.has(incident.check)) continue;
       const failure = failureOf(incident);
-      listener?.hear(failure, incident.facts ?? {});
+      const { table, facts = {} } = incident;
+      listener?.hear(table === undefined ? failure : { ...failure, subject: { table } }, facts);
       if (isFirstOf(failure.property, failure.kind)) failures.push(failure);
     }
   };
