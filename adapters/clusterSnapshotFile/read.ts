@@ -5,7 +5,7 @@ import { interpretRestoreFile } from '../../model/restore/file/reading.ts';
 import { type RestoreFileRules, referenceRestoreFileRules, restoreFileForm } from '../../model/restore/file/rules.ts';
 import type { Checked } from '../../model/util/flaw.ts';
 import type { PlacedFlaw } from '../documents/document.ts';
-import { parseYaml } from '../documents/yaml.ts';
+import { parseVerbatimYaml } from '../documents/yaml.ts';
 
 /** How a file is read. */
 export interface ReadOptions {
@@ -30,7 +30,7 @@ export type ReadRestoreFile =
  */
 export function readClusterSnapshotFile(text: string, options: ReadOptions = {}): ReadRestoreFile {
   const { leaderHost, profile, rules = referenceRestoreFileRules } = options;
-  const parsed = parseYaml(text);
+  const parsed = parseVerbatimYaml(text);
   if ('flaws' in parsed) return parsed;
   const form = restoreFileForm(profile?.name ?? 'documented-3.4');
   const read: Checked<RestoreFile> = interpretRestoreFile(parsed.value, rules, form, leaderHost);

@@ -20,12 +20,23 @@ import { syntaxFlaws } from './yamlErrors.ts';
  * Parses YAML strictly: one document within bounds, without anchors, aliases, merge keys, tags and repeated keys. No message
  * repeats a part of the text. The value of an empty document is null.
  */
-export const parseYaml: Parse = (text) => {
+export const parseYaml: Parse = (text) => parseStrictly(text, /^(?:True|TRUE|False|FALSE)$/);
+
+/** The same for a file whose values are texts, such as passwords: `True` and `FALSE` keep their spelling. */
+export const parseVerbatimYaml: Parse = (text) => parseStrictly(text);
+
+function parseStrictly(text: string, capitalised?: RegExp): ReturnType<Parse> {
   const parsed = treeOf(text, 'failsafe');
   if ('flaws' in parsed) return parsed;
+  visit(parsed.tree, {
+    Scalar: (role, node) => {
+      const word = String(node.value);
+      if (role !== 'key' && node.type === 'PLAIN' && capitalised?.test(word)) node.value = word.toLowerCase();
+    },
+  });
   const { value, flaws } = plainOf(parsed.tree.contents);
   return flaws.length > 0 ? textFlaws(text, flaws) : locating(text, value, parsed.tree);
-};
+}
 
 /** Parses YAML with all that it offers: anchors and aliases, and numbers in every notation. */
 export const parseAnyYaml: Parse = (text) => {
